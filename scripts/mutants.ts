@@ -1,8 +1,3 @@
-/**
- * `npm run mutants`: mutation testing of the models against the properties and tests. The options are defined
- * in scripts/mutants/commandLine.ts.
- */
-import { readFileSync, writeFileSync } from 'node:fs';
 import { caughtByProperties } from './mutants/againstProperties.ts';
 import { caughtByTests } from './mutants/againstTests.ts';
 import { MutantError, readMutatedFile } from './mutants/applyMutant.ts';
@@ -15,10 +10,7 @@ import {
   MIN_CAUGHT_FRACTION,
   type MutantOutcome,
 } from './mutants/outcome.ts';
-import { propertiesIn, readVerdicts, withOutcomes } from './mutants/resultsTable.ts';
-
-const PAGE = new URL('../docs/contributing/mutants.md', import.meta.url);
-const readPage = () => readFileSync(PAGE, 'utf8');
+import { propertiesIn, readVerdicts, saveOutcomes } from './mutants/savedVerdicts.ts';
 
 async function testMutant(mutant: Mutant, { tests, check }: Options): Promise<MutantOutcome> {
   const properties = await caughtByProperties(mutant);
@@ -36,10 +28,10 @@ function formatMutant({ id, file, rule, wrong }: Mutant): string {
   return `${id.padEnd(44)} ${rule.padEnd(14)} ${file}\n    ${wrong}`;
 }
 
-/** The mutants to run. With `--check`, only those that docs/contributing/mutants.md lists as caught by properties. */
+/** The mutants to run. With `--check`, only those that verdicts.json lists as caught by properties. */
 function mutantsToRun(options: Options): Mutant[] {
   if (!options.check) return selectMutants(options);
-  const verdicts = readVerdicts(readPage());
+  const verdicts = readVerdicts();
   return selectMutants({ ...options, every: 1 })
     .filter(({ id }) => propertiesIn(verdicts.get(id) ?? '').some((name) => name !== ''))
     .filter((_, index) => index % options.every === 0);
@@ -63,7 +55,7 @@ async function run(options: Options): Promise<boolean> {
     outcomes.push(outcome);
     if (!options.json) process.stdout.write(`${formatOutcome(outcome)}\n`);
   }
-  if (options.write) writeFileSync(PAGE, withOutcomes(readPage(), outcomes));
+  if (options.write) saveOutcomes(outcomes);
   if (options.json) process.stdout.write(`${JSON.stringify(outcomes, null, 2)}\n`);
   else process.stdout.write(`\n${formatSummary(outcomes)}\n`);
   return options.check ? outcomes.every(isCaught) : caughtFraction(outcomes) >= MIN_CAUGHT_FRACTION;

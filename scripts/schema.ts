@@ -1,7 +1,7 @@
 /** Writes scenario.schema.json and study.schema.json, the JSON schemas of scenario and study files. */
 import { writeFileSync } from 'node:fs';
 import { studySchema } from '../src/commands/explore/studyFile.ts';
-import { jsonSchemaText, scenarioJsonSchema } from '../src/input/load/jsonSchema.ts';
+import { jsonSchemaText, scenarioJsonSchema } from './scenarios/jsonSchema.ts';
 
 writeFileSync(new URL('../scenario.schema.json', import.meta.url), scenarioJsonSchema());
 writeFileSync(

@@ -30,11 +30,11 @@ export function parseOptions(args: readonly string[]): Options {
     .option('--tests', 'ask the tests about every one, not only about those that the properties miss', false)
     .option(
       '--check',
-      'only those that docs/contributing/mutants.md says properties catch, against the properties',
+      'only those that scripts/mutants/verdicts.json says properties catch, against the properties',
       false,
     )
     .option('--json', 'print the outcomes as JSON', false)
-    .option('--write', 'renew their rows in docs/contributing/mutants.md', false)
+    .option('--write', 'renew their rows in scripts/mutants/verdicts.json', false)
     .allowExcessArguments(false)
     .parse(args, { from: 'user' })
     .opts<Options>();

@@ -1,7 +1,7 @@
 /** Parses Redis and Sentinel log lines into the events that the models would emit. */
 import { EVENTS, type EventName } from '../../models/events.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
-import { parseLogLine as stampedLine } from '../../src/input/logs/logLine.ts';
+import { parseLogLines } from '../../src/input/logs/logLine.ts';
 import { parseSentinelLine } from '../../src/input/logs/sentinelLines.ts';
 import { parseServerLine } from '../../src/input/logs/serverLines.ts';
 import { parseCtime } from '../../src/util/text/calendar.ts';
@@ -21,7 +21,7 @@ const SKIPPED_EVENTS: ReadonlySet<string> = new Set(['exited', 'loaded', 'replic
  * contains.
  */
 export function parseLogLine(line: string, node: string): LoggedEvent | null {
-  const logged = stampedLine(line);
+  const logged = parseLogLines(line, null).find(({ isStamped }) => isStamped) ?? null;
   if (logged === null || logged.time === null || !logged.hasYear) return null;
   const parsed = logged.role === 'X' ? parseSentinelLine(logged.text) : parseServerLine(logged);
   if (parsed === null || parsed === 'quiet' || SKIPPED_EVENTS.has(parsed.event)) return null;

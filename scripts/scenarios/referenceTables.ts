@@ -1,6 +1,7 @@
 /** Builds the tables of docs/reference/scenarios.md from the JSON schema of scenario files. */
-import { scenarioJsonSchema } from '../../src/input/load/jsonSchema.ts';
+
 import { ACTION_EXAMPLES, EXPECTATION_EXAMPLES, EXTENSION_KEYS, ROLE_MEANINGS } from './examples.ts';
+import { scenarioJsonSchema } from './jsonSchema.ts';
 
 /** The subset of JSON Schema that Zod generates for scenario files. */
 interface Schema {

@@ -9,13 +9,13 @@ import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
 import { violationOf } from '../../properties/protocolPropertiesOf.ts';
 import { explainRun, whyNoFailover } from '../../src/analysis/explain/explain.ts';
-import { reportText } from '../../src/commands/run/report/runReport.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { phasedRunOf } from '../../src/experiment/arbitraries/phases.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { expectGolden } from '../commands/run/report/golden.ts';
+import { reportText } from '../commands/run/report/reportText.ts';
 
 const FOLDER = 'test/properties/counterexamples';
 const GOLDEN = new URL('./golden/', import.meta.url);

@@ -17,7 +17,6 @@ import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
 import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
-import { runUntilHealthy } from '../../experiment/runner/podRestartRun.ts';
 import type { FindingFault, SimulatedCost } from '../../input/lint/findingFault.ts';
 import { deploymentOf, type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
@@ -243,7 +242,7 @@ class CostSimulator {
     };
     const experiment = new Experiment(prepareScenario(scenario), seed);
     const { simulation } = experiment;
-    if (endsWhenHealthy) runUntilHealthy(experiment, scenario.clients[0]!);
+    if (endsWhenHealthy) experiment.runUntilSteady();
     else if (isDecided !== undefined)
       experiment.runUntil({
         stepUs: DECISION_STEP_US,

@@ -4,21 +4,24 @@
  */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
-import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
+import { type Corner, cornersOf } from '../../domain/deployment/timingCorners.ts';
 import { hasLostEarlierWrites } from '../../domain/metrics/earlierWrites.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
 import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
 import { type PreparedRun, prepareScenario } from '../../domain/scenario/preparedRun.ts';
-import type { Scenario, Target } from '../../domain/scenario/scenario.ts';
+import type { Target } from '../../domain/scenario/scenario.ts';
 import { type CheckOutcome, checkStatusOf } from '../../domain/verdict/verdict.ts';
 import { containerCrash, type Fault, podDeletion } from '../../experiment/faults/catalogue.ts';
-import { beginAt } from '../../experiment/faults/schedule.ts';
+import { POD_RESTART_RUNS } from '../../experiment/faults/podFaults.ts';
+import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
-import { POD_RESTART_RUNS, podRestartMs, runUntilHealthy } from '../../experiment/runner/podRestartRun.ts';
+import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
+import { SECOND_US } from '../../util/time.ts';
 
 export interface PodRestartRun {
   readonly seed: number;
@@ -63,12 +66,13 @@ const FAULTS: readonly (readonly [PodRestart['kind'], (target: Target) => Fault]
   ['delete-pod', podDeletion],
 ];
 
-function simulateFault(scenario: Scenario, seed: number, corner: Corner | null): PodRestartRun {
-  const deployment = inCorner(scenario.deployment, corner);
-  const experiment = new Experiment(prepareScenario({ ...scenario, deployment }), seed);
-  const isWriting = runUntilHealthy(experiment, scenario.clients[0]!);
-  const run = experiment.simulation.document();
-  const scriptAssumptions = scriptAssumptionsOf(experiment.simulation.cluster.world);
+function simulateFault(base: PreparedRun, fault: Fault, seed: number, corner: Corner | null): PodRestartRun {
+  const { scenario } = base;
+  const { prepared } = singleFaultRun(base, { fault, corner }, seed, true);
+  const simulation = new Experiment(prepared, seed).runUntilSteady();
+  const { cluster } = simulation;
+  const run = simulation.document();
+  const scriptAssumptions = scriptAssumptionsOf(cluster.world);
   const [promotion] = promotionsOf(run);
   return {
     seed,
@@ -78,8 +82,10 @@ function simulateFault(scenario: Scenario, seed: number, corner: Corner | null):
     lostWrites: lostWritesOf(run.clients),
     splitBrainMs: splitBrainMs(run),
     hasLostData: hasLostEarlierWrites(run.clients, 0),
-    isWriting,
-    problem: describeUnhealthyState(experiment.simulation.said, scenario.deployment),
+    isWriting: writeRecordsOf(cluster, scenario.clients[0]!).some((each) =>
+      hasRecentAck(cluster, each, SECOND_US),
+    ),
+    problem: describeUnhealthyState(simulation.said, scenario.deployment),
     durationMs: run.durationMs,
     ...(scriptAssumptions.length > 0 && { scriptAssumptions }),
   };
@@ -92,15 +98,12 @@ export function simulatePodRestarts({ scenario, isDeployment }: PreparedRun, see
   return failoverTestPlansOf(deployment).flatMap(({ group: { master }, client }) =>
     FAULTS.map(([kind, faultOn]) => {
       const fault = faultOn([master]);
-      const faulty = {
-        ...scenario,
-        clients: clients.filter(({ name }) => name === client),
-        timeline: beginAt(fault, 0),
-        durationUs: 1000 * podRestartMs(fault, deployment),
-      };
+      const base = prepareScenario({ ...scenario, clients: clients.filter(({ name }) => name === client) });
       const runs = [
-        ...Array.from({ length: POD_RESTART_RUNS }, (_, index) => simulateFault(faulty, seed + index, null)),
-        ...cornersOf(deployment).map((corner) => simulateFault(faulty, seed, corner)),
+        ...Array.from({ length: POD_RESTART_RUNS }, (_, index) =>
+          simulateFault(base, fault, seed + index, null),
+        ),
+        ...cornersOf(deployment).map((corner) => simulateFault(base, fault, seed, corner)),
       ];
       return { kind, master, runs, isLossAllowed: allowsDataLoss(deployment) };
     }),

@@ -6,7 +6,6 @@ import { type RefusalsOfKind, refusalsByKind } from '../../domain/runResult/refu
 import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { runDocumentSchema } from '../../input/runResults/explainableRun.ts';
-import { interchangeableNodes } from './interchangeableNodes.ts';
 import type { ObservedClient, ObservedRun, Refusals } from './observedRun.ts';
 
 /** Schema of the parts of a run result that are compared; all other fields are ignored. */
@@ -17,6 +16,22 @@ export const comparedDocumentSchema = runDocumentSchema
 export type ComparedDocument = z.infer<typeof comparedDocumentSchema>;
 type Client = ComparedDocument['clients'][number];
 type FinalView = ComparedDocument['final'][number];
+
+/**
+ * Maps each node to its label in a comparison. Nodes that have the same configuration and appear in neither
+ * the timeline nor the clients share a label such as `r2/r3`; any other node keeps its name.
+ */
+function interchangeableNodes({ deployment, timeline, clients }: Scenario): Map<string, string> {
+  const referencesJson = JSON.stringify([timeline, clients]);
+  const groups = new Map<string, string[]>();
+  for (const { name, config } of [...deployment.redis, ...deployment.sentinels]) {
+    const key = referencesJson.includes(`"${name}"`) ? name : JSON.stringify(config);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [name]);
+    else group.push(name);
+  }
+  return new Map([...groups.values()].flatMap((names) => names.map((name) => [name, names.join('/')])));
+}
 
 /**
  * Normalises the run results of one scenario for comparison. Times are rounded down to whole milliseconds, as

@@ -1,10 +1,11 @@
 /** The conclusion of a study: its decision, and the sentences that state it. */
+
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
-import { capitalize, formatList, pluralize } from '../../util/text/format.ts';
+import { capitalize, formatList, formatNumber, pluralize } from '../../util/text/format.ts';
 import { formatYearlyCount, formatYearlyDuration } from '../../util/text/formatEstimates.ts';
-import { changesText } from './changeTexts.ts';
+import { changesText, downtimeText } from './changeTexts.ts';
 import { standardName } from './dimensions.ts';
-import { drawbacksOf } from './drawbacks.ts';
+import { quantileEstimate } from './evaluateRequirement.ts';
 import { sensitivityText } from './sensitivity.ts';
 import { adviceOf, cellOf, titleOf, valuesOf } from './settingValues.ts';
 import { runCountOf, type SampledVariant, type StudyStatistics } from './statistics.ts';
@@ -121,6 +122,31 @@ function decisionText(stats: StudyStatistics, best: SampledVariant, decision: De
   const subject =
     others.length === 1 ? 'the alternative is not' : `none of the ${others.length} alternatives is`;
   return [`keep the current configuration: ${subject} measurably better.`];
+}
+
+/** The pause and partition figures come from few runs, so only a difference of this factor counts. */
+const CLEAR_FACTOR = 1.25;
+
+/** One clause for each figure of a single fault in which `chosen` does worse than `other`. Yearly figures hide these. */
+function drawbacksOf(stats: StudyStatistics, chosen: SampledVariant, other: SampledVariant): string[] {
+  const clauses: string[] = [];
+  const [crash, otherCrash] = [chosen, other].map((candidate) =>
+    quantileEstimate(stats.crashSample(candidate)?.downtimes ?? [], 50),
+  );
+  if (crash && otherCrash && otherCrash.high !== null && crash.low > otherCrash.high)
+    clauses.push(
+      `a master crash stops writes for ${downtimeText(crash.value)} instead of ${downtimeText(otherCrash.value)}`,
+    );
+  if (chosen.singleFaults === undefined || other.singleFaults === undefined) return clauses;
+  const { longestPauseMs: pauseMs, partitionLostWrites: lost } = chosen.singleFaults;
+  const { longestPauseMs: otherPauseMs, partitionLostWrites: otherLost } = other.singleFaults;
+  if (pauseMs !== null && otherPauseMs !== null && otherPauseMs > CLEAR_FACTOR * pauseMs)
+    clauses.push(
+      `a pause starts a failover after ${downtimeText(pauseMs)} instead of ${downtimeText(otherPauseMs)}`,
+    );
+  if (lost > CLEAR_FACTOR * otherLost + 1)
+    clauses.push(`a partition loses ${formatNumber(lost)} writes instead of ${formatNumber(otherLost)}`);
+  return clauses;
 }
 
 /** What a change makes worse, or what keeping the current configuration gives up. */

@@ -3,18 +3,24 @@
  * machine can reuse most runs.
  */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
 import { createMirrorKey } from '../../experiment/runner/mirrorImages.ts';
 import type { SampledOutcome } from '../../experiment/runner/nearLimit.ts';
-import { type PlannedRun, sampleRuns } from '../../experiment/runner/sampleRuns.ts';
+import {
+  outcomesDiffer,
+  type PlannedRun,
+  type SampleSize,
+  sampleRuns,
+} from '../../experiment/runner/sampleRuns.ts';
 import { memoize } from '../../util/memoize.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { type Failure, failureInjectionOf, type Topology } from './failures.ts';
 import { type FailureTask, serializeScenario, survivalScenarioOf } from './failureTask.ts';
-import { createSizeRule, PILOT_SEEDS, type SampleGoal } from './sampleSizes.ts';
 import type { FailureResult } from './survivalRows.ts';
-import { type SurvivalSummary, summarizeOutcomes } from './survivalSummary.ts';
+import { behaviorOf } from './survivalRows.ts';
+import { isRunSurvived, type SurvivalSummary, summarizeOutcomes } from './survivalSummary.ts';
 import { analyzeSurvivors } from './survivors.ts';
 
 export interface SurviveOptions {
@@ -64,6 +70,33 @@ function outageReasonOf(
   return isOldMasterAlive && why !== null
     ? `The client stays on the old master, which refuses writes. ${why}`
     : why;
+}
+
+const PILOT_SEEDS = 3;
+
+interface SampleGoal {
+  /** The most runs that a failure gets. */
+  readonly runs: number;
+  /** Set if the caller only asks whether each failure is survived, which one fatal run answers. */
+  readonly stopsAtFatalRun?: true;
+}
+
+/** How many seeds each failure of `survive` gets. */
+function createSizeRule(
+  deployment: Deployment,
+  { stopsAtFatalRun }: SampleGoal,
+  isAdaptive: boolean,
+): (outcomes: readonly SampledOutcome[], failure: Failure) => SampleSize {
+  const kindOf = (outcome: SampledOutcome) => behaviorOf(summarizeOutcomes([outcome], true, deployment));
+  return (outcomes, { parts }) => {
+    const isFatal = outcomes.every((outcome) => !isRunSurvived(outcome, deployment));
+    if (stopsAtFatalRun && isFatal) return 'pilot';
+    // Single failures decide the verdict, and no pilot run rules out that a later seed is fatal.
+    if (!isAdaptive || parts.length === 1 || outcomesDiffer(outcomes, kindOf)) return 'full';
+    if (isFatal || !outcomes.some(({ isNearLimit }) => isNearLimit)) return 'pilot';
+    // A candidate change has few seeds anyway, and one missed failure can decide whether it is suggested.
+    return stopsAtFatalRun ? 'full' : 'shared';
+  };
 }
 
 export class FailureRunner {

@@ -14,7 +14,6 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from './hostPlaceholders.ts';
-import { sentinelErrorForVersion } from './legacySentinelErrors.ts';
 import { applyRedisLines } from './redisConf.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
@@ -57,6 +56,28 @@ function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
     );
   }
   return '';
+}
+
+const ADDRESS_ERROR = /^(?:Duplicate (?:hostname|runid)|Invalid port number)/;
+const LEGACY_MONITOR_ERRORS: Readonly<Record<string, string>> = {
+  'Duplicate master name.': 'Duplicated master name.',
+  'Invalid port number.': 'Invalid port number',
+};
+
+/**
+ * Translates `error`, the message of Redis 7.0.15 for a `sentinel <directive> ...` line, into the wording of
+ * `version`.
+ */
+function sentinelErrorForVersion(
+  error: string,
+  directive: string,
+  version: ServerVersion | undefined,
+): string {
+  if (isVersionAtLeast(version, '6.2')) return error;
+  if (directive === 'monitor') return LEGACY_MONITOR_ERRORS[error] ?? error;
+  if (!ADDRESS_ERROR.test(error)) return error;
+  const replica = isVersionAtLeast(version, '5.0') ? 'replica' : 'slave';
+  return `Wrong hostname or port for ${directive === 'known-sentinel' ? 'sentinel' : replica}.`;
 }
 
 function reportRefusal(

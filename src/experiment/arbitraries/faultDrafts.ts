@@ -1,10 +1,4 @@
-/**
- * Fault drafts: faults as plain numbers that do not depend on a deployment, so they shrink independently of
- * it.
- */
-import fc from 'fast-check';
 import { FAULT_KINDS, type FaultKind, type GeneratedPrecondition } from './faultKinds.ts';
-import { timeMsArbitrary } from './times.ts';
 
 /**
  * The numbers that define one fault; all shrink towards 0. `pick` selects the kind, `node` and `other` the
@@ -36,6 +30,13 @@ export const MAX_FAULT_MS = 25_000;
 const MAX_PICK = 9999;
 /** Generated more often than other kinds, because most properties concern what follows a master crash. */
 const FAVORED_KIND: FaultKind = 'kill-master';
+
+/** A time from 0 to `maxMs` that shrinks to whole seconds, then to zero. */
+function timeMsArbitrary(maxMs: number): fc.Arbitrary<number> {
+  return fc
+    .tuple(fc.oneof(fc.constant(0), fc.nat(999)), fc.nat(Math.floor(maxMs / 1000)))
+    .map(([ms, seconds]) => Math.min(maxMs, seconds * 1000 + ms));
+}
 
 function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
   // After each successful shrink, fast-check retries the earlier fields, so the fields that are hardest to

@@ -3,7 +3,7 @@
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { toleratedOutageMs } from '../../simulation/run/builtInChecks.ts';
 import type { Fault } from './catalogue.ts';
-import { podRepairMs } from './podFaults.ts';
+import { isRepairedByKubernetes, podRepairMs } from './podFaults.ts';
 
 /** Time for an election, and for all replicas to switch to the new master. */
 const FAILOVER_MARGIN_MS = 20_000;
@@ -25,7 +25,7 @@ export function longFaultMs(deployment: Deployment, isExtended: boolean): number
 }
 
 /** What Kubernetes repairs by itself has no duration, but may need this time for a failover. */
-export function selfRepairingFaultMs(deployment: Deployment, isExtended: boolean): number {
+function selfRepairingFaultMs(deployment: Deployment, isExtended: boolean): number {
   const extraMs = isExtended ? retryMs(deployment) : 0;
   return Math.min(MAX_FAULT_MS, maxMasterSetting(deployment, 'downAfterMs') + extraMs);
 }
@@ -40,4 +40,10 @@ export function recoveryMs(fault: Fault, deployment: Deployment, isExtended: boo
     ? Math.max(EXTENDED_RECOVERY_MS, retryMs(deployment) + RECOVERY_MS)
     : RECOVERY_MS;
   return 1000 * Math.ceil(podRepairMs(fault, deployment) / 1000) + afterRepairMs;
+}
+
+/** The time from the start of a fault, which lasts `forMs` unless Kubernetes repairs it, to the end of its run. */
+export function faultRunMs(fault: Fault, forMs: number, deployment: Deployment, isExtended: boolean): number {
+  const faultMs = isRepairedByKubernetes(fault) ? selfRepairingFaultMs(deployment, isExtended) : forMs;
+  return faultMs + recoveryMs(fault, deployment, isExtended);
 }

@@ -65,3 +65,6 @@ export function isRepairedByKubernetes({ begin, end }: Fault): boolean {
 export function podRepairMs({ begin }: Pick<Fault, 'begin'>, { kubernetes }: Deployment): number {
   return kubernetes === undefined ? 0 : Math.max(0, ...begin.map((action) => repairMs(action, kubernetes)));
 }
+
+/** The seeds of a container crash or pod deletion. The new pod races with down-after, so one would hide the other outcome. */
+export const POD_RESTART_RUNS = 5;

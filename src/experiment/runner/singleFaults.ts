@@ -13,9 +13,8 @@ import {
 } from '../../simulation/run/masterGroups.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { RESTART_MS } from '../faults/catalogue.ts';
-import { longFaultMs, recoveryMs, selfRepairingFaultMs, shortFaultMs } from '../faults/faultDurations.ts';
+import { faultRunMs, longFaultMs, shortFaultMs } from '../faults/faultDurations.ts';
 import { listSingleFaults, type SingleFault } from '../faults/faultList.ts';
-import { isRepairedByKubernetes } from '../faults/podFaults.ts';
 import { during } from '../faults/schedule.ts';
 import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
 
@@ -184,7 +183,14 @@ function afterFailover(scenario: Scenario, failover: FirstFailover): Scenario {
 /** The run of a case. `isExtended` leaves time for a second failover attempt. */
 export function singleFaultRun(
   base: PreparedRun,
-  { fault, shortMs, failover, isAfterFailover, corner, atUs }: SingleFaultCase,
+  {
+    fault,
+    shortMs,
+    failover,
+    isAfterFailover,
+    corner,
+    atUs = 0,
+  }: Pick<SingleFaultCase, 'fault' | 'corner'> & Partial<SingleFaultCase>,
   seed: number,
   isExtended: boolean,
 ): ArbitraryRun {
@@ -194,12 +200,11 @@ export function singleFaultRun(
     ? afterFailover(scenario, failover!)
     : { ...scenario, timeline: failover?.timeline.filter(({ atUs }) => atUs < 0) ?? [] };
   const forMs = shortMs ?? longFaultMs(deployment, isExtended);
-  const faultMs = isRepairedByKubernetes(fault) ? selfRepairingFaultMs(deployment, isExtended) : forMs;
   const faulty: Scenario = {
     ...before,
     deployment: inCorner(deployment, corner),
     timeline: [...before.timeline, ...during(fault, atUs, 1000 * forMs)],
-    durationUs: atUs + 1000 * (faultMs + recoveryMs(fault, deployment, isExtended)),
+    durationUs: atUs + 1000 * faultRunMs(fault, forMs, deployment, isExtended),
   };
   return {
     prepared: { path: base.path, isDeployment: false, scenario: faulty },

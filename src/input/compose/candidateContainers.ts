@@ -3,14 +3,13 @@
 import { isBitnamiVariable } from '../../containers/bitnami/bitnamiImage.ts';
 import type { Container } from '../../containers/container.ts';
 import type { Image } from '../../containers/image.ts';
-import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { addError, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 import type { ComposeService } from './composeProject.ts';
 import { containerOf } from './containerSpec.ts';
 import { mayWriteFor, mayWriteTo } from './imageContents.ts';
 import { maySendSettings, mayStartServer } from './mayStartServer.ts';
-import { reportMissingProgram } from './missingProgram.ts';
 import { looksLikeSentinel, looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
 import { type ImageBuilds, imageOf } from './serviceImages.ts';
@@ -59,6 +58,35 @@ function withRestartTrial(
       (mount.source === null || pathKind(mount.source) !== 'file'),
   );
   return sharesFolder && looksLikeSentinel(service) ? { ...container, trialVariables: [] } : container;
+}
+
+/**
+ * Matches names that look like a server binary. The official image has no such programs except
+ * `KNOWN_PROGRAM`.
+ */
+const SERVER_LIKE_PROGRAM = /^(?:(?:redis|valkey)[\w-]*|[\w-]+-(?:server|sentinel))$/i;
+const KNOWN_PROGRAM =
+  /^(?:redis|valkey)-(?:server|sentinel|cli|benchmark|check-aof|check-rdb)$|^redis-stack(?:-server)?$/;
+
+/** Reports a server binary that the image lacks, and returns true if so. `args` is the entry point followed by the command. */
+function reportMissingProgram(
+  { name, image: imageName, command, entrypoint, at }: ComposeService,
+  { vendor, server, steps }: Image,
+  args: readonly string[],
+  problems: Problems,
+): boolean {
+  if (vendor !== 'official' || steps.length > 0) return false;
+  const commandArgs = args[0] === 'docker-entrypoint.sh' ? args.slice(1) : args;
+  const [program = ''] = commandArgs;
+  if (!SERVER_LIKE_PROGRAM.test(program) || KNOWN_PROGRAM.test(program)) return false;
+  const suggested = `${server?.product ?? 'redis'}-${/sentin/i.test(program) ? 'sentinel' : 'server'}`;
+  const text = `${name} does not start: the image ${imageName} has no program ${program}`;
+  addError(problems, (command ?? entrypoint)?.at ?? at, text, {
+    found: commandArgs.join(' '),
+    expected: 'a program that the image contains',
+    hint: `use ${suggested}`,
+  });
+  return true;
 }
 
 /**

@@ -4,7 +4,9 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import { hasUnfixableErrors } from '../../domain/deployment/assumedFixes.ts';
+import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { LIMITS } from '../../util/limits.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
@@ -16,22 +18,42 @@ import {
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { isComplete, monitorsAnyServer } from './completeness.ts';
-import type { ComposeProject } from './composeProject.ts';
+import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
 import { isOverlayOf } from './overlayFiles.ts';
 import { findDefaultComposeFile, listRedisComposeFiles } from './parser/findFiles.ts';
 import { findMachineFiles, formOneCluster, mergeMachines, usesHostNetwork } from './perMachineProjects.ts';
 import { assertProfilesExist, withBestProfiles } from './profileChoice.ts';
-import { assertProjectSize } from './projectSize.ts';
 import { type ComposeDeployment, readNodes } from './readNodes.ts';
 import { type ProjectOptions, readProject } from './readProject.ts';
 import { type CommandOverrides, readCommandOverrides, withSettings } from './sentinelsimExtension.ts';
+import { looksLikeServer } from './serverHeuristics.ts';
+import { serviceArgs } from './serviceArgs.ts';
 
 /** A parsed project whose containers have not been emulated yet. */
 interface ParsedProject {
   readonly project: ComposeProject;
   readonly overrides: CommandOverrides;
   readonly problems: Problems;
+}
+
+function assertContainers(services: readonly ComposeService[], limit: number, things: string): void {
+  const containers = services.reduce((sum, { count }) => sum + count, 0);
+  assertAtMost(containers, limit, things, () => services.reduce((a, b) => (b.count > a.count ? b : a)).at);
+}
+
+function looksLikeSentinel(service: ComposeService): boolean {
+  return /(redis|valkey)-sentinel(?![\w-])|--sentinel\b/.test(
+    [service.image, ...serviceArgs(service)].join(' '),
+  );
+}
+
+/** Precedes the slow emulation of startups. Nodes that names and commands do not reveal are counted after the startup. */
+function assertProjectSize(services: readonly ComposeService[]): void {
+  const servers = services.filter(looksLikeServer);
+  assertContainers(services, LIMITS.projectContainers, 'containers');
+  assertContainers(servers, LIMITS.nodes, 'Redis and Sentinel containers');
+  assertContainers(servers.filter(looksLikeSentinel), LIMITS.sentinels, 'Sentinels');
 }
 
 function parseProject(

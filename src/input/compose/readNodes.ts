@@ -8,8 +8,9 @@ import type { StartedServer, StartResult } from '../../containers/container.ts';
 import { startContainers } from '../../containers/start.ts';
 import { withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { addLimit, hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { addLimit, addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
+import { pluralize } from '../../util/text/format.ts';
 import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
 import { type ContainerCandidate, candidateOf, withoutSetupJobs } from './candidateContainers.ts';
@@ -27,10 +28,10 @@ import {
   warnOfDesktopHostnames,
   warnOfShadowedHostnames,
 } from './extraHosts.ts';
-import { noteGlobalMode } from './globalModeNote.ts';
 import { withIntendedAddresses } from './intendedAddresses.ts';
 import { intendedServers } from './mendedStarts.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';
+import { findGlobalMode } from './parser/countAndStopGrace.ts';
 import { reportPortConflicts } from './portConflicts.ts';
 import { referencedHosts } from './referencedHosts.ts';
 import { findRemoteAddresses } from './remoteAddresses.ts';
@@ -89,6 +90,23 @@ interface CollectedNodes {
 /** Whether the container only sends commands to servers, so that it needs none of its own. */
 function isJob({ onlyConfigures }: ContainerCandidate, { failure, configures }: StartResult): boolean {
   return onlyConfigures === true || (failure?.why === 'ended' && failure.status === 0 && configures === true);
+}
+
+/**
+ * `deploy.mode: global` runs one container per swarm machine, and Compose files do not state their number. Notes the
+ * assumed count, for a service that runs a Redis server or Sentinel.
+ */
+function noteGlobalMode({ name, count, yaml }: ComposeService, problems: Problems): void {
+  const mode = findGlobalMode(yaml);
+  if (mode === undefined) return;
+  addNote(
+    problems,
+    mode.at,
+    `${name} runs on every swarm host (mode: global). The simulation assumes ${pluralize(count, 'host')}`,
+    {
+      hint: `change the count with an override file (-f) that contains services: { ${name}: { scale: 5 } }`,
+    },
+  );
 }
 
 function collect(

@@ -9,13 +9,13 @@ import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/kubernetes.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
-import { countAt, field, textAt } from './fields.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { countAt, field, listAt, matchesSelector, textAt } from './fields.ts';
 import { isOrdered, type StartedPod, terminationGraceMs } from './firstStart.ts';
 import { checkHostnames } from './hostnameChecks.ts';
 import { readBlockedTraffic } from './networkPolicies.ts';
 import type { Manifests } from './objects.ts';
 import { type PlannedPod, runningContainersOf, subdomainOf } from './pods.ts';
-import { antiAffinityOf, unreachableTolerationOf } from './scheduling.ts';
 import { readBudgets } from './services.ts';
 
 const namesOf = ({ nodes }: StartedPod) => nodes.map(({ draft }) => draft.node.name);
@@ -25,6 +25,49 @@ function containerNamesOf({ workload, spec }: PlannedPod): string[] {
   const annotations = field(workload.root, 'spec', 'template', 'metadata', 'annotations');
   const preferred = textAt(annotations, 'kubectl.kubernetes.io/default-container');
   return names.toSorted((a, b) => Number(b === preferred) - Number(a === preferred));
+}
+
+function antiAffinityOf({ spec, labels }: PlannedPod): Workload['antiAffinity'] {
+  const selectsItself = (term: YamlNode | undefined) => matchesSelector(field(term, 'labelSelector'), labels);
+  const rules = field(spec, 'affinity', 'podAntiAffinity');
+  const spread = listAt(spec, 'topologySpreadConstraints').filter(selectsItself);
+  const isStrict = (each: YamlNode) =>
+    textAt(each, 'whenUnsatisfiable') !== 'ScheduleAnyway' && textAt(each, 'maxSkew') === '1';
+  // Two pods cannot use the same port of one node either.
+  const usesHostPort = runningContainersOf(spec).some((container) =>
+    listAt(container, 'ports').some(
+      (port) => field(port, 'hostPort') !== undefined || textAt(spec, 'hostNetwork') === 'true',
+    ),
+  );
+  if (
+    usesHostPort ||
+    listAt(rules, 'requiredDuringSchedulingIgnoredDuringExecution').some(selectsItself) ||
+    spread.some(isStrict)
+  )
+    return 'required';
+  const preferred = listAt(rules, 'preferredDuringSchedulingIgnoredDuringExecution');
+  return spread.length > 0 || preferred.some((each) => selectsItself(field(each, 'podAffinityTerm')))
+    ? 'preferred'
+    : 'none';
+}
+
+const UNREACHABLE_TAINT = 'node.kubernetes.io/unreachable';
+
+/** Kubernetes adds its default only if no toleration names the taint. The first one that matches counts. */
+function unreachableTolerationOf(
+  { spec }: PlannedPod,
+  problems: Problems,
+): Workload['unreachableTolerationMs'] {
+  const named = listAt(spec, 'tolerations').filter(
+    (each) =>
+      (textAt(each, 'key') || UNREACHABLE_TAINT) === UNREACHABLE_TAINT &&
+      (textAt(each, 'effect') || 'NoExecute') === 'NoExecute',
+  );
+  if (named.length === 0) return undefined;
+  const matching = named.find((each) => textAt(each, 'operator') === 'Exists' || !textAt(each, 'value'));
+  if (matching === undefined || textAt(matching, 'tolerationSeconds')?.startsWith('-')) return 0;
+  if (field(matching, 'tolerationSeconds') === undefined) return null;
+  return 1000 * countAt(matching, 'tolerationSeconds', 0, problems);
 }
 
 function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {

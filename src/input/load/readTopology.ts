@@ -11,17 +11,27 @@ import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { readPlacement, reportDuplicateName } from '../../domain/deployment/hostGroups.ts';
 import { proxiesWithTls, sentinelWithTls } from '../../domain/deployment/legacyTls.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
+import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
-import { hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
-import { child, entriesOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { readFrontends } from '../../domain/haproxy/readFrontends.ts';
+import { splitAddress, splitCfgLines } from '../../domain/haproxy/sections.ts';
+import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
+import {
+  child,
+  childText,
+  entriesOf,
+  itemsOf,
+  type YamlEntry,
+  type YamlNode,
+} from '../../util/parsing/yamlTree.ts';
+import { findNode } from '../haproxy/readProxies.ts';
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import { readAllowKey } from '../lint/readAllowed.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { hasPortClash } from './tlsFiles.ts';
 import { type ContainerSettings, readContainers } from './topologyContainers.ts';
-import { readTopologyProxies } from './topologyProxies.ts';
 import { readTopologyScripts } from './topologyScripts.ts';
 import { readWiring } from './topologyWiring.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
@@ -107,6 +117,46 @@ export function readTopologyDraft(
   reportUncertainStarts(unchecked, child(node, 'containers') !== undefined);
   const draft = checkStructure({ ...unchecked, ...siteFields }, sentinelsRead, needsSentinels);
   return { draft, boxes };
+}
+
+/** Reads and writes `topology.proxies` of a scenario file. */
+function readTopologyProxies(
+  node: YamlNode | undefined,
+  draft: DeploymentDraft,
+): Pick<Deployment, 'proxies'> {
+  const proxies = entriesOf(node).flatMap(([name, entry]): ProxyFrontend[] => {
+    const { keyAt, value } = entry;
+    const listed = entriesOf(child(value, 'instances')).map(([instance]) => ({
+      name: instance,
+      machine: childText(child(value, 'instances')!, instance)!,
+    }));
+    const instances = listed.length > 0 ? listed : [{ name, machine: name }];
+    const taken = [...draft.redis, ...draft.sentinels].map((each) => each.node.name);
+    for (const each of new Set([name, ...instances.map((instance) => instance.name)]))
+      if (taken.includes(each)) reportDuplicateName(entry, each, draft.problems);
+    const lines = splitCfgLines(
+      itemsOf(child(value, 'config')).filter((item) => item.kind === 'scalar'),
+      {},
+    );
+    const { machine } = instances[0]!;
+    const frontends = readFrontends(lines, (endpoint) => findNode(draft, endpoint, machine), draft.problems);
+    if (frontends.length !== 1) {
+      addError(
+        draft.problems,
+        keyAt,
+        `the proxy ${name} has ${frontends.length} frontends that can be simulated`,
+        {
+          expected: 'one frontend or listen section, whose servers are Redis nodes of the topology',
+        },
+      );
+      return [];
+    }
+    const { host, port } = splitAddress(childText(value, 'address') ?? machine);
+    return [
+      { ...frontends[0]!, name, instances, endpoint: { host, port: port ?? frontends[0]!.config.port } },
+    ];
+  });
+  return proxies.length === 0 ? {} : { proxies };
 }
 
 /** Reads and validates the topology. */

@@ -30,11 +30,6 @@ export interface LogLine {
 const MAX_TEXT_LENGTH = 2048;
 const MAX_NESTING = 4;
 
-/** The first line in `raw` that has a valid Redis timestamp, or null. */
-export function parseLogLine(raw: string): LogLine | null {
-  return parseLogLines(raw, null).find(({ isStamped }) => isStamped) ?? null;
-}
-
 /** The log lines in one line of input: several if they were joined, or if it is an export. */
 export function parseLogLines(raw: string, header: TableHeader | null): LogLine[] {
   const text = withoutMarkup(raw);

@@ -4,14 +4,13 @@ import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { frontendsForWrites } from '../../domain/deployment/proxy.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { formatExactMs } from '../../util/text/format.ts';
-import { clientSteps } from './clientSteps.ts';
 import { type FailoverTestPlan, failoverTestPlansOf } from './failoverTestPlans.ts';
-import type { MasterVerdict } from './failoverTestVerdicts.ts';
+import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
 import { MasterFailoverTest } from './masterFailoverTest.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
@@ -106,6 +105,42 @@ export function proxyClients({ deployment: { proxies = [], redis } }: Scenario):
     writeUs: WRITE_US,
     ...assumedCredentials(redis.find(({ name }) => name === proxy.server)!.config),
   }));
+}
+
+/** Writes must succeed for this long at the end of the test, so that a client whose writes only partly fail is noticed. */
+const STEADY_MS = 2000;
+
+function writeProblemOf(
+  { acked, gaps, refusedAt }: RunClient,
+  { group, backAt, endAt }: FailoverTestPlan,
+): string | null {
+  if (acked === 0) return 'no write succeeds';
+  const failsAtEnd =
+    gaps.some(([from, to]) => from < endAt - STEADY_MS && to >= endAt) ||
+    Object.values(refusedAt).some(([, lastAt]) => lastAt > endAt - STEADY_MS && lastAt <= endAt);
+  if (failsAtEnd) return 'writes keep failing after the failover';
+  return gaps.some(([from, to]) => from < backAt && to > backAt)
+    ? `writes fail until ${group.master} is back`
+    : null;
+}
+
+/** One step for each proxy of the group, and one for the test's own client if that cannot write. */
+function clientSteps(
+  clients: readonly RunClient[],
+  plan: FailoverTestPlan,
+  proxyClients: readonly { readonly name: string; readonly proxy: string }[],
+): StepVerdict[] {
+  const stepFor = (clientName: string, text: string): StepVerdict[] =>
+    clients
+      .filter(({ name }) => name === clientName)
+      .map((client) => writeProblemOf(client, plan))
+      .map((problem) => ({ text, verdict: problem === null, detail: problem ?? '' }));
+  return [
+    ...stepFor(plan.client, 'writes resume on the new master').filter(({ verdict }) => !verdict),
+    ...proxyClients.flatMap(({ name, proxy }) =>
+      stepFor(name, `writes resume through HAProxy (${proxy})`).map((step) => ({ ...step, proxy })),
+    ),
+  ];
 }
 
 /** Observes a simulation of the built-in failover test and evaluates its steps. */

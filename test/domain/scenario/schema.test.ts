@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { scenarioJsonSchema } from '../../../src/input/load/jsonSchema.ts';
+import { scenarioJsonSchema } from '../../../scripts/scenarios/jsonSchema.ts';
 import {
   describeInvalidDuration,
   parseDuration,

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
-import { reportText } from '../../../src/commands/run/report/runReport.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { configuredMastersOf } from '../../../src/simulation/run/masterGroups.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
+import { reportText } from '../../commands/run/report/reportText.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
 
 const FOLDER = 'test/deployments';

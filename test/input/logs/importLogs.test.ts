@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { explainDocument } from '../../../src/analysis/explain/explain.ts';
-import { reportText } from '../../../src/commands/run/report/runReport.ts';
 import { type ImportOptions, importLogs } from '../../../src/input/logs/importLogs.ts';
 import type { LogFile } from '../../../src/input/logs/textLines.ts';
 import { explainableRun, runDocumentSchema } from '../../../src/input/runResults/explainableRun.ts';
+import { reportText } from '../../commands/run/report/reportText.ts';
 
 const FIXTURES = 'test/input/logs/fixtures';
 

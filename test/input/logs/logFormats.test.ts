@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { importLogs } from '../../../src/input/logs/importLogs.ts';
-import { parseLogLine } from '../../../src/input/logs/logLine.ts';
+import { parseLogLines } from '../../../src/input/logs/logLine.ts';
+
+const parseLogLine = (raw) => parseLogLines(raw, null).find(({ isStamped }) => isStamped) ?? null;
 
 const SDOWN = '1:X 12 Jan 2026 10:00:00.123 # +sdown master mymaster 10.0.0.2 6379';
 

@@ -1,5 +1,5 @@
 /**
- * Checks that each mutant in scripts/mutants still applies to the models, and that docs/contributing/mutants.md records
+ * Checks that each mutant in scripts/mutants still applies to the models, and that verdicts.json records
  * its outcome.
  */
 import { readFileSync } from 'node:fs';
@@ -9,11 +9,11 @@ import { catalogue } from '../../../properties/catalogue.ts';
 import { MUTANTS } from '../../../scripts/mutants/allMutants.ts';
 import { applyMutant, readMutatedFile } from '../../../scripts/mutants/applyMutant.ts';
 import { MIN_CAUGHT_FRACTION } from '../../../scripts/mutants/outcome.ts';
-import { isSurvivor, readVerdicts, withOutcomes } from '../../../scripts/mutants/resultsTable.ts';
+import { formatScores, isSurvivor, readVerdicts } from '../../../scripts/mutants/savedVerdicts.ts';
 import { SURVIVOR_EXPLANATIONS } from '../../../scripts/mutants/survivorExplanations.ts';
 
 const page = readFileSync('docs/contributing/mutants.md', 'utf8');
-const verdicts = readVerdicts(page);
+const verdicts = readVerdicts();
 
 test.each(MUTANTS)(
   '$id: its search text occurs exactly once, and the mutated file still parses',
@@ -45,10 +45,10 @@ describe('the mutant list', () => {
   });
 });
 
-describe('the table in docs/contributing/mutants.md', () => {
-  test('has a row for each mutant, exactly as the script writes it', () => {
+describe('verdicts.json', () => {
+  test('has a row for each mutant, and the docs give its total', () => {
     expect([...verdicts.keys()]).toEqual(MUTANTS.map(({ id }) => id));
-    expect(withOutcomes(page, [])).toBe(page);
+    expect(page).toContain(formatScores([...verdicts.values()]));
   });
 
   test('at least 95 % are caught, and every survivor is explained', () => {

@@ -7,12 +7,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { explainDocument, explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
 import { explanationText } from '../../../src/cli/explanation/explanationText.ts';
-import { reportText } from '../../../src/commands/run/report/runReport.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
+import { reportText } from '../../commands/run/report/reportText.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const INHERITED = [

@@ -7,7 +7,8 @@ import { hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import { POD_RESTART_RUNS, podRestartMs } from '../../../experiment/runner/podRestartRun.ts';
+import { faultRunMs } from '../../../experiment/faults/faultDurations.ts';
+import { POD_RESTART_RUNS } from '../../../experiment/faults/podFaults.ts';
 import { ADVISED_MIN_READY_MS } from '../../../input/lint/rules/rollingUpdateTooFast.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import {
@@ -114,7 +115,7 @@ function podRestart(
     endsWhenHealthy: true,
     schedule: ({ master, deployment }) => {
       const fault = faultOn([master]);
-      return { timeline: beginAtMs(fault, 0), lastsMs: podRestartMs(fault, deployment) };
+      return { timeline: beginAtMs(fault, 0), lastsMs: faultRunMs(fault, 0, deployment, true) };
     },
     cost: (run, { master }) =>
       hasLostEarlierWrites(run.clients, 0) ? lostWritesCost(run, describe(master)) : null,
@@ -190,7 +191,7 @@ export const POD_OUTAGES = {
     remedy: withPatientRollout,
     schedule: ({ master, deployment }) => {
       const fault = faults.rollingUpdate([master]);
-      return { timeline: beginAtMs(fault, 0), lastsMs: podRestartMs(fault, deployment) };
+      return { timeline: beginAtMs(fault, 0), lastsMs: faultRunMs(fault, 0, deployment, true) };
     },
     cost: (run) => downtimeCost(run, 'a rolling update'),
   },

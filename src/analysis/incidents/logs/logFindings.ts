@@ -3,21 +3,21 @@
  * what is unknown. A missing line counts only where a log is known to be whole.
  */
 
-import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
+import { parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunEvent, RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
-import { formatList, formatNumber } from '../../../util/text/format.ts';
+import { groupBy } from '../../../util/sorted.ts';
+import { formatList, formatMs, formatNumber } from '../../../util/text/format.ts';
 import type { Evidence } from '../../explain/evidence.ts';
+import type { Finding } from '../../explain/explanation.ts';
 import { failoverFinding } from '../../explain/failoverFinding.ts';
 import type { Facts } from '../diagnosis/fact.ts';
 import { ask, type DraftFinding } from '../diagnosis/requests.ts';
 import { type LogIncident, logIncidentsOf } from './episodes.ts';
-import { eventSteps, hostOf } from './eventSteps.ts';
+import { eventStep, eventSteps, hostOf, timesText } from './eventSteps.ts';
 import { pingAdvice } from './incidentContext.ts';
 import { covers, isKnownCoordinated, type LogView } from './logView.ts';
-import { memberNotes } from './memberNotes.ts';
 import { leaderOf, observedFailoverFinding } from './observedFailover.ts';
-import { repeatedFailoverFindings } from './repeatedFailovers.ts';
 import { withReasonForSdown } from './sdownReason.ts';
 import { serverFindings } from './serverFindings.ts';
 import { unresolvedIncidentFindings } from './unresolvedIncident.ts';
@@ -66,6 +66,26 @@ function failoverFindingOf(
     `why ${failover.to} was selected. The replica-priority of each replica would narrow it down`,
   ];
   return { ...failoverFinding(evidence, failover, untilT), follows: [], unknown };
+}
+
+const isAbout = (type: 'slave' | 'sentinel') => (each: RunEvent) => parseInstance(each.message).type === type;
+
+/** `stillDown` are the `+sdown` events that no `-sdown` follows. */
+function memberNotes(events: readonly RunEvent[], stillDown: readonly RunEvent[]) {
+  const follows: string[] = [];
+  const unknown: string[] = [];
+  if (stillDown.some(isAbout('slave')))
+    follows.push(
+      'only a master gets +odown and a failover. A replica stays at +sdown, and that Sentinel does not promote it meanwhile',
+    );
+  const restart = events.findLast((each) => each.event === '+reboot' && isAbout('slave')(each));
+  if (restart !== undefined) {
+    follows.push('+reboot reports that a server has a new run ID. Sentinel itself restarts no server');
+    unknown.push(
+      `what restarted ${hostOf(restart)}. Its log would settle it: SIGTERM comes from a probe, a service manager or configuration management, and no last line points to a kill`,
+    );
+  }
+  return { follows, unknown };
 }
 
 /** What the Sentinels logged apart from incidents. Null if incidents are all there is. */
@@ -123,6 +143,42 @@ function otherEventsFinding(view: LogView, hasIncidents: boolean): DraftFinding 
           ]),
     ],
   };
+}
+
+const MIN_FAILOVERS = 3;
+const MAX_STEPS = 6;
+
+/** Counts in one Sentinel's log, because two logs may show one failover at different times. */
+function repeatedFailoverFindings(view: LogView, incidents: readonly LogIncident[]): Finding[] {
+  return [...groupBy(incidents, ({ master }) => master)].flatMap(([master, own]) => {
+    const switches = own.flatMap(({ episodes }) => {
+      const switched = episodes.filter(
+        ({ end, node }) => end === 'switched' && !view.extents.get(node)!.isMixed,
+      );
+      return [...groupBy(switched, ({ node }) => node).values()].map(([episode]) => episode!.events.at(-1)!);
+    });
+    const [most = []] = [...groupBy(switches, ({ node }) => node).values()].sort(
+      (a, b) => b.length - a.length,
+    );
+    if (most.length < MIN_FAILOVERS) return [];
+    most.sort((a, b) => a.t - b.t);
+    const [first, last] = [most[0]!, most.at(-1)!];
+    const within = view.isTimed ? ` in ${formatMs(last.t - first.t)}` : '';
+    return {
+      kind: 'repeated-failovers',
+      subject: master,
+      title: `${first.node} switched the master of ${master} ${timesText(view, first.node, most.length)}${within}, last to ${parseSwitch(last.message).to}`,
+      at: first.t,
+      until: last.t,
+      steps: most.slice(-MAX_STEPS).map((each) => eventStep(view, each)!),
+      ahead: null,
+      toChange: [],
+      follows: [],
+      unknown: [
+        'whether the failovers have one cause. The logs of the masters, and SLOWLOG GET and LATENCY DOCTOR on them, would show restarts and stalls longer than down-after-milliseconds',
+      ],
+    } satisfies Finding;
+  });
 }
 
 /** `hasCause` says that a known cause was found, so that the absence of a failover is no news. */

@@ -7,6 +7,7 @@ import { positionText } from '../../../cli/positionText.ts';
 import { SCREEN_LINES, verdictLines } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
+import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
 import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
 import { effectsOf } from '../../../domain/deployment/tradeOffs.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
@@ -18,7 +19,6 @@ import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { type FindingStyle, findingLines, headingLines, truncate } from './findingText.ts';
-import { singleFileFooter } from './singleFileFooter.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
 /** Findings that do not fit in full get one line each, up to this many. The rest are counted. */
@@ -87,6 +87,35 @@ function exploreCommands(findings: readonly LintFinding[], target: TargetArgs): 
     if (!commands.has(outcomes)) commands.set(outcomes, command);
   }
   return [...commands.values()].slice(0, MAX_EXPLORE_COMMANDS);
+}
+
+/** The rules that prevent a failover most often. They stand for the others where space is short. */
+const EXAMPLE_RULES = [
+  'master-not-found',
+  'quorum-unreachable',
+  'missing-auth-pass',
+  'no-replica',
+  'passwords-differ',
+];
+
+/** The footer of `check` for a single config file: what was not judged, and what was assumed. */
+function singleFileFooter(
+  { kind, server, notJudged }: SingleFileScope,
+  listsAll: boolean,
+  next: readonly string[],
+): string[] {
+  const listed = listsAll ? notJudged : notJudged.filter((id) => EXAMPLE_RULES.includes(id));
+  const rest = listsAll ? '' : ` and ${notJudged.length - listed.length} more (see --verbose)`;
+  const version = `${server.version.length === 0 ? 'the newest ' : ''}${formatVersion(server)}`;
+  return [
+    ...wrap(`Not judged, because one file does not settle them: ${listed.join(', ')}${rest}.`, PAGE_WIDTH),
+    '',
+    ...labelledRow('Assumes', [
+      `the file of one ${kind === 'sentinel' ? 'Sentinel' : 'server'}`,
+      `${version} (set it with --change server=redis:8.0)`,
+    ]),
+    ...nextRow(['sentinelsim check FOLDER (with the files of all nodes)', ...next]),
+  ];
 }
 
 /** `commands` replace the usual suggestion, which is to run `test`. */

@@ -13,6 +13,7 @@ import {
   promotedAfter,
 } from '../../../analysis/explain/eventContext.ts';
 import { deniedRightsOf } from '../../../analysis/explain/handoverSteps.ts';
+import { POD_ADDRESS_ADVICE } from '../../../domain/deployment/addressAdvice.ts';
 import { failoverTimeMs } from '../../../domain/metrics/runMetrics.ts';
 import { gapsOfAll, hasOpenOutage, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import { endsProcess, isPartition } from '../../../domain/runResult/actions/classifyActions.ts';
@@ -28,10 +29,10 @@ import {
   asLowerBound,
   capitalize,
   formatDowntime,
+  formatList,
   formatTimeRange,
   pluralize,
 } from '../../../util/text/format.ts';
-import { formerAddressNote } from './podNotes.ts';
 import {
   failoverWithoutSentinelNote,
   laggingReplicaPromotedNote,
@@ -249,6 +250,19 @@ function slowDetectionNote(context: EventContext): RunNote | null {
   return warning(
     `down-after-milliseconds ${sentinel.downAfterMs} accounts for most of the ${formatDowntime(tookMs)} that the failover took. ${LOWER_DOWN_AFTER_TRADE_OFF}`,
   );
+}
+
+/** Reports the replicas and Sentinels whose master, at the end, is an address that a replaced pod once had. */
+function formerAddressNote(context: EventContext): RunNote | null {
+  const { final } = context.document;
+  for (const { node: pod, message: address } of eventsOf(context, 'pod-removed')) {
+    const users = final.filter((view) => 'master' in view && view.master === address).map(({ node }) => node);
+    if (users.length === 0) continue;
+    return warning(
+      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there. Fix: ${POD_ADDRESS_ADVICE}`,
+    );
+  }
+  return null;
 }
 
 const NOTE_RULES: readonly NoteRule[] = [

@@ -27,11 +27,6 @@ import { configWarningsOf, warningsSection } from './warnings.ts';
 
 const LABEL_WIDTH = 10;
 
-/** The complete report, without a trailing newline. */
-export function reportText(document: RunDocument, context: ReportContext, options: ReportOptions): string {
-  return [...reportParagraphs(document, context, options)].join('\n\n');
-}
-
 /**
  * Yields the report's paragraphs lazily, so the verdict can be printed before the slower parts are computed.
  */

@@ -13,19 +13,21 @@ import {
   withKnownFailures,
 } from '../../../cli/screen.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
+import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
 import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { gapsEndingAfter, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { CheckStatus, KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
 import { isAccepted } from '../../../domain/verdict/verdict.ts';
+import { proxyClientName } from '../../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
-import { capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
+import { asLowerBound, capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { podFailureText } from './cornerTexts.ts';
 import { costTexts } from './keyFigures.ts';
 import { fixText, hasFailed, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
-import { proxyTexts } from './proxyOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { cautionsOf } from './warnings.ts';
@@ -94,6 +96,25 @@ export function scopeTexts(
   if (tests.length === 0 || !isAccepted(verdict)) return [];
   const faults = pluralize(tests.length + podRestarts.length, 'fault was', 'faults were');
   return [`Only ${faults} tried. sentinelsim test tries each fault on each node.`];
+}
+
+/** Describes what the built-in failover test costs a client that connects through HAProxy. */
+function proxyTexts(
+  run: RunDocument,
+  tests: readonly MasterVerdict[],
+  proxies: readonly ProxyFrontend[],
+): string[] {
+  return proxies.flatMap(({ name, server }) => {
+    const test = tests.find(({ servers }) => servers.includes(server));
+    const client = run.clients.find((each) => each.name === proxyClientName(name));
+    if (test === undefined || client === undefined) return [];
+    const subject = `Through HAProxy (${name})`;
+    if (client.acked === 0) return [`${subject} no write succeeds, even before the crash.`];
+    const gaps = gapsEndingAfter(client.gaps, test.crashAt).filter(([from]) => from < test.endAt);
+    const downtime = asLowerBound(formatDowntime(longestOutageMs.wholeGap(gaps)), client.hasOpenOutage);
+    const lost = client.lost === null ? '' : `, ${pluralize(client.lost.count, 'lost write')}`;
+    return [`${subject}: ${downtime} of write downtime${lost}.`];
+  });
 }
 
 export function runVerdictSection(

@@ -1,5 +1,6 @@
 /** Tools that start processes or wait: servers and wrappers, `timeout`, `sleep`, `date`. */
 
+import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import type { Invocation } from '../../container.ts';
 import { PROGRAM_NAMES } from '../../programs.ts';
 import { isListed, readOptions } from '../common/optionTable.ts';
@@ -11,7 +12,6 @@ import type { ShellProcess, ToolContext } from '../scriptHost.ts';
 import { inBusyboxOr, type Tool, type ToolEntry } from '../scriptHost.ts';
 import { runLibrary } from './libraryTools.ts';
 import { killByName } from './signals.ts';
-import { MULTIPLEXERS, sessionCommandOf } from './terminalMultiplexers.ts';
 import { headOrTail } from './textTools.ts';
 import { isBusybox, joinLines, withOptions } from './toolCalls.ts';
 
@@ -106,6 +106,26 @@ const haproxy: Tool = (args, context, process) =>
     invocationOf(['haproxy', ...args], context, process),
     process.isMain && process.isReplaced,
   );
+
+/** Matches the options that take a value. */
+const VALUE_OPTIONS: Readonly<Record<string, RegExp>> = {
+  tmux: /^-[a-z]*[scnteFxyLSf]$/,
+  screen: /^-[a-zA-Z]*[SctTeshp]$/,
+};
+
+const MULTIPLEXERS = Object.keys(VALUE_OPTIONS);
+
+/**
+ * The command that `tmux new -d -s name "redis-server ..."` runs in the session. Empty if the session is only
+ * an idle shell.
+ */
+function sessionCommandOf(multiplexer: string, args: readonly string[]): string {
+  const words = args.filter(
+    (word, index) => !word.startsWith('-') && !VALUE_OPTIONS[multiplexer]!.test(args[index - 1] ?? ''),
+  );
+  const command = multiplexer === 'tmux' ? words.slice(1) : words;
+  return command.length === 1 ? command[0]! : scriptCommand(command);
+}
 
 export const PROCESS_TOOLS: readonly ToolEntry[] = [
   ...PROGRAM_NAMES.filter((name) => name !== 'env' && name !== 'timeout').map(

@@ -3,7 +3,6 @@
 import { traitsOf } from '../../../../models/client/libraries/redisPy/versions.ts';
 import { matchesVersion } from '../../../../models/client/libraries/versions.ts';
 import type { Framework, LibraryAdvice, LibraryProfile, Options } from '../libraryProfile.ts';
-import { pythonImports, pythonKeywordArgs } from './pythonSource.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
 const QUICK = { socket_timeout: 1, socket_connect_timeout: 1 };
@@ -71,6 +70,43 @@ const REDIS_PY_OF_CELERY: Readonly<Record<string, string>> = {
 
 /** Longer than the 1 s for which a worker's BRPOP blocks. */
 const CELERY_TIMEOUT_SEC = 2;
+
+const LITERALS: Readonly<Record<string, string>> = { true: 'True', false: 'False', null: 'None' };
+
+/** The options whose strings are Python expressions, not text. */
+const EXPRESSIONS = ['retry', 'retry_on_error'];
+
+function pythonValue(name: string, value: unknown): string {
+  if (typeof value === 'string')
+    return EXPRESSIONS.includes(name) ? value : `'${value.replaceAll(/['\\]/g, '\\$&')}'`;
+  if (Array.isArray(value)) return `[${value.map((each) => pythonValue(name, each)).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return LITERALS[String(value)] ?? String(value);
+  const items = Object.entries(value).map(
+    ([key, each]) => `${key.startsWith('TCP_') ? `socket.${key}` : `'${key}'`}: ${pythonValue(key, each)}`,
+  );
+  return `{${items.join(', ')}}`;
+}
+
+function pythonKeywordArgs(options: unknown): string[] {
+  return Object.entries((options ?? {}) as Options).map(
+    ([name, value]) => `${name}=${pythonValue(name, value)}`,
+  );
+}
+
+/** Returns the import lines that the options need. */
+function pythonImports(options: Options): string[] {
+  const source = pythonKeywordArgs(options).join();
+  const used = (module: string, pattern: RegExp) => {
+    const names = [...new Set(source.match(pattern))].sort();
+    return names.length === 0 ? [] : [`from redis.${module} import ${names.join(', ')}`];
+  };
+  return [
+    ...(source.includes('socket.TCP_') ? ['import socket'] : []),
+    ...used('backoff', /\w+Backoff|default_backoff/g),
+    ...used('exceptions', /\w+Error/g),
+    ...used('retry', /\bRetry\b/g),
+  ];
+}
 
 /** kombu passes its transport options to `Sentinel()`, but has none for the master's `retry`. */
 const celery: Framework = {

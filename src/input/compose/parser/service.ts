@@ -1,20 +1,22 @@
 /** Reads and validates one service of the merged compose files. */
-import { basename, dirname } from 'node:path';
+
+import { basename, dirname, isAbsolute, join } from 'node:path';
+import type { BuildConfig } from '../../../containers/buildConfig.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import type { ComposeService } from '../composeProject.ts';
-import { readBuild } from './buildSection.ts';
+import type { ComposeService, RestartPolicy } from '../composeProject.ts';
 import { readCommandArgs } from './commandLine.ts';
 import { readContainerCount, readStopGraceMs } from './countAndStopGrace.ts';
 import { setVariableHint } from './dotEnv.ts';
-import { readEnvironment, readUnset } from './environment.ts';
+import { readEnvironment, readPairs, readUnset } from './environment.ts';
 import { findDefaultComposeFile } from './findFiles.ts';
 import { readMounts, readVolumeNames } from './mounts.ts';
 import { readAttachments, readExtraHosts, readLinks, readPorts } from './networks.ts';
-import { readRestartPolicy } from './restartPolicy.ts';
+import { isRemote } from './paths.ts';
 import type { ServiceContext } from './serviceContext.ts';
 import { suggestName } from './suggestName.ts';
+import { isForSwarm } from './swarm.ts';
 import { textOf, textOrNull, unsetIn } from './yamlNodes.ts';
 
 export function profilesOf(service: YamlMapping): readonly string[] {
@@ -165,6 +167,58 @@ function checkHealth(service: YamlMapping, { problems }: ServiceContext): void {
     found: textOf(kind),
     expected: 'CMD, CMD-SHELL or NONE as the first item',
   });
+}
+
+/** Reads the `build:` section of a service. */
+function readBuild(
+  service: YamlMapping,
+  { folder, variables, serviceProblems }: ServiceContext,
+): BuildConfig | null {
+  const node = child(service, 'build');
+  if (node?.kind !== 'mapping') return null;
+  const context = textOrNull(child(node, 'context')) ?? folder;
+  if (isRemote(context)) {
+    addError(serviceProblems, node.at, 'the build context is remote and cannot be read', {
+      found: context,
+      expected: 'a local folder',
+    });
+  }
+  const inline = child(node, 'dockerfile_inline');
+  const file = textOf(child(node, 'dockerfile')) || 'Dockerfile';
+  return {
+    at: node.at,
+    context,
+    dockerfile:
+      inline === undefined
+        ? { file: isAbsolute(file) ? file : join(context, file) }
+        : { text: textOf(inline), at: inline.at },
+    args: readPairs(child(node, 'args'), variables),
+    target: textOrNull(child(node, 'target')),
+    contexts: readPairs(child(node, 'additional_contexts'), variables),
+  };
+}
+
+/** Maps the spellings in compose files to Docker's policy names. */
+const POLICY_NAMES: ReadonlyMap<string, RestartPolicy['name']> = new Map([
+  ['on-failure', 'on-failure'],
+  ['unless-stopped', 'unless-stopped'],
+  ['always', 'always'],
+  ['any', 'always'],
+]);
+
+/**
+ * Reads `deploy.restart_policy` if present, as Docker Compose does, and otherwise `restart` (such as
+ * `on-failure:5`). A swarm ignores `restart` and by default replaces every container that exits.
+ */
+function readRestartPolicy(service: YamlMapping): RestartPolicy {
+  const deploy = child(child(service, 'deploy'), 'restart_policy');
+  const isSwarm = isForSwarm(service);
+  const [condition = '', retries = ''] =
+    deploy === undefined && !isSwarm
+      ? textOf(child(service, 'restart')).split(':')
+      : [textOf(child(deploy, 'condition')), textOf(child(deploy, 'max_attempts'))];
+  const fallback = condition === '' && isSwarm ? 'always' : 'no';
+  return { name: POLICY_NAMES.get(condition) ?? fallback, retriesMax: Number.parseInt(retries, 10) || 0 };
 }
 
 export function readService(

@@ -1,10 +1,10 @@
 /** Tests the verdict of a run report. */
 import { expect, it } from 'vitest';
 import { explainRun, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
-import { reportText } from '../../../../src/commands/run/report/runReport.ts';
 import { failoverTestScenario } from '../../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../../src/simulation/run/simulate.ts';
 import { type ClusterSetting, scenario } from '../../../analysis/explain/explainScenarios.ts';
+import { reportText } from './reportText.ts';
 
 /** The first paragraph that `sentinelsim run` prints for a deployment with these settings. */
 function headline(setting: ClusterSetting): string {

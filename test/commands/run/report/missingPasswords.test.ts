@@ -2,10 +2,10 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainRun, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
-import { reportText } from '../../../../src/commands/run/report/runReport.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
 import { simulate } from '../../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
+import { reportText } from './reportText.ts';
 
 /**
  * Copies the example deployment to a temporary folder, without the config lines that contain these

@@ -2,11 +2,12 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { explainDocument, whyNoFailover } from '../../../../src/analysis/explain/explain.ts';
 import type { ReportContext } from '../../../../src/commands/run/report/reportContext.ts';
-import { reportParagraphs, reportText } from '../../../../src/commands/run/report/runReport.ts';
+import { reportParagraphs } from '../../../../src/commands/run/report/runReport.ts';
 import type { Deployment } from '../../../../src/domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../../src/domain/runResult/runDocument.ts';
 import { expectGolden } from './golden.ts';
 import { loadRecording, recordedDeployment, renameNodes } from './recordings.ts';
+import { reportText } from './reportText.ts';
 
 const threeSentinels = recordedDeployment(3, 3, 2);
 

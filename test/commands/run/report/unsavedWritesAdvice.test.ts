@@ -1,12 +1,12 @@
 /** Tests the report's advice when a master restarts without the writes it had acknowledged. */
 import { expect, it } from 'vitest';
-import { reportText } from '../../../../src/commands/run/report/runReport.ts';
 import { simulate } from '../../../../src/simulation/run/simulate.ts';
 import {
   type ClusterSetting,
   PERMANENT_BLOCKER_CASES,
   scenario,
 } from '../../../analysis/explain/explainScenarios.ts';
+import { reportText } from './reportText.ts';
 
 const UNSAVED = { r1: ['save ""'], r2: ['save ""'], r3: ['save ""'] };
 

@@ -6,20 +6,23 @@ import { entryOf, readFile } from '../../../../containers/containerFiles.ts';
 import type { LoopRun } from '../../../../containers/shell/interpreter/commandUse.ts';
 import { type Interpreter, onStatement } from '../../../../containers/shell/interpreter/interpreter.ts';
 import { LineObserver, type LinePlan } from '../../../../containers/shell/interpreter/lineObserver.ts';
+import { createProcessFileSystem } from '../../../../containers/shell/interpreter/processFileSystem.ts';
 import { type ShellSession, sessionOf } from '../../../../containers/shell/interpreter/shellProcess.ts';
 import type {
   QueryOutcome,
   ScriptHost,
   ShellProcess,
+  Tool,
   ToolEntry,
 } from '../../../../containers/shell/scriptHost.ts';
+import { invocationOf } from '../../../../containers/shell/tools/processTools.ts';
 import { LIMITS } from '../../../../util/limits.ts';
 import { type BackgroundJob, runInBackground } from '../backgroundJobs.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { hostClockMs } from './hostClock.ts';
+import type { CommandCall } from './hostCommand.ts';
 import { type CommandResult, type ShellCommand, successResult } from './hostCommand.ts';
 import type { HostSession, ScriptResult } from './hostSession.ts';
-import { commandCallOf, toolOf } from './hostTools.ts';
 import { loopGuard } from './loopGuard.ts';
 import { standIn } from './standIn.ts';
 
@@ -56,6 +59,30 @@ function machineOf({ files, folder }: DockerHost): Container {
     build: [],
     call: { words: ['bash'], environment, folder, isRoot: true, input: '' },
   };
+}
+
+function commandCallOf(call: Invocation, process: ShellProcess): CommandCall {
+  const { isPiped, hasInput, isCondition } = process.use;
+  return {
+    args: call.words.slice(1),
+    stdin: call.input,
+    env: Object.fromEntries(call.environment),
+    cwd: call.folder,
+    fs: createProcessFileSystem(process),
+    isStdoutTty: !isPiped,
+    // `TYPED` marks a here-document that stands for what a reader types at a prompt.
+    isStdinTty: !hasInput || call.environment.has('TYPED'),
+    isCondition,
+    remainingUs: process.remainingUs,
+    run: (text, input = '', folder = call.folder) =>
+      process.runProgram({ ...call, words: ['bash', '-c', text], input, folder }),
+  };
+}
+
+/** Makes the commands of the simulated host available to the shell as tools. */
+function toolOf(name: string, command: ShellCommand): Tool {
+  return (args, context, process) =>
+    command(commandCallOf(invocationOf([name, ...args], context, process), process));
 }
 
 export class HostShell implements ScriptHost, HostSession {

@@ -7,7 +7,6 @@ import { podsOf } from '../../../../../domain/deployment/pods.ts';
 import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
 import type { PodStatus } from '../../../../../simulation/kubernetes/podStatus.ts';
 import { hasOption, optionOf } from '../../shell/hostCommand.ts';
-import { matchesLabels } from './labelSelector.ts';
 import { KubectlError, type KubectlRequest, NotFoundError, Unsimulated } from './request.ts';
 
 export interface LivePod extends PodStatus {
@@ -82,6 +81,21 @@ export function findPod(request: KubectlRequest, name: string): LivePod {
   const pod = livePods(request).find((each) => each.name === name);
   if (pod === undefined) throw missingPod(request, name);
   return pod;
+}
+
+const REQUIREMENT = /^(!?)([\w./-]+)\s*(?:(!=|==?)\s*([\w.-]*)|\s(in|notin)\s*\((.*)\))?$/;
+
+/** The label selectors of `kubectl -l`. */
+function matchesLabels(selector: string, labels: Readonly<Record<string, string>>): boolean {
+  return selector.split(/,(?![^(]*\))/).every((requirement) => {
+    const match = REQUIREMENT.exec(requirement.trim());
+    if (match === null) throw new KubectlError(`error: unable to parse requirement: ${requirement}`);
+    const [, not, key = '', comparison, value, membership, list] = match;
+    const isSet = Object.hasOwn(labels, key);
+    if (comparison === undefined && membership === undefined) return isSet !== (not === '!');
+    const values = list?.split(',').map((each) => each.trim()) ?? [value];
+    return (isSet && values.includes(labels[key])) !== (comparison === '!=' || membership === 'notin');
+  });
 }
 
 /** The named pods, or those that `-l` selects. */

@@ -1,6 +1,6 @@
 /** The JSON schema of scenario files, for editors. */
 import * as z from 'zod';
-import { scenarioSchema } from '../../domain/scenario/schema.ts';
+import { scenarioSchema } from '../../src/domain/scenario/schema.ts';
 
 /** Formats a Zod schema as the text of a JSON schema file. */
 export function jsonSchemaText(schema: z.ZodType, title: string): string {
