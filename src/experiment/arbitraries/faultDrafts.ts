@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { FAULT_KINDS, type FaultKind, type GeneratedPrecondition } from './faultKinds.ts';
 
 /**
