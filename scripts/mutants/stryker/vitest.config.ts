@@ -26,8 +26,8 @@ export default defineConfig({
     include: [
       'test/{models,engine}/**/*.test.ts',
       'test/domain/deployment/confFile.test.ts',
-      'test/input/load/badInput.test.ts',
-      'test/simulation/run/{actionDelays,timelineActions,lostWrites}.test.ts',
+      'test/input/load/badInput.slow.test.ts',
+      'test/simulation/run/{actionDelays,timelineActions,lostWrites.slow}.test.ts',
       'scripts/mutants/stryker/properties.test.ts',
     ],
     setupFiles: ['test/support/setup.ts'],
