@@ -149,6 +149,7 @@ function onContinue(state: RedisState, host: Host, replId: string): void {
     dropAllReplicas(state, host);
   }
   link.cached = null;
+  link.continuedUs = host.nowUs;
   linkUp(state, host);
   if (state.backlog === null) state.backlog = createBacklog(state.offset + 1);
   log(state, host, '* MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.');

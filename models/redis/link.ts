@@ -25,6 +25,8 @@ export function createLink(): MasterLink {
     receivedRdb: null,
     unread: [],
     lostWhileLoading: false,
+    continuedUs: -1,
+    immediateLosses: 0,
     psyncFailover: false,
   };
 }
@@ -131,7 +133,10 @@ export function linkClosed(state: RedisState, host: Host): void {
     return;
   }
   link.connection = null;
-  if (link.phase === 'connected') loseMaster(state, host);
+  link.immediateLosses = link.continuedUs === host.nowUs ? (link.immediateLosses ?? 0) + 1 : 0;
+  // Redis retries about 100 times a second (R-OBUF-3). Waiting for replicationCron bounds the number of events.
+  if (link.phase === 'connected' && link.immediateLosses > 1) cacheMaster(state, host);
+  else if (link.phase === 'connected') loseMaster(state, host);
   else if (link.phase === 'transfer') reconnectAfterFailure(state, host);
   else retryLater(state, host);
 }

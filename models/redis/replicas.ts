@@ -41,12 +41,16 @@ function backlogLimitBytes({ config, traits, replicas }: RedisState): number {
 }
 
 /** R-OBUF-1. With a shared buffer, a hard limit below the size of the backlog counts as that size. */
-export function enforceOutputLimit(state: RedisState, host: Host, replica: Replica): void {
+export function enforceOutputLimit(
+  state: RedisState,
+  host: Host,
+  replica: Replica,
+  bytes = outputBufferBytes(replica),
+): void {
   const { config, traits } = state;
   const limit = config.outputBufferLimits.replica;
   const isRaised = limit.hardBytes > 0 && !traits.copiesStreamPerReplica;
   const hardBytes = isRaised ? Math.max(limit.hardBytes, config.replBacklogSizeBytes) : limit.hardBytes;
-  const bytes = outputBufferBytes(replica);
   if (!isOverLimit({ ...limit, hardBytes }, replica, host, bytes)) return;
   const client = `addr=${replicaName(replica)} flags=S omem=${bytes} cmd=psync`;
   log(state, host, `# Client ${client} scheduled to be closed ASAP for overcoming of output buffer limits.`);

@@ -15,6 +15,9 @@ import { isReplica, NO_REPLID, type RedisState, type Replica } from './state.ts'
 import { sendAck } from './stream.ts';
 import { throughputTo } from './streamFlow.ts';
 
+/** With a second connection the child writes itself, and a write that times out after some bytes starts anew. As recorded. */
+const BLOCKING_WRITE_TIMEOUTS = 3;
+
 export function replicationCron(state: RedisState, host: Host): void {
   if (state.failover.phase !== 'none') progressFailover(state, host);
   checkLinkTimeouts(state, host);
@@ -72,8 +75,9 @@ function hasBlockedFork(state: RedisState, host: Host, replica: Replica): boolea
   const transfer = transferTo(state, replica);
   if (replica.phase !== 'wait-end' || transfer === undefined || !isStalled(transfer)) return false;
   const progressSec = Math.floor((transfer.progressUs + host.wallUs - host.nowUs) / SECOND_US);
+  const timeouts = replica.secondConnection === null ? 1 : BLOCKING_WRITE_TIMEOUTS;
   return (
-    unixSeconds(host) - progressSec > state.config.replTimeoutSec &&
+    unixSeconds(host) - progressSec > state.config.replTimeoutSec * timeouts &&
     throughputTo(state, host, replica).isBlocked
   );
 }

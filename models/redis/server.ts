@@ -72,8 +72,8 @@ function receiveFromMaster(state: RedisState, host: Host, message: Message): voi
 
 /** The payload of a full sync: its first byte, its last, and between them signs of life or the stream (R-FULL-8, R-DUAL-2). */
 function receiveTransfer(state: RedisState, host: Host, message: Message): void {
-  state.link.ioSec = unixSeconds(host);
   if (message.kind === 'stream') state.link.unread.push(message);
+  else state.link.ioSec = unixSeconds(host);
   if (message.kind !== 'rdb-begin' && message.kind !== 'rdb-end') return;
   if (!keepsRdb(state, host)) return;
   if (message.kind === 'rdb-begin') {

@@ -59,6 +59,9 @@ export interface MasterLink {
   /** Input that waits until a received RDB is loaded: in the socket, or in the replica's buffer (R-DUAL-2). */
   unread: Message[];
   lostWhileLoading: boolean;
+  /** When the last +CONTINUE came, and how many in a row came together with the end of the connection. */
+  continuedUs?: number;
+  immediateLosses?: number;
   /** FAILOVER's PSYNC asks the new master to promote itself (R-FO-1). */
   psyncFailover: boolean;
 }

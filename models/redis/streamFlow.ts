@@ -13,6 +13,9 @@ export const FLOW_STEP_US = 100_000;
 /** So much passes any link at once, like TCP's initial window. */
 export const BURST_BYTES = 16_384;
 
+/** The send buffer grows with the congestion window, so it stays small on a slow link. Measured at 1 MB/s. */
+const SLOW_LINK_SOCKET_BYTES = 700_000;
+
 export function flowOf(replica: Replica): StreamFlow {
   replica.flow ??= { creditBytes: 0, creditedUs: 0, uncheckedBytes: 0, socketBytes: 0, competingBytes: 0 };
   return replica.flow;
@@ -43,7 +46,11 @@ function roomOf(replica: Replica): number {
 /** `omem`. Of what waits for a slow link, the kernel holds the first part. */
 export function outputBufferBytes(replica: Replica): number {
   if (replica.bufferBytes === 0) return 0;
-  const kernelBytes = Math.min(roomOf(replica), SOCKET_BUFFER_BYTES - (replica.flow?.socketBytes ?? 0));
+  const kernelBytes = Math.min(
+    roomOf(replica),
+    SLOW_LINK_SOCKET_BYTES,
+    SOCKET_BUFFER_BYTES - (replica.flow?.socketBytes ?? 0),
+  );
   return Math.max(0, replica.bufferBytes - kernelBytes);
 }
 

@@ -151,8 +151,9 @@ function continueReplica(
     `* Partial resynchronization request from ${replicaName(replica)} accepted. Sending ${bytes} bytes of backlog starting from offset ${offset}.`,
   );
   putOnline(state, host, replica);
-  if (items.length > 0) sendStream(state, host, replica, items, bytes);
-  if (state.traits.copiesStreamPerReplica) enforceOutputLimit(state, host, replica);
+  // A copy of the backlog is checked against the limit before any of it is sent (R-OBUF-3).
+  if (state.traits.copiesStreamPerReplica) enforceOutputLimit(state, host, replica, bytes);
+  if (items.length > 0 && state.replicas.includes(replica)) sendStream(state, host, replica, items, bytes);
 }
 
 /** The first replica of a server without a backlog: a new history begins (R-BKLG-2). */
