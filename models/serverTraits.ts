@@ -50,6 +50,8 @@ export interface ServerTraits {
   readonly keepsConnectionsOnNewAuth?: boolean;
   /** Each replica has its own copy of the stream, so output buffers and backlog are independent. */
   readonly copiesStreamPerReplica?: boolean;
+  /** A soft output limit below the size of the backlog counts as that size. */
+  readonly raisesSoftLimit?: boolean;
   /** A master does not take the replication ID from its RDB. */
   readonly forgetsHistoryOnRestart?: boolean;
   /** A replica gives up its history when a full resync begins, and with `swapdb` serves nothing while it loads. */

@@ -1,4 +1,4 @@
-/** The write traffic of clients that are not simulated one by one (R-FLOW-5). */
+/** The write traffic of clients that are not simulated one by one (R-FLOW-3). */
 import type { Request } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { applyBulk } from './keyspace.ts';

@@ -54,7 +54,7 @@ export function serverCron(state: RedisState, host: Host): void {
 function attendChild(state: RedisState, host: Host): void {
   const { child, persistence } = state;
   if (child !== null) {
-    if (host.nowUs >= child.doneUs) finishChild(state, host, child);
+    if (host.nowUs >= childDeadlineUs(state, host)) finishChild(state, host, child);
     return;
   }
   if (rewriteDue(state) && host.nowUs >= persistence.rewriteNotBeforeUs) startRewrite(state, host);

@@ -1,6 +1,6 @@
 /** What a master knows about the data on its way to a replica. */
 
-/** A token bucket. It holds two steps, so bulk writes wait only if their rate exceeds that of the link. */
+/** A token bucket for the stream. */
 export interface StreamFlow {
   creditBytes: number;
   creditedUs: number;

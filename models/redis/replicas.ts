@@ -6,6 +6,7 @@ import type { Host } from '../process.ts';
 import { appendToBacklog, trimBacklog } from './backlog.ts';
 import { killChild } from './child.ts';
 import { unixSeconds } from './clock.ts';
+import type { RedisConfig } from './config.ts';
 import { log, replicaName } from './log.ts';
 import { isOverLimit } from './outputLimit.ts';
 import { isReplica, type RedisState, type Replica } from './state.ts';
@@ -40,21 +41,29 @@ function backlogLimitBytes({ config, traits, replicas }: RedisState): number {
   return bytes;
 }
 
-/** R-OBUF-1. With a shared buffer, a hard limit below the size of the backlog counts as that size. */
+/** The limit in force (R-OBUF-3). */
+function replicaOutputLimit({ config, traits }: RedisState): RedisConfig['outputBufferLimits']['replica'] {
+  const { hardBytes, softBytes, softSeconds } = config.outputBufferLimits.replica;
+  const raised = (bytes: number): number => bytes && Math.max(bytes, config.replBacklogSizeBytes);
+  return {
+    hardBytes: traits.copiesStreamPerReplica ? hardBytes : raised(hardBytes),
+    softBytes: traits.raisesSoftLimit ? raised(softBytes) : softBytes,
+    softSeconds,
+  };
+}
+
+/** R-OBUF-1. */
 export function enforceOutputLimit(
   state: RedisState,
   host: Host,
   replica: Replica,
   bytes = outputBufferBytes(replica),
 ): void {
-  const { config, traits } = state;
-  const limit = config.outputBufferLimits.replica;
-  const isRaised = limit.hardBytes > 0 && !traits.copiesStreamPerReplica;
-  const hardBytes = isRaised ? Math.max(limit.hardBytes, config.replBacklogSizeBytes) : limit.hardBytes;
-  if (!isOverLimit({ ...limit, hardBytes }, replica, host, bytes)) return;
+  const limit = replicaOutputLimit(state);
+  if (!isOverLimit(limit, replica, host, bytes)) return;
   const client = `addr=${replicaName(replica)} flags=S omem=${bytes} cmd=psync`;
   log(state, host, `# Client ${client} scheduled to be closed ASAP for overcoming of output buffer limits.`);
-  const cause = hardBytes > 0 && bytes >= hardBytes ? 'hard-limit' : 'soft-limit';
+  const cause = limit.hardBytes > 0 && bytes >= limit.hardBytes ? 'hard-limit' : 'soft-limit';
   host.announce('replica-buffer-overrun', `${replicaName(replica)} ${cause}`);
   dropReplica(state, host, replica, cause);
 }

@@ -10,6 +10,8 @@ import type { RedisState, Replica } from './state.ts';
 
 /** Bulk writes come at this interval, and a full connection is tried again after it. */
 export const FLOW_STEP_US = 100_000;
+/** More than a step, so that bulk writes wait only if their rate exceeds that of the link. */
+const CREDIT_US = 1.25 * FLOW_STEP_US;
 /** So much passes any link at once, like TCP's initial window. */
 export const BURST_BYTES = 16_384;
 
@@ -125,7 +127,7 @@ function addCredit(replica: Replica, bytesPerSecond: number, nowUs: number): voi
   const flow = flowOf(replica);
   const next = replica.buffer[0]!;
   const indivisibleBytes = next.command.kind === 'BULK' ? 0 : (next.transactionBytes ?? next.bytes);
-  const maxBytes = BURST_BYTES + Math.max(indivisibleBytes, (bytesPerSecond * 2 * FLOW_STEP_US) / SECOND_US);
+  const maxBytes = BURST_BYTES + Math.max(indivisibleBytes, (bytesPerSecond * CREDIT_US) / SECOND_US);
   flow.creditBytes = Math.min(
     maxBytes,
     flow.creditBytes + (bytesPerSecond * (nowUs - flow.creditedUs)) / SECOND_US,

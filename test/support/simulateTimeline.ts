@@ -20,6 +20,8 @@ export interface TimelinePlan {
   readonly clients?: readonly object[];
   readonly durationS?: number;
   readonly dataset?: { readonly keys: number; readonly valueBytes: number };
+  /** Further keys of the scenario, such as `load`. */
+  readonly settings?: object;
   readonly seed?: number;
 }
 
@@ -47,6 +49,7 @@ export function prepareTimeline(plan: TimelinePlan): PreparedRun {
       ...(plan.boxes === undefined ? {} : { boxes: plan.boxes }),
     },
     ...(plan.dataset === undefined ? {} : { dataset: plan.dataset }),
+    ...plan.settings,
     clients,
     timeline: plan.timeline,
     duration: `${durationS}s`,

@@ -4,14 +4,14 @@ import { type Mutant, mutantsOf } from '../mutant.ts';
 const backlog = mutantsOf('redis/backlog.ts', [
   {
     id: 'backlog-off-by-one',
-    find: 'if (backlog.histlen - bytes <= sizeBytes) break;',
-    replace: 'if (backlog.histlen - bytes < sizeBytes) break;',
+    find: 'bytes >= excessBytes &&',
+    replace: 'bytes > excessBytes &&',
     rule: 'R-BKLG-3',
     wrong: 'the backlog keeps a byte less than its size',
   },
   {
     id: 'backlog-window-does-not-move',
-    find: 'backlog.firstOffset += bytes;',
+    find: 'backlog.firstOffset += droppedBytes;',
     replace: '',
     rule: 'R-BKLG-1',
     wrong: 'the first byte of the backlog stays where it was',
@@ -125,8 +125,8 @@ const replicas = mutantsOf('redis/replicas.ts', [
   },
   {
     id: 'stream-lost-during-a-full-sync',
-    find: "else if (replica.phase !== 'wait-start') holdBack(state, host, replica, items, bytes);",
-    replace: '',
+    find: "if (replica.phase === 'wait-start') continue;",
+    replace: "if (replica.phase !== 'online' || replica.heldUntilAck) continue;",
     rule: 'R-FULL-4',
     wrong: 'writes during a full sync never reach the new replica',
   },

@@ -94,8 +94,8 @@ const refusals = mutantsOf('redis/refuse.ts', [
   },
   {
     id: 'loading-refuses-nothing',
-    find: 'if (state.load !== null && !flags.loading) return LOADING;',
-    replace: '',
+    find: 'if (state.load === null || flags.loading) return null;',
+    replace: 'return null;',
     rule: 'R-LOAD-1',
     wrong: 'commands are served while loading',
   },

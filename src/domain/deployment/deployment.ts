@@ -133,7 +133,7 @@ export interface UsedLibrary {
 export type NodeGroups = ReadonlyMap<string, readonly string[]>;
 
 /** The write traffic of clients that are not simulated one by one, and what the data costs to save and load. */
-export interface Workload {
+export interface DataWorkload {
   /** In bytes of the replication stream, for each master. */
   readonly loadBytesPerSecond?: number;
   /** How many replicas must confirm each write of a generic client. */
@@ -148,7 +148,7 @@ export interface Workload {
 }
 
 /** The settings of `--change` that no config file states. They apply to every scenario of the deployment. */
-export interface RunConditions extends Workload {
+export interface RunConditions extends DataWorkload {
   readonly bandwidthBytesPerSecond?: number;
   readonly latencyUs?: number;
   readonly jitterUs?: number;

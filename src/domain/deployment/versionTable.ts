@@ -89,6 +89,7 @@ export const FEATURES = {
     '9.1',
     'A master sends RDB format 11 to an older replica, and a replica that rejects an RDB keeps its data',
   ),
+  raisesSoftLimit: onlyValkey('9.1', 'A soft output limit below `repl-backlog-size` counts as that size too'),
   coordinatedFailover: onlyValkey('9.0', '`SENTINEL FAILOVER name COORDINATED`'),
   alwaysAbortsFailover: {
     ...onlyValkey('9.0', "Every failover needs `+failover` in the Sentinels' ACL user"),

@@ -6,7 +6,7 @@ import type { CpuLoadRange } from '../../../models/client/libraries/application.
 import type { Task } from '../../../models/client/tasks.ts';
 import type { Range } from '../../../models/random.ts';
 import type { LibraryPlan } from '../clients/libraryPlan.ts';
-import type { Deployment, Workload } from '../deployment/deployment.ts';
+import type { DataWorkload, Deployment } from '../deployment/deployment.ts';
 import { isEndedByStart } from './actionMeaning.ts';
 import type { Action } from './actionSyntax.ts';
 import type { CheckName } from './checkNames.ts';
@@ -141,7 +141,7 @@ export interface Scenario {
   readonly failoverTest?: true;
   readonly network: NetworkPlan;
   readonly dataset: { readonly keys: number; readonly valueBytes: number };
-  readonly workload?: Workload;
+  readonly workload?: DataWorkload;
   /** The range of the settling time before time zero, in microseconds. The run's seed picks the value. */
   readonly settleUs: Range;
   readonly durationUs: number;

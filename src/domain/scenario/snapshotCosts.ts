@@ -7,7 +7,7 @@ import type { RedisConfig } from '../../../models/redis/config.ts';
 import { createKeyspace, populate, rdbBytes } from '../../../models/redis/keyspace.ts';
 import { flushDurationUs, timeLoad } from '../../../models/redis/loadTiming.ts';
 import { SECOND_US } from '../../util/time.ts';
-import type { Workload } from '../deployment/deployment.ts';
+import type { DataWorkload } from '../deployment/deployment.ts';
 import { DEFAULT_CONDITIONS } from './defaults.ts';
 import type { LinkConditions, Scenario } from './scenario.ts';
 
@@ -38,7 +38,7 @@ export function storedValueBytesOf({ dataset, workload }: Scenario, config: Redi
 /** Each setting as stated, or else its default. */
 export function effectiveWorkloadOf(
   scenario: Scenario,
-): Record<keyof Workload | 'dataBytes' | 'bandwidthBytesPerSecond', number> {
+): Record<keyof DataWorkload | 'dataBytes' | 'bandwidthBytesPerSecond', number> {
   const { keys, valueBytes } = scenario.dataset;
   const machine = serverMachineOf(scenario);
   return {

@@ -1,13 +1,13 @@
 /** The settings for data and traffic, as `--change`, scenarios and `x-sentinelsim` state them. */
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { RunConditions, Workload } from '../deployment/deployment.ts';
+import type { DataWorkload, RunConditions } from '../deployment/deployment.ts';
 import { EXPECTED_SPEED, parseRate, parseSize, parseSpeed, rateText } from './byteRates.ts';
 
 interface WorkloadSetting {
   /** Its name in `--change` and `--vary`. */
   readonly name: string;
-  readonly field: keyof Workload | 'dataBytes' | 'bandwidthBytesPerSecond';
+  readonly field: keyof DataWorkload | 'dataBytes' | 'bandwidthBytesPerSecond';
   readonly noun: string;
   readonly expected: string;
   readonly meaning: string;

@@ -1,4 +1,4 @@
-/** The `load` setting: ten times a second, each master gets the writes of that interval at once (R-FLOW-5). */
+/** The `load` setting: ten times a second, each master gets the writes of that interval at once (R-FLOW-3). */
 
 import { writeInBulk } from '../../../models/redis/bulkWrites.ts';
 import type { RedisState } from '../../../models/redis/index.ts';

@@ -63,6 +63,15 @@ describe('FAILOVER', () => {
     expect(lab.ask('r1', 'FAILOVER')).toBe('-ERR FAILOVER requires connected replicas.');
   });
 
+  test('1 master, 1 paused replica that has everything: the timeout does not apply (R-FO-2)', () => {
+    const lab = group(1, ['repl-ping-replica-period 50']);
+    lab.run(1.5).pause('r2').ask('r1', 'FAILOVER TIMEOUT 500');
+    expect(lab.run(5).info('r1')).toMatchObject({
+      role: 'slave',
+      master_failover_state: 'failover-in-progress',
+    });
+  });
+
   test('1 master, 1 paused replica: the time-out calls it off, with the same history (R-FO-2)', () => {
     const lab = group(1);
     lab.pause('r2').ask('r1', 'SET a 1');
