@@ -1,4 +1,5 @@
 /** All protocol properties, ordered by protocol phase. */
+
 import { convergence, convergenceAlways } from './convergence.ts';
 import { sameDataAtTheSameOffset } from './dataConsistency.ts';
 import { forksStartTheSame, nothingBeforeItsCause, sameSeedSameRun } from './determinism.ts';
@@ -25,6 +26,7 @@ import { asksWhileDown, odownFollowsReports, odownNeedsQuorum, truthfulReplies }
 import { parallelSyncs } from './replicaReconfiguration.ts';
 import { bestReplica } from './replicaSelection.ts';
 import { inStepWithItsMaster } from './replicationOffsets.ts';
+import { onlyDeliveredData, outputBufferWithinLimit, partialResyncIfCovered } from './replicationStream.ts';
 import { restartRemembers } from './sentinelPersistence.ts';
 import { restartKeepsTheData, restartKeepsTheRole } from './serverRestarts.ts';
 import { oneWritableMaster } from './splitBrain.ts';
@@ -69,6 +71,9 @@ export const catalogue: readonly Property[] = [
   sameDataAtTheSameOffset,
   inStepWithItsMaster,
   fullSyncForAReason,
+  partialResyncIfCovered,
+  outputBufferWithinLimit,
+  onlyDeliveredData,
   restartKeepsTheRole,
   restartKeepsTheData,
   fullDiskTakesNoWrites,

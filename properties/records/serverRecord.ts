@@ -40,6 +40,10 @@ export class ServerRecord extends ProcessRecord {
         end.peer.process < context.cluster.scenario.deployment.redis.length
       )
         this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
+    // A write that overflows a replica's buffer was accepted while that replica still counted.
+    context.cluster.world.bus.on('announce', ({ event, process }) => {
+      if (event === 'replica-buffer-overrun' && process === index) this.writer = null;
+    });
     onMessage(context, index, 'read', (message, end, atMs) => this.#addRead(message, end, atMs));
     onMessage(context, index, 'sent', (message, end, atMs) => this.#addSent(message, end, atMs));
   }

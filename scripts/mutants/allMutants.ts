@@ -6,6 +6,7 @@ import { bookkeepingMutants } from './list/bookkeeping.ts';
 import { networkAndClientMutants } from './list/networkAndClients.ts';
 import { redisReplicationMutants } from './list/redisReplication.ts';
 import { redisServerMutants } from './list/redisServer.ts';
+import { redisStreamMutants } from './list/redisStream.ts';
 import { sentinelElectionMutants } from './list/sentinelElections.ts';
 import { sentinelFailoverMutants } from './list/sentinelFailover.ts';
 import { sentinelMonitoringMutants } from './list/sentinelMonitoring.ts';
@@ -20,6 +21,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...sentinelFailoverMutants,
   ...sentinelRoleAndStateMutants,
   ...redisReplicationMutants,
+  ...redisStreamMutants,
   ...redisServerMutants,
   ...networkAndClientMutants,
   ...bookkeepingMutants,

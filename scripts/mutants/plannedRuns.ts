@@ -8,6 +8,7 @@ import { KINDS_BY_PRECONDITION } from '../../src/experiment/arbitraries/faultKin
 import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { defineCluster } from '../../src/library/defineCluster.ts';
 
 const SEED = 20_261_124;
 
@@ -76,6 +77,8 @@ function runKinds(): RunKind[] {
     // Small clusters whose servers restart after failovers and saves; then full disks.
     { runs: clusterOf({ ...smallCluster, kinds: RESTART_FAULTS, durationMs: 45_000 }), count: 100 },
     { runs: clusterOf({ ...smallCluster, kinds: ['disk', 'save'], durationMs: 40_000 }), count: 40 },
+    // Backlogs and output buffers that overflow.
+    ...['12mb 0 0', '0 2mb 2'].map((limit) => ({ runs: runsUnderLoad(limit), count: 30 })),
     // Random faults followed by full repair, to check convergence.
     {
       runs: phasedClusterOf({ ...size, kinds: KINDS_BY_PRECONDITION.unattended, chaosMs: 15_000 }),
@@ -139,6 +142,16 @@ function splitSentinelRuns(): fc.Arbitrary<ArbitraryRun> {
       timeline: timeline.sort((a, b) => a.atUs - b.atUs),
     };
     return { prepared: { ...prepared, scenario }, seed };
+  });
+}
+
+function runsUnderLoad(outputLimit: string): fc.Arbitrary<ArbitraryRun> {
+  const settings = { 'client-output-buffer-limit': `replica ${outputLimit}`, 'repl-backlog-size': '4mb' };
+  const kinds = ['pause', 'isolate', 'kill-master', 'client-kill'] as const;
+  return runOf(defineCluster({ data: '10mb', load: '4mb/s', settings }), {
+    kinds,
+    untilMs: 10_000,
+    durationMs: 40_000,
   });
 }
 

@@ -5,7 +5,7 @@ import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/serverVer
 import type { TimingDependence } from '../domain/deployment/timingCorners.ts';
 import { seriesOf } from '../domain/deployment/versions.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
-import { formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
+import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../util/text/wrap.ts';
 
 /** The column at which the text of a labelled row begins. */
@@ -76,6 +76,28 @@ function podTimingItems({ podTimings }: Assumptions): string[] {
   ];
 }
 
+/** From this size on, a snapshot takes long enough for its speeds to matter. */
+const LARGE_DATA_BYTES = 10_000_000;
+
+/** Each has the name by which `--change` and `--vary` set it. */
+function workloadItems({ workload }: Assumptions): string[] {
+  if (workload === undefined) return [];
+  const { dataBytes, loadBytesPerSecond: load } = workload;
+  if (dataBytes === 0 && load === 0) return ['empty and idle (--change data=100mb --change load=1mb/s)'];
+  const speeds = [
+    `compression ${workload.compressionRatio}`,
+    `saving-speed ${formatBytes(workload.savingBytesPerSecond)}/s`,
+    `loading-speed ${formatBytes(workload.loadingBytesPerSecond)}/s`,
+  ];
+  const isLarge = dataBytes >= LARGE_DATA_BYTES;
+  return [
+    dataBytes === 0 ? 'no data' : `data ${formatBytes(dataBytes)}`,
+    load === 0 ? 'no load' : `load ${formatBytes(load)}/s`,
+    ...(isLarge || load > 0 ? [`bandwidth ${formatBytes(workload.bandwidthBytesPerSecond)}/s`] : []),
+    ...(isLarge ? speeds : []),
+  ];
+}
+
 export function hostNoun({ podTimings }: Assumptions): string {
   return podTimings === undefined ? 'host' : 'Kubernetes node';
 }
@@ -114,6 +136,7 @@ function setupItems(assumptions: Assumptions): string[] {
     ...(hosts === null
       ? []
       : [pluralize(hosts.count, hostNoun(assumptions)) + (hosts.isAssumed ? ' (assumed)' : ' (as given)')]),
+    ...workloadItems(assumptions),
     ...podTimingItems(assumptions),
   ];
 }

@@ -6,7 +6,7 @@ import { limitOf } from '../experiment/requirements/evaluateRequirement.ts';
 import { asLowerBound, formatDowntime, formatExactMs, formatMs, formatNumber } from '../util/text/format.ts';
 
 function isTime({ kind }: Expectation): boolean {
-  return kind === 'downtime' || kind === 'failover';
+  return kind === 'downtime' || kind === 'failover' || kind === 'inSync';
 }
 
 /** Like `formatDowntime`, except that a value that fails a threshold of 0 s is not rounded to 0.0 s. */

@@ -8,6 +8,7 @@ import type { ServerVersion } from '../domain/deployment/serverVersion.ts';
 import { assumedPasswordsOf } from '../domain/scenario/clientCredentials.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../domain/scenario/scenario.ts';
+import { effectiveWorkloadOf } from '../domain/scenario/snapshotCosts.ts';
 
 export interface AssumedClient {
   /** The library and its modelled version, such as `ioredis 6.2`. Null for the generic client. */
@@ -40,6 +41,8 @@ export interface Assumptions {
     }[];
     readonly siteLatencyMs: number | null;
   };
+  /** The data, the load and the speeds, as stated or by default. Absent if they vary. */
+  readonly workload?: ReturnType<typeof effectiveWorkloadOf>;
   /** The distinct pod start and DNS cache times. Absent without Kubernetes pods. */
   readonly podTimings?: readonly KubernetesTiming[];
 }
@@ -87,6 +90,7 @@ export function assumptionsOf(scenario: Scenario): Assumptions {
     clients: distinct(clients.map((client) => assumedClient(client, scenario))),
     hosts: { count: hosts.length, isAssumed },
     ...declaredPlacementOf(deployment),
+    workload: effectiveWorkloadOf(scenario),
     ...podTimingsOf([deployment]),
   };
 }

@@ -1,7 +1,7 @@
 /** A run of a defined cluster, which a test advances by hand. */
 
 import type { EventName } from '../../models/events.ts';
-import type { RunDocument } from '../domain/runResult/runDocument.ts';
+import type { FinalView, RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { actionDurationUs } from '../domain/scenario/scenario.ts';
@@ -13,7 +13,15 @@ import { injectEntry } from '../simulation/run/injectEntry.ts';
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { currentMaster } from '../simulation/run/nodeRoles.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
-import { aFunction, type Duration, durationUs, isRecord, oneOf, warnOnce } from '../util/parsing/options.ts';
+import {
+  aFunction,
+  checkOptions,
+  type Duration,
+  durationUs,
+  isRecord,
+  oneOf,
+  warnOnce,
+} from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
@@ -145,6 +153,23 @@ export class ClusterRun {
     const names = masterGroupsOf(this.#target.scenario.deployment).map(({ name }) => name);
     if (masterName !== undefined) oneOf('master', names)(masterName, 'run.currentMaster');
     return currentMaster(this.#simulation.cluster, masterName);
+  }
+
+  /** A node's view at this instant. A Sentinel has one for each master. */
+  look(node: string): readonly FinalView[] {
+    const { redis, sentinels } = this.#target.scenario.deployment;
+    checkOptions(
+      'run.look',
+      { node },
+      {
+        node: oneOf(
+          'node',
+          [...redis, ...sentinels].map(({ name }) => name),
+        ),
+      },
+      ['node'],
+    );
+    return this.#simulation.look(node);
   }
 
   summary(): RunSummary {

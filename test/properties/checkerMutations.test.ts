@@ -361,6 +361,36 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     },
     { change: 'a different replication id', intercept: changeAfterResync(() => ({ replId: 'another' })) },
   ],
+  'partial-resync-if-covered': [
+    {
+      change: 'a full resync although the backlog covers the gap',
+      scenario: 'paused-replica',
+      intercept: on('full-resync-needed', (simEvent, context, forward) => {
+        const { backlog } = stateOf(context, simEvent);
+        backlog.histlen += 1e9;
+        forward(simEvent);
+        backlog.histlen -= 1e9;
+      }),
+    },
+  ],
+  'output-buffer-within-limit': [
+    {
+      change: 'the master counts too little of the buffer',
+      scenario: 'paused-replica',
+      intercept: on('+sdown', (_, { cluster }) => {
+        for (const replica of processOf(cluster, 'redis-1').state.replicas)
+          replica.bufferBytes = Math.min(replica.bufferBytes, 1);
+      }),
+    },
+  ],
+  'only-delivered-data': [
+    {
+      change: 'a replica is ahead of what it has received',
+      intercept: on('partial-resync', (simEvent, context) => {
+        stateOf(context, simEvent).offset += 10;
+      }),
+    },
+  ],
   'full-sync-for-a-reason': [
     {
       change: 'a full resync of an up-to-date replica',
@@ -495,6 +525,7 @@ function forgetConfigEpochs(state: SentinelState): void {
 const SCENARIOS = {
   'dead-master': prepare('test/properties/mutationScenarios/dead-master.yaml'),
   'isolated-master': prepare('test/properties/mutationScenarios/isolated-master.yaml'),
+  'paused-replica': prepare('test/properties/mutationScenarios/paused-replica.yaml'),
   'full-disk': prepare('test/properties/mutationScenarios/full-disk.yaml'),
 };
 

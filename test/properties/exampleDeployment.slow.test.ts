@@ -5,8 +5,8 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { countWitnesses } from './countWitnesses.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
-/** Not exercised here: it needs a long quiet period, and servers with writable config files. */
-const NOT_EXERCISED = 'convergence';
+/** Not exercised here: one needs a long quiet period and writable config files, the other a load. */
+const NOT_EXERCISED = ['convergence', 'output-buffer-within-limit'];
 const MIN_WITNESSES = 3;
 const RARELY_EXERCISED: ReadonlySet<string> = new Set([
   // Needs the master's disk to stay full for a long time.
@@ -19,7 +19,7 @@ const RARELY_EXERCISED: ReadonlySet<string> = new Set([
 test('1 master, 2 replicas, 3 sentinels: the properties hold under random faults, and the runs exercise them', () => {
   const counts = countWitnesses(runOf(deployment, { durationMs: 34_000 }), 1200);
   for (const [name, count] of counts) {
-    if (name !== NOT_EXERCISED)
+    if (!NOT_EXERCISED.includes(name))
       expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(
         RARELY_EXERCISED.has(name) ? 1 : MIN_WITNESSES,
       );

@@ -40,6 +40,7 @@ function witnessOf({ name, property, requirement }: Check): string {
   if (property !== null) return property.witness;
   const subject = requirement?.expectation.kind ?? name;
   if (subject === 'failover') return 'the master fails and a quorum of Sentinels marks it as down';
+  if (subject === 'inSync') return 'every fault ends';
   if (subject === 'lostWrites' || subject === 'keeps-data')
     return 'writes succeed and one master is left at the end';
   return 'the client writes while a fault lasts';

@@ -19,6 +19,9 @@ function isRelevant({ requirement, name }: Check, { kind }: Cause): boolean {
       return kind === 'failover' || DOWNTIME_CAUSES.includes(kind);
     case 'lostWrites':
       return kind === 'lost-writes';
+    case 'fullResyncs':
+    case 'inSync':
+      return false;
     default:
       if (name === 'writes-go-on') return DOWNTIME_CAUSES.includes(kind);
       return name === 'no-lost-write' || name === 'keeps-data'

@@ -7,6 +7,7 @@ import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
 import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
 import { faultsAround } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
@@ -45,7 +46,8 @@ function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
   const { scenario } = run.prepared;
   const lastMs = Math.max(0, ...scenario.timeline.map(endOf)) / 1000;
   const repairMs = podRepairMs({ begin: scenario.timeline.map(({ verb }) => verb) }, scenario.deployment);
-  const durationMs = repairMs + Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
+  const durationMs =
+    repairMs + resyncWaitMs(scenario, lastMs) + Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
   const durationUs = Math.max(scenario.durationUs, durationMs * 1000);
   return { ...run, prepared: { ...run.prepared, scenario: { ...scenario, durationUs } } };
 }

@@ -102,7 +102,7 @@ export function judgeRun(
   const verdicts = [
     ...(questions.length === 0 ? [] : evaluateBuiltInChecks(document, scenario, questions)),
     ...(propertyVerdicts?.(document) ?? []),
-    ...requirements.map((requirement, index) => evaluateRequirement(requirement, document, index)),
+    ...requirements.map((requirement, index) => evaluateRequirement(requirement, document, index, scenario)),
   ];
   return {
     run,
@@ -157,6 +157,13 @@ export function judgeCase(base: PreparedRun, faultCase: SingleFaultCase, checks:
   const failedIn = ({ verdicts }: JudgedRun) =>
     checks.questions.filter((_, index) => verdicts[index]!.violation !== null);
   if (!failedIn(first).some(dependsOnDuration)) return first;
+  // A run that has stopped by itself with a failure is in a loop of resyncs.
+  if (
+    first.document.load &&
+    failedIn(first).includes('comes-back') &&
+    1000 * first.document.durationMs < first.run.prepared.scenario.durationUs
+  )
+    return first;
   const extended = judge(true);
   // More time is no excuse for lost data. The rewind has invalidated the first run's document.
   return failedIn(first).every((name) => dependsOnDuration(name) || failedIn(extended).includes(name))

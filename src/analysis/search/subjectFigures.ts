@@ -1,11 +1,12 @@
-/** Measures quorum, leader election, min-replicas-to-write and failover time in the runs of a search. */
+/** Measures quorum, leader election, min-replicas-to-write, failover time and replication in the runs of a search. */
 
 import { countElections } from '../../domain/metrics/elections.ts';
 import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { isLossGrowing } from '../../domain/metrics/growingLoss.ts';
+import { countResyncs, type LostLoad, lostLoadOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, promotionsOf, sumByName } from '../../domain/metrics/runMetrics.ts';
 import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { FullResync, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { mastersAtZero, type OutageCause, outageCauseOf } from '../../simulation/run/builtInChecks.ts';
 
@@ -39,6 +40,11 @@ export interface SubjectFigures {
   readonly unrefusedMs: Span;
   /** True if a longer partition would have lost more writes in some run. */
   readonly isLossGrowing: boolean;
+  readonly partialResyncs: number;
+  readonly fullResyncs: number;
+  readonly mainFullResync: FullResync | undefined;
+  /** The largest loss of any run. Null without a load. */
+  readonly lostLoad: LostLoad | null;
 }
 
 export const NO_FIGURES: SubjectFigures = {
@@ -51,6 +57,10 @@ export const NO_FIGURES: SubjectFigures = {
   refusalMs: null,
   unrefusedMs: null,
   isLossGrowing: false,
+  partialResyncs: 0,
+  fullResyncs: 0,
+  mainFullResync: undefined,
+  lostLoad: null,
 };
 
 const spanOf = (values: readonly number[]): Span =>
@@ -74,6 +84,7 @@ function partitionFigures(run: RunDocument, { deployment }: Scenario): Partial<S
 export function subjectFiguresOf(run: RunDocument, scenario: Scenario): SubjectFigures {
   const cause = outageCauseOf(run, scenario);
   const { won, split } = countElections(run);
+  const { partial, full } = countResyncs(run);
   const faultTimesBefore = (atMs: number) =>
     new Set(
       run.actions.flatMap((action) =>
@@ -94,6 +105,10 @@ export function subjectFiguresOf(run: RunDocument, scenario: Scenario): SubjectF
     detectionMs: spanOf(phases.flatMap(({ name, ms }) => (name === 'detect' ? ms : []))),
     promotionMs: spanOf(failovers.map((failover) => failoverTimeMs(failover, run))),
     isLossGrowing: isLossGrowing(run, scenario.deployment),
+    partialResyncs: partial,
+    fullResyncs: full,
+    mainFullResync: mainFullResyncOf(run.fullResyncs),
+    lostLoad: lostLoadOf(run),
     ...partitionFigures(run, scenario),
   };
 }
@@ -110,5 +125,9 @@ export function addFigures(a: SubjectFigures, b: SubjectFigures): SubjectFigures
     refusalMs: join(a.refusalMs, b.refusalMs),
     unrefusedMs: join(a.unrefusedMs, b.unrefusedMs),
     isLossGrowing: a.isLossGrowing || b.isLossGrowing,
+    partialResyncs: a.partialResyncs + b.partialResyncs,
+    fullResyncs: a.fullResyncs + b.fullResyncs,
+    mainFullResync: mainFullResyncOf([a, b].flatMap(({ mainFullResync }) => mainFullResync ?? [])),
+    lostLoad: (b.lostLoad?.bytes ?? -1) > (a.lostLoad?.bytes ?? -1) ? b.lostLoad : a.lostLoad,
   };
 }

@@ -11,6 +11,8 @@ const YEARLY_SUFFIX = / (a|per) year$/;
 /** Why a study cannot measure a requirement that `test` accepts. Null if it can. */
 function refusalOf({ expectation, isYearly }: StudyRequirement): string | null {
   if (limitOf(expectation) === null) return 'explore needs an upper threshold';
+  if (expectation.kind === 'fullResyncs' || expectation.kind === 'inSync')
+    return 'a year of faults does not count resyncs; test and run do';
   if (expectation.kind === 'failover' && isYearly) return 'a failover time is not a yearly figure';
   if (expectation.kind === 'failovers' && !isYearly) return 'explore counts false failovers per year';
   return null;

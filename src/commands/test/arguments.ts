@@ -50,6 +50,8 @@ Thresholds for --require:
   downtime within 15s        longest time without an acknowledged write
   lostWrites atMost 0        acknowledged writes that the final master does not have
   failover within 10s        checked in every run with an ODOWN or a failover attempt
+  no full resync             every replica continues from the backlog
+  in sync within 2m          from the end of a fault until all replicas have caught up
   p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
 
 --faults takes crash, pause, partition, operator, or single kinds. An unknown name lists them all.

@@ -123,6 +123,17 @@ export type FinalView =
       readonly offset: number;
       readonly keys: number;
       readonly replicas: number;
+      /** `master_replid`. Only `look` gives this and the following members. */
+      readonly replId?: string;
+      /** The ID before the last promotion, and the first offset that does not belong to it; -1 without one. */
+      readonly replId2?: string;
+      readonly secondOffset?: number;
+      /** It holds `bytes` of the stream from `firstOffset` on; `sizeBytes` is `repl-backlog-size`. */
+      readonly backlog?: {
+        readonly firstOffset: number;
+        readonly bytes: number;
+        readonly sizeBytes: number;
+      } | null;
     }
   | {
       readonly node: string;
@@ -165,6 +176,8 @@ export interface RunDocument {
   readonly clients: readonly RunClient[];
   /** One entry for each master. Only with the `load` setting. */
   readonly load?: readonly RunLoad[] | undefined;
+  /** Those from time zero on. Absent if there are none, and from a recording. */
+  readonly fullResyncs?: readonly FullResync[] | undefined;
   readonly final: readonly FinalView[];
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */
@@ -199,4 +212,21 @@ export interface RunLoad {
   readonly lostBytes: number | null;
   /** The time in which the load writes `lostBytes`. */
   readonly lostSeconds: number | null;
+  /** When a connected replica was last more than a second of the load behind. */
+  readonly laggedUntilMs?: number | undefined;
+}
+
+/** A master's decision that a replica needs all its data. */
+export interface FullResync {
+  readonly t: number;
+  readonly replica: string;
+  /** The last three say why the master had disconnected the replica. */
+  readonly cause:
+    | 'no-history'
+    | 'id-mismatch'
+    | 'second-id-too-far'
+    | 'outside-backlog'
+    | 'hard-limit'
+    | 'soft-limit'
+    | 'timeout';
 }

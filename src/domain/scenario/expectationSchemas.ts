@@ -45,6 +45,16 @@ export const expectationSchemas = lazy(
       failovers: z.strictObject({
         failovers: z.strictObject(countBounds()).describe('The number of failovers that promoted a replica.'),
       }),
+      fullResyncs: z.strictObject({
+        fullResyncs: z.strictObject(countBounds()).describe('The number of full resyncs from time zero on.'),
+      }),
+      inSync: z.strictObject({
+        inSync: z
+          .strictObject({ within: durationSchema })
+          .describe(
+            'The time from the end of the last fault until all replicas follow the master and have caught up. A pod deletion or rolling update counts from its start.',
+          ),
+      }),
       lostWrites: z.strictObject({
         lostWrites: z
           .strictObject({ ...countBounds(), ...clientField() })

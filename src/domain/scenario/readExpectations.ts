@@ -128,6 +128,18 @@ function readKind(kind: ExpectationName, value: YamlNode, names: ScenarioNames):
       return readFailover(value);
     case 'failovers':
       return { kind, text: boundsText('failovers', value), ...countBounds(value) };
+    case 'fullResyncs':
+      return {
+        kind,
+        text: childText(value, 'atMost') === '0' ? 'no full resync' : boundsText('full resyncs', value),
+        ...countBounds(value),
+      };
+    case 'inSync':
+      return {
+        kind,
+        text: `in sync within ${childText(value, 'within')}`,
+        withinUs: readDurationUs(child(value, 'within'))!,
+      };
     case 'lostWrites':
       return readLostWrites(value, names);
     case 'downtime':

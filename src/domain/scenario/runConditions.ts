@@ -1,4 +1,5 @@
-import type { RunConditions } from '../deployment/deployment.ts';
+import type { Deployment, RunConditions } from '../deployment/deployment.ts';
+import { DEFAULT_SETTLE_US } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
 const DEFAULT_VALUE_BYTES = 100;
@@ -27,4 +28,21 @@ export function withConditions(scenario: Scenario, conditions: RunConditions | u
       library && client.discover !== null ? { ...client, library } : client,
     ),
   };
+}
+
+/** A deployment under its own conditions, without clients or faults. */
+export function bareScenarioOf(deployment: Deployment): Scenario {
+  const scenario: Scenario = {
+    name: deployment.name,
+    about: '',
+    deployment,
+    network: { overrides: [] },
+    dataset: { keys: 0, valueBytes: 0 },
+    settleUs: DEFAULT_SETTLE_US,
+    durationUs: 0,
+    clients: [],
+    timeline: [],
+    expect: [],
+  };
+  return withConditions(scenario, deployment.conditions);
 }

@@ -108,6 +108,9 @@ export type Expectation = { readonly text: string } & (
   | { readonly kind: 'failover'; readonly withinUs: number | null; readonly happens: boolean }
   /** The number of failovers that promoted a replica. */
   | ({ readonly kind: 'failovers' } & CountBounds)
+  | ({ readonly kind: 'fullResyncs' } & CountBounds)
+  /** The time from the end of the last fault until all replicas are in sync. */
+  | { readonly kind: 'inSync'; readonly withinUs: number }
   | ({ readonly kind: 'lostWrites'; readonly client: string | null } & CountBounds)
   | ({ readonly kind: 'downtime'; readonly client: string | null } & TimeBounds)
   /**

@@ -1,4 +1,5 @@
 /** The sizes and speeds that follow from a scenario's data and workload. */
+
 import { DEFAULT_MACHINE, MACHINE_WITH_DATA, type Machine } from '../../../models/machine.ts';
 import { bandwidthOf, tcpBytesPerSecond } from '../../../models/network/throughput.ts';
 import { durationUs } from '../../../models/redis/clock.ts';
@@ -6,8 +7,10 @@ import { compressedBytes } from '../../../models/redis/compression.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import { createKeyspace, populate, rdbBytes } from '../../../models/redis/keyspace.ts';
 import { flushDurationUs, timeLoad } from '../../../models/redis/loadTiming.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { DataWorkload } from '../deployment/deployment.ts';
+import { replicationRootsOf } from '../deployment/replicationRoots.ts';
 import { DEFAULT_CONDITIONS } from './defaults.ts';
 import type { LinkConditions, Scenario } from './scenario.ts';
 
@@ -58,9 +61,7 @@ export function effectiveWorkloadOf(
 export function estimateFullSyncUs(scenario: Scenario): number {
   const { keys, valueBytes } = scenario.dataset;
   const machine = serverMachineOf(scenario);
-  const linkBytesPerSecond = Math.min(
-    ...linksOf(scenario).map((link) => tcpBytesPerSecond({ ...DEFAULT_CONDITIONS, ...link })),
-  );
+  const linkBytesPerSecond = slowestLinkOf(scenario);
   const timesUs = scenario.deployment.redis.map(({ config }) => {
     const keyspace = createKeyspace();
     populate(keyspace, keys, valueBytes, storedValueBytesOf(scenario, config));
@@ -76,4 +77,27 @@ export function estimateFullSyncUs(scenario: Scenario): number {
     return transferUs + timeLoad(server, { bytes, keys }, null, flushDurationUs(server, keys)).lastingUs;
   });
   return Math.max(...timesUs);
+}
+
+function slowestLinkOf(scenario: Scenario): number {
+  return Math.min(...linksOf(scenario).map((link) => tcpBytesPerSecond({ ...DEFAULT_CONDITIONS, ...link })));
+}
+
+/** Enough full resyncs to tell one that starts over from one that is slow. */
+const RESYNC_ATTEMPTS = 3;
+const MAX_CATCH_UP_MS = 3_600_000;
+
+/**
+ * What data and load add to the wait for recovery after a fault of `faultMs`: the servers load and resync one after
+ * another, and then catch up with what the link has to spare. 0 for an empty, idle cluster.
+ */
+export function resyncWaitMs(scenario: Scenario, faultMs: number): number {
+  const load = scenario.workload?.loadBytesPerSecond ?? 0;
+  if (scenario.dataset.keys === 0 && load === 0) return 0;
+  const groups = groupBy([...replicationRootsOf(scenario.deployment).values()], String);
+  const servers = Math.max(...[...groups.values()].map(({ length }) => length));
+  const syncMs = estimateFullSyncUs(scenario) / 1000;
+  const spare = slowestLinkOf(scenario) - load;
+  const catchUpMs = spare > 0 ? Math.min(MAX_CATCH_UP_MS, ((faultMs + syncMs) * load) / spare) : 0;
+  return 1000 * Math.ceil(((servers + RESYNC_ATTEMPTS) * syncMs + 2 * catchUpMs) / 1000);
 }

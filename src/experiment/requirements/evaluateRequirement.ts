@@ -1,10 +1,12 @@
 /** Evaluates a requirement on one run. */
 
+import { countResyncs } from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
-import type { Expectation } from '../../domain/scenario/scenario.ts';
+import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import { timeToSyncOf } from '../../simulation/run/builtInChecks.ts';
 
 export interface Requirement {
   /** The requirement as the user wrote it. */
@@ -23,11 +25,13 @@ export interface Requirement {
 export function limitOf(expectation: Expectation): number | null {
   switch (expectation.kind) {
     case 'failover':
+    case 'inSync':
       return expectation.withinUs === null ? null : expectation.withinUs / 1000;
     case 'downtime':
       return expectation.atMostUs === null ? null : expectation.atMostUs / 1000;
     case 'lostWrites':
     case 'failovers':
+    case 'fullResyncs':
       return expectation.atMost;
     default:
       return null;
@@ -55,7 +59,7 @@ function clientsOf(run: RunDocument, client: string | null) {
  * The value that a requirement limits, in ms or as a count. A failover that did not succeed takes infinite
  * time.
  */
-function measure(expectation: Expectation, run: RunDocument): number {
+function measure(expectation: Expectation, run: RunDocument, scenario: Scenario): number {
   switch (expectation.kind) {
     case 'downtime':
       return downtimeMs(clientsOf(run, expectation.client));
@@ -63,6 +67,10 @@ function measure(expectation: Expectation, run: RunDocument): number {
       return lostWritesOf(clientsOf(run, expectation.client)) ?? 0;
     case 'failovers':
       return promotionsOf(run).length;
+    case 'fullResyncs':
+      return countResyncs(run).full;
+    case 'inSync':
+      return timeToSyncOf(run, scenario)!.ms;
     default: {
       const [completed] = promotionsOf(run);
       return completed === undefined ? Number.POSITIVE_INFINITY : failoverTimeMs(completed, run);
@@ -78,14 +86,20 @@ export function evaluateRequirement(
   requirement: Requirement,
   run: RunDocument,
   index: number,
+  scenario: Scenario,
 ): PropertyVerdict {
   const { expectation, percentile } = requirement;
   const { held, observed, needs } = run.expectations[index]!;
   if ((!held && needs !== undefined) || !isDecidable(expectation, run))
     return { violation: null, witnessed: false };
-  const isOpen = expectation.kind === 'downtime' && hasOpenOutage(clientsOf(run, expectation.client));
+  const isOpen =
+    expectation.kind === 'inSync'
+      ? timeToSyncOf(run, scenario)!.isOpen
+      : expectation.kind === 'downtime' && hasOpenOutage(clientsOf(run, expectation.client));
   const value =
-    limitOf(expectation) === null ? {} : { value: measure(expectation, run), ...(isOpen && { isOpen }) };
+    limitOf(expectation) === null
+      ? {}
+      : { value: measure(expectation, run, scenario), ...(isOpen && { isOpen }) };
   if (percentile !== null) return { violation: null, witnessed: true, ...value };
   return { violation: held ? null : `observed ${observed}`, witnessed: true, ...value };
 }

@@ -11,10 +11,10 @@ export interface ParsedRequirement {
   readonly columnOf: (yamlColumn: number) => number;
 }
 
-const SUBJECTS = ['failover', 'failovers', 'downtime', 'lostWrites'] as const;
+const SUBJECTS = ['failover', 'failovers', 'downtime', 'lostWrites', 'fullResyncs', 'inSync'] as const;
 const RELATIONS = ['within', 'atMost', 'atLeast'] as const;
-/** A failover time can only have an upper limit. */
-const FAILOVER_RELATIONS = ['within', 'atMost'] as const;
+/** The time of a failover or resync can only have an upper limit. */
+const DEADLINE_RELATIONS = ['within', 'atMost'] as const;
 const EXAMPLES = 'failover within 10s, no failover, downtime within 15s of app, p99 lostWrites atMost 0';
 
 interface Token {
@@ -27,13 +27,13 @@ function tokenize(text: string): Token[] {
   return [...text.matchAll(/\S+/g)].map((match) => ({ text: match[0], column: match.index + 1 }));
 }
 
-/** Merges `lost writes`, `at most` and `at least` into one token each. */
+/** Merges keywords of two words, such as `lost writes`, into one token each. */
 function mergeKeywords(tokens: readonly Token[]): Token[] {
   const result: Token[] = [];
   for (const token of tokens) {
     const last = result.at(-1);
     const pair = `${last?.text ?? ''} ${token.text}`.toLowerCase();
-    if (last !== undefined && (pair === 'lost writes' || pair === 'at most' || pair === 'at least')) {
+    if (last !== undefined && /^(lost writes|at most|at least|in sync|full resyncs?)$/.test(pair)) {
       result[result.length - 1] = { text: pair.replace(' ', ''), column: last.column };
     } else result.push(token);
   }
@@ -77,6 +77,8 @@ function parseTokens(
   if (isNegated && second?.text.toLowerCase() === 'failover' && tokens.length === 2) {
     return { yaml: '{ failover: false }', percentile, columnOf: () => first!.column };
   }
+  if (isNegated && /^fullresyncs?$/i.test(second?.text ?? '') && tokens.length === 2)
+    return { yaml: '{ fullResyncs: { atMost: 0 } }', percentile, columnOf: () => first!.column };
   const subject = SUBJECTS.find((name) => name.toLowerCase() === first?.text.toLowerCase());
   if (subject === undefined) return reportError(first, 'unknown metric', SUBJECTS);
   if (subject === 'failover' && second === undefined) {
@@ -91,7 +93,8 @@ function parseLimit(
   percentile: number | null,
   reportError: ErrorReporter,
 ): ParsedRequirement | null {
-  const relations = subject === 'failover' ? FAILOVER_RELATIONS : RELATIONS;
+  const isDeadline = subject === 'failover' || subject === 'inSync';
+  const relations = isDeadline ? DEADLINE_RELATIONS : RELATIONS;
   const relation = relations.find((name) => name.toLowerCase() === relationToken?.text.toLowerCase());
   if (relation === undefined)
     return reportError(relationToken, `${subject} needs a comparison and a threshold`, relations);
@@ -102,7 +105,7 @@ function parseLimit(
   }
   if (of !== undefined && client === undefined) return reportError(client, 'the client name is missing', []);
   if (extra !== undefined) return reportError(extra, 'unexpected word after the requirement', []);
-  const bound = relation === 'atLeast' ? 'atLeast' : subject === 'failover' ? 'within' : 'atMost';
+  const bound = relation === 'atLeast' ? 'atLeast' : isDeadline ? 'within' : 'atMost';
   const head = `{ ${subject}: { ${bound}: `;
   const middle = `${head}${limit.text}, client: `;
   const yaml = client === undefined ? `${head}${limit.text} } }` : `${middle}${client.text} } }`;

@@ -9,6 +9,7 @@ import { resolveGroups } from '../../simulation/run/timeline.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Fault } from '../faults/catalogue.ts';
 import { timelineEndUs } from './periodicChecks.ts';
+import { isResyncLooping } from './resyncLoop.ts';
 import { isSteady } from './steadyState.ts';
 
 /** Ends a run as soon as its outcome is known. Times are in µs after time zero. */
@@ -46,10 +47,10 @@ export class Experiment {
     return simulation;
   }
 
-  /** Runs to the end of the scenario, or until the cluster has fully recovered from its last action. */
+  /** Runs to the end of the scenario, or until the cluster has fully recovered from its last action, or never will. */
   runUntilSteady(): Simulation {
     const { simulation } = this;
-    const stopWhen = () => isSteady(simulation);
+    const stopWhen = () => isSteady(simulation) || isResyncLooping(simulation);
     const fromUs = timelineEndUs(simulation) + SECOND_US;
     return this.runUntil({ fromUs, stepUs: SECOND_US, stopWhen });
   }

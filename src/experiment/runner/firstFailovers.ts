@@ -4,6 +4,7 @@ import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, runningSentinels } from '../../simulation/run/nodeRoles.ts';
@@ -13,6 +14,7 @@ import { crash, type Fault, replicaPriority } from '../faults/catalogue.ts';
 import { longFaultMs, recoveryMs } from '../faults/faultDurations.ts';
 import { during } from '../faults/schedule.ts';
 import { Experiment } from './experiment.ts';
+import { isResyncLooping } from './resyncLoop.ts';
 import { isSteady } from './steadyState.ts';
 
 /** A crash of the first master at time zero, and its restart. The seed decides which replica is promoted. */
@@ -62,10 +64,10 @@ function runUntilRecovered(experiment: Experiment): number | null {
         (isSteady(simulation) && !suspectsAnyNode(simulation)) || simulation.nowUs - unhealthyUs >= HEALTHY_US
       );
     unhealthyUs = simulation.nowUs;
-    return false;
+    return isResyncLooping(simulation);
   };
   experiment.runUntil({ stepUs: 2 * SECOND_US, stopWhen });
-  return simulation.nowUs < simulation.endUs ? simulation.nowUs : null;
+  return simulation.nowUs < simulation.endUs && unhealthyUs < simulation.nowUs ? simulation.nowUs : null;
 }
 
 /** Null if the failover promotes one of `known`. */
@@ -83,7 +85,8 @@ function attemptFailover(
     ...priorities.flatMap((each) => during(each, -SECOND_US, downUs)),
     ...during(fault, 0, downUs),
   ].sort((a, b) => a.atUs - b.atUs);
-  const durationUs = downUs + 1000 * recoveryMs(fault, deployment, true);
+  const durationUs =
+    downUs + 1000 * (recoveryMs(fault, deployment, true) + resyncWaitMs(scenario, downUs / 1000));
   // The clients of the later runs start after this failover.
   const clients = scenario.clients.map((client) => ({ ...client, fromUs: durationUs + 1 }));
   const experiment = new Experiment(prepareScenario({ ...scenario, clients, timeline, durationUs }), seed);

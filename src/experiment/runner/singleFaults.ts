@@ -5,6 +5,7 @@ import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts'
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
 import {
   configuredMastersOf,
   firstMaster,
@@ -199,12 +200,14 @@ export function singleFaultRun(
   const before = isAfterFailover
     ? afterFailover(scenario, failover!)
     : { ...scenario, timeline: failover?.timeline.filter(({ atUs }) => atUs < 0) ?? [] };
-  const forMs = shortMs ?? longFaultMs(deployment, isExtended);
+  // Under min-replicas-to-write, a new master takes no writes until a replica has resynced.
+  const forMs = shortMs ?? longFaultMs(deployment, isExtended) + (isExtended ? resyncWaitMs(scenario, 0) : 0);
   const faulty: Scenario = {
     ...before,
     deployment: inCorner(deployment, corner),
     timeline: [...before.timeline, ...during(fault, atUs, 1000 * forMs)],
-    durationUs: atUs + 1000 * faultRunMs(fault, forMs, deployment, isExtended),
+    durationUs:
+      atUs + 1000 * (faultRunMs(fault, forMs, deployment, isExtended) + resyncWaitMs(scenario, forMs)),
   };
   return {
     prepared: { path: base.path, isDeployment: false, scenario: faulty },

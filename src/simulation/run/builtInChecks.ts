@@ -6,6 +6,7 @@ import { proxyNamed } from '../../domain/deployment/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { hasLostEarlierWrites, STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { countElections } from '../../domain/metrics/elections.ts';
+import { FULL_RESYNC_REASONS, inSyncAtMs, resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
 import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
@@ -17,6 +18,7 @@ import { CHECK_STATEMENTS } from '../../domain/scenario/checkNames.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { formatMs } from '../../util/text/format.ts';
+import { healthProblemsOf } from './clusterHealth.ts';
 import { describeUnhealthyState } from './finalState.ts';
 import { configuredMastersOf } from './masterGroups.ts';
 
@@ -210,17 +212,16 @@ function measureLostWrites({ run }: RunFacts): PropertyVerdict {
   return value === null ? NOT_APPLICABLE : { violation: null, witnessed: true, value };
 }
 
-const RECOVERY_EVENTS: ReadonlySet<string> = new Set([
-  'role-changed',
-  'full-resync-done',
-  'partial-resync',
-  '+switch-master',
-]);
-
 function checkRecovery(facts: RunFacts): PropertyVerdict {
   const { run, overAt: endMs } = facts;
   if (endMs >= run.durationMs) return NOT_APPLICABLE;
   const problem = describeUnhealthyState(run, facts.scenario.deployment);
+  const loop = resyncLoopOf(run, endMs);
+  if (loop.length > 0 && problem !== null) {
+    const { replica, cause } = loop.at(-1)!;
+    const detail = `${loop.length} full resyncs of ${replica}, because ${FULL_RESYNC_REASONS[cause]}`;
+    return { violation: `a resync starts over for ever: ${detail}`, witnessed: true };
+  }
   if (problem !== null) {
     return {
       violation: `the cluster does not recover: ${formatMs(run.durationMs - endMs)} after the fault ended, ${problem}`,
@@ -229,8 +230,16 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
   }
   // Most of the time that a rolling update takes is no recovery.
   if (run.actions.some((action) => action.do === 'rollout')) return { violation: null, witnessed: true };
-  const last = run.events.findLast(({ t, event }) => t > endMs && RECOVERY_EVENTS.has(event));
-  return { violation: null, witnessed: true, ...(last === undefined ? {} : { value: last.t - endMs }) };
+  const value = inSyncAtMs(run) - endMs;
+  return { violation: null, witnessed: true, ...(value > 0 && { value }) };
+}
+
+/** From the end of the last fault until all replicas are in sync, or else until the run ends. Null if a fault does not end. */
+export function timeToSyncOf(run: CheckedRun, scenario: Scenario): { ms: number; isOpen: boolean } | null {
+  const fromMs = faultsEndMs(run, scenario);
+  if (fromMs >= run.durationMs) return null;
+  const isOpen = healthProblemsOf(run, scenario.deployment).length > 0;
+  return { ms: Math.max(0, (isOpen ? run.durationMs : inSyncAtMs(run)) - fromMs), isOpen };
 }
 
 function checkDataKept({ run, scenario, faultAt }: RunFacts): PropertyVerdict {

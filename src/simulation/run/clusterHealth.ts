@@ -8,6 +8,7 @@ import type { MasterGroup } from './masterGroups.ts';
 import { configuredMastersOf, isChainedReplica } from './masterGroups.ts';
 import { runningRedis, runningSentinels } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
+import { laggingReplicasOf } from './writeLoad.ts';
 
 /** True if any running Sentinel has this flag on one of its masters. */
 export function hasMasterFlag(cluster: Cluster, flag: number): boolean {
@@ -28,6 +29,7 @@ export interface HealthProblem {
     | 'master-count'
     | 'loading'
     | 'out-of-sync'
+    | 'lagging'
     /** `nodes` has the replica, and then the replica that it follows. */
     | 'follows-replica'
     | 'wrong-master'
@@ -54,6 +56,12 @@ export function unfinishedWorkOf(cluster: Cluster): HealthProblem[] {
     ...problemWith(
       'loading',
       runningRedis(cluster).flatMap(({ name, state }) => (state.load === null ? [] : name)),
+    ),
+    ...problemWith(
+      'lagging',
+      runningRedis(cluster).flatMap(({ name, state }) =>
+        state.config.replicaof === null ? laggingReplicasOf(cluster, name) : [],
+      ),
     ),
     ...problemWith(
       'outdated-pods',

@@ -1,13 +1,15 @@
 /** Evaluates a scenario's expectations against its run result. */
 
 import { lookUp } from '../../../models/lookUp.ts';
+import { countResyncs, fullResyncText, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
 import type { EventMatcher, Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { evaluateBuiltInChecks } from './builtInChecks.ts';
+import { evaluateBuiltInChecks, timeToSyncOf } from './builtInChecks.ts';
+import { describeUnhealthyState } from './finalState.ts';
 
 type EvaluatedRun = Omit<RunDocument, 'expectations'>;
 type Evaluation = Omit<RunExpectation, 'expect'>;
@@ -74,6 +76,13 @@ function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenari
       const held = isWithin(completed, expectation.atLeast, expectation.atMost);
       return { held, observed: String(completed) };
     }
+    case 'fullResyncs': {
+      const [{ full }, main] = [countResyncs(run), mainFullResyncOf(run.fullResyncs)];
+      const observed = main === undefined ? String(full) : `${full} (${fullResyncText(main)})`;
+      return { held: isWithin(full, expectation.atLeast, expectation.atMost), observed };
+    }
+    case 'inSync':
+      return evaluateInSync(expectation.withinUs, run, scenario);
     case 'lostWrites': {
       const clients = clientsOf(run, expectation.client);
       if (!clients.some(isWriter)) return NO_WRITER;
@@ -126,6 +135,16 @@ interface SpanBounds {
 function evaluateDuration(ms: number, { atLeastUs, atMostUs }: SpanBounds, isOpen = false): Evaluation {
   const held = isWithin(ms * 1000, atLeastUs, atMostUs) && !(isOpen && atMostUs !== null);
   return { held, observed: isOpen ? `over ${seconds(ms)}: writes have not resumed` : seconds(ms) };
+}
+
+function evaluateInSync(withinUs: number, run: EvaluatedRun, scenario: Scenario): Evaluation {
+  const time = timeToSyncOf(run, scenario);
+  if (time === null)
+    return { held: false, observed: 'a fault does not end', needs: 'faults that end, as with for 30s' };
+  const isInTime = 1000 * time.ms <= withinUs;
+  if (!time.isOpen) return { held: isInTime, observed: seconds(time.ms) };
+  const observed = `over ${seconds(time.ms)}: ${describeUnhealthyState(run, scenario.deployment)}`;
+  return { held: false, observed, ...(isInTime && { needs: 'a longer duration' }) };
 }
 
 function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: EvaluatedRun): Evaluation {

@@ -15,12 +15,17 @@ const PAUSE_EVENTS: ReadonlySet<string> = new Set(['writes-paused', 'writes-unpa
 
 export class Recorder {
   readonly announcements: SimulationEvent[] = [];
+  /** The causes of full resyncs, which no log line states. */
+  readonly resyncEvents: SimulationEvent[];
 
   constructor(world: World) {
+    this.resyncEvents = world.rewindable([]);
     const listen = (simulationEvent: SimulationEvent) => {
       const { event } = simulationEvent;
       if (isLogged(event) || (world.podNetwork !== null && PAUSE_EVENTS.has(event)))
         this.announcements.push(simulationEvent);
+      else if (event === 'full-resync-needed' || event === 'replica-dropped')
+        this.resyncEvents.push(simulationEvent);
     };
     world.bus.on('announce', listen);
   }
@@ -28,6 +33,7 @@ export class Recorder {
   /** For a simulation without an end. Keeps the last election, which the target `@leader` needs. */
   forgetOldEvents(): void {
     const { announcements } = this;
+    this.resyncEvents.splice(0, this.resyncEvents.length - RECENT_EVENTS);
     const old = announcements.splice(0, announcements.length - RECENT_EVENTS);
     const election = old.findLast(({ event }) => event === '+elected-leader');
     if (election !== undefined) announcements.unshift(election);

@@ -5,8 +5,8 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { frontendsForWrites } from '../../domain/deployment/proxy.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
-import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
-import { withConditions } from '../../domain/scenario/runConditions.ts';
+import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
+import { bareScenarioOf, withConditions } from '../../domain/scenario/runConditions.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import { type FailoverTestPlan, failoverTestPlansOf } from './failoverTestPlans.ts';
@@ -48,19 +48,14 @@ export function failoverTestScenario(deployment: Deployment): Scenario {
       ? `${subject} crashes and restarts`
       : `the pod of ${subject} is killed and replaced`;
   const scenario: Scenario = {
-    name: deployment.name,
+    ...bareScenarioOf(deployment),
     about: `built-in failover test: ${fault} ${downtimes.join(' or ')} later`,
-    deployment,
-    network: { overrides: [] },
-    dataset: { keys: 0, valueBytes: 0 },
-    settleUs: DEFAULT_SETTLE_US,
     durationUs: 1000 * (plans.at(-1)?.endAt ?? 0),
     clients: plans.map((plan, index) => testClient(deployment, plan, index)),
     timeline: plans.flatMap(({ group, crashAt, backAt }) => [
       { atUs: 1000 * crashAt, verb: { do: 'kill', target: [group.master] } },
       { atUs: 1000 * backAt, verb: { do: 'start', target: [group.master] } },
     ]),
-    expect: [],
   };
   return withConditions(scenario, deployment.conditions);
 }

@@ -3,6 +3,8 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { replacementMs } from '../../domain/deployment/podTimes.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
+import { bareScenarioOf } from '../../domain/scenario/runConditions.ts';
+import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
 import { configuredMastersOf, type MasterGroup, masterGroupsOf } from './masterGroups.ts';
 
 /** The minimum time that a master stays down. */
@@ -69,7 +71,7 @@ export function failoverTestPlansOf(deployment: Deployment): FailoverTestPlan[] 
       client: index === 0 ? 'app' : `app-${group.name}`,
       crashAt,
       backAt,
-      endAt: backAt + podStartMs + RECOVERY_MS,
+      endAt: backAt + podStartMs + RECOVERY_MS + resyncWaitMs(bareScenarioOf(deployment), backAt - crashAt),
       withinMs: group.downAfterMs + ON_TIME_MARGIN_MS,
     };
     crashAt = plan.endAt;

@@ -34,6 +34,8 @@ export function describeHealthProblem({ code, nodes }: HealthProblem): string {
       return `${names} ${are} still loading data`;
     case 'out-of-sync':
       return `${names} ${are} not in sync with a master`;
+    case 'lagging':
+      return `${names} ${are} still behind the master`;
     case 'follows-replica':
       return `${nodes[0]} still replicates from ${nodes[1]}, which is a replica`;
     case 'wrong-master':

@@ -2,6 +2,7 @@
 
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { fullResyncsOf } from '../../domain/metrics/resyncs.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
 import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import { measureClient } from '../../domain/runResult/measureClient.ts';
@@ -17,7 +18,7 @@ import type { Cluster } from './cluster.ts';
 import type { HealthProblem } from './clusterHealth.ts';
 import { unfinishedWorkOf } from './clusterHealth.ts';
 import { evaluateExpectations } from './evaluateExpectations.ts';
-import { type NodeNaming, toRunEvents } from './eventRecorder.ts';
+import { createEventConverter, type NodeNaming, toRunEvents } from './eventRecorder.ts';
 import { processOf } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
@@ -97,7 +98,14 @@ export class LazyDocument implements RunDocument {
   }
 
   get load(): RunDocument['load'] {
-    return measureWriteLoad(this.#context.cluster);
+    return measureWriteLoad(this.#context);
+  }
+
+  get fullResyncs(): RunDocument['fullResyncs'] {
+    const { cluster, recorder, zeroUs } = this.#context;
+    const events = recorder.resyncEvents.filter(({ atUs }) => atUs >= zeroUs);
+    if (!events.some(({ event }) => event === 'full-resync-needed')) return undefined;
+    return fullResyncsOf(events.map(createEventConverter(nodeNamingOf(cluster), zeroUs)));
   }
 
   get final(): RunDocument['final'] {
@@ -135,6 +143,7 @@ export class LazyDocument implements RunDocument {
       failovers: this.failovers,
       clients: this.clients,
       ...(this.load && { load: this.load }),
+      ...(this.fullResyncs && { fullResyncs: this.fullResyncs }),
       final: this.final,
       expectations: this.expectations,
       unmodelled: this.unmodelled,

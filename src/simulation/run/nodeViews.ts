@@ -19,6 +19,22 @@ export function nodeViewsOf(cluster: Cluster, name: string): FinalView[] {
   return isServer ? [serverViewOf(cluster, name)] : sentinelViewsOf(cluster, name);
 }
 
+/** Adds the replication history, which a run result leaves out because its IDs are random. */
+export function detailedViewsOf(cluster: Cluster, name: string): FinalView[] {
+  return nodeViewsOf(cluster, name).map((view) => {
+    if (!('role' in view)) return view;
+    const { replId, replId2, secondOffset, backlog, config } = processOf(cluster, name).state as RedisState;
+    const sizeBytes = config.replBacklogSizeBytes;
+    return {
+      ...view,
+      replId,
+      replId2,
+      secondOffset,
+      backlog: backlog && { firstOffset: backlog.firstOffset, bytes: backlog.histlen, sizeBytes },
+    };
+  });
+}
+
 function serverViewOf(cluster: Cluster, name: string): FinalView {
   const process = processOf(cluster, name);
   if (process.status !== 'running') return { node: name, down: true };

@@ -19,7 +19,7 @@ import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup
 import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
 import { LazyDocument } from './lazyRunResult.ts';
-import { nodeViewsOf } from './nodeViews.ts';
+import { detailedViewsOf } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import { Timeline } from './timeline.ts';
 import { startWriteLoad } from './writeLoad.ts';
@@ -149,7 +149,7 @@ export class Simulation implements SimulationContext {
 
   /** Returns a node's current view of the cluster. A Sentinel has one view per master. */
   look(node: string): readonly FinalView[] {
-    return nodeViewsOf(this.cluster, node);
+    return detailedViewsOf(this.cluster, node);
   }
 
   /**

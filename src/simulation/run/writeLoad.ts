@@ -7,11 +7,11 @@ import { announced } from '../../../models/sentinel/address.ts';
 import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
 import type { RunLoad } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
-import { SECOND_US } from '../../util/time.ts';
+import { SECOND_US, toMs } from '../../util/time.ts';
 import { reportedNodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
 import { configuredMastersOf, masterGroupsOf } from './masterGroups.ts';
-import { processOf, rootsByServer, runningSentinels, singleMaster } from './nodeRoles.ts';
+import { processOf, rootsByServer, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 /** The name of its controller. */
@@ -26,6 +26,7 @@ interface Writer {
   steps: number;
   acceptedBytes: number;
   refusedBytes: number;
+  laggedUntilUs?: number;
 }
 
 const rateOf = ({ scenario }: Cluster): number => scenario.workload?.loadBytesPerSecond ?? 0;
@@ -79,6 +80,8 @@ function step(cluster: Cluster, writer: Writer, startUs: number): number {
   }
   writer[isAccepted ? 'acceptedBytes' : 'refusedBytes'] += bytes;
   writer.target = target;
+  if (target !== null && laggingReplicasOf(cluster, target).length > 0)
+    writer.laggedUntilUs = cluster.world.nowUs;
   return nextUs;
 }
 
@@ -102,11 +105,24 @@ function targetOf(cluster: Cluster, { firstMaster, masterName, target }: Writer)
   return [...votes].reduce((most, each) => (each[1] > most[1] ? each : most))[0];
 }
 
+/** Less than this can be in flight for clients and Sentinels alone. */
+const MIN_LAG_BYTES = 65_536;
+
+/** The servers that seem connected, but are more than a second of the load behind `master`. Empty without a load. */
+export function laggingReplicasOf(cluster: Cluster, master: string): string[] {
+  const upstream = processOf(cluster, master).state as RedisState | null;
+  if (upstream === null || rateOf(cluster) === 0) return [];
+  const minOffset = upstream.offset - Math.max(MIN_LAG_BYTES, rateOf(cluster));
+  return runningRedis(cluster).flatMap(({ name, state: { link, replId, offset } }) =>
+    link.phase === 'connected' && replId === upstream.replId && offset < minOffset ? name : [],
+  );
+}
+
 /** Undefined without a load. */
-export function measureWriteLoad(cluster: Cluster): RunLoad[] | undefined {
+export function measureWriteLoad({ cluster, zeroUs }: SimulationContext): RunLoad[] | undefined {
   const bytesPerSecond = rateOf(cluster);
   if (bytesPerSecond === 0) return undefined;
-  return writersOf(cluster).map(({ firstMaster, masterName, acceptedBytes, refusedBytes }) => {
+  return writersOf(cluster).map(({ firstMaster, masterName, acceptedBytes, refusedBytes, laggedUntilUs }) => {
     const master = singleMaster(cluster, firstMaster);
     const data = master === null ? null : (processOf(cluster, master).state as RedisState).keyspace;
     const lostBytes = data && Math.max(0, acceptedBytes - (data.bulkBytes ?? 0));
@@ -118,6 +134,7 @@ export function measureWriteLoad(cluster: Cluster): RunLoad[] | undefined {
       refusedBytes,
       lostBytes,
       lostSeconds,
+      ...(laggedUntilUs !== undefined && { laggedUntilMs: toMs(laggedUntilUs - zeroUs) }),
     };
   });
 }

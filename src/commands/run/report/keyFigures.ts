@@ -1,5 +1,14 @@
 /** The key figures of a run: write downtime, lost writes, split brain and the failover test. */
 
+import {
+  countResyncs,
+  fullResyncText,
+  inSyncAtMs,
+  lostLoadOf,
+  lostLoadText,
+  mainFullResyncOf,
+  resyncCountText,
+} from '../../../domain/metrics/resyncs.ts';
 import { splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
 import { type Gap, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
@@ -34,6 +43,7 @@ export function keyFigureLines(
     ...lostDataFigure(document, datasetKeys),
     ...receiversFigure(document),
     ...splitBrain,
+    ...replicationFigures(document),
     ...testFigure(tests),
     ...podRestartFigures(podRestarts),
   ];
@@ -106,6 +116,20 @@ function lostDataFigure({ final }: RunDocument, datasetKeys: number): Figure[] {
   if (master === undefined || others.length > 0 || master.keys >= datasetKeys) return [];
   const before = `the dataset had ${pluralize(datasetKeys, 'key')}`;
   return [['Lost data', `${before}, and the master ends with ${formatNumber(master.keys)}`]];
+}
+
+function replicationFigures(document: RunDocument): Figure[] {
+  const { final, durationMs, load = [] } = document;
+  const lostLoad = lostLoadOf(document);
+  const lost: Figure[] = lostLoad === null ? [] : [['Lost load', lostLoadText(lostLoad)]];
+  const { partial, full } = countResyncs(document);
+  if (partial + full === 0 && load.length === 0) return [];
+  const [main, atMs] = [mainFullResyncOf(document.fullResyncs), inSyncAtMs(document)];
+  const isLagging = load.some(({ laggedUntilMs }) => (laggedUntilMs ?? -Infinity) > durationMs - 1000);
+  const isOpen = isLagging || final.some((view) => 'link' in view && view.link === 'down');
+  const end = isOpen ? '; not in sync at the end' : atMs > 0 ? `; in sync at ${formatDowntime(atMs)}` : '';
+  const reason = main === undefined ? '' : ` (${fullResyncText(main)})`;
+  return [...lost, ['Replication', resyncCountText(partial, full) + reason + end]];
 }
 
 function receiversFigure(document: RunDocument): Figure[] {

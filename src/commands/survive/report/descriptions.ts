@@ -171,13 +171,9 @@ export function surviveAssumptions(
 const survivalMaster = ({ deployment }: Topology): string => masterGroupsOf(deployment)[0]?.name ?? '';
 
 function methodItems(survival: Survival): string[] {
-  const { dataset, deployment } = survival.scenario;
-  const megabytes = Math.round((dataset.keys * dataset.valueBytes) / 1e6);
+  const { deployment } = survival.scenario;
   const isApart = colocatedNodeOf({ at: null }, deployment) === null;
-  return [
-    `client on ${isApart ? 'its own' : 'the same'} ${hasPods(survival) ? 'node' : 'host'}`,
-    ...(megabytes === 0 ? [] : [`${formatNumber(megabytes)} MB of data`]),
-  ];
+  return [`client on ${isApart ? 'its own' : 'the same'} ${hasPods(survival) ? 'node' : 'host'}`];
 }
 
 function runsItem(survivals: readonly Survival[]): string {

@@ -97,6 +97,12 @@ export function searchJson(
     ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
     ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
+    replication: {
+      partialResyncs: search.figures.partialResyncs,
+      fullResyncs: search.figures.fullResyncs,
+      cause: search.figures.mainFullResync?.cause ?? null,
+      lostLoad: search.figures.lostLoad,
+    },
     ...(splitVote && { splitVote: { ...splitVote, run: undefined } }),
     ...(advice && { advice: adviceJson(advice) }),
     laws,

@@ -1,4 +1,4 @@
-/** The rows of `sentinelsim test` that set quorum, election, min-replicas-to-write and failover time against the configuration. */
+/** The rows of `sentinelsim test` that set quorum, election, min-replicas-to-write, failover time and replication against the configuration. */
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
@@ -8,9 +8,10 @@ import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions.ts';
+import { fullResyncText, lostLoadText, resyncCountText } from '../../../domain/metrics/resyncs.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
-import { formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
+import { formatBytes, formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 
@@ -147,6 +148,33 @@ function splitVoteRow(splitVote: SplitVote): Row {
   ];
 }
 
+function replicationRow({ figures, findings }: SearchSummary, { redis }: Deployment): Row {
+  const { partialResyncs, fullResyncs, mainFullResync, lostLoad } = figures;
+  const head = [
+    'Replication',
+    settingText(redis.map(({ config }) => formatBytes(config.replBacklogSizeBytes))),
+  ] as const;
+  const recovery = findings.find(({ check }) => check.name === 'comes-back');
+  const isStuck = recovery?.verdict === 'falsified';
+  const end = isStuck
+    ? '; some runs do not end in sync'
+    : recovery?.worst
+      ? `; in sync within ${durationCell(recovery.worst.value)}`
+      : '';
+  const lost = lostLoad === null ? [] : [`most load lost: ${lostLoadText(lostLoad)}`];
+  if (partialResyncs + fullResyncs === 0)
+    return [...head, isStuck ? '✗' : '·', `no run had a resync${end}`, ...lost];
+  const isAvoidable = mainFullResync !== undefined && /limit|backlog|timeout/.test(mainFullResync.cause);
+  const reason = mainFullResync === undefined ? [] : [`full for ${fullResyncText(mainFullResync)}`];
+  return [
+    ...head,
+    isStuck ? '✗' : isAvoidable ? '!' : '✓',
+    resyncCountText(partialResyncs, fullResyncs) + end,
+    ...(isAvoidable || lostLoad !== null ? reason : []),
+    ...lost,
+  ];
+}
+
 const LABEL_WIDTH = 23;
 
 export function subjectLines(
@@ -163,6 +191,7 @@ export function subjectLines(
       ...observationOf(cause as OutageCause, search, deployment),
     ],
   );
+  rows.push(replicationRow(search, deployment));
   if (splitVote !== null) rows.push(splitVoteRow(splitVote));
   const settingWidth = Math.max(...rows.map(([, setting]) => setting.length)) + 3;
   const indent = 2 + LABEL_WIDTH + settingWidth;
