@@ -43,16 +43,16 @@ function fixText({ repairs, result, searchRuns, suspect, example }: FailureAdvic
   const steps = repairs.flatMap((each) => each.steps ?? []);
   return [
     ...repairs.map(
-      ({ text, steps }) =>
-        `${text}${steps?.includes('enable-aof') ? ' (on running ones, with CONFIG SET first)' : ''}.`,
+      ({ text, steps, isByHand }) =>
+        `${text}${isByHand ? ', by hand' : ''}${steps?.includes('enable-aof') ? ' (on running ones, with CONFIG SET first)' : ''}.`,
     ),
     ...new Set(repairs.flatMap(({ move }) => (move === undefined ? [] : briefTradeOff(move)))),
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
       ? ['Back up the data first.']
       : []),
     remaining.length === 0
-      ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.`
-      : `Tried: it helps, but none was found for ${formatList(remaining)}. ${untried}`,
+      ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : ` ${untried}`}`
+      : `Tried, but no fix was found for ${formatList(remaining)}. ${untried}`,
   ].join(' ');
 }
 
@@ -60,7 +60,7 @@ function fixText({ repairs, result, searchRuns, suspect, example }: FailureAdvic
 export function adviceRows(advice: FailureAdvice): (readonly [string, string])[] {
   const { repairs, suspect } = advice;
   const causes = [
-    ...repairs.map(({ cause, at }) => `${cause}${placeText(at)}`),
+    ...repairs.flatMap(({ cause, at }) => (cause === null ? [] : `${cause}${placeText(at)}`)),
     ...(suspect === null ? [] : [`${suspect.message.split(/\.(?: |$)/)[0]}${placeText(suspect.at)}`]),
   ];
   return [...(causes.length === 0 ? [] : [['Cause', causes.join('; ')] as const]), ['Fix', fixText(advice)]];
@@ -73,7 +73,7 @@ export function adviceJson({ repairs, result, searchRuns, fixFlags }: FailureAdv
   return {
     repairs: repairs.map(({ text, cause, at, steps = [] }) => ({
       fix: text,
-      cause,
+      cause: cause ?? 'the other repairs need it',
       file: fileText(at.file),
       line: at.line,
       isUnsafe: steps.length > 0,

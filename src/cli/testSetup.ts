@@ -61,12 +61,15 @@ export function testSetupOf(
   progress: TestSetup['progress'],
   stop: AbortSignal,
 ): TestSetup {
-  return {
+  const setup: TestSetup = {
     planOf: (prepared) => buildSearchPlan(settings, prepared),
     optionsOf: (plan) => ({ ...searchOptionsOf(settings, plan, worker), progress }),
+    knownFailuresOf: async (revision, result) =>
+      (await qualifyResult(revision.prepared()!, result, setup, revision.files)).knownFailures,
     progress,
     stop,
   };
+  return setup;
 }
 
 interface Qualifications {

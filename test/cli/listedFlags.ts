@@ -100,6 +100,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--trace': ['messages'],
   '--vary': ['quorum=1'],
   '--workers': ['1'],
+  '--errors-only': ['--fix'],
   '--yes': ['--fix'],
   '--zero': [LOG_TIME],
   '--zone': ['+02:00'],

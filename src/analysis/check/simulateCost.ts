@@ -56,15 +56,17 @@ const STEP_US = 2_000_000;
 /** Writes count as working again if one was acknowledged within this time. */
 const RECENT_ACK_US = 500_000;
 
-/** Runs until the application can write again, or to the end of the scenario. */
-function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
-  const { cluster } = experiment.simulation;
-  const isWritable = (): boolean =>
-    writeRecordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
-  return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen: isWritable });
+export function isWritable({ cluster }: Simulation, application: ClientPlan): boolean {
+  return writeRecordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
 }
 
-function faultContextOf(
+/** Runs until the application can write again, or to the end of the scenario. */
+function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
+  const stopWhen = () => isWritable(experiment.simulation, application);
+  return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen });
+}
+
+export function faultContextOf(
   deployment: Deployment,
   { group, crashAt, backAt }: FailoverTestPlan,
   fault: FindingFault,

@@ -4,7 +4,7 @@
  */
 import { isForced } from '../../domain/runResult/failovers.ts';
 import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
-import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
+import { durabilityAdvice, lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { coordinatedFailoverAdvice } from '../../input/lint/failoverRights.ts';
 import { formatMs, formatTimeRange, pluralize } from '../../util/text/format.ts';
@@ -20,6 +20,8 @@ const KEEP_DATA_IN_PODS = 'set appendonly yes, and keep the data folder on a per
 /** Does not suggest min-replicas-to-write to a deployment that already sets it everywhere. */
 function fixOf(reason: string, { context: { deployment } }: Evidence): string {
   const { fix } = lossTextsOf(reason);
+  if (reason === 'restarted-with-older-data' && deployment?.redis.every(({ config }) => config.appendonly))
+    return durabilityAdvice(deployment);
   if (reason === 'restarted-with-older-data' && deployment?.kubernetes !== undefined)
     return KEEP_DATA_IN_PODS;
   const isSetEverywhere = deployment?.redis.every(({ config }) => config.minReplicasToWrite > 0) ?? false;

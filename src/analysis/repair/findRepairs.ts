@@ -1,168 +1,273 @@
-/** Tries repairs on the failing runs, drops those that are not needed, and confirms the rest with the whole test. */
+/**
+ * The search behind every repair. It selects repairs on a few failing runs, and confirms them with the outages of
+ * `check` and the whole test. What fails there joins those runs: it pulls in another repair, or rejects its cause.
+ */
 
-import { deploymentOf } from '../../input/lint/lintContext.ts';
-import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
-import { isUnsafeRepair, withRepair } from '../../input/lint/repairs/repair.ts';
-import { revertRepairs } from '../../input/lint/repairs/reverts.ts';
-import { tableRepairs } from '../../input/lint/repairs/table.ts';
-import { checksOf } from '../search/searchPlan.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
+import { titleOf } from '../search/searchPlan.ts';
+import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
 import type { Revision } from './revision.ts';
-import type { FailingRun, TestResult } from './trials.ts';
-import { failedChecksOf, failingRunsOf, MAX_REPAIR_RUNS, regressionsOf, type Trials } from './trials.ts';
+import { RepairSelector, type Selection, type WithheldRepair, without } from './selection.ts';
+import { isStartError, startErrorsOf } from './startErrors.ts';
+import { type FailingRun, failedChecksOf, type TestResult, type Trials } from './trials.ts';
 
-export interface FoundRepairs {
-  readonly candidates: readonly RepairCandidate[];
-  readonly revision: Revision;
-  /** Fewer checks fail in it than before, but some still may. */
-  readonly result: TestResult;
+export interface RepairGoal {
+  /** `failures` are the failed checks and the errors. `findings` are those of any severity. */
+  readonly repairs: 'start-errors' | 'failures' | 'findings' | Selection;
+  readonly allowsUnsafe: boolean;
+  /** The search for further repairs ends once this share of the budget is spent. Confirmations go on. */
+  readonly budgetShare: number;
 }
 
-/** A confirmation that fails adds its failing runs, and the search begins again. */
-const MAX_CONFIRMATIONS = 5;
+export interface FoundRepairs {
+  readonly revision: Revision;
+  readonly withheld: readonly WithheldRepair[];
+}
 
+/** A symptom that takes only a few runs to look for. Without `run`, it is an outage that no longer ends. */
+interface Probe extends Symptom {
+  readonly run?: FailingRun & { readonly check: string };
+}
+
+/** A check is given up once this many of its runs have failed with repairs that seemed to work. */
+const MAX_PROBES_PER_CHECK = 4;
 const REPEATS = 20;
 
+const isError = ({ severity }: LintFinding): boolean => severity === 'error';
+
 class RepairSearch {
-  readonly #base: Revision;
+  readonly #selector: RepairSelector;
   readonly #trials: Trials;
-  readonly #lastRun: number;
-  /** In the order of application. */
-  readonly #all: readonly RepairCandidate[];
-  readonly #table: readonly RepairCandidate[];
-  readonly #unsafe: readonly RepairCandidate[];
-  readonly failingRuns: FailingRun[] = [];
+  readonly #goal: RepairGoal;
+  /** Files that do not start hide their other defects, so the comparison begins after the repairs of the start. */
+  readonly #start: Selection;
+  readonly #reference: Revision;
+  /** The checks that may go on failing. */
+  readonly #accepted = new Set<string>();
+  #probes: readonly Probe[] = [];
 
-  constructor(base: Revision, trials: Trials) {
-    const { context, source } = base;
-    this.#table = tableRepairs(context);
-    const planned = base.read(() =>
-      [...revertRepairs(context), ...this.#table].map((candidate) => ({
-        candidate,
-        repair: candidate.plan(context),
-      })),
-    );
-    // Files cannot be edited once the deployment differs from them.
-    const rankOf = ({ repair }: (typeof planned)[number]) =>
-      Number(
-        source.edits !== 'memory' || repair === null || withRepair(deploymentOf(context), repair) !== null,
-      );
-    this.#base = base;
+  constructor(selector: RepairSelector, start: Selection, goal: RepairGoal, trials: Trials) {
+    this.#selector = selector;
     this.#trials = trials;
-    this.#lastRun = trials.runs + MAX_REPAIR_RUNS;
-    this.#all = planned.toSorted((a, b) => rankOf(a) - rankOf(b)).map(({ candidate }) => candidate);
-    this.#unsafe = planned.flatMap(({ candidate, repair }) =>
-      repair !== null && isUnsafeRepair(repair) ? candidate : [],
+    this.#goal = goal;
+    this.#start = start;
+    this.#reference = selector.revisionOf(start);
+  }
+
+  get #canSearch(): boolean {
+    return this.#trials.hasBudget(this.#goal.budgetShare);
+  }
+
+  #probeOf(run: NonNullable<Probe['run']>, text: string): Probe {
+    const isIn = async (revision: Revision) =>
+      (await this.#trials.failedChecks(revision, run))?.includes(run.check) ?? revision.prepared() === null;
+    return { run, text, isIn };
+  }
+
+  /** Takes only the first failing run, so that a whole test and one that stopped there lead to the same repairs. */
+  #probesOf({ plan, summary }: TestResult): Probe[] {
+    const probes = summary.findings.flatMap(({ check, verdict, counterexample }) =>
+      verdict === 'falsified' && !this.#accepted.has(check.name)
+        ? this.#probeOf(
+            { plan, index: counterexample?.index ?? 0, check: check.name },
+            `"${titleOf(check)}" would fail`,
+          )
+        : [],
     );
+    const first = Math.min(...probes.map(({ run }) => run!.index));
+    return probes.filter(({ run }) => run!.index === first);
   }
 
-  get isOver(): boolean {
-    return this.#trials.runs >= this.#lastRun || this.#trials.isStopped;
+  /** Ends early once `limit` probes have failed. */
+  async #failing(
+    revision: Revision,
+    limit = Number.POSITIVE_INFINITY,
+    probes = this.#probes,
+  ): Promise<Probe[]> {
+    const failing: Probe[] = [];
+    for (const probe of probes)
+      if (failing.length < limit && (await probe.isIn(revision))) failing.push(probe);
+    return failing;
   }
 
-  revisionOf(chosen: readonly RepairCandidate[]): Revision {
-    return this.#base.withAll(this.#all.filter((each) => chosen.includes(each)));
-  }
-
-  /** A name for each check that fails in a run. Ends early once there are more than `limit`. */
-  async failuresOf(chosen: readonly RepairCandidate[], limit = Number.POSITIVE_INFINITY): Promise<string[]> {
-    const failures: string[] = [];
-    for (const run of this.failingRuns)
-      if (failures.length <= limit)
-        failures.push(
-          ...((await this.#trials.failedChecks(this.revisionOf(chosen), run)) ??
-            checksOf(run.plan).map(({ name }) => name)),
-        );
-    return failures;
-  }
-
-  /** Begins with all repairs that do no harm, because a failure may need several. Then adds those that help. */
-  async grow(start: readonly RepairCandidate[]): Promise<readonly RepairCandidate[]> {
-    const harmless = this.#all.filter(({ isTradeOff }) => !isTradeOff);
-    const onlySets = ({ plan }: RepairCandidate) =>
-      this.#base.read(() => plan(this.#base.context))?.operations.every((each) => each.do === 'set') ?? true;
+  /** Tries the repairs without a trade-off together, because a failure may need several. Then each by itself. */
+  async #grow(start: Selection): Promise<Selection> {
+    const selector = this.#selector;
+    const { table, reverts, planOf } = selector;
+    const plain = table.filter(({ isTradeOff }) => !isTradeOff);
+    const all = [...table, ...reverts];
     const additions = [
-      harmless.filter(onlySets),
-      harmless,
-      ...[...this.#table, ...this.#all].filter(({ isTradeOff }) => isTradeOff).map((each) => [each]),
-      this.#all,
-      this.#table,
+      plain.filter((each) => planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true),
+      plain,
+      ...(this.#probes.some(({ run }) => run === undefined) ? plain.map((each) => [each]) : []),
+      ...(this.#goal.repairs === 'failures' && this.#probes.some(({ run }) => run !== undefined)
+        ? [...all.filter(({ isTradeOff }) => isTradeOff).map((each) => [each]), all, table]
+        : []),
     ];
-    let [chosen, count] = [start, (await this.failuresOf(start)).length];
-    for (let index = 0; index < additions.length && count > 0 && !this.isOver; index++) {
-      const next = [...new Set([...chosen, ...additions[index]!])];
-      const { length } = await this.failuresOf(next, count - 1);
-      if (length < count) [chosen, count, index] = [next, length, -1];
+    let [selection, count] = [start, (await this.#failing(selector.revisionOf(start))).length];
+    for (let index = 0; index < additions.length && count > 0 && this.#canSearch; index++) {
+      const next = [...selection, ...additions[index]!];
+      const { length } = await this.#failing(selector.revisionOf(next), count);
+      if (length < count) [selection, count, index] = [next, length, -1];
     }
-    return chosen;
+    return selection;
+  }
+
+  /** The repairs of the goal, and the fewest others with which as many probes pass as possible. */
+  async #select(): Promise<Selection> {
+    const selector = this.#selector;
+    const { repairs } = this.#goal;
+    const complete = (selection: Selection) =>
+      selector.withRepairsOf(selection, repairs === 'findings' ? () => true : isError);
+    const asked = complete([...this.#start, ...(typeof repairs === 'string' ? [] : repairs)]);
+    const wanted = repairs === 'failures' ? selector.withRevertsFor(asked, isError) : asked;
+    const grown = complete(await this.#grow(wanted));
+    const full = selector.revisionOf(grown);
+    const failing = await this.#failing(full);
+    const passing = this.#probes.filter((each) => !failing.includes(each));
+    // An error is not repaired while its rule still warns about another node.
+    const rules = this.#reference.findings().flatMap((each) => (isError(each) ? each.rule : []));
+    const errorsOf = (revision: Revision) =>
+      revision
+        .findings()
+        .filter((each) => isError(each) || (each.severity === 'warning' && rules.includes(each.rule)))
+        .map(({ rule, severity, fault }) => `${rule.id} ${severity} ${fault?.group?.master.node.name}`);
+    const keysOf = (revision: Revision) => revision.repairs.map(({ candidate }) => candidate.key);
+    const kept = repairs === 'failures' ? [] : keysOf(selector.revisionOf(wanted));
+    const minimal = await selector.minimize(
+      grown,
+      async (each) =>
+        kept.every((key) => keysOf(each).includes(key) || !keysOf(full).includes(key)) &&
+        (each.prepared() !== null || full.prepared() === null) &&
+        (await this.#failing(each, 1, passing)).length === 0 &&
+        errorsOf(each).every((error) => errorsOf(full).includes(error)),
+    );
+    return repairs === 'findings' ? selector.apply(complete(minimal)).effective : minimal;
+  }
+
+  /** Rejects the repair without which the symptom is gone, or else the first with which it appears. */
+  async #reject(selection: Selection, { text, isIn }: Symptom): Promise<boolean> {
+    const selector = this.#selector;
+    const suspects = this.#start.reduce(without, selection);
+    const shows = (each: Selection) => isIn(selector.revisionOf([...this.#start, ...each]));
+    const findCause = async () => {
+      const tradeOffs = suspects.filter(({ isTradeOff }) => isTradeOff);
+      for (const each of new Set([...suspects, ...tradeOffs].reverse()))
+        if (this.#trials.hasBudget() && !(await shows(without(suspects, each)))) return each;
+      for (const [index, each] of suspects.entries())
+        if (this.#trials.hasBudget() && (await shows(suspects.slice(0, index + 1)))) return each;
+      return suspects.at(-1);
+    };
+    const cause = await findCause();
+    if (cause !== undefined) selector.withhold(selection, cause, text);
+    return cause !== undefined;
+  }
+
+  /** Whether the check had passed. A step that does not repair failures must not reveal any either. */
+  async #isRegression(check: string): Promise<boolean> {
+    const before = await this.#trials.test(this.#reference);
+    return (
+      before !== null &&
+      !failedChecksOf(before).includes(check) &&
+      (this.#goal.repairs !== 'failures' || before.summary.exercised.includes(check))
+    );
   }
 
   /** A change of timing can make a run pass by chance. Returns the same fault with another seed, if that still fails. */
-  async findRecurrence(
-    chosen: readonly RepairCandidate[],
-    remaining: readonly string[],
-  ): Promise<FailingRun | null> {
-    if (!chosen.some(({ isTradeOff }) => isTradeOff)) return null;
-    for (let repeat = 1; repeat <= REPEATS; repeat++) {
-      const { plan, index } = this.failingRuns[repeat % this.failingRuns.length]!;
-      if (plan.space.kind !== 'single') return null;
-      const run = { plan, index: index + repeat * plan.space.cases.length };
-      const failed = await this.#trials.failedChecks(this.revisionOf(chosen), run);
-      if (failed?.some((name) => plan.questions.includes(name) && !remaining.includes(name))) return run;
+  async #findRecurrence(revision: Revision): Promise<Probe | null> {
+    const probes = this.#probes.filter(({ run }) => run?.plan.questions.includes(run.check));
+    for (let repeat = 1; repeat <= REPEATS && probes.length > 0; repeat++) {
+      const { run, text } = probes[repeat % probes.length]!;
+      const { space } = run!.plan;
+      if (space.kind !== 'single') break;
+      const probe = this.#probeOf({ ...run!, index: run!.index + repeat * space.cases.length }, text);
+      if (await probe.isIn(revision)) return probe;
     }
     return null;
   }
 
-  /** Drops the most intrusive first. */
-  async minimize(start: readonly RepairCandidate[]): Promise<readonly RepairCandidate[]> {
-    const accepted = await this.failuresOf(start);
-    let chosen = start;
-    for (const candidate of new Set([...this.#all, ...this.#unsafe].reverse())) {
-      const next = chosen.filter((each) => each !== candidate);
-      const failures = this.isOver ? null : await this.failuresOf(next, accepted.length);
-      if (
-        failures !== null &&
-        failures.length <= accepted.length &&
-        failures.every((name) => accepted.includes(name))
-      )
-        chosen = next;
+  /** What still fails in the revision, looking at the cheapest evidence first. */
+  async #findProbes(revision: Revision, selection: Selection): Promise<Probe[]> {
+    const mayBeChance = this.#goal.repairs === 'failures' && selection.some(({ isTradeOff }) => isTradeOff);
+    const selector = this.#selector;
+    // Files that did not start recovered from nothing, so no outage speaks against the repair of an error.
+    const before =
+      selector.base.prepared() === null
+        ? selector.revisionOf(selector.withRepairsOf(this.#start, isError))
+        : selector.base;
+    const probe =
+      (mayBeChance ? await this.#findRecurrence(revision) : null) ??
+      (await outageRegression(before, revision, this.#trials));
+    if (probe !== null) return [probe];
+    return this.#probesOf((await this.#trials.test(revision, this.#accepted.size === 0))!);
+  }
+
+  /** No repair helps against the probe. Returns it if it is a regression, and otherwise lets its check fail. */
+  async #giveUp(probe: Probe): Promise<Symptom | 'retry'> {
+    const check = probe.run?.check;
+    this.#probes = this.#probes.filter(({ run }) => run?.check !== check);
+    if (check === undefined || (await this.#isRegression(check))) return probe;
+    this.#accepted.add(check);
+    return 'retry';
+  }
+
+  /** A symptom is a regression that no other repair removes. After `retry`, the probes have changed. */
+  async #confirm(revision: Revision, selection: Selection): Promise<Symptom | 'retry' | 'confirmed'> {
+    if (revision.prepared() === null) return 'confirmed';
+    const [unrepaired] = await this.#failing(revision, 1);
+    if (unrepaired !== undefined) return this.#giveUp(unrepaired);
+    const found = await this.#findProbes(revision, selection);
+    const recurring = found.find(
+      ({ run }) =>
+        this.#probes.filter((each) => each.run?.check === run?.check).length >= MAX_PROBES_PER_CHECK,
+    );
+    this.#probes = [...found, ...this.#probes];
+    if (found.length > 0) return recurring === undefined ? 'retry' : this.#giveUp(recurring);
+    const { base } = this.#selector;
+    return (revision === base ? null : await testRegression(base, revision, this.#trials)) ?? 'confirmed';
+  }
+
+  async run(): Promise<Revision> {
+    const [selector, trials, reference] = [this.#selector, this.#trials, this.#reference];
+    const isPlan = this.#goal.repairs === 'failures';
+    if (!isPlan && (await this.#select()).length === 0) return reference;
+    const before = await trials.test(reference, isPlan);
+    if (before !== null && isPlan) this.#probes = this.#probesOf(before);
+    else for (const check of before === null ? [] : failedChecksOf(before)) this.#accepted.add(check);
+    while (trials.hasBudget()) {
+      const selection = await this.#select();
+      const revision = selector.revisionOf(selection);
+      const outcome = findingRegression(reference, revision) ?? (await this.#confirm(revision, selection));
+      if (outcome === 'confirmed') return revision;
+      if (outcome !== 'retry' && !(await this.#reject(selection, outcome))) return reference;
     }
-    return this.#all.filter((each) => chosen.includes(each));
+    this.#probes = [];
+    const untested = await this.#select();
+    for (const each of this.#start.reduce(without, untested).toReversed())
+      selector.withhold(untested, each, 'the limit of runs was reached before it was tested');
+    return reference;
   }
 }
 
-/** Null unless some repairs make a failed check pass, and no passed check fail. */
-export async function findRepairs(
-  base: Revision,
-  before: TestResult,
-  trials: Trials,
-): Promise<FoundRepairs | null> {
-  const search = new RepairSearch(base, trials);
-  const failed = failedChecksOf(before);
-  let candidates: readonly RepairCandidate[] = [];
-  search.failingRuns.push(...failingRunsOf(before));
-  const unconfirmed = new Set([base]);
-  for (let round = 1; ; round++) {
-    candidates = await search.minimize(await search.grow(candidates));
-    const [revision, remaining] = [search.revisionOf(candidates), await search.failuresOf(candidates)];
-    if (search.isOver || revision === base || failed.every((name) => remaining.includes(name))) return null;
-    const recurrence = await search.findRecurrence(candidates, remaining);
-    if (recurrence !== null) {
-      if (round === MAX_CONFIRMATIONS) return null;
-      search.failingRuns.unshift(recurrence);
-      candidates = candidates.filter(({ isTradeOff }) => !isTradeOff);
-      continue;
-    }
-    const isLast = remaining.length > 0 || unconfirmed.has(revision) || round === MAX_CONFIRMATIONS;
-    const result = await trials.test(revision, !isLast);
-    if (result === null || trials.isStopped) return null;
-    if (isLast || failedChecksOf(result).length === 0) {
-      // A check that is no longer exercised has not been repaired.
-      const helps = failed.some(
-        (name) => result.summary.exercised.includes(name) && !failedChecksOf(result).includes(name),
-      );
-      return helps && regressionsOf(before, result).length === 0 ? { candidates, revision, result } : null;
-    }
-    unconfirmed.add(revision);
-    search.failingRuns.unshift(...failingRunsOf(result));
-  }
+/** The fewest repairs that remove the start errors which can be removed. */
+function startRepairsOf(selector: RepairSelector): Promise<Selection> {
+  const hasErrors = startErrorsOf(selector.base).length > 0;
+  const all = hasErrors ? selector.withRepairsOf([], isStartError) : [];
+  const countOf = (revision: Revision) =>
+    startErrorsOf(revision).reduce((sum, { repeats }) => sum + 1 + repeats.length, 0);
+  return selector.minimize(all, async (each) => countOf(each) <= countOf(selector.revisionOf(all)));
 }
+
+export async function findRepairs(base: Revision, goal: RepairGoal, trials: Trials): Promise<FoundRepairs> {
+  const selector = new RepairSelector(base, goal.allowsUnsafe);
+  const start = await startRepairsOf(selector);
+  const revision =
+    goal.repairs === 'start-errors'
+      ? selector.revisionOf(start)
+      : await new RepairSearch(selector, start, goal, trials).run();
+  return { revision, withheld: [...selector.withheld.values()] };
+}
+
+/** What `test` advises and `check --fix` writes first. It leaves runs for the repairs of warnings. */
+export const findPlan = (base: Revision, trials: Trials): Promise<FoundRepairs> =>
+  findRepairs(base, { repairs: 'failures', allowsUnsafe: true, budgetShare: 0.5 }, trials);

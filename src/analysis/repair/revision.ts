@@ -1,6 +1,7 @@
 /** A deployment with some repairs applied. Edited files exist only in memory. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { changesOtherServices } from '../../input/edit/otherServices.ts';
@@ -10,23 +11,38 @@ import type { Repair, RepairCandidate, RepairOperation } from '../../input/lint/
 import {
   contextOfDeployment,
   findNodeDraft,
-  isUnsafeRepair,
   missingSettings,
   nodeDraftsOf,
   withRepair,
 } from '../../input/lint/repairs/repair.ts';
 import { PER_NODE_SETTING } from '../../input/lint/repairs/reverts.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
+import { prepare } from '../../input/load/prepare.ts';
 import { lazy } from '../../util/memoize.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
+import { lintDeployment } from '../check/findings.ts';
+import { loadLintContext } from '../check/loadLintContext.ts';
 
 /** How a command reads its target. These are called while the edited files are in effect. */
 export interface RevisionSource {
   readonly loadContext: () => LintContext;
   /** Null if the target cannot be simulated. */
   readonly prepare: () => PreparedRun | null;
-  /** With `memory`, files are edited only for repairs that have no other form. That saves loading them. */
-  readonly edits: 'safe' | 'all' | 'memory';
+  readonly lint: (context: LintContext) => readonly LintFinding[];
+  /** With `memory`, files are edited only for repairs that have no other form, so none need to be writable. */
+  readonly edits: 'files' | 'memory';
+}
+
+export const deploymentSource = (target: string, options: LoadOptions): RevisionSource => ({
+  loadContext: () => loadLintContext(target, options),
+  prepare: () => prepare(target, options),
+  lint: (context) => lintDeployment(context).findings,
+  edits: 'files',
+});
+
+export interface AppliedRepair extends Repair {
+  readonly candidate: RepairCandidate;
 }
 
 type Files = ReadonlyMap<string, string>;
@@ -75,7 +91,9 @@ export class Revision {
   readonly source: RevisionSource;
   readonly context: LintContext;
   readonly files: Files;
-  readonly repairs: readonly Repair[];
+  readonly repairs: readonly AppliedRepair[];
+  /** How often edited files were loaded. All revisions of a deployment share it. */
+  readonly loads: { count: number };
   readonly #inMemory: readonly Repair[];
   readonly #loaded: () => PreparedRun | null;
   readonly #next = new Map<string, Revision | null>();
@@ -87,10 +105,12 @@ export class Revision {
       files = currentFileOverrides(),
       repairs = [],
       inMemory = [],
+      loads = { count: 0 },
       loaded,
     }: {
       files?: Files;
-      repairs?: readonly Repair[];
+      repairs?: readonly AppliedRepair[];
+      loads?: { count: number };
       inMemory?: readonly Repair[];
       loaded?: () => PreparedRun | null;
     } = {},
@@ -99,6 +119,7 @@ export class Revision {
     this.context = context;
     this.files = files;
     this.repairs = repairs;
+    this.loads = loads;
     this.#inMemory = inMemory;
     this.#loaded = loaded ?? lazy(() => this.read(() => unlessInputError(source.prepare)));
   }
@@ -117,33 +138,46 @@ export class Revision {
     return deployment && { ...loaded, scenario: { ...loaded.scenario, deployment } };
   });
 
+  readonly findings = lazy(() => this.read(() => this.source.lint(this.context)));
+
+  /** The same deployment, on which further repairs are applied without writing them. */
+  withEditsInMemory(): Revision {
+    const { source, context, files, repairs, loads } = this;
+    return new Revision({ ...source, edits: 'memory' }, context, {
+      files,
+      repairs,
+      loads,
+      loaded: this.prepared,
+    });
+  }
+
   /** Applies a repair with those that it needs: all of them, or else null. Returns itself if nothing is to do. */
   with(candidate: RepairCandidate): Revision | null {
     if (!this.#next.has(candidate.key)) {
       const base = candidate.needs.reduce<Revision | null>((each, need) => each?.with(need) ?? null, this);
-      this.#next.set(candidate.key, base === null ? null : base.#apply(candidate));
+      const applyTo = (each: Revision | null | undefined) => (each == null ? null : each.#apply(candidate));
+      this.#next.set(
+        candidate.key,
+        applyTo(base) ?? applyTo(candidate.enabledBy && base?.with(candidate.enabledBy)),
+      );
     }
     return this.#next.get(candidate.key)!;
   }
 
-  /** Leaves out those that cannot be applied. */
-  withAll(candidates: readonly RepairCandidate[]): Revision {
-    return candidates.reduce<Revision>((each, candidate) => each.with(candidate) ?? each, this);
-  }
-
-  #apply({ plan }: RepairCandidate): Revision | null {
-    const { source, files } = this;
+  #apply(candidate: RepairCandidate): Revision | null {
+    const { source, files, loads } = this;
+    const { plan } = candidate;
     const repair = this.read(() => plan(this.context));
     if (repair === null) return this;
-    if (source.edits === 'safe' && isUnsafeRepair(repair)) return null;
     if (this.repairs.some((earlier) => undoes(repair, earlier))) return null;
-    const repairs = [...this.repairs, repair];
+    const repairs = [...this.repairs, { ...repair, candidate }];
     const present = source.edits === 'memory' ? this.prepared()?.scenario.deployment : undefined;
     const deployment = present && withRepair(present, repair);
     if (deployment)
       return new Revision(source, contextOfDeployment(deployment, this.context), {
         files,
         repairs,
+        loads,
         inMemory: [...this.#inMemory, repair],
         loaded: this.#loaded,
       });
@@ -155,16 +189,17 @@ export class Revision {
     return edited !== null && edited.read(() => plan(edited.context)) === null ? edited : null;
   }
 
-  #write(operation: RepairOperation, repairs: readonly Repair[]): Revision | null {
+  #write(operation: RepairOperation, repairs: readonly AppliedRepair[]): Revision | null {
     const missingIn = (context: LintContext) =>
       operation.do === 'set' ? missingSettings(context, operation.settings).length : 0;
     for (const edits of this.read(() => waysToWrite(this.context, operation))) {
       const files = new Map([...this.files, ...edits]);
+      this.loads.count++;
       const context = withFileOverrides(files, () => unlessInputError(this.source.loadContext));
       if (context === null || !isConfined(this.context, context, operation)) continue;
       const paths = edits.map(([path]) => path);
       if (changesOtherServices(this.context, context, paths)) continue;
-      const edited = new Revision(this.source, context, { files, repairs });
+      const edited = new Revision(this.source, context, { files, repairs, loads: this.loads });
       if (missingIn(context) === 0) return edited;
       // Equal lines all have the position of the first, so each load reveals the next.
       const rest = missingIn(context) < missingIn(this.context) ? edited.#write(operation, repairs) : null;

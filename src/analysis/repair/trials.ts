@@ -1,14 +1,17 @@
-/** Tries revisions on single runs and on the whole test, within a limit of runs. */
+/** Tries revisions on single runs, outages and the whole test, within one budget of runs. */
 
 import { setImmediate } from 'node:timers/promises';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { findNodeDraft } from '../../input/lint/repairs/repair.ts';
 import { memoize } from '../../util/memoize.ts';
+import { recoversFrom } from '../check/outageRecovery.ts';
 import type { SearchOptions, SearchSummary } from '../search/search.ts';
 import { search } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import { checksOf } from '../search/searchPlan.ts';
 import { createSearchTaskHandler } from '../search/searchTasks.ts';
+import { type ComparedOutage, faultKeyOf, withRecreatedContainers } from './comparedOutages.ts';
 import type { Revision } from './revision.ts';
 
 export interface TestResult {
@@ -20,6 +23,8 @@ export interface TestResult {
 export interface TestSetup {
   readonly planOf: (prepared: PreparedRun) => SearchPlan;
   readonly optionsOf: (plan: SearchPlan) => SearchOptions;
+  /** What turns the PASS of a revision into a WARN. */
+  readonly knownFailuresOf: (revision: Revision, result: TestResult) => Promise<readonly KnownFailure[]>;
   readonly progress: (runs: number, note?: string) => void;
   readonly stop: AbortSignal;
 }
@@ -30,44 +35,52 @@ export interface FailingRun {
   readonly index: number;
 }
 
-/** No repair is tried after this many runs. */
+/** The budget of all repairs together. A large test raises it to `MIN_TESTS` times its own runs. */
 export const MAX_REPAIR_RUNS = 1500;
+const MIN_TESTS = 5;
 
 export const failedChecksOf = ({ summary }: TestResult): string[] =>
   summary.findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? check.name : []));
 
-/** The checks that passed in `before`, and fail in `after`. */
-export const regressionsOf = (before: TestResult, after: TestResult): string[] =>
-  failedChecksOf(after).filter(
-    (name) => before.summary.exercised.includes(name) && !failedChecksOf(before).includes(name),
-  );
-
-export function failingRunsOf({ plan, summary }: TestResult): FailingRun[] {
-  const indexes = summary.findings.flatMap(({ verdict, counterexample }) =>
-    verdict === 'falsified' ? (counterexample?.index ?? []) : [],
-  );
-  return [...new Set(indexes)].map((index) => ({ plan, index }));
-}
-
 export class Trials {
   readonly #setup: TestSetup;
+  readonly #base: Revision;
   readonly #results = new Map<Revision, TestResult>();
+  /** The tests that were stopped at their first failure. */
+  readonly #stopped = new Map<Revision, TestResult>();
+  #budget: number | null = null;
   runs = 0;
 
-  constructor(setup: TestSetup) {
+  /** `result` is the test of the files as written, which does not count against the budget. */
+  constructor(setup: TestSetup, base: Revision, result?: TestResult) {
     this.#setup = setup;
+    this.#base = base;
+    if (result !== undefined) this.remember(base, result);
   }
 
-  get isStopped(): boolean {
-    return this.#setup.stop.aborted;
+  remember(revision: Revision, result: TestResult): void {
+    this.#results.set(revision, result);
+    this.#setBudget(result.plan);
+  }
+
+  #setBudget(plan: SearchPlan): void {
+    this.#budget ??= Math.max(MAX_REPAIR_RUNS, MIN_TESTS * this.#setup.optionsOf(plan).runs);
+  }
+
+  /** Whether less than this share of the budget is spent. Loading edited files counts as a run. */
+  hasBudget(share = 1): boolean {
+    const spent = this.runs + this.#base.loads.count;
+    return !this.#setup.stop.aborted && spent < share * (this.#budget ?? MAX_REPAIR_RUNS);
   }
 
   /** Null if the revision cannot be simulated. With `stopsAtFirstFailure`, a failed result is incomplete. */
   async test(revision: Revision, stopsAtFirstFailure = false): Promise<TestResult | null> {
-    const [known, prepared] = [this.#results.get(revision), revision.prepared()];
+    const [stopped, prepared] = [this.#stopped.get(revision), revision.prepared()];
+    const known = this.#results.get(revision) ?? (stopsAtFirstFailure ? stopped : undefined);
     if (known !== undefined || prepared === null) return known ?? null;
     const { planOf, optionsOf, progress, stop } = this.#setup;
-    const plan = planOf(prepared);
+    const plan = stopped?.plan ?? planOf(prepared);
+    this.#setBudget(plan);
     const options = {
       ...optionsOf(plan),
       stopsAtFirstFailure,
@@ -75,9 +88,36 @@ export class Trials {
       progress: (runs: number) => progress(this.runs + runs),
     };
     const result = { plan, summary: await search(plan, options, stop) };
-    this.runs += result.summary.runs;
+    if (revision !== this.#base) this.runs += result.summary.runs;
     if (!stopsAtFirstFailure || failedChecksOf(result).length === 0) this.#results.set(revision, result);
+    else this.#stopped.set(revision, result);
     return result;
+  }
+
+  readonly knownFailures = memoize(async (revision: Revision): Promise<readonly KnownFailure[]> => {
+    const result = await this.test(revision, true);
+    return result === null || failedChecksOf(result).length > 0
+      ? []
+      : this.#setup.knownFailuresOf(revision, result);
+  });
+
+  readonly #recoveries = memoize((_: Revision) => new Map<string, boolean | null>());
+
+  /** Null if the outage cannot be simulated on the revision. */
+  async recovers(revision: Revision, outage: ComparedOutage, seed: number): Promise<boolean | null> {
+    await setImmediate();
+    const loaded = revision.prepared()?.scenario.deployment;
+    if (loaded === undefined || this.#setup.stop.aborted) return null;
+    const deployment = outage.recreatesContainers
+      ? withRecreatedContainers(loaded, revision.context)
+      : loaded;
+    const known = this.#recoveries(revision);
+    const key = `${faultKeyOf(outage.fault)} ${deployment === loaded} ${seed}`;
+    if (!known.has(key)) {
+      known.set(key, recoversFrom(deployment, outage.fault, seed));
+      this.#setup.progress(++this.runs);
+    }
+    return known.get(key)!;
   }
 
   /** The checks that fail when the run is repeated on the revision. Null if it cannot be repeated there. */

@@ -24,6 +24,7 @@ export interface CheckRequest extends LoadOptions, VerboseOption {
   readonly notes?: true;
   readonly fix?: true;
   readonly unsafeFixes?: true;
+  readonly errorsOnly?: true;
   readonly yes?: true;
   readonly watch?: true;
   /** Folder in which to save the simulated scenarios behind the findings. */
@@ -66,6 +67,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
         fix: true,
       }),
     )
+    .option('--errors-only', 'with --fix, repair only errors and what fails the test')
     .option('--yes', 'with --fix, write without asking')
     .option('--save <folder>', 'save the simulated scenarios in this folder')
     .option('--watch', 'check again whenever a file changes')
@@ -85,6 +87,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
       if (options.fix && options.change !== undefined)
         throw new UsageError('error: --fix cannot be combined with --change');
       if (options.yes && !options.fix) throw new UsageError('error: --yes requires --fix');
+      if (options.errorsOnly && !options.fix) throw new UsageError('error: --errors-only requires --fix');
       if (options.watch && options.fix) throw new UsageError('error: --fix cannot be combined with --watch');
       accept({
         ...withTarget(target, options, 'sentinelsim check --help'),

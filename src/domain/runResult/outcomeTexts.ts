@@ -1,5 +1,7 @@
 /** The texts for failover outcomes and for the reasons of lost writes. */
+
 import { lookUp } from '../../../models/lookUp.ts';
+import type { Deployment } from '../deployment/deployment.ts';
 
 /**
  * The possible outcomes of a failover attempt. `ended` completes the sentence "the attempt of s1: …", and
@@ -70,6 +72,18 @@ const LOSS_REASONS = {
   },
   unexplained: { because: 'they are missing for a reason that the run does not show', rule: null, fix: '' },
 } as const satisfies Record<string, LossReasonText>;
+
+/** What the servers lack to keep their writes across a restart, as an instruction in lower case. */
+export function durabilityAdvice(deployment: Deployment | null | undefined): string {
+  const configs = deployment?.redis.map(({ config }) => config);
+  const volume = `keep the data folder ${deployment?.kubernetes ? 'on a persistent volume claim' : 'across restarts'}`;
+  const syncsAlways = configs?.every(({ appendfsync }) => appendfsync === 'always');
+  if (!configs?.every(({ appendonly }) => appendonly))
+    return `set appendonly yes${deployment?.kubernetes ? ' on a persistent volume' : ''}${syncsAlways ? '' : ' (and appendfsync always against power loss)'}`;
+  return syncsAlways
+    ? volume
+    : `${volume}, and set appendfsync always against power loss, which slows writes`;
+}
 
 export type LossReason = keyof typeof LOSS_REASONS;
 

@@ -1,20 +1,23 @@
 /** Changes the addresses, volumes and services of a Compose file. */
 
 import { posix } from 'node:path';
+import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
 import { mountOf } from '../../containers/containerFiles.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { configPathOf } from '../lint/configPersistence.ts';
 import { allServicesOf, type LintContext } from '../lint/lintContext.ts';
-import type { AddressPlan, NodeDraft } from '../lint/repairs/repair.ts';
-import { removeDirective } from './directiveText.ts';
+import { freeAddressesOf } from '../lint/repairs/addressPlan.ts';
+import type { AddNodes, AddressPlan, NodeDraft } from '../lint/repairs/repair.ts';
+import { addOption, removeDirective } from './directiveText.ts';
 import type { TextPlace } from './fileEditor.ts';
 import { type FileEditor, placeBelow } from './fileEditor.ts';
-import { servicePlaceOf } from './places.ts';
+import { readVariable, servicePlaceOf, writeVariable } from './places.ts';
 
 const rootOf = ({ file }: TextPlace): TextPlace => ({ file, path: [0] });
 
@@ -59,6 +62,24 @@ export function writeVolume(
   return editor.append(placeBelow(place, 'volumes'), [
     `${declareVolume(editor, place, `${service.name}-data`)}:${path}`,
   ]);
+}
+
+const mountTargetOf = (mount: string | { target?: string }): string =>
+  (typeof mount === 'string' ? (mount.split(':')[1] ?? '') : String(mount.target)).replace(/\/$/, '');
+
+/** Replaces the mount at `path` with a new volume. */
+export function writeOwnVolume(
+  editor: FileEditor,
+  { instance: { service } }: NodeOrigin,
+  path: string,
+): boolean {
+  const place = placeBelow(servicePlaceOf(editor, service), 'volumes');
+  const mounts = editor.value(place);
+  const index = Array.isArray(mounts) && service.count === 1 ? mounts.map(mountTargetOf).indexOf(path) : -1;
+  return (
+    index >= 0 &&
+    editor.set(placeBelow(place, index), `${declareVolume(editor, place, `${service.name}-data`)}:${path}`)
+  );
 }
 
 /** Runs `commands` before the entry point of the official image. False if the service does not start its server with that. */
@@ -159,14 +180,45 @@ function insertArgument(editor: FileEditor, command: TextPlace, word: string): b
     : editor.write(command, editor.read(command).replace(/-server\b/, `$& ${word}`));
 }
 
-/** A copy has no published ports or fixed address, and its own data. */
+/** Makes the copy `name` of a master's service a replica. */
+function writeReplicaRole(
+  editor: FileEditor,
+  { instance, image }: NodeOrigin,
+  name: string,
+  { host, port }: NonNullable<AddNodes['replicaOf']>,
+): boolean {
+  const service = { ...instance.service, name };
+  if (image.server === null) return false;
+  if (image.vendor === 'bitnami' && service.command === null) {
+    const { product } = image.server;
+    const hostVariable = bitnamiVariableFor('replicaof ', product)!;
+    const password = readVariable(editor, instance.service, bitnamiVariableFor('requirepass ', product)!);
+    return Object.entries({
+      [`${product.toUpperCase()}_REPLICATION_MODE`]: product === 'redis' ? 'slave' : 'replica',
+      [hostVariable]: host,
+      [hostVariable.replace('HOST', 'PORT_NUMBER')]: String(port),
+      ...(password && { [bitnamiVariableFor('masterauth ', product)!]: password }),
+    }).every(([variable, value]) => writeVariable(editor, service, variable, value, false));
+  }
+  const place = placeBelow(servicePlaceOf(editor, service), 'command');
+  const option = `--${withCompatibleDirectiveNames([image.server], 'replicaof')} ${host} ${port}`;
+  const command = editor.value(place) ?? shellCommand(image.command);
+  const extend = (text: string) => addOption(text, option, false) ?? `${text.trimEnd()} ${option}`;
+  if (!Array.isArray(command)) return editor.set(place, extend(String(command)));
+  return command.includes('-c')
+    ? editor.set(place, command.with(-1, extend(String(command.at(-1)))))
+    : editor.append(place, option.split(' '));
+}
+
+/** A copy has no published ports, and its own data and address. */
 export function writeCopies(
   editor: FileEditor,
   context: LintContext,
-  { instance: { service } }: NodeOrigin,
-  count: number,
+  origin: NodeOrigin,
+  { count, replicaOf }: AddNodes,
   dataPath: string | null,
 ): boolean {
+  const { service } = origin.instance;
   const place = servicePlaceOf(editor, service);
   const { container_name, hostname, ports, networks, volumes, ...rest } = (editor.value(place) ??
     {}) as Record<string, unknown>;
@@ -177,22 +229,36 @@ export function writeCopies(
       service.count + count,
     );
   const taken = allServicesOf(context).map(({ name }) => name);
-  const stem = /\d$/.test(service.name) ? service.name.replace(/\d+$/, '') : `${service.name}-`;
-  const names = Array.from({ length: taken.length + count }, (_, index) => `${stem}${index + 2}`).filter(
+  const like = replicaOf === undefined ? service.name : service.name.replace(/master|primary/, 'replica');
+  const stem = /\d$/.test(like) ? like.replace(/\d+$/, '') : `${like}-`;
+  const first = like === service.name ? 2 : 1;
+  const names = Array.from({ length: taken.length + count }, (_, index) => `${stem}${first + index}`).filter(
     (name) => !taken.includes(name),
   );
-  return names.slice(0, count).every((name) => {
+  return names.slice(0, count).every((name, index) => {
     const own = (Array.isArray(volumes) ? volumes : []).map((mount) => {
-      const target = typeof mount === 'string' ? (mount.split(':')[1] ?? '') : String(mount.target);
-      return target.replace(/\/$/, '') === dataPath || /\/data\/?$|^\/bitnami/.test(target)
+      const target = mountTargetOf(mount);
+      return target === dataPath || /\/data\/?$|^\/bitnami/.test(target)
         ? `${declareVolume(editor, place, `${name}-data`)}:${target}`
         : mount;
     });
-    const attached = networks !== undefined && { networks: service.networks.map(({ network }) => network) };
-    return editor.set(placeBelow(rootOf(place), 'services', name), {
+    const addresses = service.networks.map(({ network, address }) => {
+      const free = address && freeAddressesOf(context, network)[index];
+      return [network, free ? { ipv4_address: free } : null] as const;
+    });
+    const attached = addresses.some(([, address]) => address !== null)
+      ? Object.fromEntries(addresses)
+      : addresses.map(([network]) => network);
+    const copy = placeBelow(rootOf(place), 'services', name);
+    editor.set(copy, {
       ...rest,
-      ...attached,
+      ...(networks !== undefined && { networks: attached }),
       ...(own.length > 0 && { volumes: own }),
     });
+    // The address that the original announces does not lead to the copy.
+    const command = placeBelow(copy, 'command');
+    for (const directive of ['replica-announce-ip', 'replica-announce-port'])
+      editor.write(command, removeDirective(editor.read(command), directive));
+    return replicaOf === undefined || writeReplicaRole(editor, origin, name, replicaOf);
   });
 }

@@ -14,6 +14,7 @@ import {
   writeConfigVolume,
   writeCopies,
   writeModuleRemoval,
+  writeOwnVolume,
   writeVolume,
 } from './composeEdits.ts';
 import { FileEditor } from './fileEditor.ts';
@@ -61,6 +62,8 @@ function writeStructure(
         return writeAddress(editor, origin, operation.plan, operation.plan.addresses.get(name!)!);
       case 'keep-data':
         return writeVolume(editor, origin, dataPath!);
+      case 'separate-data':
+        return writeOwnVolume(editor, origin, dataPath!);
       case 'keep-config':
         return writeConfigVolume(editor, origin, node);
       case 'remove-saved-modules':
@@ -71,7 +74,7 @@ function writeStructure(
           boxes.size === 0 &&
           !sharesRole(origin, node, dataPath) &&
           draft.sites === undefined &&
-          writeCopies(editor, context, origin, operation.count, dataPath)
+          writeCopies(editor, context, origin, operation, dataPath)
         );
     }
   });

@@ -49,10 +49,14 @@ function rangeOf(text: string, node: Node): TextRange {
   ];
 }
 
+/** By how much the file indents a nested mapping. */
+const indentStepOf = (text: string): number => /^[\w-]+:\s*\n( {2,8})\w/m.exec(text)?.[1]?.length ?? 2;
+
 /** Version 1.1 quotes `yes` and `no`, which Helm would read as booleans. */
-function render(value: unknown, isFlow: boolean, indent = 0): string {
+function render(value: unknown, isFlow: boolean, indent = 0, step = 2): string {
   const options = {
     version: '1.1',
+    indent: step,
     lineWidth: 0,
     nullStr: isFlow ? 'null' : '',
     aliasDuplicateObjects: false,
@@ -124,8 +128,13 @@ function extend(text: string, node: YAMLMap | YAMLSeq, added: object): string {
     );
   }
   const [at, indent] = [lineEndOf(text, end), columnOf(text, start)];
-  const gap = indent === 0 && isMap(node) ? '\n' : '';
-  return replaceRange(text, [at, at], `${gap}\n${' '.repeat(indent)}${render(styled, false, indent)}`);
+  const isSpaced = isPair(last) && isMap(last.value) && isNode(last.key) && last.key.spaceBefore === true;
+  const gap = (indent === 0 && isMap(node)) || isSpaced ? '\n' : '';
+  return replaceRange(
+    text,
+    [at, at],
+    `${gap}\n${' '.repeat(indent)}${render(styled, false, indent, indentStepOf(text))}`,
+  );
 }
 
 function replaceValue(text: string, parent: YAMLMap | YAMLSeq, node: Node, value: unknown): string {
@@ -140,7 +149,7 @@ function replaceValue(text: string, parent: YAMLMap | YAMLSeq, node: Node, value
   if (parent.flow) return replaceRange(text, [start, end], render([styled], true).slice(1, -1));
   const lead = text.slice(0, start).trimEnd().length;
   const comments = isSeq(node) ? (text.slice(start, end).match(/(?<=\s)#.*/g) ?? []) : [];
-  const rendered = render({ key: styled }, false, indent).slice('key:'.length);
+  const rendered = render({ key: styled }, false, indent, indentStepOf(text)).slice('key:'.length);
   return replaceRange(text, [lead, end], [rendered, ...comments].join(`\n${' '.repeat(indent + 2)}`));
 }
 

@@ -68,3 +68,17 @@ export function lacksDataVolume(context: LintContext, server: RedisDraft): boole
   if (origin !== undefined) return containerDataFolder(origin, server).store === null;
   return (podDataFolder(context, server)?.kind ?? 'persistent') !== 'persistent';
 }
+
+/** The servers that save to the same file as another. `key` identifies that file. */
+export function serversSharingData(
+  context: LintContext,
+): { server: RedisDraft; at: Position; key: string }[] {
+  const files = context.draft.redis.flatMap((server) => {
+    const { store, at } = serverDataFolder(context, server);
+    if (store === null || !hasPersistence(server)) return [];
+    const { appendfilename = '', appenddirname = '', dbfilename = '' } = server.node.config.unmodelled;
+    const names = server.node.config.appendonly ? [appenddirname, appendfilename] : [dbfilename];
+    return [{ server, at: at!, key: [store, server.node.config.appendonly, ...names].join('\n') }];
+  });
+  return files.filter(({ key }, index) => files.some((other, at) => at !== index && other.key === key));
+}

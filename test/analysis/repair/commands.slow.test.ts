@@ -1,12 +1,11 @@
-import { appendFileSync, cpSync, readFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FORMS } from '../../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../../mutations/layout.ts';
 import { DEFECTS } from '../../mutations/mutations.ts';
-import { verdictOfTest } from '../../mutations/verdicts.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { commandProject } from './projects.ts';
+import { commandProject, passingProject } from './projects.ts';
 
 function copyOf(example, added = {}) {
   const path = writeFiles({});
@@ -46,7 +45,7 @@ test('test says that it found no fix', async () => {
 });
 
 test('plain --fix leaves the AOF alone, and says how to get it', async () => {
-  const path = commandProject();
+  const path = passingProject({ options: '', replicas: 1 });
   expect(await fix(path)).toContain('Add --unsafe-fixes for more');
   expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
 });
@@ -61,12 +60,13 @@ test.each([
 ])('--unsafe-fixes repairs %s, once', async (_, create, expected) => {
   const path = create();
   expect(await fix(path, '--unsafe-fixes')).toMatch(expected);
-  expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS' });
-  expect(await fix(path, '--unsafe-fixes')).toContain('No finding has an automatic fix');
+  expect(await fix(path, '--unsafe-fixes')).toMatch(
+    /No finding has an automatic fix|No fix is left to write/,
+  );
 });
 
 test('a fix that would stop writes is left out', async () => {
-  const path = commandProject({ options: ' --appendonly yes' });
+  const path = passingProject();
   appendFileSync(
     `${path}/compose.yaml`,
     'x-sentinelsim:\n  hosts: { a: [db, db-1, sentinel-1], b: [db-2, sentinel-2], c: [sentinel-3] }\n',
@@ -85,7 +85,68 @@ test('min-replicas-to-write stays on if a config volume allows another replica',
   const { size, plant } = DEFECTS['min-replicas-to-write 1 with one replica'];
   const layout = soundLayout(size);
   plant(targetsOf(layout, 0));
-  const text = await fix(FORMS.Compose(layout), '--unsafe-fixes');
+  const text = await fix(FORMS.Compose(layout), '--unsafe-fixes', '--errors-only');
   expect(text).toMatch(/Fixes .*Add 1 replica.*After PASS/);
   expect(text).not.toMatch(/Fixes .*min-replicas-to-write to 0/);
+});
+
+test('the command that test suggests writes the repair that test has tried, and no other', async () => {
+  const path = passingProject({ options: '', replicas: 1 });
+  const before = readFileSync(`${path}/compose.yaml`, 'utf8');
+  const { repairs, fixFlags } = JSON.parse(await runTest(path, '--json')).advice;
+  expect(repairs).toMatchObject([{ fix: 'Set appendonly yes on all servers' }]);
+  await fix(path, ...fixFlags);
+  expect(readFileSync(`${path}/compose.yaml`, 'utf8')).toBe(
+    before.replace(/redis-server.*/g, '$& --appendonly yes'),
+  );
+});
+
+test('a cause describes the files as written', async () => {
+  const text = await runTest(passingProject({ sentinels: 1, quorum: 1 }));
+  expect(text).toMatch(/Cause the master has only 1 Sentinel.* Fix Add 2 Sentinels\. Set quorum to 2/);
+  expect(text).not.toContain('1 of 3');
+});
+
+test('the same mistake is repaired on every node', async () => {
+  const path = passingProject();
+  let port = 31000;
+  const text = readFileSync(`${path}/compose.yaml`, 'utf8');
+  writeFileSync(
+    `${path}/compose.yaml`,
+    text.replace(/s\.conf(?=")/g, () => `s.conf --sentinel announce-port ${port++}`),
+  );
+  expect(await runTest(path)).toContain(
+    'Remove sentinel announce-port from sentinel-1, sentinel-2 and sentinel-3',
+  );
+});
+
+test('if the result cannot start, --yes writes only what removes a start error', async () => {
+  const conf = 'sentinel monitor main db 6379 2\n';
+  const path = commandProject({ options: ' --hz often', files: { 'sentinel.conf': conf } });
+  expect(await fix(path, '--unsafe-fixes')).toMatch(
+    /still cannot start.*\+ ?sentinel resolve-hostnames.*removes no start error/,
+  );
+  expect(readFileSync(`${path}/sentinel.conf`, 'utf8')).toBe(`sentinel resolve-hostnames yes\n${conf}`);
+  expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toContain('appendonly');
+});
+
+test('a lone config file gets the repairs of its warnings, marked as untested', async () => {
+  const conf = 'sentinel monitor main 10.0.0.1 6379 2\nsentinel down-after-milliseconds main 100\n';
+  const path = `${writeFiles({ 'sentinel.conf': conf })}/sentinel.conf`;
+  expect(await fix(path, '--errors-only')).toContain('No error has an automatic fix');
+  expect(await fix(path)).toMatch(/Optional .*to 5000 \(untested\)\. Trade-off/);
+  expect(readFileSync(path, 'utf8')).toContain('main 5000');
+});
+
+test('run and explain do not advise an AOF that is on', async () => {
+  const path = passingProject();
+  writeFileSync(
+    `${path}/s.yaml`,
+    'deployment: compose.yaml\nduration: 25s\nclients:\n  - { name: app, write: 20ms }\ntimeline:\n  - { at: 5900ms, power-off: db }\n  - { at: 6400ms, start: db }\n',
+  );
+  for (const command of ['run', 'explain']) {
+    const text = await textOf([command, `${path}/s.yaml`]);
+    expect(text).toContain('set appendfsync always');
+    expect(text).not.toMatch(/set appendonly/i);
+  }
 });

@@ -1,14 +1,13 @@
-import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { Revision } from '../../../src/analysis/repair/revision.ts';
+import { deploymentSource, Revision } from '../../../src/analysis/repair/revision.ts';
+import { RepairSelector } from '../../../src/analysis/repair/selection.ts';
 import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 
-/** A deployment before and after all repairs that can be written. None is simulated. */
-export function withAllRepairs(path, options = {}) {
-  const loadContext = () => loadLintContext(path, options);
-  const before = new Revision(
-    { loadContext, prepare: () => prepare(path, options), edits: 'all' },
-    loadContext(),
-  );
-  return { before, after: before.withAll(tableRepairs(before.context)) };
+/** A deployment before and after all repairs that can be written, or those of `ids`. None is simulated. */
+export function withAllRepairs(path, options = {}, { ids = undefined, allowsUnsafe = true } = {}) {
+  const source = deploymentSource(path, options);
+  const before = new Revision(source, source.loadContext());
+  return {
+    before,
+    after: new RepairSelector(before, allowsUnsafe).revisionOf(tableRepairs(before.context, ids)),
+  };
 }

@@ -2,18 +2,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { Revision } from '../../../src/analysis/repair/revision.ts';
 import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
-import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { BITNAMI, commandProject, SENTINEL_CONF } from './projects.ts';
+import { withAllRepairs } from './repairedFiles.ts';
 
 /** The text of the edited files. */
-function edited(path, ids, edits = 'all') {
-  const loadContext = () => loadLintContext(path, {});
-  const base = new Revision({ loadContext, prepare: () => null, edits }, loadContext());
-  return [...base.withAll(tableRepairs(base.context, ids)).files.values()].join('');
-}
+const edited = (path, ids, allowsUnsafe = true) =>
+  [...withAllRepairs(path, {}, { ids, allowsUnsafe }).after.files.values()].join('');
 
 const findingOf = (path, id) =>
   lintDeployment(loadLintContext(path, {})).findings.find(({ rule }) => rule.id === id);
@@ -77,7 +73,7 @@ test('line ends stay', () => {
 
 test('a repair is left out whole if a part of it is unsafe', () => {
   const path = commandProject({ replicas: 1 });
-  expect(edited(path, ['min-replicas', 'enable-aof', 'fixed-addresses', 'data-volumes'], 'safe')).toBe('');
+  expect(edited(path, ['min-replicas', 'enable-aof', 'fixed-addresses', 'data-volumes'], false)).toBe('');
   expect(edited(path, ['min-replicas'])).toMatch(/db-2:[^#]*--min-replicas-to-write 1/);
 });
 
@@ -142,7 +138,7 @@ test('an IPv6 subnet stays', () => {
   );
   expect(edited(path, ['fixed-addresses']).match(/(?<=subnet: "?)[\w.:]+/g)).toEqual([
     'fd00::',
-    '172.28.0.0',
+    expect.stringMatching(/^10\./),
   ]);
 });
 
@@ -193,4 +189,47 @@ test.each([
   );
   const texts = revertRepairs(context).map(({ plan }) => plan(context)?.text);
   expect(texts.includes('Remove replica-announce-port from db-1')).toBe(isOffered);
+});
+
+test('a new subnet depends on the project, and avoids those in its files', () => {
+  const subnetOf = (head) =>
+    /subnet: (\S+)\s+ip_range/.exec(
+      edited(
+        changedProject((text) => `${head}\n${text}`),
+        ['fixed-addresses'],
+      ),
+    )[1];
+  const unused = (subnet) => `name: shop\nnetworks:\n  vpn: {ipam: {config: [{subnet: ${subnet}}]}}`;
+  const subnet = subnetOf('name: shop');
+  expect(subnetOf('name: shop')).toBe(subnet);
+  expect(subnetOf('name: blog')).not.toBe(subnet);
+  expect(subnetOf(unused(subnet))).not.toBe(subnet);
+  expect(subnetOf(unused('10.0.0.0/8'))).toMatch(/^172\.16\./);
+});
+
+test.each([
+  'image: redis:7.2',
+  'image: redis:7.2\n    command: [redis-server, --replica-announce-ip, db]',
+  'image: redis:7.2\n    command: sh -c "exec redis-server --requirepass Xk29fjq7Lm"',
+  'image: redis:7.2\n    command: [sh, -c, "exec redis-server --hz 11"]',
+  'image: bitnami/redis:7.2\n    environment: [REDIS_PASSWORD=Xk29fjq7Lm, REDIS_REPLICATION_MODE=master]',
+])('a lone master gets two replicas: %j', (master) => {
+  const path = changedProject((text) => text.replace(/image.*\n.*redis-server/, master), { replicas: 0 });
+  const { groups } = withAllRepairs(path, {}, { ids: ['add-replica'] }).after.context;
+  expect(groups[0].replicas.map(({ node }) => node.name)).toEqual(['db-2', 'db-3']);
+  expect(groups[0].replicas.map(({ node }) => node.config.replicaAnnounceIp)).not.toContain('db');
+});
+
+test('servers that share a folder get their own before they get an AOF', () => {
+  const path = changedProject((text) =>
+    text.replaceAll('command: redis-server', 'volumes: ["./d:/data"]\n    $&'),
+  );
+  expect(edited(path, ['enable-aof']).match(/[^"]+(?=:\/data)/g)).toEqual(['./d', 'db-1-data', 'db-2-data']);
+});
+
+test('a repair names only the servers that lack it', () => {
+  const path = changedProject((text) => text.replaceAll('db 6379', '$& --appendonly yes'));
+  expect(withAllRepairs(path, {}, { ids: ['enable-aof'] }).after.repairs).toMatchObject([
+    { text: 'Set appendonly yes on db' },
+  ]);
 });

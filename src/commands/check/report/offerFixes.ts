@@ -2,28 +2,18 @@
 
 import { dirname, isAbsolute, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { lintDeployment } from '../../../analysis/check/findings.ts';
-import { loadLintContext } from '../../../analysis/check/loadLintContext.ts';
 import { checkSingleFile } from '../../../analysis/check/singleFile.ts';
 import { fixDeployment } from '../../../analysis/repair/fixDeployment.ts';
 import type { RevisionSource } from '../../../analysis/repair/revision.ts';
-import { Revision } from '../../../analysis/repair/revision.ts';
-import type { TestSetup } from '../../../analysis/repair/trials.ts';
-import { failedChecksOf, MAX_REPAIR_RUNS, Trials } from '../../../analysis/repair/trials.ts';
-import { verdictOfSearch } from '../../../analysis/search/search.ts';
-import { failedTitlesOf, worstCostsOf } from '../../../cli/adviceText.ts';
-import { LABEL_WIDTH } from '../../../cli/footer.ts';
+import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
+import { MAX_REPAIR_RUNS, Trials } from '../../../analysis/repair/trials.ts';
 import type { Output } from '../../../cli/printing.ts';
 import { printText, startProgress } from '../../../cli/printing.ts';
-import { labelledText } from '../../../cli/screen.ts';
-import { DEFAULT_TEST, qualifyResult, testSetupOf } from '../../../cli/testSetup.ts';
+import { DEFAULT_TEST, testSetupOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
-import { fixFlagFor } from '../../../input/edit/writeOperation.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
 import { instructionsFor } from '../../../input/lint/repairs/steps.ts';
-import type { LintFinding } from '../../../input/lint/runRules.ts';
-import { prepare } from '../../../input/load/prepare.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
 import { pathKind, requireText } from '../../../util/parsing/readFiles.ts';
@@ -34,6 +24,7 @@ import { createPaint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 import type { CheckRequest } from '../arguments.ts';
 import { diffText } from './diffText.ts';
+import { fixSummaryLines, startErrorLines } from './fixSummary.ts';
 
 async function confirm(question: string): Promise<boolean> {
   const reader = createInterface({ input: process.stdin, output: process.stderr });
@@ -65,31 +56,13 @@ function instructionLines({ context }: Revision, { context: repaired, repairs }:
   ];
 }
 
-async function verdictText(revision: Revision, trials: Trials, setup: TestSetup): Promise<string> {
-  const result = await trials.test(revision);
-  if (result === null) return 'not tested, because the files cannot be simulated';
-  const { knownFailures } = await qualifyResult(revision.prepared()!, result, setup, revision.files);
-  const verdict = verdictOfSearch(result.summary, knownFailures);
-  const reasons = verdict === 'WARN' ? knownFailures.map(({ code }) => code) : failedTitlesOf(result.summary);
-  return `${verdict}${reasons.length === 0 ? '' : ` (${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${worstCostsOf(result.summary).join(', ')}.`;
-}
-
-function loadersOf(
-  request: CheckRequest,
-): RevisionSource & { lint: (context: LintContext) => readonly LintFinding[] } {
+function sourceOf(request: CheckRequest): RevisionSource {
   const { target } = request;
   const kind = confKindOf(target);
-  const edits = request.unsafeFixes ? 'all' : 'safe';
-  if (kind === null)
-    return {
-      edits,
-      loadContext: () => loadLintContext(target, request),
-      prepare: () => prepare(target, request),
-      lint: (context) => lintDeployment(context).findings,
-    };
+  if (kind === null) return deploymentSource(target, request);
   const check = () => checkSingleFile(target, kind, request);
   return {
-    edits,
+    edits: 'files',
     loadContext: () => check().context,
     prepare: () => null,
     lint: () => check().found.findings,
@@ -107,7 +80,6 @@ export async function offerFixes(
   const { file: main, snapshot } = context.draft;
   const print = (lines: readonly string[]) => lines.length > 0 && printText(output, `\n${lines.join('\n')}`);
   if (snapshot !== undefined) print(['These files are a snapshot. Fixing them does not change the cluster.']);
-  const source = loadersOf(request);
   const progress = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
   const setup = testSetupOf(
     DEFAULT_TEST,
@@ -115,16 +87,13 @@ export async function offerFixes(
     (runs) => progress.update(runs, 'testing fixes'),
     interrupted,
   );
-  const [base, trials] = [new Revision(source, context), new Trials(setup)];
-  const { revision, withheld } = await fixDeployment(base, source.lint, trials).finally(progress.clear);
-  const verdicts: string[] = [];
-  if (revision !== base)
-    for (const [label, each] of [
-      ['Before', base],
-      ['After', revision],
-    ] as const)
-      verdicts.push(...labelledText(label, await verdictText(each, trials, setup).finally(progress.clear)));
+  const base = new Revision(sourceOf(request), context);
+  const trials = new Trials(setup, base);
+  const outcome = await fixDeployment(base, request, trials).finally(progress.clear);
+  const summary = await fixSummaryLines(base, outcome, trials).finally(progress.clear);
   if (interrupted.aborted) return false;
+  const { revision, withheld, hasMoreIfUnsafe } = outcome;
+  print(startErrorLines(revision));
   const files = [...revision.files]
     .map(([path, text]) => {
       const [before, after] = [base, revision].map((each) => each.read(() => requireText(path)));
@@ -139,33 +108,16 @@ export async function offerFixes(
     .filter(({ before, after }) => before !== after);
   print(
     files.length === 0
-      ? ['No finding has an automatic fix.']
+      ? [
+          withheld.length > 0
+            ? 'No fix is left to write.'
+            : `No ${request.errorsOnly ? 'error' : 'finding'} has an automatic fix.`,
+        ]
       : [diffText(files, [base, revision], createPaint(output.colour))],
   );
-  print([
-    ...withLabelColumn(
-      'Fixes',
-      revision.repairs.flatMap(({ text }) => wrap(`${text}.`, PAGE_WIDTH - LABEL_WIDTH)),
-      LABEL_WIDTH,
-    ),
-    ...withheld.flatMap(({ repair, harm }) => labelledText('Left out', `${repair.text}, because ${harm}.`)),
-    ...verdicts,
-  ]);
-  if (!request.unsafeFixes) {
-    const result = await trials.test(revision);
-    const hasMore = revision.read(() =>
-      source
-        .lint(revision.context)
-        .some(
-          ({ severity, repairs }) =>
-            severity !== 'note' && fixFlagFor(revision.context, repairs) === '--unsafe-fixes',
-        ),
-    );
-    if (hasMore || (result !== null && failedChecksOf(result).length > 0))
-      print([
-        `Add --unsafe-fixes ${hasMore ? 'for more' : 'to try more'} fixes. They need steps on a running cluster, which it prints.`,
-      ]);
-  }
+  print(summary);
+  if (hasMoreIfUnsafe)
+    print(['Add --unsafe-fixes for more fixes. They need steps on a running cluster, which it prints.']);
   if (files.length === 0) return false;
   if (files.some(({ path }) => isPackageFile(path))) {
     const copy = shellCommand([
@@ -181,7 +133,8 @@ export async function offerFixes(
   print(instructionLines(base, revision));
   const fileCount = pluralize(files.length, 'file');
   if (!request.yes && process.stdin.isTTY !== true) {
-    print([`No files were changed. Add --yes to write ${fileCount}.`]);
+    const how = startErrorLines(revision).length > 0 ? 'Confirm in a terminal' : 'Add --yes';
+    print([`No files were changed. ${how} to write ${fileCount}.`]);
     return false;
   }
   if (!request.yes && !(await confirm(`\nWrite ${fileCount}? [y/N] `))) return false;

@@ -14,10 +14,12 @@ import { findFinalReplicationCycle } from '../../../domain/metrics/replicationCy
 import { findSentinelDisagreement } from '../../../domain/metrics/sentinelDisagreement.ts';
 import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
+import { durabilityAdvice } from '../../../domain/runResult/outcomeTexts.ts';
 import type { RunAction, RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { maxAnsweringSentinels } from '../../../input/lint/aclRights.ts';
 import { missingFailoverRights } from '../../../input/lint/failoverRights.ts';
 import {
+  capitalize,
   formatDowntime,
   formatExactMs,
   formatList,
@@ -59,9 +61,8 @@ export function replicasWipedNote(context: EventContext): RunNote | null {
   const last = wiped.at(-1);
   if (last === undefined) return null;
   const replicas = formatList([...new Set(wiped.map(({ node }) => node))].sort());
-  const volume = context.deployment?.kubernetes === undefined ? '' : ' on a persistent volume';
   const delay = wasBackTooSoon(context) ? ', or delay the restart until the failover is done' : '';
-  const fix = `Fix: Set appendonly yes${volume} (and appendfsync always against power loss)${delay}.`;
+  const fix = `Fix: ${capitalize(durabilityAdvice(context.deployment))}${delay}.`;
   const config = context.deployment?.redis.find(({ name }) => name === start.node)?.config;
   const extent =
     config?.appendonly === false && config.save.length === 0

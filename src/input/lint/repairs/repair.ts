@@ -26,6 +26,7 @@ export type RepairId =
   | 'resolve-hostnames'
   | 'masterauth'
   | 'auth-pass'
+  | 'separate-data'
   | 'enable-aof'
   | 'add-sentinels'
   | 'majority-quorum'
@@ -54,8 +55,19 @@ export interface AddressPlan {
 export type RepairOperation =
   | { readonly do: 'set'; readonly settings: readonly NodeSetting[] }
   | { readonly do: 'fix-addresses'; readonly plan: AddressPlan }
-  | { readonly do: 'keep-data' | 'keep-config' | 'remove-saved-modules'; readonly nodes: readonly string[] }
-  | { readonly do: 'add-nodes'; readonly like: string; readonly count: number };
+  | {
+      readonly do: 'keep-data' | 'separate-data' | 'keep-config' | 'remove-saved-modules';
+      readonly nodes: readonly string[];
+    }
+  | AddNodes;
+
+export interface AddNodes {
+  readonly do: 'add-nodes';
+  readonly like: string;
+  readonly count: number;
+  /** Set if `like` is a master: the address from which its copies replicate. */
+  readonly replicaOf?: { readonly host: string; readonly port: number };
+}
 
 export interface Repair {
   /** An instruction, without a full stop. */
@@ -86,6 +98,8 @@ export interface RepairCandidate {
   readonly plan: (context: LintContext) => Repair | null;
   /** The repairs that must come with it. */
   readonly needs: readonly RepairCandidate[];
+  /** A repair that comes with it only if it cannot be written otherwise. */
+  readonly enabledBy?: RepairCandidate;
   /** Set if it may harm, so that the search tries it by itself. */
   readonly isTradeOff: boolean;
 }
@@ -130,7 +144,7 @@ export function missingSettings(context: LintContext, settings: readonly NodeSet
 export const settingOn = (nodes: readonly NodeDraft[], name: string, value: string | null): NodeSetting[] =>
   nodes.map((each) => ({ node: nameOf(each), name, value }));
 
-/** Null if the nodes have these settings. `{nodes}` in the texts stands for those that do not. */
+/** Null if the nodes have these settings. `{nodes}` in the texts stands for those that do not, and so does `{servers}`, unless that is all. */
 export function settingsRepair(
   context: LintContext,
   wanted: readonly NodeSetting[],
@@ -139,8 +153,11 @@ export function settingsRepair(
   const settings = missingSettings(context, wanted);
   const draft = settings[0] && findNodeDraft(context, settings[0].node);
   if (draft === undefined) return null;
+  const names = [...new Set(settings.map(({ node }) => node))];
   const named = (text: string) =>
-    text.replace('{nodes}', () => formatList([...new Set(settings.map(({ node }) => node))]));
+    text.replace(/\{(nodes|servers)\}/, (_, kind) =>
+      kind === 'servers' && names.length === context.draft.redis.length ? 'all servers' : formatList(names),
+    );
   const masters = draft.node.kind === 'sentinel' ? draft.node.config.masters.map(({ name }) => name) : [];
   return {
     ...details,

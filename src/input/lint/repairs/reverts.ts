@@ -1,5 +1,6 @@
 /** Reverts a setting to its default, or to the value of other nodes. This finds causes for which there is no rule. */
 
+import { isLoopback } from '../../../../models/network/address.ts';
 import { isReachableAsAnnounced } from '../../../domain/deployment/addressResolution.ts';
 import type { RedisNode } from '../../../domain/deployment/deployment.ts';
 import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
@@ -7,7 +8,7 @@ import { settingsOfNode, withNodeSettings } from '../../../domain/deployment/nod
 import { groupBy } from '../../../util/sorted.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import type { NodeDraft, RepairCandidate } from './repair.ts';
-import { nodeDraftsOf, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { findNodeDraft, nodeDraftsOf, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import type { RepairStep } from './steps.ts';
 
 /** Removing these would give up what the deployment is for. The table has better timeouts than the defaults. */
@@ -16,6 +17,7 @@ const NEVER_REMOVED =
 /** Each node has its own, so the value of another node is no candidate. */
 export const PER_NODE_SETTING =
   /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;
+const MASTER_SETTING = /^(?:replicaof|sentinel monitor)/;
 const SECRET = /pass|masterauth|^user |rename-command/;
 /** Timing, buffers and the nodes' own logins. Any other setting may concern data or access. */
 const HARMLESS =
@@ -32,6 +34,14 @@ function stepsOf(name: string): RepairStep[] {
 /** A server that Sentinel cannot reach is never promoted, which hides a failure instead of repairing it. */
 function makesUnreachable(context: LintContext, settings: readonly NodeSetting[]): boolean {
   const { draft } = context;
+  const pointsAtItself = ({ node, name, value }: NodeSetting) => {
+    const isLocal = (text: string | null = null) => isLoopback(text?.split(' ')[0] ?? '');
+    const present = findNodeDraft(context, node)?.node;
+    return (
+      MASTER_SETTING.test(name) && isLocal(value) && !isLocal(present && settingsOfNode(present).get(name))
+    );
+  };
+  if (settings.some(pointsAtItself)) return true;
   const nodes = nodeDraftsOf(context).map(({ node }) => node);
   const isReachable = (node: RedisNode): boolean =>
     isReachableAsAnnounced(node, draft.sentinels[0]?.node.name, nodes, draft);
@@ -67,7 +77,7 @@ function revertsAmong(all: readonly NodeDraft[]): { size: number; candidate: Rep
     const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(name);
     const having = all.filter((each) => valueOn(each) !== undefined);
     const groups = [...groupBy(having, valueOn).values()];
-    const comparable = /^(?:replicaof|sentinel monitor)/.test(name) ? having : all;
+    const comparable = MASTER_SETTING.test(name) ? having : all;
     const models = PER_NODE_SETTING.test(name) ? [] : groups.map(([first]) => first!);
     const removals = NEVER_REMOVED.test(name) ? [] : groups.length > 1 ? [...groups, having] : groups;
     return [

@@ -1,6 +1,6 @@
 /** The repairs that rules, `test` and `survive` offer. They lead to `examples/recommended`. */
 
-import { isNumeric } from '../../../../models/network/address.ts';
+import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { isPlaceholder } from '../../../domain/deployment/hostPlaceholders.ts';
 import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
@@ -9,7 +9,7 @@ import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { configPersistenceOf, sharedSentinelIds } from '../configPersistence.ts';
-import { lacksDataVolume } from '../dataFolders.ts';
+import { lacksDataVolume, serversSharingData } from '../dataFolders.ts';
 import type { ReplicationGroup } from '../lintContext.ts';
 import { areAllNodesKnown, hostAsWritten, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
 import { loginAsReplica, loginAsSentinel } from '../logins.ts';
@@ -18,16 +18,18 @@ import { whenModuleRepeats } from '../repeatedModules.ts';
 import { requiredReplicas } from '../writeObstacles.ts';
 import { planAddresses } from './addressPlan.ts';
 import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
-import { repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { missingSettings, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 
 export const DOWN_AFTER_MS = 5000;
 export const FAILOVER_TIMEOUT_MS = 20_000;
 /** With less, one late acknowledgement stops writes. */
 export const MAX_LAG_SEC = 3;
+const MIN_REPLICAS = 2;
 
 interface RepairRow {
   readonly plan: (scope: RepairScope) => Repair | null;
   readonly needs?: readonly RepairId[];
+  readonly enabledBy?: RepairId;
   readonly isTradeOff?: true;
 }
 
@@ -95,6 +97,24 @@ function addNodes(
   };
 }
 
+function addReplicas(scope: RepairScope): Repair | null {
+  const { context, servers, group } = scope;
+  if (servers.length !== 1) return addNodes(scope, servers.slice(1), MIN_REPLICAS, 'replica');
+  // A server that belongs to no monitored group may be the replica, with a wrong address.
+  const isLone = context.groups.every(({ monitors }) => monitors.length > 0);
+  const { name, config, at } = servers[0]!.node;
+  if (!isLone || config.replicaof !== null || !areAllNodesKnown(context, 'redis')) return null;
+  const { host, port } = group!.monitors[0]!.master;
+  if (context.compose !== null && isLoopback(host)) return null;
+  return {
+    text: `Add ${MIN_REPLICAS} replicas`,
+    cause: `${name} has no replica`,
+    at,
+    operations: [{ do: 'add-nodes', like: name, count: MIN_REPLICAS, replicaOf: { host, port } }],
+    steps: ['new-nodes'],
+  };
+}
+
 function keepInVolumes(what: 'data' | 'config', nodes: readonly NodeDraft[], cause: string): Repair | null {
   if (nodes.length === 0) return null;
   const names = nodes.map(nameOf);
@@ -127,6 +147,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       });
     },
   },
+  'add-replica': { plan: addReplicas, enabledBy: 'server-config-volumes' },
   masterauth: {
     plan(scope) {
       const { context, servers } = scope;
@@ -138,7 +159,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
           servers.some((to) => to !== from && loginAsReplica(from.node, to.node) === null),
       );
       return settingsRepair(context, settingOn(refused, 'masterauth', password), {
-        text: 'Set the same masterauth on all servers',
+        text: "Set masterauth to the servers' password on {servers}",
         cause: '{nodes} cannot log in to a new master',
       });
     },
@@ -156,16 +177,37 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         scope.context,
         perMaster(refused, 'auth-pass', () => password!),
         {
-          text: "Give each Sentinel the servers' password with auth-pass",
+          text: "Give {nodes} the servers' password with auth-pass",
           cause: '{nodes} cannot log in to the servers',
         },
       );
     },
   },
+  'separate-data': {
+    plan({ context, servers }) {
+      const shared = serversSharingData(context);
+      const keyOf = (server: NodeDraft) => shared.find((each) => each.server === server)?.key;
+      // The first keeps the folder, so the master's data stays where it is.
+      const nodes = servers.filter(
+        (server, index) =>
+          keyOf(server) !== undefined && servers.slice(0, index).map(keyOf).includes(keyOf(server)),
+      );
+      if (nodes.length === 0) return null;
+      return {
+        text: `Give ${formatList(nodes.map(nameOf))} a data folder of ${nodes.length === 1 ? 'its' : 'their'} own`,
+        cause: 'servers share a data folder',
+        at: shared[0]!.at,
+        operations: [{ do: 'separate-data', nodes: nodes.map(nameOf) }],
+        steps: ['recreate'],
+      };
+    },
+  },
   'enable-aof': {
+    // Servers that share a folder would append to one file.
+    needs: ['separate-data'],
     plan: ({ context, servers }) =>
       settingsRepair(context, settingOn(servers, 'appendonly', 'yes'), {
-        text: 'Set appendonly yes on all servers',
+        text: 'Set appendonly yes on {servers}',
         cause: 'the AOF is off on {nodes}',
         steps: ['enable-aof'],
       }),
@@ -188,7 +230,6 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       );
     },
   },
-  'add-replica': { plan: (scope) => addNodes(scope, scope.servers.slice(1), 2, 'replica') },
   'down-after': timeoutRow('down-after-milliseconds', 'downAfterMs', DOWN_AFTER_MS),
   'failover-timeout': timeoutRow('failover-timeout', 'failoverTimeoutMs', FAILOVER_TIMEOUT_MS),
   'fixed-addresses': {
@@ -229,8 +270,13 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         host,
         context.compose?.origins.get(nameOf(group.master))?.container.address,
       ].includes(announced);
+      const parts = missingSettings(context, settings).map(({ name }) =>
+        name === 'replica-announce-ip'
+          ? `${name} ${host} on the master`
+          : 'announce-hostnames yes on every Sentinel',
+      );
       return settingsRepair(context, settings, {
-        text: `Set announce-hostnames yes on every Sentinel, and replica-announce-ip ${host} on the master`,
+        text: `Set ${[...new Set(parts)].join(', and ')}`,
         cause: `after a failover, Sentinel lists ${nameOf(group.master)} twice, by hostname and by IP`,
         steps: isOwn ? [] : ['review-access'],
       });
@@ -245,8 +291,9 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         ...settingOn(nodes, 'min-replicas-to-write', '1'),
         ...settingOn(nodes, 'min-replicas-max-lag', String(MAX_LAG_SEC)),
       ];
+      const lines = missingSettings(context, settings).map(({ name, value }) => `${name} ${value}`);
       return settingsRepair(context, settings, {
-        text: `Set min-replicas-to-write 1 and min-replicas-max-lag ${MAX_LAG_SEC}`,
+        text: `Set ${formatList([...new Set(lines)])}`,
         cause: 'min-replicas-to-write is off on {nodes}',
         move: moveOf('min-replicas-to-write', true),
       });
@@ -305,7 +352,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       };
     },
   },
-  // Last, because another replica is the better repair, and a config volume can make that possible.
+  // Last, because another replica is the better repair.
   'lower-min-replicas': {
     isTradeOff: true,
     plan({ context, servers }) {
@@ -323,10 +370,11 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
 };
 
 function candidateOf(id: RepairId, scopeName: string): RepairCandidate {
-  const { plan, needs = [], isTradeOff = false } = REPAIRS[id];
+  const { plan, needs = [], enabledBy, isTradeOff = false } = REPAIRS[id];
   return {
     key: `${id} ${scopeName}`,
     needs: needs.map((each) => candidateOf(each, scopeName)),
+    ...(enabledBy && { enabledBy: candidateOf(enabledBy, scopeName) }),
     isTradeOff,
     plan(context) {
       const scope = repairScopesOf(context).find(({ name }) => name === scopeName);

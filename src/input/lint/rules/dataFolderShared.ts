@@ -1,5 +1,5 @@
 import { formatList } from '../../../util/text/format.ts';
-import { hasPersistence, serverDataFolder } from '../dataFolders.ts';
+import { serversSharingData } from '../dataFolders.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { groupOfServer, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -10,18 +10,10 @@ export const dataFolderShared: SimulatedRule = {
   when: 'Servers share a data directory.',
   costs: "They overwrite each other's RDB or AOF files, so a crash loses writes.",
   fix: 'Give each server its own volume or directory.',
+  repairs: ['separate-data'],
   source: 'aofDelHistoryFiles, rdbSave',
   find: (context) => {
-    const files = context.draft.redis.flatMap((server) => {
-      const { store, at } = serverDataFolder(context, server);
-      if (store === null || !hasPersistence(server)) return [];
-      const { appendfilename = '', appenddirname = '', dbfilename = '' } = server.node.config.unmodelled;
-      const names = server.node.config.appendonly ? [appenddirname, appendfilename] : [dbfilename];
-      return [{ server, at: at!, key: [store, server.node.config.appendonly, ...names].join('\n') }];
-    });
-    const shared = files.filter(({ key }, index) =>
-      files.some((other, at) => at !== index && other.key === key),
-    );
+    const shared = serversSharingData(context);
     if (shared.length === 0) return [];
     // The fault is simulated only with AOF. An RDB snapshot lacks the latest writes anyway, whichever server
     // saved it.

@@ -9,6 +9,7 @@ export const noReplica: SimulatedRule = {
   costs: 'No failover is possible.',
   fix: 'Add two replicas.',
   cause: noReplicaKnown,
+  repairs: ['add-replica'],
   source: 'sentinelSelectSlave; S-SELECT-1',
   find: (context) =>
     context.groups

@@ -1,0 +1,120 @@
+/** Finds what repairs have made worse: in the findings of `check`, in its outages, and in the runs of `test`. */
+
+import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { OUTAGES } from '../check/outages/allOutages.ts';
+import { type SearchFinding, verdictOfSearch } from '../search/search.ts';
+import { titleOf } from '../search/searchPlan.ts';
+import { type ComparedOutage, comparedOutages } from './comparedOutages.ts';
+import type { Revision } from './revision.ts';
+import { failedChecksOf, type TestResult, type Trials } from './trials.ts';
+
+/** Something wrong with one revision, which can be looked for in others. */
+export interface Symptom {
+  /** Follows "because". */
+  readonly text: string;
+  readonly isIn: (revision: Revision) => Promise<boolean>;
+}
+
+/** A new error, new input that is not checked, or files that no longer load. */
+export function findingRegression(before: Revision, after: Revision): Symptom | null {
+  if (before.prepared() !== null && after.prepared() === null)
+    return { text: 'the files could not be simulated', isIn: async (each) => each.prepared() === null };
+  const idsOf = (each: Revision) =>
+    each
+      .findings()
+      .flatMap(({ severity, rule, allowId }) =>
+        severity === 'error' || rule.id === NOT_CHECKED_RULE ? (allowId ?? rule.id) : [],
+      );
+  const id = idsOf(after).find((each) => !idsOf(before).includes(each));
+  return id === undefined
+    ? null
+    : { text: `check would report ${id}`, isIn: async (each) => idsOf(each).includes(id) };
+}
+
+const MAX_OUTAGE_SEEDS = 16;
+const PROBED_SEEDS = 3;
+/** The threshold of McNemar's test. Restarts are races, so any edit makes some seeds worse and others better. */
+const CRITICAL_CHI_SQUARE = 3.84;
+
+/** Seeds with which the outage ended before and does not now. Empty unless they are more than chance explains. */
+async function worseSeedsOf(
+  outage: ComparedOutage,
+  before: Revision,
+  after: Revision,
+  trials: Trials,
+): Promise<number[]> {
+  const { seeds = 2 } = OUTAGES[outage.fault.outage];
+  const changes = async (from: Revision, to: Revision, seed: number) =>
+    (await trials.recovers(from, outage, seed)) === true &&
+    (await trials.recovers(to, outage, seed)) === false;
+  const worse: number[] = [];
+  for (let seed = 1; seed <= (worse.length > 0 ? MAX_OUTAGE_SEEDS : seeds); seed++) {
+    if (!(await changes(before, after, seed))) continue;
+    worse.push(seed);
+    let better = 0;
+    for (let earlier = 1; earlier < seed; earlier++) better += Number(await changes(after, before, earlier));
+    if (worse.length - better > Math.sqrt(CRITICAL_CHI_SQUARE * (worse.length + better))) return worse;
+  }
+  return [];
+}
+
+export async function outageRegression(
+  before: Revision,
+  after: Revision,
+  trials: Trials,
+): Promise<Symptom | null> {
+  for (const outage of before === after ? [] : comparedOutages(before, after)) {
+    const seeds = (await worseSeedsOf(outage, before, after, trials)).slice(0, PROBED_SEEDS);
+    if (seeds.length === 0) continue;
+    return {
+      text: `the cluster would not recover from ${outage.text}`,
+      async isIn(revision) {
+        for (const seed of seeds) if ((await trials.recovers(revision, outage, seed)) === false) return true;
+        return false;
+      },
+    };
+  }
+  return null;
+}
+
+/** A check that failed before is worse if its share of failing runs doubles, and grows by at least this much. */
+const MIN_WORSE_SHARE = 0.03;
+
+function changeOf(
+  { check, tally }: SearchFinding,
+  before: TestResult,
+  { summary }: TestResult,
+): string | null {
+  if (check.property === null && !summary.exercised.includes(check.name)) return 'would no longer be tested';
+  const violations = summary.findings.find((each) => each.check.name === check.name)?.tally.violations ?? 0;
+  const share = tally.violations / before.summary.coveredRuns;
+  return violations / summary.coveredRuns > share + Math.max(share, MIN_WORSE_SHARE)
+    ? 'would fail more often'
+    : null;
+}
+
+/** What only the whole test shows: a failed check that is hidden or fails more often, or a client that now fails. */
+export async function testRegression(
+  before: Revision,
+  after: Revision,
+  trials: Trials,
+): Promise<Symptom | null> {
+  const librariesOf = async (revision: Revision) =>
+    (await trials.knownFailures(revision)).flatMap(({ source, code }) => (source === 'library' ? code : []));
+  async function textOf(revision: Revision): Promise<string | null> {
+    const result = await trials.test(revision);
+    // Failing runs are slow, so all of them are compared only if some still fail.
+    const first = result && (await trials.test(before, failedChecksOf(result).length === 0));
+    if (first === null || result === null) return null;
+    for (const finding of first.summary.findings) {
+      const change = failedChecksOf(first).includes(finding.check.name) && changeOf(finding, first, result);
+      if (change) return `"${titleOf(finding.check)}" ${change}`;
+    }
+    if (verdictOfSearch(first.summary, []) === 'PASS')
+      for (const library of await librariesOf(revision))
+        if (!(await librariesOf(before)).includes(library)) return `the test would fail with ${library}`;
+    return null;
+  }
+  const text = await textOf(after);
+  return text === null ? null : { text, isIn: async (each) => (await textOf(each)) === text };
+}

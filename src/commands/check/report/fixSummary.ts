@@ -1,0 +1,80 @@
+/** What `check --fix` says about its repairs, before and after the diff. */
+
+import type { FixOutcome } from '../../../analysis/repair/fixDeployment.ts';
+import type { Revision } from '../../../analysis/repair/revision.ts';
+import { startErrorsOf } from '../../../analysis/repair/startErrors.ts';
+import type { Trials } from '../../../analysis/repair/trials.ts';
+import { verdictOfSearch } from '../../../analysis/search/search.ts';
+import { failedTitlesOf, worstCostsOf } from '../../../cli/adviceText.ts';
+import { LABEL_WIDTH } from '../../../cli/footer.ts';
+import { labelledText } from '../../../cli/screen.ts';
+import { briefTradeOff } from '../../../domain/deployment/tradeOffs.ts';
+import type { Repair } from '../../../input/lint/repairs/repair.ts';
+import { formatList, pluralize } from '../../../util/text/format.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
+
+export function startErrorLines(revision: Revision): string[] {
+  const errors = startErrorsOf(revision);
+  if (errors.length === 0) return [];
+  const ids = formatList([...new Set(errors.map(({ rule }) => rule.id))]);
+  return wrap(
+    `The cluster still cannot start (${ids}): ${errors[0]!.message} Repair that first. Until then, --yes writes only what removes a start error.`,
+    PAGE_WIDTH,
+  );
+}
+
+async function verdictText(revision: Revision, trials: Trials): Promise<string> {
+  const first = await trials.test(revision, true);
+  // After an outage that does not end, further runs are slow and show nothing worse.
+  const result = first?.summary.findings.some(({ worst }) => worst?.isOpen)
+    ? first
+    : await trials.test(revision);
+  if (result === null)
+    return `not tested, because ${startErrorsOf(revision).length > 0 ? 'the cluster cannot start' : 'the files cannot be simulated'}`;
+  const knownFailures = await trials.knownFailures(revision);
+  const verdict = verdictOfSearch(result.summary, knownFailures);
+  const reasons = verdict === 'WARN' ? knownFailures.map(({ code }) => code) : failedTitlesOf(result.summary);
+  return `${verdict}${reasons.length === 0 ? '' : ` (${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${worstCostsOf(result.summary).join(', ')}.`;
+}
+
+function newWarningLines(base: Revision, revision: Revision): string[] {
+  const idsOf = (each: Revision) =>
+    each.findings().flatMap(({ rule, severity }) => (severity === 'note' ? [] : rule.id));
+  const ids = [...new Set(idsOf(revision))].filter((id) => !idsOf(base).includes(id));
+  return ids.length === 0 ? [] : labelledText('New', `check then also reports ${formatList(ids)}.`);
+}
+
+export async function fixSummaryLines(
+  base: Revision,
+  { planned, revision, withheld }: FixOutcome,
+  trials: Trials,
+): Promise<string[]> {
+  const mark = revision.prepared() === null ? ' (untested)' : '';
+  const list = (label: string, texts: readonly string[]) =>
+    withLabelColumn(
+      label,
+      texts.flatMap((text) => wrap(text, PAGE_WIDTH - LABEL_WIDTH)),
+      LABEL_WIDTH,
+    );
+  const textOf = ({ text, move }: Repair) =>
+    `${text}${mark}.${move === undefined ? '' : ` ${briefTradeOff(move)}`}`;
+  const ofWarnings = revision.repairs.slice(planned.repairs.length).map(textOf);
+  return [
+    ...list('Fixes', planned.repairs.map(textOf)),
+    ...list(
+      'Optional',
+      ofWarnings.length === 0 ? [] : ['These repair warnings. --errors-only leaves them out.', ...ofWarnings],
+    ),
+    ...list(
+      'Left out',
+      withheld.map(({ repair, reason }) => `${repair.text}, because ${reason}.`),
+    ),
+    ...(revision === base
+      ? []
+      : [
+          ...labelledText('Before', await verdictText(base, trials)),
+          ...labelledText('After', await verdictText(revision, trials)),
+          ...newWarningLines(base, revision),
+        ]),
+  ];
+}
