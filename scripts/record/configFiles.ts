@@ -1,9 +1,11 @@
 /**
  * Renders parsed configurations as redis.conf and sentinel.conf lines, with hostnames replaced by addresses.
  */
+
 import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.ts';
 import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
+import { outputLimitLines } from '../../src/domain/deployment/formatConf.ts';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
 import { supportsName } from '../../src/domain/deployment/versionSupport.ts';
 import { applyVersionDefaults } from '../../src/domain/deployment/versions.ts';
@@ -61,7 +63,9 @@ function changedLines(config: RedisConfig, server: ServerVersion | undefined): s
       canonicalDirective(name) === name && !RECORDER_DIRECTIVES.has(name) && value !== defaults.get(name),
   );
   return [
-    ...changed.map(([name, value]) => `${name} ${quote(value)}`),
+    ...changed.flatMap(([name, value]) =>
+      name === 'client-output-buffer-limit' ? outputLimitLines(config) : `${name} ${quote(value)}`,
+    ),
     ...config.renamedCommands.map(([command, name]) => `rename-command ${command} ${quote(name)}`),
     ...config.users.map(({ name, rules }) => ['user', name, ...rules].map(quote).join(' ')),
     ...(config.replRdbChannel ? [] : ['repl-rdb-channel no']),
@@ -79,8 +83,7 @@ export function redisConfLines(
   const { replicaof } = config;
   return [
     ...locationLines(config.port, location),
-    // DEBUG must be enabled: the timeline may use DEBUG SLEEP, and the data set is created with DEBUG
-    // POPULATE.
+    // The timeline may use DEBUG SLEEP.
     'enable-debug-command yes',
     ...changedLines(
       { ...config, replicaAnnounceIp: config.replicaAnnounceIp && resolve(config.replicaAnnounceIp) },

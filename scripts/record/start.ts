@@ -66,10 +66,7 @@ async function hasInfoField(
   return infoFields(info).get(field) === value;
 }
 
-/**
- * Creates the data set with DEBUG POPULATE. Its keys do not count towards save points, and reach the AOF only
- * through a rewrite. Its values are mostly zeros, so a scenario with `load` or `compression` gets a script's.
- */
+/** Creates the data set with a script, because the values of DEBUG POPULATE are mostly zeros. */
 async function loadDataset(
   plan: RecordingPlan,
   servers: ServerProcesses,
@@ -80,9 +77,8 @@ async function loadDataset(
   const node = servers.node(name);
   if (keys === 0 || node.kind !== 'redis') return;
   const control = servers.controlOf(name);
-  const populate = ['DEBUG', 'POPULATE', String(keys), 'key', String(valueBytes)];
   const fill = ['EVAL', SET_KEYS, '0', String(keys), sampleValue(plan.scenario)];
-  await sendRequests(control, [plan.scenario.workload === undefined ? populate : fill], STARTUP_TIMEOUT_MS);
+  await sendRequests(control, [fill], STARTUP_TIMEOUT_MS);
   if (!node.config.appendonly) return;
   await sendRequests(control, [['BGREWRITEAOF']]);
   await pollUntil(() => hasInfoField(servers, name, 'aof_rewrite_scheduled', '0'), interrupted);

@@ -53,6 +53,16 @@ function verbatimLines({ unmodelled }: RedisConfig, known: ReadonlySet<string>):
   return others.flatMap(([name, lines]) => lines.split('\n').map((rest) => `${name} ${rest}`));
 }
 
+/** One line for each class that differs from its default, because Redis 6.2 takes only one class in a line. */
+export function outputLimitLines({ outputBufferLimits: limits }: RedisConfig): string[] {
+  const linesOf = (all: typeof limits) =>
+    Object.entries(all).map(([name, { hardBytes, softBytes, softSeconds }]) =>
+      formatLine('client-output-buffer-limit', name, hardBytes, softBytes, softSeconds),
+    );
+  const defaults = linesOf(defaultRedisConfig().outputBufferLimits);
+  return linesOf(limits).filter((line) => !defaults.includes(line));
+}
+
 /** Formats a server's redis.conf lines. Protected mode defaults to off, as in the official images. */
 export function formatRedisConf({ config, server }: RedisNode): string[] {
   const defaults = { ...defaultRedisConfig(), protectedMode: false };
@@ -65,7 +75,9 @@ export function formatRedisConf({ config, server }: RedisNode): string[] {
   const shown = config.users.length === 0 ? changed : changed.filter(([name]) => name !== 'aclfile');
   shown.sort(([a], [b]) => sortRankOf(a) - sortRankOf(b));
   return [
-    ...shown.map(([name, words]) => formatLine(name, ...words)),
+    ...shown.flatMap(([name, words]) =>
+      name === 'client-output-buffer-limit' ? outputLimitLines(config) : formatLine(name, ...words),
+    ),
     ...config.renamedCommands.map(([command, name]) => formatLine('rename-command', command, name)),
     ...verbatimLines(config, new Set(defaultValues.keys())),
     ...config.users.map(userLine),

@@ -28,7 +28,12 @@ function settingNameOf(line: string): string {
   const words = line.split(' ');
   const isPerMaster = splitWords(line)!.length > 3;
   const length = words[0] !== 'sentinel' ? 1 : isPerMaster ? 3 : 2;
-  return words.slice(0, length + Number(/^(?:user|(?:sentinel )?rename-command) /.test(line))).join(' ');
+  return words
+    .slice(
+      0,
+      length + Number(/^(?:user|client-output-buffer-limit|(?:sentinel )?rename-command) /.test(line)),
+    )
+    .join(' ');
 }
 
 /** The values that differ from their defaults. */
@@ -42,7 +47,7 @@ export const placeKeyOf = (name: string): string =>
   name.startsWith('rename-command ')
     ? name.replace(/ .*/, (command) => command.toUpperCase())
     : name
-        .replace(/^sentinel (?:monitor )?/, '')
+        .replace(/^sentinel (?:monitor )?|(?<=^client-output-buffer-limit) .*/, '')
         .split(' ')
         .slice(0, 2)
         .join(' ');
