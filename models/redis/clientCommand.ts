@@ -81,7 +81,7 @@ function kill(endpoint: Endpoint, args: readonly string[]): Reply {
   const isOldForm = args.length === 1;
   const words = isOldForm ? ['ADDR', args[0]!, 'SKIPME', 'no'] : ['SKIPME', 'yes', ...args];
   if (words.length % 2 === 1) return SYNTAX;
-  // Of an option that is given twice, the last value counts.
+  // If an option is given twice, the last value counts.
   const filters = new Map<string, Filter>();
   for (let at = 0; at < words.length; at += 2) {
     const option = words[at]!.toUpperCase();

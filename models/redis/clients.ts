@@ -110,7 +110,7 @@ export function killClients(
     if (type !== 'all' && typeOf(client) !== type) continue;
     if (client === sender) client.leaving = true;
     else {
-      // What it was told in this pass never leaves.
+      // Its replies of this pass are never sent.
       if (state.dismissed.includes(client.connection)) host.abandon(client.connection);
       closeClient(state, host, client);
     }

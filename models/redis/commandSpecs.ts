@@ -76,7 +76,7 @@ export function fitsArity({ arity }: CommandSpec, words: readonly string[]): boo
   return arity < 0 ? words.length >= -arity : words.length === arity;
 }
 
-/** Null: the number of keys is wrong, which the command itself will say. */
+/** Null if the number of keys is wrong, which the command itself will say. */
 function keysBySpec(keySpec: string, words: readonly string[]): string[] | null {
   const [, start = '', form, last, step] = /:(\w+)(#|\/2|\.\.(-?\d)(\+2)?)?$/.exec(keySpec)!;
   const first = Number(start) || words.findIndex((word, at) => at > 0 && word.toUpperCase() === start) + 1;

@@ -18,7 +18,7 @@ export interface OutputBufferLimit {
 
 export interface RedisConfig {
   port: number;
-  /** Null: this node is a master. */
+  /** Null if this node is a master. */
   replicaof: { readonly host: string; readonly port: number } | null;
   masterauth: string;
   masteruser: string;

@@ -7,16 +7,16 @@ import type { RedisState } from './state.ts';
 
 const MB = 1_048_576;
 const PAGE_BYTES = 4096;
-/** Of a child while nobody writes, on an empty server. */
+/** The memory of a child process on an empty server without writes. */
 const CHILD_BYTES = 262_144;
 /**
  * A SET of an old key touches so much beside its value, and a tenth of the memory is never written to: within a quarter of what 7.0.15
- * tells with 100,000 and 500,000 keys, whether 100 of them change or all.
+ * reports with 100,000 and 500,000 keys, whether 100 of them change or all.
  */
 const TOUCHED_BYTES = 2.7 * PAGE_BYTES;
 const WRITTEN_SHARE = 0.9;
 
-/** The share of pages that nobody meets who touches each `often` times on average: e^-often, with the operations that every machine does alike. */
+/** The share of pages left untouched after `often` random writes per page: e^-often, computed with deterministic arithmetic. */
 function untouched(often: number): number {
   return 1 / (1 + often * (1 + (often / 2) * (1 + (often / 3) * (1 + often / 4))));
 }
@@ -38,7 +38,7 @@ export function machineMemory(state: RedisState): number {
   return usedMemory(state.keyspace) + RESIDENT_BESIDE_BYTES + copied;
 }
 
-/** The last that a child does is to tell what it has cost. */
+/** A child process reports its copy-on-write size before it exits. */
 export function tellCopied(state: RedisState, host: Host, child: Child): void {
   const bytes = copiedBytes(state, child);
   const isAof = child.kind === 'aof';

@@ -1,4 +1,4 @@
-/** What a server remembers of its commands, for whoever asks. */
+/** The command statistics of a server. */
 
 /** What INFO counts since the start. */
 export interface Counts {

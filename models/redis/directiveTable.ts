@@ -30,7 +30,7 @@ export interface Directive {
   readonly name: string;
   readonly aliases: readonly string[];
   readonly value: ValueType;
-  /** Where the value stands in the configuration; null: kept as text, without effect. */
+  /** The field of the configuration. Null if the value is kept as text, without effect. */
   readonly field: keyof RedisConfig | null;
   /** What CONFIG GET shows while the directive is not set; only used without a field. */
   readonly initial: string;

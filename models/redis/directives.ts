@@ -27,7 +27,7 @@ const WRONG_COUNT = 'wrong number of arguments';
 /** Directives of a file alone: several lines add up, and CONFIG knows nothing of them. */
 const FILE_ONLY = ['rename-command', 'user', 'loadmodule', 'include'];
 
-/** Of older versions: a file may still set them, to no effect; CONFIG knows nothing of them either. */
+/** Directives of older versions. A file may still set them without effect, and CONFIG does not know them. */
 const DEPRECATED = ['list-max-ziplist-entries', 'list-max-ziplist-value', 'lua-replicate-commands'];
 
 const BY_NAME: ReadonlyMap<string, Directive> = new Map(
@@ -229,7 +229,7 @@ export function getDirectives(config: RedisConfig, pattern: string): readonly (r
 /** Syntaxes in which a value is as many words as it has blanks between. */
 const SEVERAL_WORDS: ReadonlySet<string> = new Set(['special', 'flags', 'numbers']);
 
-/** Every directive, hidden ones too, with the words that stand behind its name in a file. */
+/** Every directive, hidden ones too, with its arguments in a file. */
 export function allDirectives(config: RedisConfig): readonly (readonly [string, readonly string[]])[] {
   return [...MODELLED, ...UNMODELLED].map((directive) => {
     const text = directiveText(config, directive);

@@ -57,7 +57,7 @@ export function handleRequest(state: RedisState, host: Host, client: Client, sen
 
 /** A refused EXEC discards its transaction; a command refused while queueing marks it (R-ROLE-2). */
 function reject(state: RedisState, host: Host, client: Client, request: Request, refusal: Reply): void {
-  // A replica that is answered is let go.
+  // A replica that would get a reply is disconnected.
   if (client.replica !== null) {
     closeClient(state, host, client);
     return;

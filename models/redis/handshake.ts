@@ -90,7 +90,7 @@ function onBatchReply(state: RedisState, host: Host, reply: Reply): void {
   }
 }
 
-/** Told once until the link comes up (R-RSM-8). */
+/** Reported once until the link comes up (R-RSM-8). */
 function announceAuthMissing(state: RedisState, host: Host, text: string): void {
   if (!state.link.authMissing) host.announce('replica-auth-failed', text);
   state.link.authMissing = true;
@@ -135,7 +135,7 @@ function onFullResync(state: RedisState, host: Host, replId: string, offset: num
   if (state.traits.forgetsHistoryBeforeSync) forgetHistory(state, host);
 }
 
-/** The stream goes on; another id means that the master was promoted since (R-RSM-5). */
+/** The stream continues; another id means that the master was promoted since (R-RSM-5). */
 function onContinue(state: RedisState, host: Host, replId: string): void {
   const link = state.link;
   endFailover(state);

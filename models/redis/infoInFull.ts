@@ -1,6 +1,6 @@
 /**
  * INFO as a person gets it: every section and field of Redis 7.0.15. What the simulation does not have (threads, modules, tracking,
- * defragmentation, bytes on the network) stands there as on a server that has nothing of it.
+ * defragmentation, bytes on the network) has the value of a server that does not use it.
  */
 import { unixSec } from '../calendar.ts';
 import { entriesOf } from '../connectionTable.ts';
@@ -37,7 +37,7 @@ function clients({ clients: table, config, waiting }: RedisState): string {
   return clientsSection(connected, config.maxclients, waiting.length);
 }
 
-/** Of an empty 7.0.15. */
+/** The memory of an empty Redis 7.0.15. */
 const STARTUP_BYTES = 876_096;
 const SYSTEM_BYTES = 8_589_934_592;
 

@@ -51,10 +51,10 @@ const RDB_POPULATED_KEY_BYTES = 14;
 export const RDB_POPULATED_VALUE_MAX_BYTES = 22;
 /** Memory of one key beside its value, from the same sample (177 MB). */
 const KEY_OVERHEAD_BYTES = 77;
-/** Of `key:123456`, which is part of it. */
+/** The length of a name such as `key:123456`, which counts towards the key's size. */
 const POPULATED_NAME_BYTES = 10;
 export const SERVER_BYTES = 1_000_000;
-/** Of an empty 7.0.15: what is resident beside what is used. */
+/** RSS overhead of an empty Redis 7.0.15. */
 export const RESIDENT_BESIDE_BYTES = 6_046_400;
 
 export function createKeyspace(): Keyspace {

@@ -13,7 +13,7 @@ import { blockClient } from './wait.ts';
 type Push = Extract<Request, { kind: 'RPUSH' }>;
 type BlockingPop = Extract<Request, { kind: 'BLPOP' }>;
 
-/** Null: the key holds something else. */
+/** Null if the key holds something else. */
 function editableList(keyspace: Keyspace, key: string): string[] | null {
   return Array.isArray(keyspace.map.get(key))
     ? editableValue<string[]>(keyspace, key, (list) => list.slice())
@@ -58,7 +58,7 @@ export function take(state: RedisState, host: Host, key: string): string | null 
   return item;
 }
 
-/** BLPOP: an item at once, or when there is one; in a transaction nobody waits. */
+/** BLPOP: an item at once, or when there is one; in a transaction it does not block. */
 export function popOrWait(
   state: RedisState,
   host: Host,

@@ -60,7 +60,7 @@ export function delayLoad(load: Load, byUs: number): void {
   load.endUs += byUs;
 }
 
-/** The load is over; the cron goes on from here. */
+/** The load is over; the cron continues from here. */
 export function leaveLoad(state: RedisState, host: Host, load: Load): void {
   state.load = null;
   makeUpForTicks(state, load.timing, host.wallUs - load.timing.lastingUs);

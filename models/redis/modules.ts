@@ -1,4 +1,4 @@
-/** Modules are not simulated, except that a server exits if it is told to load one twice. */
+/** Modules are not simulated, except that a server exits if it is configured to load one twice. */
 import type { RedisConfig } from './config.ts';
 
 /** The arguments of each `loadmodule`. */

@@ -68,7 +68,7 @@ export interface Persistence {
   aofRewriteAtBytes: number;
   rewriteScheduled: boolean;
   rewriteFailures: number;
-  /** What the last child of each kind has cost in copied pages, as its log says; 0 where nobody reads logs. */
+  /** What the last child of each kind has cost in copied pages, as its log says; 0 if logs are off. */
   rdbCopiedBytes: number;
   aofCopiedBytes: number;
   /** No rewrite before this time, after repeated failures. */

@@ -6,7 +6,7 @@ export interface StreamWindow {
   readonly replId2: string;
   /** -1: no second id. */
   readonly secondOffset: number;
-  /** Null: no backlog. */
+  /** Null if there is no backlog. */
   readonly backlog: { readonly firstOffset: number; readonly histlen: number } | null;
 }
 

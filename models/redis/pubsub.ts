@@ -50,7 +50,7 @@ function deliverToPatterns(state: RedisState, host: Host, channel: string, paylo
   return receivers;
 }
 
-/** Null: each name has been confirmed with a push. */
+/** Null if each name has been confirmed with a push. */
 export function subscribe(
   state: RedisState,
   host: Host,

@@ -83,7 +83,7 @@ export function putOnline(state: RedisState, host: Host, replica: Replica): void
 
 type DropCause = 'closed' | 'timeout' | 'hard-limit' | 'soft-limit' | 'save-failed' | 'new-history';
 
-/** R-MREP-1: removes a replica, whoever ended its connection. */
+/** R-MREP-1: removes a replica, whichever side ended its connection. */
 export function dropReplica(
   state: RedisState,
   host: Host,

@@ -67,7 +67,7 @@ export function shutdownTick(state: RedisState, host: Host): boolean {
   return state.exited;
 }
 
-/** R-SHUT-2; while loading nothing is saved and nobody is waited for (R-SHUT-1). */
+/** R-SHUT-2; while loading nothing is saved and no replica is awaited (R-SHUT-1). */
 function beginShutdown(state: RedisState, host: Host): void {
   const { shutdown, config } = state;
   log(state, host, '# User requested shutdown...');

@@ -9,7 +9,7 @@ import type { RedisConfig } from './config.ts';
 export type ConfigFile = 'writable' | 'not-replaceable' | 'read-only' | 'none';
 
 /**
- * When a script tells the server whom to follow, beside its files: once, so that it forgets it unless CONFIG REWRITE has noted it;
+ * When a script sets the server's master, outside its files: once, so that it forgets it unless CONFIG REWRITE has noted it;
  * whenever it starts, whatever its role has been; or whom the Sentinels then name, whom it asks.
  */
 export type Told = 'once' | 'at-each-start' | 'by-sentinels';
@@ -18,7 +18,7 @@ export interface RedisSpec {
   /** The configuration as the operator wrote it. */
   readonly config: RedisConfig;
   readonly configFile: ConfigFile;
-  /** Left out where `replicaof` stands in its files. */
+  /** Absent if `replicaof` is in its files. */
   readonly told?: Told | undefined;
   /** The modules that the command line adds to those of the file. */
   readonly addedModules?: readonly string[];

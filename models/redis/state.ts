@@ -44,7 +44,7 @@ export interface MasterLink {
   /** PSYNC was not understood and SYNC was sent (R-RSM-5). */
   syncSent: boolean;
   authMissing: boolean;
-  /** Of the +FULLRESYNC verdict. */
+  /** The replication ID in the +FULLRESYNC reply. */
   replId: string;
   offset: number;
   eofMarked: boolean;
@@ -82,7 +82,7 @@ export interface Replica extends BufferedOutput {
   lastInputSec: number;
   /** Online, but nothing is streamed before its first ACK (R-FULL-9). */
   heldUntilAck: boolean;
-  /** Of the full resync in progress. Null: it uses one connection. */
+  /** The second connection of the full resync in progress. Null if it uses one connection. */
   secondConnection: SecondConnection | null;
   /** How much more of the stream it takes before it has loaded the RDB (R-DUAL-3). */
   roomBytes: number;
@@ -103,12 +103,12 @@ export interface OutputBuffer extends BufferedOutput {
   /** The number and time of the command that published the first. */
   readonly command: number;
   readonly atUs: number;
-  /** Of the first ones, which the kernels hold. They are not part of `bufferBytes` or `messages`. */
+  /** The bytes that the kernels hold. They are not part of `bufferBytes` or `messages`. */
   socketBytes: number;
   messages: number;
 }
 
-/** Somebody connected to the port. */
+/** A connection to the server's port. */
 export interface Client extends Session {
   ip: string;
   database: number;
@@ -220,7 +220,7 @@ export interface RedisState {
   idRandom: RandomStream;
   diskRandom: RandomStream;
   startedUs: number;
-  /** Null: no command is renamed or disabled. */
+  /** Null if no command is renamed or disabled. */
   commandNames: CommandNames | null;
   /** True once the process has asked to end. */
   exited: boolean;
@@ -229,7 +229,7 @@ export interface RedisState {
   keyRandom: RandomStream | null;
   /** A client has used WATCH, a blocking command other than BLPOP, or keyspace notifications. */
   areKeysObserved: boolean;
-  /** What is left of `maxmemory`, at least; negative: somebody has to look. */
+  /** A lower bound of free memory. Negative if it must be recomputed. */
   roomBytes: number;
   /** Commands that take memory get -OOM. */
   isFull: boolean;
@@ -241,7 +241,7 @@ export interface RedisState {
   channels: Map<string, ConnectionId[]>;
   patterns: Map<string, ConnectionId[]>;
   shardChannels: Map<string, ConnectionId[]>;
-  /** Of the subscribers that have fallen behind. */
+  /** The buffers of subscribers that have fallen behind. */
   outputBuffers: Map<ConnectionId, OutputBuffer>;
   /** By SHA-1. */
   scripts: Map<string, CachedScript>;

@@ -78,7 +78,7 @@ export function settleWaiters(state: RedisState, host: Host): void {
   }
 }
 
-/** Null: it waits on. */
+/** Returns null if the client keeps waiting. */
 function answerNow(state: RedisState, host: Host, wait: Waiting): Reply | null {
   const isOver = host.nowUs >= wait.deadlineUs;
   if (wait.for === 'keys') return isOver ? NULL_ARRAY : null;
@@ -86,7 +86,7 @@ function answerNow(state: RedisState, host: Host, wait: Waiting): Reply | null {
   return isOver || value >= wait.replicas ? { kind: 'integer', value } : null;
 }
 
-/** R-DEMOTE-1, R-WAIT-4: blocked clients are told, and closed after that. */
+/** R-DEMOTE-1, R-WAIT-4: blocked clients get an error and are disconnected. */
 export function unblockWaitersForDemotion(state: RedisState, host: Host): void {
   for (const connection of state.waiting) host.send(connection, UNBLOCKED);
   state.dismissed.push(...state.waiting);

@@ -270,7 +270,7 @@ export class World {
     enqueue(this.state.queue, atUs, 1, 'controller', 0, 0, null, payload);
   }
 
-  /** Tells the controllers that a process has ended. Called by the engine. */
+  /** Notifies the controllers that a process has ended. Called by the engine. */
   processEnded(process: number, status: number | null): void {
     for (const controller of this.controllers.values()) controller.onProcessEnd?.(process, status);
   }

@@ -1,4 +1,4 @@
-/** A master deletes expired keys for everybody. A replica only hides them until it is told (R-EXP-1). */
+/** A master deletes expired keys. A replica only hides them until it receives the deletion (R-EXP-1). */
 import { unixUs } from '../../calendar.ts';
 import type { Host } from '../../process.ts';
 import { deleteKeys, type ExpiryIndex, type Keyspace } from '../keyspace.ts';
@@ -14,7 +14,7 @@ export function isExpired({ expires }: Keyspace, name: string, wallUs: number): 
   return atMs !== undefined && atMs < Math.floor(unixUs(wallUs) / 1000);
 }
 
-/** While writes are paused the replication offset must stand still, so that replicas can catch up. */
+/** While writes are paused the replication offset must not advance, so that replicas can catch up. */
 export function deletesExpiredKeys(state: RedisState): boolean {
   return !isReplica(state) && state.load === null && !writesPaused(state);
 }

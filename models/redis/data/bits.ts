@@ -136,7 +136,7 @@ function readField(text: string, field: FieldOperation): bigint {
   return wrap(field, value);
 }
 
-/** Null: it overflows, and is not to be written. */
+/** Returns null if the value overflows and must not be written. */
 function newFieldValue(field: FieldOperation, old: bigint): bigint | null {
   const { name, isSigned, bits, operand, overflow } = field;
   const value = name === 'incrby' ? old + operand : isSigned ? operand : BigInt.asUintN(64, operand);

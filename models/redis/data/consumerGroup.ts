@@ -95,7 +95,7 @@ function hasDeletionsFrom(stream: Stream, id: StreamId): boolean {
   return entries.length > 0 && maxDeletedId > 0n && maxDeletedId >= firstIdOf(stream) && maxDeletedId >= id;
 }
 
-/** How many entries were ever added up to this id, where the stream's counters tell. */
+/** How many entries were ever added up to this id, if the stream's counters determine it. */
 function entriesUpTo(stream: Stream, id: StreamId): number {
   const { entries, entriesAdded, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;

@@ -40,7 +40,7 @@ export interface Blocking {
   readonly retries: readonly (readonly string[])[];
   /** 0: no limit. */
   readonly timeoutMs: number;
-  /** The reply in a transaction or script, where nobody waits. */
+  /** The reply in a transaction or script, which cannot block. */
   readonly otherwise: Reply;
 }
 
@@ -175,7 +175,7 @@ export class Database {
     return true;
   }
 
-  /** Has the command replicated, tells the key's observers, and deletes a collection that has become empty. */
+  /** Replicates the command, notifies the key's observers, and deletes a collection that has become empty. */
   changed(key: string, event: string | null): void {
     this.#execution.hasChanged = true;
     this.signal(key, event);
@@ -183,7 +183,7 @@ export class Database {
     if (value !== undefined && isEmpty(value)) this.delete(key);
   }
 
-  /** Only tells the key's observers. */
+  /** Only notifies the key's observers. */
   signal(key: string, event: string | null): void {
     signalChange(this.state, nameOf(this.index, key));
     if (event !== null) this.notify(key, event);

@@ -60,7 +60,7 @@ const begin = (
   rewritten: null,
 });
 
-/** Null: the client is blocked. */
+/** Null if the client is blocked. */
 export function executeDataCommand(
   state: RedisState,
   host: Host,

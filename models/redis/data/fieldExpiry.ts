@@ -1,4 +1,4 @@
-/** Hash fields that expire. As with keys, a master deletes them, and a replica hides them until it is told (R-EXP-1). */
+/** Hash fields that expire. As with keys, a master deletes them, and a replica hides them until it receives the deletion (R-EXP-1). */
 import { unixUs } from '../../calendar.ts';
 import type { Host } from '../../process.ts';
 import type { Hash, Value } from '../../values.ts';

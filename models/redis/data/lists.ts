@@ -61,7 +61,7 @@ function blockingPop(end: End): DataCommand {
   };
 }
 
-/** Null: all lists are empty. */
+/** Null if all lists are empty. */
 function popFromFirst(data: Database, keys: readonly string[], end: End, count: number): Reply | null {
   const key = keys.find((each) => data.get(each, 'list') !== null);
   if (key === undefined) return null;

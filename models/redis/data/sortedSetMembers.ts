@@ -116,7 +116,7 @@ function blockingPop(end: End): DataCommand {
   };
 }
 
-/** Null: all sorted sets are empty. */
+/** Null if all sorted sets are empty. */
 function popFromFirst(data: Database, keys: readonly string[], end: End, count: number): Reply | null {
   const key = keys.find((each) => data.get(each, 'zset') !== null);
   if (key === undefined) return null;

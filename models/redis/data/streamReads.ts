@@ -105,7 +105,7 @@ function readHistory(
   );
 }
 
-/** Null: there is nothing new. */
+/** Null if there is nothing new. */
 function readStream(
   data: Database,
   key: string,

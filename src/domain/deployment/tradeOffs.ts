@@ -19,6 +19,7 @@ const TRADE_OFFS = {
   appendonly: { reduces: 'lost writes', increases: 'disk I/O and restart time', feature: 'the AOF' },
   save: { reduces: 'lost writes', increases: 'fork pauses and restart time', feature: 'RDB snapshots' },
   'repl-backlog-size': { reduces: 'full resyncs', increases: 'memory use' },
+  'client-output-buffer-limit': { reduces: 'full resyncs', increases: 'memory use' },
   'maxmemory-policy': { reduces: 'refused writes', increases: 'data loss', feature: 'eviction' },
 } as const satisfies Readonly<Record<string, TradeOff>>;
 

@@ -1,6 +1,5 @@
 /** One writer for each place where a setting lives. */
 
-import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
 import type { NodeSetting } from '../../domain/deployment/nodeSettings.ts';
 import { placeKeyOf, settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
@@ -10,7 +9,7 @@ import { configPathOf } from '../lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../lint/lintContext.ts';
 import { podOf } from '../lint/podDetails.ts';
 import type { NodeDraft } from '../lint/repairs/repair.ts';
-import { findNodeDraft, missingSettings, nodeDraftsOf } from '../lint/repairs/repair.ts';
+import { findNodeDraft, missingSettings, nodeDraftsOf, variableFor } from '../lint/repairs/repair.ts';
 import { PER_NODE_SETTING } from '../lint/repairs/reverts.ts';
 import {
   addDirective,
@@ -162,11 +161,6 @@ const inCommand: Writer = (request) => {
     );
   });
 };
-
-const variableFor = ({ image }: NodeOrigin, name: string): string | null =>
-  image.vendor === 'bitnami' && image.server !== null
-    ? bitnamiVariableFor(`${name} `, image.server.product)
-    : null;
 
 const inBitnamiVariables: Writer = (request) => {
   const { editor, origin, draft, name } = request;

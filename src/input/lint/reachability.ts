@@ -27,7 +27,6 @@ import {
 import { maxAgreeingSentinels } from '../../domain/deployment/reachableQuorum.ts';
 import { formatList } from '../../util/text/format.ts';
 import { faultRelyingOnReplicas, faultRelyingOnSentinels } from './findingFault.ts';
-import { fixOnNode } from './fixNotation.ts';
 import {
   directivePosition,
   groupOfMonitor,
@@ -38,6 +37,7 @@ import {
   type ReplicationGroup,
   serversOf,
 } from './lintContext.ts';
+import { instructionFor, settingOn } from './repairs/repair.ts';
 import type { SimulatedHit } from './rule.ts';
 import { type BrokenLinks, sentinelLinksTo } from './writeObstacles.ts';
 
@@ -163,7 +163,7 @@ export function findWrongAnnouncements(
         message: `As a replica, ${name} announces ${address}, where it is not reachable. Sentinel cannot promote it.`,
         cause: wrongAnnouncedAddress,
         fix: isOnlyPortWrong
-          ? fixOnNode(`replica-announce-port ${listenPort}`, server, context)
+          ? instructionFor(context, settingOn([server], 'replica-announce-port', String(listenPort)), name)
           : `Announce an address and port that reach ${name}.`,
         // The Sentinels keep the monitored address of the first master.
         ...(server !== group.master && { consequence: { breaks: sentinelLinksTo([server]) } }),

@@ -43,7 +43,7 @@ export interface Hit {
   /** Overrides the rule's cause. */
   readonly cause?: Cause;
   /** Overrides the rule's generic fix. */
-  readonly fix?: string;
+  readonly fix?: string | undefined;
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */

@@ -55,10 +55,10 @@ test('the lost load is given in bytes and seconds', async () => {
   );
 });
 
-test('a resync that starts over fails the test, with its cause', async () => {
+test('a resync that starts over fails the test, with its cause and a tried fix', async () => {
   const changes = ['maxmemory=0', 'data=300mb', 'load=50mb/s'];
   expect(await report('test', changes, ...fewRuns())).toMatch(
-    /^1 FAIL.*starts over for ever.*client-output-buffer-limit/,
+    /^1 FAIL.*starts over for ever.*exceeded client-output-buffer-limit.*Set client-output-buffer-limit replica/,
   );
 });
 

@@ -118,7 +118,7 @@ describe('verdicts on PSYNC', () => {
     return lab.script({ PSYNC: verdict }).broadcast('close').run(0.05) as ScriptedMaster;
   };
 
-  test('1 replica: +CONTINUE under the same id goes on, with the history it had (R-RSM-5)', () => {
+  test('1 replica: +CONTINUE under the same id continues, with the history it had (R-RSM-5)', () => {
     const lab = answered({ kind: 'continue', replId: MASTER_ID });
     expect(lab.view('r1')).toMatchObject({ link: 'up', offset: 1000, replId: MASTER_ID });
     expect(lab.info('r1').second_repl_offset).toBe(-1);

@@ -94,7 +94,7 @@ describe('replicas that are gone', () => {
     expect(lab.info('r1').connected_slaves).toBe(1);
   });
 
-  test('1 master: whoever sends SYNC is a connected replica (R-MREP-2)', () => {
+  test('1 master: a client that sends SYNC is a connected replica (R-MREP-2)', () => {
     const lab = group(1);
     lab.connect('r1').send({ kind: 'SYNC' });
     lab.run(0.01);

@@ -20,7 +20,7 @@ describe('queues', () => {
     }
   });
 
-  test('1 master: whoever has waited longest gets the item, the next one waits on (R-BLOCK-1)', () => {
+  test('1 master: the client that has waited longest gets the item, the next one waits on (R-BLOCK-1)', () => {
     const lab = new RedisLab({ r1: [] });
     const [first, second] = [lab.connect('r1'), lab.connect('r1')];
     first.send('BLPOP other jobs 0');
@@ -55,7 +55,7 @@ describe('queues', () => {
     expect(lab.state('r2').offset).toBe(lab.state('r1').offset);
   });
 
-  test('1 master that becomes a replica: blocked clients are told, and closed (R-DEMOTE-1)', () => {
+  test('1 master that becomes a replica: blocked clients get an error and are disconnected (R-DEMOTE-1)', () => {
     const lab = group(1);
     const session = lab.connect('r1');
     session.send('BLPOP jobs 0');

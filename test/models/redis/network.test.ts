@@ -21,7 +21,7 @@ describe('partitions', () => {
     expect(lab.info('r1').sync_full).toBe(1);
   });
 
-  test('1 replica, cut off before it connects: the link stands after the next SYN retransmission (R-NET-3)', () => {
+  test('1 replica, cut off before it connects: the link is established after the next SYN retransmission (R-NET-3)', () => {
     const lab = new ScriptedMaster();
     lab.cut('r1', 'peer').run(13);
     const healed = lab.heal('r1', 'peer').now;

@@ -24,7 +24,7 @@ test('1 master, 1 replica: a message reaches each subscriber once for its channe
   expect(pushes(atReplica.heard)).toEqual(['n?ws news one', '[a-m]* absent three', 'n?ws news four']);
 });
 
-test('1 master: whoever has a pattern alone is a subscriber too', () => {
+test('1 master: a client with only a pattern is a subscriber too', () => {
   const lab = group(0);
   const session = lab.connect('r1').send({ kind: 'PSUBSCRIBE', patterns: ['c*'] });
   lab.run(0.01);

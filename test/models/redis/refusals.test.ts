@@ -16,7 +16,7 @@ const ERRORS = {
 const BIG = { keys: 1_000_000, valueBytes: 100 };
 
 describe('before the first command', () => {
-  test('1 master, maxclients 1: the second client is told so, and let go', () => {
+  test('with maxclients 1, a second client gets an error and is disconnected', () => {
     const lab = new RedisLab({ r1: ['maxclients 1'] });
     lab.connect('r1').ask('PING');
     const second = lab.connect('r1');

@@ -67,7 +67,7 @@ describe('what a replica keeps of a lost master', () => {
 });
 
 describe('demotion', () => {
-  test('1 master, 1 replica: a client blocked in WAIT is told, then closed; others stay (R-DEMOTE-1, R-WAIT-4, R-ROLE-5)', () => {
+  test('1 master, 1 replica: a client blocked in WAIT gets an error and is disconnected; others stay (R-DEMOTE-1, R-WAIT-4, R-ROLE-5)', () => {
     const lab = group(2);
     lab.pause('r2').pause('r3');
     const waiting = lab.connect('r1');

@@ -87,7 +87,7 @@ describe('how a shutdown begins', () => {
     expect(loading.isRunning('r2')).toBe(false);
   });
 
-  test('1 master, 1 paused replica: SHUTDOWN ABORT goes on as before (R-SHUT-1)', () => {
+  test('1 master, 1 paused replica: SHUTDOWN ABORT continues as before (R-SHUT-1)', () => {
     const lab = group(1);
     expect(lab.ask('r1', 'SHUTDOWN ABORT')).toBe('-ERR No shutdown in progress.');
     lab.pause('r2').ask('r1', 'SET a 1');

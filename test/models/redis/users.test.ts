@@ -4,7 +4,7 @@ import { RedisLab } from '../../support/redisLab.ts';
 const open = (...lines: string[]) => new RedisLab({ r1: lines }).connect('r1');
 
 describe('1 master with users: who may log in', () => {
-  test('default off: nobody without a name', () => {
+  test('default off: a login needs a user name', () => {
     const session = open('user default off', 'user app on >pw ~* +@all');
     expect(session.ask('PING')).toMatch(/^-NOAUTH/);
     expect(session.ask('AUTH pw')).toMatch(/^-WRONGPASS/);
@@ -38,7 +38,7 @@ describe('1 master with users: who may log in', () => {
     expect(session.ask('AUTH third')).toBe('OK');
   });
 
-  test('users beside requirepass: whoever gives no name needs that one, and may do everything', () => {
+  test('users beside requirepass: a client that gives no name needs that one, and may do everything', () => {
     const session = open('requirepass other', 'user app on >pw');
     expect(session.ask('AUTH other')).toBe('OK');
     expect(session.ask('CONFIG SET maxclients 100')).toBe('OK');
@@ -115,7 +115,7 @@ describe('1 master, 1 replica', () => {
     expect(link('+psync +replconf +ping', 'masterauth pw')).toBe('down');
   });
 
-  test('without replconf the replica is let go at its first acknowledgement, again and again', () => {
+  test('without replconf the replica is disconnected at its first acknowledgement, again and again', () => {
     const lab = new RedisLab(
       {
         r1: ['user default off', 'user copy on >pw +psync +ping'],

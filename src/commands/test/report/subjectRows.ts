@@ -161,7 +161,7 @@ function replicationRow({ figures, findings }: SearchSummary, { redis }: Deploym
     : recovery?.worst
       ? `; in sync within ${durationCell(recovery.worst.value)}`
       : '';
-  const lost = lostLoad === null ? [] : [`most load lost: ${lostLoadText(lostLoad)}`];
+  const lost = lostLoad?.bytes ? [`lost load: up to ${lostLoadText(lostLoad)}`] : [];
   if (partialResyncs + fullResyncs === 0)
     return [...head, isStuck ? '✗' : '·', `no run had a resync${end}`, ...lost];
   const isAvoidable = mainFullResync !== undefined && /limit|backlog|timeout/.test(mainFullResync.cause);

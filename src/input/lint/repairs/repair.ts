@@ -1,5 +1,6 @@
 /** What a repair is, and what it does to a deployment in memory. `src/input/edit` writes it to files. */
 
+import { bitnamiVariableFor } from '../../../containers/bitnami/directiveVariables.ts';
 import { applyChange } from '../../../domain/deployment/changes.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
@@ -8,6 +9,8 @@ import { hasNodeSetting, placeKeyOf, withNodeSettings } from '../../../domain/de
 import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
+import type { NodeOrigin } from '../../compose/containerNodes.ts';
+import { chartValueFor } from '../../helm/chartConfig.ts';
 import type { ReplicationGroup } from '../lintContext.ts';
 import {
   createLintContext,
@@ -32,6 +35,8 @@ export type RepairId =
   | 'majority-quorum'
   | 'add-replica'
   | 'lower-min-replicas'
+  | 'output-limit'
+  | 'backlog'
   | 'down-after'
   | 'failover-timeout'
   | 'fixed-addresses'
@@ -194,12 +199,49 @@ export function withRepair(deployment: Deployment, { operations }: Repair): Depl
 
 /** A context for planning on a deployment in memory. `origin` supplies its lines and containers. */
 export function contextOfDeployment(deployment: Deployment, origin?: LintContext): LintContext {
-  const { redis, sentinels, aliases, addresses, wiring, boxes } = deployment;
+  const { redis, sentinels, aliases, addresses, wiring, boxes, conditions } = deployment;
   const toDraft = <Node extends NodeDraft['node']>(node: Node) => ({
     node,
     places: (origin && findNodeDraft(origin, node.name)?.places) ?? new Map(),
   });
   const nodes = { redis: redis.map(toDraft), sentinels: sentinels.map(toDraft) };
-  const draft = { file: '', problems: [], ...origin?.draft, ...nodes, aliases, addresses, wiring };
+  const draft = {
+    file: '',
+    problems: [],
+    ...origin?.draft,
+    ...nodes,
+    aliases,
+    addresses,
+    wiring,
+    ...(conditions && { conditions }),
+  };
   return createLintContext(draft, boxes, origin?.compose ?? null);
+}
+
+/** The variable from which Bitnami's image takes a setting. */
+export const variableFor = ({ image }: NodeOrigin, name: string): string | null =>
+  image.vendor === 'bitnami' && image.server !== null
+    ? bitnamiVariableFor(`${name} `, image.server.product)
+    : null;
+
+/** Says where settings are written: in a Helm value, a variable of Bitnami's image, or the config. */
+export function instructionFor(
+  context: LintContext,
+  settings: readonly NodeSetting[],
+  place: string,
+): string {
+  const own = settings.filter(({ node }) => node === settings[0]!.node);
+  const { node, name, value } = own[0]!;
+  const lines = own.map((each) => `${each.name} ${each.value}`);
+  const key = chartValueFor(name);
+  if (context.draft.chart !== undefined)
+    return key ? `Set ${key}: ${value}.` : `Add ${formatList(lines)} under replica.configuration.`;
+  const origin = context.compose?.origins.get(node);
+  const [variable, flags] = [name, '--'].map((each) => origin && variableFor(origin, each));
+  const text = variable
+    ? `${variable}=${value}`
+    : flags
+      ? `${flags}="--${lines.join(' --')}"`
+      : formatList(lines);
+  return `Set ${text} on ${place}.`;
 }

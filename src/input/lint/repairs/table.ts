@@ -18,7 +18,8 @@ import { whenModuleRepeats } from '../repeatedModules.ts';
 import { requiredReplicas } from '../writeObstacles.ts';
 import { planAddresses } from './addressPlan.ts';
 import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
-import { missingSettings, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { instructionFor, missingSettings, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { raiseBacklog, raiseOutputLimit } from './replicationBuffers.ts';
 
 export const DOWN_AFTER_MS = 5000;
 export const FAILOVER_TIMEOUT_MS = 20_000;
@@ -212,6 +213,8 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         steps: ['enable-aof'],
       }),
   },
+  'output-limit': { plan: raiseOutputLimit, isTradeOff: true },
+  backlog: { plan: raiseBacklog, isTradeOff: true },
   'add-sentinels': { plan: (scope) => addNodes(scope, scope.sentinels, MIN_SENTINELS, 'Sentinel') },
   'majority-quorum': {
     needs: ['add-sentinels'],
@@ -396,4 +399,16 @@ export function tableRepairs(
         .filter((scope) => group === undefined || (scope.group ?? group) === group)
         .map(({ name }) => candidateOf(id, name)),
     );
+}
+
+/** What a repair of settings would write for these nodes, as the fix of a finding. Undefined if it cannot be planned. */
+export function repairInstruction(
+  id: RepairId,
+  context: LintContext,
+  { servers = [], monitors = [] }: Partial<RepairScope>,
+): string | undefined {
+  const { operations = [] } = REPAIRS[id].plan({ name: '', context, servers, monitors, sentinels: [] }) ?? {};
+  const settings = operations.flatMap((each) => (each.do === 'set' ? each.settings : []));
+  if (settings.length === 0) return undefined;
+  return instructionFor(context, settings, servers.length > 0 ? 'every server' : 'every Sentinel');
 }

@@ -2,10 +2,10 @@ import { withCompatibleDirectiveNames } from '../../../domain/deployment/version
 import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseWriteFence, writeFenceFix } from '../advice.ts';
 import type { FindingFault } from '../findingFault.ts';
-import { fixOnAllNodes } from '../fixNotation.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
-import { MAX_LAG_SEC } from '../repairs/table.ts';
+import { MAX_LAG_SEC, repairInstruction } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
+import { defaultFixOf } from '../rule.ts';
 
 /** Minimum time that a failover takes on top of down-after-milliseconds. */
 const FAILOVER_OVERHEAD_MS = 1000;
@@ -54,7 +54,7 @@ export const noWriteFence: SimulatedRule = {
             fix: writeFenceFix(
               context,
               group,
-              fixOnAllNodes(['min-replicas-to-write 1', 'min-replicas-max-lag 3'], master, context),
+              repairInstruction('min-replicas', context, { servers: [master] }) ?? defaultFixOf(noWriteFence),
             ),
             advice: adviseWriteFence(master),
             fault,
@@ -72,7 +72,7 @@ export const noWriteFence: SimulatedRule = {
         {
           at: directivePosition(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
           message,
-          fix: fixOnAllNodes(['min-replicas-max-lag 3'], master, context),
+          fix: repairInstruction('max-lag', context, { servers: [master] }),
           repairs: ['max-lag'] as const,
           advice: adviseWriteFence(master),
           fault,

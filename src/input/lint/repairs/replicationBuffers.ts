@@ -1,0 +1,48 @@
+/** Sizes the backlog and the output limit of replicas for the stated load. */
+import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
+import { estimateFullSyncUs } from '../../../domain/scenario/snapshotCosts.ts';
+import { formatBytes } from '../../../util/text/format.ts';
+import { SECOND_US } from '../../../util/time.ts';
+import { deploymentOf } from '../lintContext.ts';
+import { type Repair, type RepairScope, settingOn, settingsRepair } from './repair.ts';
+
+const MEGABYTE = 2 ** 20;
+/** Twice the default repl-timeout. */
+const BACKLOG_SEC = 120;
+/** A replica may share its snapshot with a slower one. */
+const RESYNC_MARGIN = 1.5;
+
+const loadOf = ({ context }: RepairScope): number => context.draft.conditions?.loadBytesPerSecond ?? 0;
+const roundedMegabytes = (bytes: number): number => 64 * Math.ceil(bytes / MEGABYTE / 64);
+
+export function raiseOutputLimit(scope: RepairScope): Repair | null {
+  const { context, servers } = scope;
+  if (loadOf(scope) === 0) return null;
+  const bytes = (loadOf(scope) * estimateFullSyncUs(bareScenarioOf(deploymentOf(context)))) / SECOND_US;
+  const megabytes = Math.max(256, roundedMegabytes(RESYNC_MARGIN * bytes));
+  const isTooLow = (limitBytes: number) => limitBytes > 0 && limitBytes < RESYNC_MARGIN * bytes;
+  const limitsOf = ({ node }: RepairScope['servers'][number]) => node.config.outputBufferLimits.replica;
+  const nodes = servers.filter(
+    (each) => isTooLow(limitsOf(each).hardBytes) || isTooLow(limitsOf(each).softBytes),
+  );
+  const hardMegabytes = Math.max(
+    megabytes,
+    ...nodes.map((each) => roundedMegabytes(limitsOf(each).hardBytes)),
+  );
+  const value = `${hardMegabytes}mb ${megabytes}mb 60`;
+  return settingsRepair(context, settingOn(nodes, 'client-output-buffer-limit replica', value), {
+    text: `Set client-output-buffer-limit replica ${value} on {servers}`,
+    cause: `client-output-buffer-limit is too low for the ${formatBytes(bytes)} that are written during a full resync`,
+    move: { setting: 'client-output-buffer-limit', direction: 'raise' },
+  });
+}
+
+export function raiseBacklog(scope: RepairScope): Repair | null {
+  const megabytes = roundedMegabytes(loadOf(scope) * BACKLOG_SEC);
+  const nodes = scope.servers.filter(({ node }) => node.config.replBacklogSizeBytes < megabytes * MEGABYTE);
+  return settingsRepair(scope.context, settingOn(nodes, 'repl-backlog-size', `${megabytes}mb`), {
+    text: `Set repl-backlog-size ${megabytes}mb on {servers}`,
+    cause: `the backlog holds less than ${BACKLOG_SEC} s of the load`,
+    move: { setting: 'repl-backlog-size', direction: 'raise' },
+  });
+}
