@@ -73,7 +73,7 @@ async function loadDataset(
   name: string,
   interrupted: AbortSignal,
 ): Promise<void> {
-  const { keys, valueBytes } = plan.scenario.dataset;
+  const { keys } = plan.scenario.dataset;
   const node = servers.node(name);
   if (keys === 0 || node.kind !== 'redis') return;
   const control = servers.controlOf(name);

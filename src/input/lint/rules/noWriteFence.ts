@@ -4,7 +4,7 @@ import { adviseWriteFence, writeFenceFix } from '../advice.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
 import { MAX_LAG_SEC, repairInstruction } from '../repairs/table.ts';
-import type { SimulatedRule } from '../rule.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { defaultFixOf } from '../rule.ts';
 
 /** Minimum time that a failover takes on top of down-after-milliseconds. */
@@ -24,7 +24,7 @@ export const noWriteFence: SimulatedRule = {
   repairs: ['min-replicas', 'max-lag'],
   source: 'refreshGoodSlavesCount; R-MINREP-1',
   find: (context) =>
-    context.groups.flatMap((group) => {
+    context.groups.flatMap((group): SimulatedHit[] => {
       const { master, replicas, monitors } = group;
       const { minReplicasToWrite, minReplicasMaxLagSec } = master.node.config;
       const writable = replicas.find(({ node }) => !node.config.replicaReadOnly);
