@@ -136,6 +136,7 @@ function setupItems(assumptions: Assumptions): string[] {
     ...(hosts === null
       ? []
       : [pluralize(hosts.count, hostNoun(assumptions)) + (hosts.isAssumed ? ' (assumed)' : ' (as given)')]),
+    ...(assumptions.usesTls ? ['valid certificates (not checked)'] : []),
     ...workloadItems(assumptions),
     ...podTimingItems(assumptions),
   ];

@@ -1,5 +1,6 @@
 /** What a result rests on besides the user's files. Every command takes these from here, and prints them. */
 
+import { tlsOf } from '../../models/tls.ts';
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { KubernetesTiming } from '../domain/deployment/kubernetes.ts';
@@ -43,6 +44,8 @@ export interface Assumptions {
   };
   /** The data, the load and the speeds, as stated or by default. Absent if they vary. */
   readonly workload?: ReturnType<typeof effectiveWorkloadOf>;
+  /** Set if a node has certificates, which are assumed to be accepted. */
+  readonly usesTls?: true;
   /** The distinct pod start and DNS cache times. Absent without Kubernetes pods. */
   readonly podTimings?: readonly KubernetesTiming[];
 }
@@ -90,6 +93,10 @@ export function assumptionsOf(scenario: Scenario): Assumptions {
     clients: distinct(clients.map((client) => assumedClient(client, scenario))),
     hosts: { count: hosts.length, isAssumed },
     ...declaredPlacementOf(deployment),
+    ...((deployment.hasChartTls ||
+      [...deployment.redis, ...deployment.sentinels].some(({ config }) => tlsOf(config))) && {
+      usesTls: true,
+    }),
     workload: effectiveWorkloadOf(scenario),
     ...podTimingsOf([deployment]),
   };

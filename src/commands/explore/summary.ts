@@ -106,6 +106,9 @@ function decisionText(stats: StudyStatistics, best: SampledVariant, decision: De
   if (others.length === 1 && (study.isComparison || decision === 'trade-off'))
     return pairText(stats, others[0]!);
   if (decision === 'change') {
+    // The user cannot choose the workload, so it is compared and not recommended.
+    if (study.varied.some((name) => name === 'data' || name === 'load') && study.varied.length === 1)
+      return pairText(stats, best);
     const gains = changesText(stats.comparison(best)!.changes);
     return [`${actionText(stats, best)}.`, `This gives ${gains}.`];
   }

@@ -168,6 +168,8 @@ export interface Deployment {
   /** The one-way delay between nodes of different sites. Default: the latency of the network. */
   readonly siteLatencyUs?: number;
   readonly conditions?: RunConditions;
+  /** Set if a Helm chart turns on TLS, without which its nodes are simulated. */
+  readonly hasChartTls?: true;
   /**
    * Maps additional hostnames (container names, network aliases) and addresses on additional networks to
    * their node.

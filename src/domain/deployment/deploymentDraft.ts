@@ -50,6 +50,7 @@ export interface DeploymentDraft
   readonly proxies?: readonly ProxyFrontend[];
   /** Set if the pods were made from the values of this Bitnami chart. */
   readonly chart?: 'redis' | 'valkey';
+  readonly hasChartTls?: true;
   /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */
   readonly findChartValue?: (key: string) => Position | undefined;
   /** Set if the nodes are defined in a scenario. */

@@ -19,11 +19,11 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
       'labels label_file annotations deploy.labels network.labels volume.labels expose',
     'it only concerns the terminal or the developer': 'attach stdin_open tty develop mount.consistency',
     'images are assumed to be available': 'pull_policy pull_refresh_after',
-    'it only grants more access': `cap_add group_add device_cgroup_rules use_api_socket network.attachable
+    'it only grants more access': `device_cgroup_rules use_api_socket network.attachable
       external_links`,
     'it only matters on an overloaded host':
       'cpu_shares mem_swappiness oom_kill_disable oom_score_adj deploy.resources.reservations.cpus',
-    'Redis does not use what it controls': `shm_size ipc cgroup domainname models ulimits.memlock ulimits.core
+    'Redis does not use what it controls': `shm_size cgroup models ulimits.memlock ulimits.core
       attachment.interface_name`,
     'it only concerns traffic that leaves the network':
       'network.internal attachment.priority attachment.gw_priority',
@@ -39,9 +39,12 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
       cpu_rt_runtime cpuset cgroup_parent blkio_config deploy.resources.limits.cpus`,
     'the container may not start, or run out of threads, files or space':
       'pids_limit deploy.resources.limits.pids ulimits.nofile ulimits.nproc storage_opt',
-    'the entry point or the server may lack a permission': 'cap_drop security_opt userns_mode',
+    'the entry point or the server may lack a permission': 'security_opt userns_mode',
+    'the server may lack a capability, and Docker refuses an unknown one': 'cap_drop cap_add',
+    'the container does not start unless its image has this group': 'group_add',
+    'it becomes part of hostname -f, which other containers cannot resolve': 'domainname',
     'the container may not start, or may depend on something outside the files': `platform sysctls logging runtime isolation
-      devices gpus credential_spec provider pid uts deploy.mode`,
+      devices gpus credential_spec provider ipc pid uts deploy.mode`,
     'it changes how names resolve, and a slow lookup blocks Sentinel': 'dns dns_opt dns_search',
     'the hook is not run': 'post_start pre_start pre_stop',
     'a stop is simulated with SIGTERM': 'stop_signal',

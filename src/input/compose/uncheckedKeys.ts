@@ -80,10 +80,24 @@ const hasEnoughMemory: IsHarmless = (_, { origin, peers, maxmemoryBytes }) => {
   );
 };
 
+/** The names of linux/capability.h. */
+const CAPABILITIES =
+  `ALL CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE
+  NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT
+  SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP
+  MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE`.split(
+    /\s+/,
+  );
+
+const capabilitiesIn = (list: YamlNode | undefined): string[] =>
+  textsOf(list).map((text) => text.toUpperCase().replace(/^CAP_(?!ALL)/, ''));
+const areKnownCapabilities = (list: YamlNode): boolean =>
+  capabilitiesIn(list).every((name) => CAPABILITIES.includes(name));
+
 /** An entry point that starts as root needs these to hand the data folder and the process to the server's user. */
 const keepsCapabilities: IsHarmless = (value, { origin: { container, instance, server } }) => {
   const has = (list: YamlNode | undefined, name: string) =>
-    textsOf(list).some((text) => ['ALL', name].includes(text.toUpperCase().replace(/^CAP_/, '')));
+    capabilitiesIn(list).some((each) => each === 'ALL' || each === name);
   const needed = !container.call.isRoot
     ? []
     : server.isRoot
@@ -114,7 +128,10 @@ const HARMLESS: Readonly<Record<string, IsHarmless>> = {
   'deploy.resources.limits.pids': unsetOrAtLeast(MIN_THREADS),
   'ulimits.nproc': ulimitOfAtLeast(MIN_THREADS),
   'ulimits.nofile': ulimitOfAtLeast(MIN_OPEN_FILES),
-  cap_drop: keepsCapabilities,
+  cap_add: areKnownCapabilities,
+  cap_drop: (value, facts) => areKnownCapabilities(value) && keepsCapabilities(value, facts),
+  group_add: allMatch(/^(?:\d+|root)$/),
+  ipc: allMatch(/^(?:private|shareable|host|none)$/),
   security_opt: allMatch(/^no-new-privileges|[:=](?:unconfined|disable)$/),
   sysctls: allMatch(
     /^net\.(?:(?:core\.somaxconn|ipv4\.tcp_max_syn_backlog)=\d{3,}|ipv4\.tcp_keepalive_\w+=\d+)$/,

@@ -23,6 +23,7 @@ import {
   type ChartValues,
   fullNameOf,
   imageOf,
+  isOn,
   isSet,
   positionOf,
   serviceHostOf,
@@ -103,6 +104,7 @@ export function readHelmValues(root: YamlNode, file: string, declared?: Declared
   return {
     ...draft,
     chart: values.chart.product,
+    ...(isOn(values, 'tls.enabled') && { hasChartTls: true }),
     findChartValue: (key) => valueAt({ ...values, values: values.given }, key)?.at,
     redis: draft.redis.map((each) => ({ ...each, places: new Map([...each.places, ...places.redis]) })),
     sentinels: draft.sentinels.map((each) => ({

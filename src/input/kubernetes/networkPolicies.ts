@@ -81,8 +81,8 @@ function matchesPeer(entry: YamlNode, peer: Peer, namespace: string, manifests: 
   const [block, namespaces, pods] = ['ipBlock', 'namespaceSelector', 'podSelector'].map((key) =>
     field(entry, key),
   );
-  if (block !== undefined)
-    return textAt(block, 'cidr') === '0.0.0.0/0' && listAt(block, 'except').length === 0 ? YES : UNKNOWN;
+  // Whether a block matches pods depends on the network plugin. In Cilium not even 0.0.0.0/0 does.
+  if (block !== undefined) return UNKNOWN;
   const result = Math.min(
     namespaces === undefined
       ? answer(peer.namespace === namespace)
@@ -196,10 +196,11 @@ export function readBlockedTraffic(
       });
     else if (isNeeded) doubts.set(policy, `may keep ${from.name} from port ${port} of ${to.name}`);
   };
-  const isForPodsOnly = (entry: Field) =>
-    field(entry, 'namespaceSelector') === undefined &&
-    scalarsBelow(field(entry, 'podSelector')).length > 0 &&
-    pods.some(({ labels }) => matchesSelector(field(entry, 'podSelector'), labels));
+  const mayExcludeApplications = (entry: Field) =>
+    field(entry, 'ipBlock') !== undefined ||
+    (field(entry, 'namespaceSelector') === undefined &&
+      scalarsBelow(field(entry, 'podSelector')).length > 0 &&
+      pods.some(({ labels }) => matchesSelector(field(entry, 'podSelector'), labels)));
   const hasProxy = pods.some(({ isProxy }) => isProxy);
   for (const from of [...pods, ...applications]) connect(from, DNS, DNS_PORT, true);
   for (const to of pods) {
@@ -214,10 +215,10 @@ export function readBlockedTraffic(
       const entries = entriesFor(policies, 'ingress', to, port);
       if (entries.length === 0)
         blocked.push({ from: null, to: to.name, port, policy: policy.name, at: policy.at });
-      else if (isNeeded && !hasProxy && applications.length === 0 && entries.every(isForPodsOnly))
+      else if (isNeeded && !hasProxy && applications.length === 0 && entries.every(mayExcludeApplications))
         doubts.set(
           policy,
-          `opens port ${port} only to pods with the labels of Redis, which applications may lack`,
+          `opens port ${port} only to pods with the labels of Redis or to an ipBlock, which may exclude applications`,
         );
     }
   }

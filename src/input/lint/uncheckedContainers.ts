@@ -79,6 +79,43 @@ function reportStorage(origin: NodeOrigin, draft: RedisDraft | SentinelDraft, pr
     );
 }
 
+/** Redis replaces these files by a rename, which the kernel refuses for a mount point. */
+function reportMountedDataFile(origin: NodeOrigin, draft: RedisDraft, problems: Problems): void {
+  const { name, config } = draft.node;
+  const { dbfilename = 'dump.rdb', appendfilename = 'appendonly.aof' } = config.unmodelled;
+  const names = [dbfilename, ...(config.appendonly ? [appendfilename] : [])];
+  const paths = names.map((each) => posix.join(containerDataPath(origin, draft), each));
+  const mount = origin.server.files.mounts.find(({ target }) => paths.includes(target));
+  if (mount !== undefined)
+    addNotChecked(
+      problems,
+      mount.at,
+      'mounted-data-file',
+      `${mount.target} of ${name} is itself a mount, which Redis cannot replace, so saves and full resyncs may fail`,
+    );
+}
+
+/** A container that restarts gets a new network namespace, and those that had joined it keep the old one. */
+function reportJoinedNetwork(
+  { instance: { service } }: NodeOrigin,
+  nodes: readonly NodeOrigin[],
+  problems: Problems,
+): void {
+  const owner = nodes.find(({ instance }) => joins(service, 'network_mode', instance.service))?.instance
+    .service;
+  if (owner !== undefined)
+    addNotChecked(
+      problems,
+      child(service.yaml, 'network_mode')!.at,
+      'network_mode',
+      `network_mode of ${service.name}: after ${owner.name} restarts, it has no network until it is restarted too`,
+    );
+}
+
+function joins({ yaml }: ComposeService, key: string, { name, containerName }: ComposeService): boolean {
+  return [`service:${name}`, `container:${containerName}`].includes(textOf(child(yaml, key)));
+}
+
 /** Programs that only read from Docker's socket, or act on request. */
 const OBSERVER_IMAGE =
   /traefik|proxy|cadvisor|promtail|alloy|prometheus|dozzle|portainer|datadog|beat|vector|telegraf|netdata|visualizer/;
@@ -90,12 +127,13 @@ function accessOf(
   dataMount: Mount | undefined,
 ): string | null {
   const { yaml, mounts, image } = other;
-  const joins = (key: string) =>
-    [`service:${service.name}`, `container:${service.containerName}`].includes(textOf(child(yaml, key)));
   if (mounts.some(({ source }) => source?.endsWith('docker.sock')) && !OBSERVER_IMAGE.test(image))
     return 'can stop containers through the Docker socket';
-  if (joins('pid')) return `can signal the processes of ${service.name}`;
-  if (joins('network_mode') && (child(yaml, 'cap_add') !== undefined || isTrue(child(yaml, 'privileged'))))
+  if (joins(other, 'pid', service)) return `can signal the processes of ${service.name}`;
+  if (
+    joins(other, 'network_mode', service) &&
+    (child(yaml, 'cap_add') !== undefined || isTrue(child(yaml, 'privileged')))
+  )
     return `can change the network of ${service.name}`;
   const storeOf = (owner: ComposeService, { source, target }: Mount) => source ?? owner.volumes.get(target);
   const store = dataMount && storeOf(service, dataMount);
@@ -134,6 +172,8 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
         problems,
       );
       reportStorage(origin, member, problems);
+      if (node.kind === 'redis') reportMountedDataFile(origin, { node, places }, problems);
+      reportJoinedNetwork(origin, [...origins.values()], problems);
       const variables = child(origin.instance.service.yaml, 'environment');
       reportUncheckedVariables(
         origin.image,

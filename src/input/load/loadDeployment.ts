@@ -355,6 +355,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     ...(draft.conditions && { conditions: draft.conditions }),
     ...workload,
     ...siteFields,
+    ...(draft.hasChartTls && { hasChartTls: true }),
     aliases,
     addresses,
     containers,

@@ -1,13 +1,16 @@
 /** Checks the TLS directives that a start needs, and reports the certificates that cannot be assumed valid. */
-import { posix } from 'node:path';
+
+import { dirname, join, posix } from 'node:path';
 import { isTlsPort, listensOn, tlsOf } from '../../../models/tls.ts';
 import { entryOf, mountOf, readFile, unlessFileError } from '../../containers/containerFiles.ts';
 import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
 import { type BlockedStart, withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { directivePosition } from '../lint/lintContext.ts';
+import { expiryDayOf } from './certificateExpiry.ts';
 
 type NodeDraft = RedisDraft | SentinelDraft;
 type Origins = ReadonlyMap<string, NodeOrigin> | undefined;
@@ -62,7 +65,7 @@ function identityOf(
     const files = { ...origin.server.files, read: new Set<string>() };
     const entry = entryOf(files, path);
     if (entry?.kind === 'file')
-      return CA_DIRECTIVES.includes(directive)
+      return directive !== 'tls-key-file'
         ? unlessFileError(() => readFile(files, path).text.trim(), path)
         : path;
     const mount = mountOf(files, path);
@@ -85,6 +88,32 @@ function identityOf(
   return files[inside]?.text.trim() ?? (isComplete ? null : inside);
 }
 
+/** A folder of config files names paths of its hosts, so a certificate counts if it lies beside the config or in a subfolder of that name. */
+function textBeside(configFile: string, path: string): string {
+  const parts = path.split('/').filter((part) => part !== '' && part !== '..');
+  const opened = parts.map((_, index) => readText(join(dirname(configFile), ...parts.slice(index))));
+  return opened.find((each) => 'text' in each)?.text ?? '';
+}
+
+function reportExpiry(nodes: readonly NodeDraft[], draft: DeploymentDraft, origins: Origins): void {
+  const hasContainers = (origins ?? draft.containerSetup) !== undefined;
+  for (const each of nodes)
+    for (const directive of ['tls-cert-file', 'tls-client-cert-file', 'tls-ca-cert-file']) {
+      const [path, at] = [argumentOf(each, directive), directivePosition(each, directive)];
+      if (path === '') continue;
+      const text = hasContainers ? identityOf(each, directive, draft, origins) : textBeside(at.file, path);
+      const day = expiryDayOf(text ?? '', CA_DIRECTIVES.includes(directive));
+      if (day === null) continue;
+      addNotChecked(
+        draft.problems,
+        at,
+        'expired-certificate',
+        `the certificate ${path} of ${each.node.name} expired on ${day}, so TLS connections fail`,
+      );
+      return;
+    }
+}
+
 function reportCertificates(nodes: readonly NodeDraft[], draft: DeploymentDraft, origins: Origins): void {
   const files = nodes.flatMap((each) =>
     FILE_DIRECTIVES.filter((directive) => argumentOf(each, directive) !== '').map((directive) => ({
@@ -94,6 +123,7 @@ function reportCertificates(nodes: readonly NodeDraft[], draft: DeploymentDraft,
       identity: identityOf(each, directive, draft, origins),
     })),
   );
+  reportExpiry(nodes, draft, origins);
   const absent = files.find(({ identity }) => identity === null);
   if (absent !== undefined)
     addNotChecked(

@@ -1,8 +1,9 @@
-/** Reports lines with which a real node may not start or restart, although the model does. */
+/** Reports lines with which a real node may not start, restart or connect, although the model does. */
 
 import { posix } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import { tlsOf } from '../../../models/tls.ts';
+import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -33,6 +34,15 @@ function whyRefused({ name, args, node }: Line): string | null {
   const hasSeveralClasses = name === 'client-output-buffer-limit' && args.length > 4;
   return hasSeveralClasses && !isVersionAtLeast(node.server, '7.0')
     ? 'before 7.0, each class needs its own line'
+    : null;
+}
+
+/** A real Sentinel 6.2 then marks a healthy master as down. A replica falls back to another address. */
+function whyNoConnection({ name, args: [first = ''], node }: Line, draft: DeploymentDraft): string | null {
+  if (name !== 'bind' || node.kind !== 'sentinel' || isVersionAtLeast(node.server, '7.0')) return null;
+  const local = nodesOnSameMachine(node.name, draft.wiring);
+  return isLoopback(first) && draft.redis.some((each) => !local.includes(each.node.name))
+    ? 'before 7.0, Sentinel connects from its first address, and a loopback address reaches no other host'
     : null;
 }
 
@@ -73,7 +83,7 @@ export function reportUncertainStarts(draft: DeploymentDraft, hasContainers: boo
       const onHost = hasContainers
         ? null
         : (whyNoFolder(line) ?? (draft.isTopology ? whyNotInTopology(line, draft) : null));
-      const why = whyNoRestart(line) ?? whyRefused(line) ?? onHost;
+      const why = whyNoRestart(line) ?? whyRefused(line) ?? whyNoConnection(line, draft) ?? onHost;
       if (why === null || reported.has(line.name)) continue;
       reported.add(line.name);
       addNotChecked(draft.problems, at, line.name, `${line.name} on ${node.name}: ${why}`);

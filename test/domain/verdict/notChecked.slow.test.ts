@@ -1,6 +1,10 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { assumptionItems } from '../../../src/cli/footer.ts';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
+import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { soundProject } from '../../support/soundProject.ts';
 
 const itemsOf = (change, options = {}) =>
@@ -32,6 +36,11 @@ test.each([
   ['ulimits.nofile', { service: { ulimits: { nofile: { soft: 65535, hard: 4096 } } } }],
   ['ulimits.fsize', { service: { ulimits: { fsize: 10 } } }],
   ['cap_drop', { service: { cap_drop: ['ALL'] } }],
+  ['cap_add', { service: { cap_add: ['SYS_RESOURCES'] } }],
+  ['ipc', { service: { ipc: 'container:other' } }],
+  ['domainname', { service: { domainname: 'lab.example' } }],
+  ['group_add', { service: { group_add: ['backups'] } }],
+  ['mounted-data-file', { service: { volumes: [CONFIG, 'redis-1:/data', './seed.rdb:/data/dump.rdb'] } }],
   ['stop_signal', { service: { stop_signal: 'SIGKILL' } }],
   ['user', { service: { user: '1234' } }],
   ['LD_PRELOAD', { service: { environment: { LD_PRELOAD: '/lib/other.so' } } }],
@@ -122,4 +131,28 @@ test('allow accepts one item, in each notation', () => {
     'loadmodule',
   ]);
   expect(itemsOf({ replica: ['# sentinelsim: allow not-checked', ...replica] })).toEqual(['loadmodule']);
+});
+
+test('a Sentinel in the network namespace of a server is not checked', () => {
+  const edit = ({ services }) =>
+    Object.assign(services['sentinel-1'], { networks: undefined, network_mode: 'service:redis-1' });
+  expect(itemsOf({ edit })).toEqual(['network_mode']);
+});
+
+test.each([
+  [['valid'], ['valid', 'expired'], []],
+  [['valid', 'expired'], ['valid'], ['/etc/redis/node.crt']],
+  [['valid'], ['expired'], ['/etc/redis/ca.crt']],
+])('the certificates %j with the authorities %j', (chain, authorities, expired) => {
+  const files = { cert: 'node.crt', key: 'node.crt', 'ca-cert': 'ca.crt' };
+  const replica = Object.entries(files).map(([name, file]) => `tls-${name}-file /etc/redis/${file}`);
+  const folder = soundProject({ replica: ['tls-port 6380', ...replica] });
+  const pemOf = (names) => names.map((name) => readFileSync(`test/input/load/fixtures/${name}.crt`)).join('');
+  writeFileSync(`${folder}/redis-1/node.crt`, pemOf(chain));
+  writeFileSync(`${folder}/redis-1/ca.crt`, pemOf(authorities));
+  const { scenario } = prepare(folder);
+  expect(notCheckedOf(scenario.deployment).map((each) => JSON.stringify(each))).toEqual(
+    expired.map((path) => expect.stringContaining(`${path} of redis-1 expired on 2019-03-01`)),
+  );
+  expect(assumptionItems(assumptionsOf(scenario))).toContain('valid certificates (not checked)');
 });

@@ -33,6 +33,10 @@ test.each([
   [{ extraDeploy: [{ kind: 'NetworkPolicy' }] }, ['extraDeploy']],
   [{ auth: null, sysctl: null, clusterDomain: null }, ['auth', 'sysctl', 'clusterDomain']],
   [{ auth: { password: 123 } }, ['auth.password']],
+  [
+    { replica: { podLabels: { 'app.kubernetes.io/name': 'cache', team: 'a' } } },
+    ['replica.podLabels.app.kubernetes.io/name'],
+  ],
   [{ tls }, []],
   [{ tls: { enabled: true } }, ['tls.enabled']],
   [{ tls: { ...tls, ...secret } }, ['tls.enabled']],

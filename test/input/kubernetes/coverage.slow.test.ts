@@ -48,6 +48,7 @@ test.each([
     { 'oliver006/redis_exporter': 'envoyproxy/envoy' },
     { 'oliver006/redis_exporter': 'fluent/fluent-bit' },
   ],
+  ['NetworkPolicy', from('{ ipBlock: { cidr: 0.0.0.0/0 } }'), from('{ podSelector: {} }')],
   ['NetworkPolicy', from('{ ipBlock: { cidr: 10.0.0.0/16 } }'), from('{ podSelector: {} }')],
 ])('%s is not checked only where it may matter', (item, risky, harmless) => {
   expect(uncheckedIn(risky)).toEqual([item]);

@@ -25,6 +25,9 @@ test.each([
     'client-output-buffer-limit normal 0 0 0 pubsub 0 0 0',
     ['not-checked/client-output-buffer-limit'],
   ],
+  ['redis:6.2', 's1', 'bind 127.0.0.1 10.77.1.4', ['not-checked/bind']],
+  ['redis:7.0', 's1', 'bind 127.0.0.1 10.77.1.4', []],
+  ['redis:6.2', 'r2', 'bind 127.0.0.1 10.77.1.2', []],
   ['redis:8.8', 'r1', 'bind ""', ['replica-unusable']],
 ])('%s, %s: %s', (server, node, line, codes) => {
   const text = stringify(configurations.scenarioOf({ server, changes: [{ nodes: [node], line }] }));
