@@ -18,7 +18,10 @@ const WARM_UP_BATCHES = 8;
 const SCENARIO_MS = 30_000;
 
 const { deployment } = prepare('examples/redis-ha').scenario;
-const runs = fc.sample(runOf(deployment, { durationMs: SCENARIO_MS }), { numRuns: RUNS, seed: 1 });
+const runs = fc.sample(runOf(deployment, { durationMs: SCENARIO_MS, atEvents: false }), {
+  numRuns: RUNS,
+  seed: 1,
+});
 const properties = catalogue.filter(({ holds }) => holds);
 
 let simulatedMs = 0;

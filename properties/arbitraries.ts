@@ -1,8 +1,10 @@
 /** The arbitraries as the library exports them: they take any target, and check their constraints. */
+
 import type fc from 'fast-check';
 import type { Deployment } from '../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../src/domain/scenario/scenario.ts';
+import { RANDOM_WINDOW_MS } from '../src/domain/scenario/timeSpans.ts';
 import { notCheckedOf } from '../src/domain/verdict/notChecked.ts';
 import * as clusters from '../src/experiment/arbitraries/clusters.ts';
 import {
@@ -42,7 +44,11 @@ const FAULTS: OptionChecks<timelines.FaultConstraints> = {
   untilMs: aWholeNumber(),
   heals: aBoolean,
 };
-const RUN: OptionChecks<clusters.RunConstraints> = { ...FAULTS, durationMs: aWholeNumber() };
+const RUN: OptionChecks<clusters.RunConstraints> = {
+  ...FAULTS,
+  durationMs: aWholeNumber(),
+  atEvents: aBoolean,
+};
 const PHASES: OptionChecks<phases.PhaseConstraints> = {
   ...COUNTS,
   chaosMs: aWholeNumber(),
@@ -101,11 +107,7 @@ function withinRun<Constraints extends clusters.RunConstraints>(
   caller: string,
   constraints: Constraints,
 ): Constraints {
-  const {
-    minFaults,
-    durationMs = clusters.DEFAULT_DURATION_MS,
-    untilMs = timelines.DEFAULT_UNTIL_MS,
-  } = constraints;
+  const { minFaults, durationMs = Infinity, untilMs = RANDOM_WINDOW_MS } = constraints;
   if (untilMs <= durationMs) return constraints;
   if (minFaults && constraints.untilMs === undefined)
     return { ...constraints, untilMs: Math.floor(durationMs / 2) };

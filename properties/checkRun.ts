@@ -14,7 +14,7 @@ import { createGuardedChecker } from './guardedChecker.ts';
 import { InterferenceTracker } from './interferenceTracker.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';
 
-const aProperty = expecting(
+export const aProperty = expecting(
   'a result of defineProperty or an entry of catalogue',
   (value) => isRecord(value) && 'begin' in value,
 );

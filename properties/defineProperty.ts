@@ -37,7 +37,9 @@ export interface PropertyScope extends CheckContext {
   everySecond(handler: () => void): void;
   /** After each timeline action, such as the start or the end of a fault. */
   afterAction(handler: () => void): void;
-  atEnd(handler: (end: { readonly summary: RunSummary; readonly result: RunDocument }) => void): void;
+  atEnd(
+    handler: (end: { readonly summary: Required<RunSummary>; readonly result: RunDocument }) => void,
+  ): void;
   nowMs(): number;
   /** Each assertion marks the property as exercised. The first that fails is the violation; none throws. */
   assert(condition: unknown, explanation?: Explanation): void;
@@ -124,6 +126,7 @@ function createChecker(
   let hasStarted = false;
   const seen = cluster.world.rewindable({
     violation: null as string | null,
+    violatedAtMs: 0,
     witnessed: false,
     closest: null as { readonly marginUs: number; readonly observed: TimingObservation } | null,
   });
@@ -132,7 +135,9 @@ function createChecker(
     if (typeof condition === 'function')
       throw new TypeError(`${name}: assert takes a condition, not a function.`);
     seen.witnessed = true;
-    if (!condition) seen.violation ??= textOf(explanation);
+    if (condition || seen.violation !== null) return;
+    seen.violation = textOf(explanation);
+    seen.violatedAtMs = (cluster.world.nowUs - zeroUs) / 1000;
   };
   const assertLimit = (sign: 1 | -1) => (durationMs: number, limitMs: number, explanation: Explanation) => {
     const [us, limitUs] = [Math.round(1000 * durationMs), Math.round(1000 * limitMs)];
@@ -200,8 +205,13 @@ function createChecker(
         },
       };
       for (const handler of endHandlers) rejectResult(handler(end), 'the handler of atEnd');
-      const { violation, witnessed, closest } = seen;
-      return { violation, witnessed, ...(closest && { observed: closest.observed }) };
+      const { violation, violatedAtMs, witnessed, closest } = seen;
+      return {
+        violation,
+        witnessed,
+        ...(violation !== null && { violatedAtMs }),
+        ...(closest && { observed: closest.observed }),
+      };
     },
   };
 }

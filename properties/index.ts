@@ -3,6 +3,7 @@
  * Sentinel protocol, and arbitraries for clusters and faults.
  */
 
+export type { Situation } from '../src/domain/metrics/situations.ts';
 export type {
   ClusterConstraints,
   RunConstraints,
@@ -14,6 +15,7 @@ export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts
 export type { TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
 export { clusterOf, deploymentOf, faultsAround, phasedClusterOf, phasedRunOf, runOf } from './arbitraries.ts';
+export { type AssertOptions, assertProperty, type Evidence } from './assertProperty.ts';
 export { catalogue } from './catalogue.ts';
 export {
   type CheckedRun,

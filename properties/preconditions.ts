@@ -2,14 +2,16 @@
  * Preconditions under which a property can be checked, with their descriptions. Except on pods, each depends
  * only on the scenario, so it is decided before the run.
  */
+
 import type { EventName } from '../models/events.ts';
-import { maxMasterSetting, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
+import type { RedisNode, SentinelNode } from '../src/domain/deployment/deployment.ts';
 import {
   type Action,
   type NetworkPlan,
   type Scenario,
   startsNodes,
 } from '../src/domain/scenario/scenario.ts';
+import { convergenceMs } from '../src/domain/scenario/timeSpans.ts';
 import { isScriptedNode } from '../src/simulation/run/scriptedNodes.ts';
 
 export const PRECONDITIONS = {
@@ -33,17 +35,9 @@ export function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]
   return nodes.every(({ configFile }) => configFile === 'writable');
 }
 
-/**
- * True if the scenario continues long enough after its last action to cover TILT, the delays before roles are
- * corrected, link timeouts and three failover attempts with all their waits.
- */
 function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {
   const endsUs = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
-  const neededMs =
-    90_000 +
-    2 * maxMasterSetting(deployment, 'downAfterMs') +
-    10 * maxMasterSetting(deployment, 'failoverTimeoutMs');
-  return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * neededMs;
+  return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * convergenceMs(deployment);
 }
 
 /**

@@ -17,6 +17,8 @@ export interface TimingObservation {
 export interface Verdict {
   /** Description of the violation. Null if the property holds. */
   readonly violation: string | null;
+  /** When a protocol property was violated, in ms after time zero. */
+  readonly violatedAtMs?: number;
   /** True if the run exercised the property, so that a pass is not vacuous. */
   readonly witnessed: boolean;
   readonly observed?: TimingObservation;

@@ -12,9 +12,9 @@ import {
 } from './mutants/outcome.ts';
 import { propertiesIn, readVerdicts, saveOutcomes } from './mutants/savedVerdicts.ts';
 
-async function testMutant(mutant: Mutant, { tests, check }: Options): Promise<MutantOutcome> {
-  const properties = await caughtByProperties(mutant);
-  if (check || (properties.length > 0 && !tests)) return { mutant, properties };
+async function testMutant(mutant: Mutant, { tests, check, defaultRuns }: Options): Promise<MutantOutcome> {
+  const properties = await caughtByProperties(mutant, defaultRuns);
+  if (check || defaultRuns || (properties.length > 0 && !tests)) return { mutant, properties };
   return { mutant, properties, test: await caughtByTests(mutant) };
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { defineCluster } from 'sentinelsim';
-import { defineProperty, propertiesOf, runOf, violationOf } from 'sentinelsim/properties';
+import { assertProperty, defineProperty, propertiesOf, runOf } from 'sentinelsim/properties';
 import { expect, test, vi } from 'vitest';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -32,8 +32,5 @@ const agreementFirst = defineProperty({
 
 test(agreementFirst.statement, () => {
   const runs = runOf(cluster, { kinds: ['crash', 'partition'], minFaults: 1, maxFaults: 2 });
-  fc.assert(
-    fc.property(runs, (run) => violationOf(agreementFirst, run) === null),
-    { seed: 1 },
-  );
+  assertProperty(agreementFirst, runs, { seed: 1, mustReach: ['failover'] });
 });

@@ -46,8 +46,8 @@ async function bundle(mutant: Mutant | null): Promise<string> {
 }
 
 /** Sorted names of the properties that catch the mutant. Pass null to run the unmodified models. */
-export async function caughtByProperties(mutant: Mutant | null): Promise<string[]> {
-  const child = spawn(process.execPath, [await bundle(mutant)], {
+export async function caughtByProperties(mutant: Mutant | null, defaultRuns = 0): Promise<string[]> {
+  const child = spawn(process.execPath, [await bundle(mutant), String(defaultRuns)], {
     cwd: ROOT,
     stdio: ['ignore', 'pipe', 'ignore'],
   });

@@ -1,5 +1,5 @@
 /** Command-line options of `npm run mutants`. */
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { MUTANTS } from './allMutants.ts';
 import type { Mutant } from './mutant.ts';
 
@@ -11,6 +11,7 @@ export interface Options {
   readonly write: boolean;
   readonly tests: boolean;
   readonly check: boolean;
+  readonly defaultRuns?: number;
 }
 
 function parsePositiveInteger(text: string): number {
@@ -32,6 +33,11 @@ export function parseOptions(args: readonly string[]): Options {
       '--check',
       'only those that scripts/mutants/verdicts.json says properties catch, against the properties',
       false,
+    )
+    .addOption(
+      new Option('--default-runs <n>', 'only the properties, on n runs of runOf instead of the planned runs')
+        .argParser(parsePositiveInteger)
+        .conflicts('write'),
     )
     .option('--json', 'print the outcomes as JSON', false)
     .option('--write', 'renew their rows in scripts/mutants/verdicts.json', false)

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { DEFAULT_CONDITIONS } from '../../src/domain/scenario/defaults.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
-import { clusterOf, runOf } from '../../src/experiment/arbitraries/clusters.ts';
+import * as clusters from '../../src/experiment/arbitraries/clusters.ts';
 import { KINDS_BY_PRECONDITION } from '../../src/experiment/arbitraries/faultKinds.ts';
 import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
@@ -11,6 +11,20 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { defineCluster } from '../../src/library/defineCluster.ts';
 
 const SEED = 20_261_124;
+
+// Faults at events would depend on the mutant, and these runs must be the same for all.
+const clusterOf: typeof clusters.clusterOf = (constraints) =>
+  clusters.clusterOf({ ...constraints, atEvents: false });
+const runOf: typeof clusters.runOf = (target, constraints) =>
+  clusters.runOf(target, { ...constraints, atEvents: false });
+
+/** Runs as a user draws them. Each is drawn when it is needed, because that simulates the mutant too. */
+export function defaultRuns(count: number): (() => ArbitraryRun)[] {
+  const runs = fc.noBias(clusters.runOf(defineCluster(), { minFaults: 2, maxFaults: 4 }));
+  return fc
+    .sample(fc.noBias(fc.integer()), { numRuns: count, seed: SEED })
+    .map((seed) => () => fc.sample(runs, { numRuns: 1, seed })[0]!);
+}
 
 /** A fast-check arbitrary that generates runs, and how many runs to sample from it. */
 interface RunKind {

@@ -8,7 +8,7 @@ import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
 import type { ArbitraryRun } from '../../properties/index.ts';
 import { THROWS } from './outcome.ts';
-import { plannedRuns } from './plannedRuns.ts';
+import { defaultRuns, plannedRuns } from './plannedRuns.ts';
 
 /**
  * Properties that are not checked here, because they test the determinism of the engine rather than the
@@ -24,8 +24,9 @@ let remainingProperties = catalogue.filter(({ name, holds }) => holds && !ENGINE
 let events = 0;
 
 /** Names of the properties that this run violates. */
-function violatedProperties({ prepared, seed }: ArbitraryRun): string[] {
+function violatedProperties(draw: () => ArbitraryRun): string[] {
   try {
+    const { prepared, seed } = draw();
     const { judgements, handledEvents } = checkRun(prepared, seed, remainingProperties);
     events += handledEvents;
     return judgements
@@ -38,7 +39,9 @@ function violatedProperties({ prepared, seed }: ArbitraryRun): string[] {
 
 const violated = new Set<string>();
 let runsLeft = Number.POSITIVE_INFINITY;
-for (const run of plannedRuns()) {
+const defaultRunCount = Number(process.argv[2]);
+const runs = defaultRunCount > 0 ? defaultRuns(defaultRunCount) : plannedRuns().map((run) => () => run);
+for (const run of runs) {
   const newlyViolated = violatedProperties(run).filter((name) => !violated.has(name));
   for (const name of newlyViolated) violated.add(name);
   remainingProperties = remainingProperties.filter(({ name }) => !violated.has(name));

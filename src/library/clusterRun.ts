@@ -9,7 +9,7 @@ import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { clusterOriginOf, scenarioText } from '../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../experiment/faults/testClients.ts';
-import { injectEntry } from '../simulation/run/injectEntry.ts';
+import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { currentMaster } from '../simulation/run/nodeRoles.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
@@ -20,6 +20,7 @@ import {
   durationUs,
   isRecord,
   oneOf,
+  warnIfMeantAsSeconds,
   warnOnce,
 } from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
@@ -93,11 +94,14 @@ export class ClusterRun {
 
   advance(duration: Duration): void {
     const endUs = this.#simulation.nowUs + durationUs(duration, 'run.advance');
+    // 1 and 100 are common steps in milliseconds.
+    if (duration !== 1 && duration !== 100) warnIfMeantAsSeconds(duration, 'run.advance', 200);
     this.#assertCanReach(endUs, 'run.advance');
     while (this.#simulation.nowUs < endUs) {
       this.#step(endUs);
       this.#unexamined.length = 0;
     }
+    warnOfRejectedCommands(this.#simulation);
   }
 
   /** Calls `handler` for each such event from now on. It may inject faults. Returns a function that unsubscribes. */
@@ -114,10 +118,14 @@ export class ClusterRun {
    * Advances to the next such event, and returns it.
    * @throws Error if it does not come in time.
    */
-  waitFor<Name extends EventName>(event: Name, options: WaitForOptions<Name> = {}): ClusterEvent<Name> {
+  waitFor<Name extends EventName>(
+    event: Name | readonly Name[],
+    options: WaitForOptions<Name> = {},
+  ): ClusterEvent<Name> {
     const simulation = this.#simulation;
-    checkWait(simulation.cluster, event, options, { where: aFunction });
+    const names = checkWait(simulation.cluster, event, options, { where: aFunction });
     const { within, node = null, message = null, where } = options;
+    warnIfMeantAsSeconds(within, 'waitFor: within');
     const calledUs = simulation.nowUs;
     const actionEndsUs = simulation.timeline.entries.map(
       ({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0),
@@ -128,7 +136,7 @@ export class ClusterRun {
         : calledUs + durationUs(within, 'waitFor: within');
     this.#assertCanReach(endUs, 'run.waitFor');
     const matches = (each: ClusterEvent) =>
-      each.event === event &&
+      names.includes(each.event) &&
       each.node === (node ?? each.node) &&
       each.message.startsWith(message ?? '') &&
       (!where || where(each as ClusterEvent<Name>));
@@ -140,11 +148,13 @@ export class ClusterRun {
         const atUs = Math.round(1000 * next.atMs);
         if (atUs > endUs) continue;
         while (simulation.nowUs < atUs) this.#step(atUs);
+        warnOfRejectedCommands(simulation);
         return next as ClusterEvent<Name>;
       }
     }
+    warnOfRejectedCommands(simulation);
     throw new Error(
-      `run.waitFor: no ${eventMatcherText({ event, node, message })} between ${formatMs(calledUs / 1000)} and ${formatMs(this.nowMs)}. The run so far:\n${this.toScenario()}`,
+      `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledUs / 1000)} and ${formatMs(this.nowMs)}. The run so far:\n${this.toScenario()}`,
     );
   }
 
@@ -172,7 +182,7 @@ export class ClusterRun {
     return this.#simulation.look(node);
   }
 
-  summary(): RunSummary {
+  summary(): Required<RunSummary> {
     const { said, cluster, timeline, nowUs } = this.#simulation;
     if (timeline.entries.some(({ atUs }) => atUs === nowUs + 1))
       warnOnce('run.summary: the injected entry has not happened yet. Call run.advance first.');

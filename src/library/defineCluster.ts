@@ -1,7 +1,9 @@
 /** A cluster that is defined in code. */
+
 import { lookUp } from '../../models/lookUp.ts';
 import type { Change } from '../domain/deployment/changes.ts';
 import { isChangeable } from '../domain/deployment/changes.ts';
+import type { Deployment } from '../domain/deployment/deployment.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
 import { SETTINGS } from '../domain/deployment/settingTable.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
@@ -22,6 +24,8 @@ import {
   expecting,
   type OptionChecks,
   recordOf,
+  warnIfMeantAsSeconds,
+  warnOnce,
 } from '../util/parsing/options.ts';
 import { ClusterRun } from './clusterRun.ts';
 
@@ -137,11 +141,25 @@ function withoutTimeline(prepared: PreparedRun): PreparedRun {
     : { ...prepared, scenario: { ...scenario, timeline: [], expect: [] } };
 }
 
+function warnOfUnreachableQuorum({ sentinels }: Deployment): void {
+  const monitored = sentinels.flatMap(({ config }) => config.masters);
+  for (const { name, quorum } of monitored) {
+    const count = monitored.filter((each) => each.name === name).length;
+    if (quorum > count)
+      warnOnce(
+        `defineCluster: the quorum of ${name} (${quorum}) is above the number of Sentinels (${count}), so no failover can start.`,
+      );
+  }
+}
+
 /** @throws TypeError for an invalid option, and InputError for a setting that cannot be applied. */
 export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
   checkOptions('defineCluster', options, OPTIONS);
   const prepared = withoutTimeline(withChanges(options.from ?? 'example:basic', changesOf(options)));
   const { deployment } = prepared.scenario;
+  warnIfMeantAsSeconds(options.downAfter, 'defineCluster: downAfter');
+  warnIfMeantAsSeconds(options.failoverTimeout, 'defineCluster: failoverTimeout', 500);
+  warnOfUnreachableQuorum(deployment);
   const master = firstMaster(deployment);
   const roots = replicationRootsOf(deployment);
   const cluster: DefinedCluster = {

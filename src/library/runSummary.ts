@@ -1,6 +1,8 @@
 /** The figures of a run that tests assert on. */
+
 import { countElections } from '../domain/metrics/elections.ts';
 import { promotionsOf } from '../domain/metrics/runMetrics.ts';
+import { type Situation, situationsOf } from '../domain/metrics/situations.ts';
 import { splitBrainMs } from '../domain/metrics/splitBrain.ts';
 import { downtimeMs, hasOpenOutage } from '../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
@@ -24,9 +26,11 @@ export interface RunSummary {
   readonly lostWrites: number;
   /** How long two masters accepted writes at the same time. */
   readonly splitBrainMs: number;
+  /** The situations that the run has reached, such as `second-election`. The package always sets it. */
+  readonly reached?: readonly Situation[];
 }
 
-export function summaryOf(run: RunDocument, scenario: Scenario): RunSummary {
+export function summaryOf(run: RunDocument, scenario: Scenario): Required<RunSummary> {
   const writers = scenario.clients.filter(({ writeUs }) => writeUs !== null);
   const resultsOf = (plans: typeof writers) =>
     run.clients.filter((each) => plans.some(({ name }) => name === each.name));
@@ -44,5 +48,6 @@ export function summaryOf(run: RunDocument, scenario: Scenario): RunSummary {
       0,
     ),
     splitBrainMs: splitBrainMs(run) ?? 0,
+    reached: situationsOf(run),
   };
 }

@@ -6,7 +6,7 @@ import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import { type ClusterTarget, loadTarget } from '../input/load/clusterTarget.ts';
 import type { SimulationMode } from '../simulation/run/cluster.ts';
-import { injectEntry } from '../simulation/run/injectEntry.ts';
+import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { type RunResult, simulate as simulatePrepared } from '../simulation/run/simulate.ts';
 import { Simulation as CoreSimulation } from '../simulation/run/simulation.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
@@ -51,6 +51,7 @@ export class Simulation extends CoreSimulation {
     );
     if (Number.isFinite(atUs)) warnIfAfterEnd(atUs, this.endUs, 'simulation.runTo stops early');
     super.runTo(atUs);
+    warnOfRejectedCommands(this);
   }
 
   override add(entry: TimelineEntry): void {

@@ -1,25 +1,21 @@
 /** What `waitFor` of a run and of `sentinelsim/testing` have in common. */
-import { maxMasterSetting } from '../domain/deployment/deployment.ts';
+import { recoveryMs } from '../domain/scenario/timeSpans.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
-import { aDuration, aString, checkOptions, oneOf, type ValueCheck } from '../util/parsing/options.ts';
+import { aDuration, aString, checkOptions, listOf, oneOf, type ValueCheck } from '../util/parsing/options.ts';
 import { EVENT_NAMES } from './clusterEvents.ts';
 
-const QUIET_MS = 120_000;
-/** An attempt is retried after twice failover-timeout, so this leaves time for three. */
-const FAILOVER_TIMEOUTS = 5;
-
 /** How long to wait after the last timeline entry. */
-export function defaultWaitUs({ scenario: { deployment } }: Cluster): number {
-  const attemptsMs = FAILOVER_TIMEOUTS * maxMasterSetting(deployment, 'failoverTimeoutMs');
-  return 1000 * (maxMasterSetting(deployment, 'downAfterMs') + attemptsMs + QUIET_MS);
+export function defaultWaitUs({ scenario }: Cluster): number {
+  return 1000 * recoveryMs(scenario, 'thirdAttempt');
 }
 
+/** Checks the arguments, and returns the events as a list. */
 export function checkWait(
   { scenario: { deployment } }: Cluster,
-  event: string,
+  event: string | readonly string[],
   options: unknown,
   moreChecks: Readonly<Record<string, ValueCheck>> = {},
-): void {
+): readonly string[] {
   const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
   checkOptions('waitFor', options, {
     node: oneOf('node', nodes),
@@ -27,5 +23,7 @@ export function checkWait(
     within: aDuration,
     ...moreChecks,
   });
-  oneOf('event', EVENT_NAMES)(event, 'waitFor');
+  const names = [event].flat();
+  listOf(oneOf('event', EVENT_NAMES), false)(names, 'waitFor: the list of events');
+  return names;
 }

@@ -32,7 +32,7 @@ export interface TestCluster extends MasterSettings {
   inject(entry: InjectedEntry): void;
   sleep(duration: Duration): Promise<void>;
   /** Resolves with the next event of this name, such as `+switch-master`. */
-  waitFor(event: EventName | (string & {}), options?: WaitOptions): Promise<RunEvent>;
+  waitFor(event: EventName | (string & {}) | readonly EventName[], options?: WaitOptions): Promise<RunEvent>;
   /**
    * Calls `code` on the host `name`, which timeline entries can then target. A new name is a new host; the name of
    * a node or of a scenario's client is its host.
@@ -66,7 +66,7 @@ export function contextOn(run: TestRun, hostName: string): SimulatedContext {
 
 export function inject(run: TestRun, value: unknown, source: string): void {
   const action = injectEntry(run.simulation, value, source, run.external.clientNames);
-  if ('words' in action) run.prepareFor(action.words[0] ?? '');
+  if (action !== null && 'words' in action) run.prepareFor(action.words[0] ?? '');
 }
 
 /** Modules that opened a connection while they were loaded, and the run that the connection belongs to. */

@@ -25,16 +25,21 @@ function defaultDeadlineUs({ simulation, timeLimit }: TestRun, calledUs: number)
 }
 
 /** Resolves with the next matching event. */
-export function waitForEvent(run: TestRun, name: string, options: WaitOptions): Promise<RunEvent> {
+export function waitForEvent(
+  run: TestRun,
+  name: string | readonly string[],
+  options: WaitOptions,
+): Promise<RunEvent> {
   const { simulation, loop } = run;
   const { cluster, zeroUs, nowUs: calledUs } = simulation;
   const { node = null, message = null, within } = options;
-  checkWait(cluster, name, options);
+  const names = checkWait(cluster, name, options);
   const withinUs = within === undefined ? null : durationUs(within, 'waitFor: within');
   const deadlineUs = () => (withinUs === null ? defaultDeadlineUs(run, calledUs) : calledUs + withinUs);
-  const wait = { text: eventMatcherText({ event: name, node, message }) };
+  const wait = { text: eventMatcherText({ event: names.join(' or '), node, message }) };
   const matching = (event: SimulationEvent): RunEvent | null => {
-    if (event.event !== name || event.node !== (node ?? event.node) || event.atUs < zeroUs) return null;
+    if (!names.includes(event.event) || event.node !== (node ?? event.node) || event.atUs < zeroUs)
+      return null;
     const [named] = toRunEvents([event], nodeNamingOf(cluster), zeroUs).events;
     return named!.message.startsWith(message ?? '') ? named! : null;
   };

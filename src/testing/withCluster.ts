@@ -1,10 +1,12 @@
 /** Runs a test's body against a simulated cluster, in virtual time. */
+
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ClusterTarget } from '../input/load/clusterTarget.ts';
 import { notCheckedIn } from '../library/notCheckedIn.ts';
 import { warnOfKnownFailures } from '../library/warnOfKnownFailures.ts';
 import { ExternalSimulation } from '../simulation/external/externalSimulation.ts';
+import { warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { anObject, durationUs, listOf } from '../util/parsing/options.ts';
 import type { Duration } from './arguments.ts';
 import { readCall, SHARED_OPTIONS } from './arguments.ts';
@@ -59,6 +61,7 @@ export async function runTest<Value>(
   const outcome = await run.execute(home, () => body(createTestCluster(run, home)));
   for (const each of undo) each();
   warnOfKnownFailures(notCheckedIn(run.simulation.cluster));
+  warnOfRejectedCommands(run.simulation);
   return { run, outcome };
 }
 

@@ -18,7 +18,16 @@ describe('argument parsing', () => {
 
   it('parses every option of run', () => {
     const args = 'run x.yaml --seed 7 --runs 20 --json --out y.jsonl --quiet --no-color'.split(' ');
-    const expected = { ...run, seed: 7, runs: 20, json: true, out: 'y.jsonl', quiet: true, color: false };
+    const expected = {
+      ...run,
+      seed: 7,
+      hasSeed: true,
+      runs: 20,
+      json: true,
+      out: 'y.jsonl',
+      quiet: true,
+      color: false,
+    };
     expect(parseArguments(args)).toEqual(expected);
   });
 

@@ -27,7 +27,9 @@ function recordedFailovers(): { name: string; ms: number }[] {
       const before = actions.filter(({ t }) => t <= first.promotedAt!);
       const [crash] = before;
       const isCrash = crash?.do === 'kill' && crash.args[0] === 'r1' && crash.args[1] !== 'SIGTERM';
-      return before.length === 1 && isCrash ? [{ name, ms: failoverTimeMs(first, { actions }) }] : [];
+      return before.length === 1 && isCrash
+        ? [{ name, ms: failoverTimeMs(first, { actions, events: [] }) }]
+        : [];
     });
   });
 }

@@ -15,6 +15,7 @@ test('a run has no fault and no end', () => {
   run.advance('3m');
   expect(run.nowMs).toBe(180_000);
   expect(run.summary()).toEqual({
+    reached: [],
     failovers: 0,
     elections: 0,
     downtimeMs: 0,

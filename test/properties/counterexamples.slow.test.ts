@@ -2,6 +2,7 @@
  * Tests the properties that users expect but real Sentinel violates: their smallest known counterexamples,
  * and the shrinking of random ones.
  */
+
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -10,12 +11,12 @@ import { checkRun } from '../../properties/checkRun.ts';
 import { violationOf } from '../../properties/protocolPropertiesOf.ts';
 import { explainRun, whyNoFailover } from '../../src/analysis/explain/explain.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
-import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { phasedRunOf } from '../../src/experiment/arbitraries/phases.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { expectGolden } from '../commands/run/report/golden.ts';
 import { reportText } from '../commands/run/report/reportText.ts';
+import { shortRunOf } from '../support/shortRuns.ts';
 
 const FOLDER = 'test/properties/counterexamples';
 const GOLDEN = new URL('./golden/', import.meta.url);
@@ -69,7 +70,7 @@ function countFaults(timeline: readonly TimelineEntry[]): number {
   return timeline.filter(({ verb }) => !REPAIR_ACTIONS.includes(verb.do)).length;
 }
 
-const faultRuns = runOf(deployment, { durationMs: 34_000 });
+const faultRuns = shortRunOf(deployment, { durationMs: 34_000 });
 /** Runs in which operators force failovers and reset Sentinels, followed by time to converge. */
 const operatorRuns = phasedRunOf(prepare(`${FOLDER}/convergence-always.yaml`).scenario.deployment, {
   kinds: ['failover', 'reset', 'pause'],

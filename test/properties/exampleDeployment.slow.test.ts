@@ -1,7 +1,8 @@
 /** Checks the property catalogue on the example deployment under random faults. */
+
 import { expect, test } from 'vitest';
-import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { shortRunOf } from '../support/shortRuns.ts';
 import { countWitnesses } from './countWitnesses.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
@@ -17,7 +18,7 @@ const RARELY_EXERCISED: ReadonlySet<string> = new Set([
 ]);
 
 test('1 master, 2 replicas, 3 sentinels: the properties hold under random faults, and the runs exercise them', () => {
-  const counts = countWitnesses(runOf(deployment, { durationMs: 34_000 }), 1200);
+  const counts = countWitnesses(shortRunOf(deployment, { durationMs: 34_000 }), 1200);
   for (const [name, count] of counts) {
     if (!NOT_EXERCISED.includes(name))
       expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(

@@ -1,9 +1,9 @@
 /** Checks the property catalogue on random clusters under random faults. */
 
 import { expect, test } from 'vitest';
-import { clusterOf, runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
 import { defineCluster } from '../../src/index.ts';
+import { shortClusterOf, shortRunOf } from '../support/shortRuns.ts';
 import { countWitnesses } from './countWitnesses.ts';
 
 /** Properties that are exercised by dedicated runs, or on the example deployment. */
@@ -15,7 +15,7 @@ const EXERCISED_ELSEWHERE = [
 ];
 
 test('1 to 3 masters, 0 to 6 replicas, 1 to 9 sentinels: the properties hold under random faults', () => {
-  const counts = countWitnesses(clusterOf(), 450);
+  const counts = countWitnesses(shortClusterOf(), 450);
   for (const [name, count] of counts) {
     if (!EXERCISED_ELSEWHERE.includes(name)) expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(2);
   }
@@ -32,6 +32,6 @@ test('1 or 2 masters, 0 to 3 replicas: after faults, repair and a quiet period, 
 
 test.each(['redis:6.2', 'redis:7.0', 'redis:8.2'])('the properties hold under a load on %s', (server) => {
   const settings = { 'client-output-buffer-limit': 'replica 32mb 8mb 5' };
-  const runs = runOf(defineCluster({ data: '50mb', load: '4mb/s', server, settings }));
+  const runs = shortRunOf(defineCluster({ data: '50mb', load: '4mb/s', server, settings }));
   expect(countWitnesses(runs, 25).get('output-buffer-within-limit')).toBeGreaterThan(0);
 });

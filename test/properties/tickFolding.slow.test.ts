@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
+import { shortRunOf } from '../support/shortRuns.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 
 test('1 master, 2 replicas, 3 sentinels: skipping idle ticks gives the same run as simulating every tick, under random faults', () => {
   fc.assert(
-    fc.property(runOf(deployment), ({ prepared, seed }) => {
+    fc.property(shortRunOf(deployment), ({ prepared, seed }) => {
       const folded = simulate(prepared, seed, { literalTicks: false });
       const literal = simulate(prepared, seed, { literalTicks: true });
       expect(folded.document).toEqual(literal.document);

@@ -10,7 +10,7 @@ import { nameOf } from '../../input/lint/lintContext.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { OUTAGES } from './outages/allOutages.ts';
-import { RECOVERY_MS } from './outages/outage.ts';
+import { afterRestartMs } from './outages/outage.ts';
 import { faultContextOf, isWritable } from './simulateCost.ts';
 import { withPreferredReplica } from './simulatedDeployment.ts';
 
@@ -33,7 +33,8 @@ export function recoversFrom(deployment: Deployment, fault: FindingFault, seed: 
   const timeoutsMs = deployment.sentinels.flatMap(({ config }) =>
     config.masters.map(({ failoverTimeoutMs }) => failoverTimeoutMs),
   );
-  const waitMs = Math.min(MAX_WAIT_MS, context.downAfterMs + 2 * Math.max(...timeoutsMs) + RECOVERY_MS);
+  const waitMs =
+    Math.min(MAX_WAIT_MS, context.downAfterMs + 2 * Math.max(...timeoutsMs)) + afterRestartMs(deployment);
   const scenario = { ...test, durationUs: 1000 * (lastsMs + waitMs), clients: [application], timeline };
   const experiment = new Experiment(prepareScenario(scenario), seed);
   const { simulation } = experiment;

@@ -3,22 +3,22 @@
  */
 
 import fc from 'fast-check';
-import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
+import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import {
+  convergenceDurationUs,
+  defaultDurationUs,
+  RANDOM_WINDOW_MS,
+  randomFaultScale,
+} from '../../domain/scenario/timeSpans.ts';
 import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
-import { faultsAround } from '../../experiment/arbitraries/faultTimelines.ts';
+import { buildRunFaults, eventPlans } from '../../experiment/arbitraries/eventFaults.ts';
+import { faultPlans } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { podRepairMs } from '../../experiment/faults/podFaults.ts';
 import { caseAt, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 
 const CONVERGENCE_RUN_INTERVAL = 8;
-const FAULT_WINDOW_MS = 30_000;
-/** Maximum duration of a run that is extended to wait for convergence. */
-const MAX_DURATION_MS = 600_000;
 
 /**
  * True for every eighth run. Such a run repairs all its faults and lasts long enough to check that the
@@ -28,27 +28,9 @@ function isConvergenceRun(index: number): boolean {
   return index % CONVERGENCE_RUN_INTERVAL === CONVERGENCE_RUN_INTERVAL - 1;
 }
 
-/** The time limit of the `convergence` property, plus one second. */
-function convergenceMs({ deployment }: PreparedRun['scenario']): number {
-  return (
-    91_000 +
-    2 * maxMasterSetting(deployment, 'downAfterMs') +
-    10 * maxMasterSetting(deployment, 'failoverTimeoutMs')
-  );
-}
-
-function endOf({ atUs, verb }: TimelineEntry): number {
-  return atUs + ('forUs' in verb ? (verb.forUs ?? 0) : 0);
-}
-
-/** Extends a run so that the cluster has time to converge after the last action. */
-function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
+function extendedTo(durationUsOf: (scenario: Scenario) => number, run: ArbitraryRun): ArbitraryRun {
   const { scenario } = run.prepared;
-  const lastMs = Math.max(0, ...scenario.timeline.map(endOf)) / 1000;
-  const repairMs = podRepairMs({ begin: scenario.timeline.map(({ verb }) => verb) }, scenario.deployment);
-  const durationMs =
-    repairMs + resyncWaitMs(scenario, lastMs) + Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
-  const durationUs = Math.max(scenario.durationUs, durationMs * 1000);
+  const durationUs = Math.max(scenario.durationUs, durationUsOf(scenario));
   return { ...run, prepared: { ...run.prepared, scenario: { ...scenario, durationUs } } };
 }
 
@@ -67,19 +49,33 @@ function withFaults(
   return { prepared: { scenario: { ...scenario, timeline }, isDeployment: false, path }, seed };
 }
 
-function randomFaultRuns(space: RandomFaultSpace, seed: number, heals: boolean): fc.Arbitrary<ArbitraryRun> {
+function randomFaultRuns(
+  space: RandomFaultSpace,
+  seed: number,
+  heals: boolean,
+  corner: Corner | null,
+): fc.Arbitrary<ArbitraryRun> {
   const { kinds, maxFaults, base } = space;
-  if (kinds.length === 0) return fc.constant(withFaults(space, seed, []));
-  const untilMs = Math.max(1000, Math.min(FAULT_WINDOW_MS, Math.floor(base.scenario.durationUs / 2000)));
-  return faultsAround(base.scenario.deployment, { kinds, maxFaults, untilMs, heals }).map((faults) => {
-    const run = withFaults(space, seed, faults);
-    return heals ? withConvergenceTime(run) : run;
+  const faultless = withFaults(space, seed, []);
+  if (kinds.length === 0) return fc.constant(faultless);
+  const { deployment, durationUs } = base.scenario;
+  const hasOwnDuration = !base.isDeployment && durationUs !== defaultDurationUs(base.scenario);
+  const untilMs = Math.max(
+    1000,
+    Math.min(RANDOM_WINDOW_MS * randomFaultScale(deployment), Math.floor(durationUs / 2000)),
+  );
+  const constraints = { kinds, maxFaults, heals, ...(hasOwnDuration && { untilMs }) };
+  const scenario = { ...faultless.prepared.scenario, deployment: inCorner(deployment, corner) };
+  return fc.tuple(faultPlans(constraints), eventPlans).map(([plan, eventPlan]) => {
+    const run = withFaults(space, seed, buildRunFaults(scenario, seed, plan, eventPlan, constraints));
+    if (heals) return extendedTo(convergenceDurationUs, run);
+    return hasOwnDuration ? run : extendedTo(defaultDurationUs, run);
   });
 }
 
 function randomClusterRuns(index: number): fc.Arbitrary<ArbitraryRun> {
   if (!isConvergenceRun(index)) return clusterOf();
-  return clusterOf({ heals: true, untilMs: FAULT_WINDOW_MS }).map(withConvergenceTime);
+  return clusterOf({ heals: true }).map((run) => extendedTo(convergenceDurationUs, run));
 }
 
 /** Each corner gets one in this many runs with random faults. Coprime to the interval of convergence runs. */
@@ -100,14 +96,15 @@ export function runArbitraryOf(plan: SearchPlan, index: number): fc.Arbitrary<Ar
     const faultCase = caseAt(space, index, seed + index);
     return fc.constant(singleFaultRun(space.base, faultCase, faultCase.seed, false));
   }
+  const corner = cornerOfRandomRun(plan, index);
   const runs =
     space.kind === 'clusters'
       ? randomClusterRuns(index)
-      : randomFaultRuns(space, seed + index, plan.questions.length > 0 || isConvergenceRun(index));
+      : randomFaultRuns(space, seed + index, plan.questions.length > 0 || isConvergenceRun(index), corner);
   return runs.map(({ prepared, ...rest }) => {
     // Sort like a scenario file, so that a saved counterexample replays the same run.
     const timeline = [...prepared.scenario.timeline].sort((a, b) => a.atUs - b.atUs);
-    const deployment = inCorner(prepared.scenario.deployment, cornerOfRandomRun(plan, index));
+    const deployment = inCorner(prepared.scenario.deployment, corner);
     return { ...rest, prepared: { ...prepared, scenario: { ...prepared.scenario, deployment, timeline } } };
   });
 }

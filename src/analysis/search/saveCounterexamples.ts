@@ -12,6 +12,7 @@ import {
 import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
 import { makeFolder } from '../../util/files/folders.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
+import { findRelevantCauses } from './counterexampleCauses.ts';
 import type { SearchFinding } from './search.ts';
 import type { Check, RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 import type { Counterexample } from './searchTasks.ts';
@@ -150,6 +151,11 @@ export function saveCounterexamples(
         counterexample.violation === null
           ? `the worst run for "${finding.check.statement}"`
           : `fails ${finding.check.name}: ${counterexample.violation}`,
+      seed: counterexample.seed,
+      ...(hasFailed(finding) && {
+        property: finding.check.name,
+        violatedAtMs: counterexample.violatedAtMs ?? findRelevantCauses(finding.check, counterexample)[0]?.at,
+      }),
       expect: sharing.filter(hasFailed).flatMap(({ check }) => expectationsOf(check)),
       head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
     });
@@ -183,6 +189,7 @@ export function saveSplitVote(splitVote: SplitVote, plan: SearchPlan, folder: st
     about:
       'the links between the Sentinels are slow as the master fails, so the first election has no winner',
     expect: plan.requirements.flatMap(({ text, yaml }) => (splitVote.breaks.includes(text) ? yaml : [])),
+    seed,
     head: [replay, ownerComment(folder, prepared.path)],
   });
   makeFolder(folder);

@@ -4,6 +4,7 @@
  */
 
 import type { TimingDependence } from '../../domain/deployment/timingCorners.ts';
+import type { SituationCounts } from '../../domain/metrics/situations.ts';
 import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
 import { Workers } from '../../experiment/pool/workers.ts';
@@ -52,6 +53,10 @@ export interface SearchSummary {
   readonly figures: SubjectFigures;
   /** The names of the checks that some run exercised, including those without a finding. */
   readonly exercised: readonly string[];
+  /** The number of runs that reached each situation. */
+  readonly reached: Readonly<SituationCounts>;
+  /** True if random faults hit a master, but all ended before a Sentinel marked it as down. */
+  readonly areFaultsTooShort: boolean;
   readonly timingDependence: TimingDependence | null;
   /** What any run assumed about a script that it could not simulate. */
   readonly scriptAssumptions: readonly string[];
@@ -222,6 +227,8 @@ export async function search(
         ),
       figures: tallies.figures,
       exercised: verdicts.flatMap(({ check, tally }) => (tally.witnesses > 0 ? check.name : [])),
+      reached: tallies.reached,
+      areFaultsTooShort: tallies.masterFaults.has('undetected') && !tallies.masterFaults.has('detected'),
       timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
       interrupted: stop.aborted,
@@ -238,12 +245,13 @@ export function isRequested({ requirement, property }: Check): boolean {
 const STATUSES = { held: 'passed', falsified: 'failed', 'not tested': 'unexercised' } as const;
 
 export function verdictOfSearch(
-  { findings }: SearchSummary,
+  { findings, areFaultsTooShort }: SearchSummary,
   knownFailures: readonly KnownFailure[],
 ): Verdict {
   const checks = findings.map(({ check, verdict }) => ({
     status: STATUSES[verdict],
     isRequested: isRequested(check),
   }));
+  if (areFaultsTooShort) checks.push({ status: 'unexercised', isRequested: true });
   return decideVerdict(checks, knownFailures);
 }

@@ -1,6 +1,7 @@
 /** The worker tasks of a search: simulate and evaluate a run, or shrink a run that violates a check. */
 
 import fc from 'fast-check';
+import { situationsOf } from '../../domain/metrics/situations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
@@ -13,6 +14,7 @@ import {
   type RunChecks,
   withTimeline,
 } from './judgeRun.ts';
+import { masterFaultOf } from './masterFaults.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 import { simplifyTimeline } from './simplifyTimeline.ts';
 import { subjectFiguresOf } from './subjectFigures.ts';
@@ -42,6 +44,7 @@ export interface Counterexample {
    * value.
    */
   readonly violation: string | null;
+  readonly violatedAtMs?: number | undefined;
   /** Number of successful shrinking steps. Null if shrinking was skipped. */
   readonly shrinks: number | null;
   readonly prepared: PreparedRun;
@@ -73,6 +76,9 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
       verdicts,
       simulatedMs,
       scriptAssumptions,
+      reached: situationsOf(document),
+      ...(plan.space.kind === 'around' &&
+        plan.space.kinds.length > 0 && { masterFault: masterFaultOf(document, run.prepared.scenario) }),
       ...figures,
       ...(outcome && { caseOutcome: outcome }),
     };
@@ -113,7 +119,8 @@ function shrink(
     const { run, verdicts } = judgeRunAt(fullPlan, index);
     const shrinks = plan.space.kind === 'single' ? 0 : null;
     const { prepared, seed } = run;
-    return { checkIndex, index, shrinks, violation: verdicts[checkIndex]!.violation, seed, prepared };
+    const { violation, violatedAtMs } = verdicts[checkIndex]!;
+    return { checkIndex, index, shrinks, violation, violatedAtMs, seed, prepared };
   }
   let attempts = 0;
   const property = fc.property(runArbitraryOf(plan, index), (run) => ++attempts > tries || !reproduces(run));
@@ -126,7 +133,8 @@ function shrink(
     MAX_SIMPLIFY_ATTEMPTS,
   );
   const run = withTimeline(shrunk, timeline);
-  return { checkIndex, index, shrinks: details.numShrinks, violation: verdictOn(run).violation, ...run };
+  const { violation, violatedAtMs } = verdictOn(run);
+  return { checkIndex, index, shrinks: details.numShrinks, violation, violatedAtMs, ...run };
 }
 
 /** Creates the function that executes the tasks of a plan. */

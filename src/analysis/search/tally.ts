@@ -3,9 +3,11 @@
  */
 
 import { quantile } from '../../domain/metrics/quantile.ts';
+import { type Situation, zeroSituationCounts } from '../../domain/metrics/situations.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { compareMeasured, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
+import type { MasterFault } from './masterFaults.ts';
 import { addFigures, NO_FIGURES, type SubjectFigures } from './subjectFigures.ts';
 
 export interface RunOutcome {
@@ -17,6 +19,9 @@ export interface RunOutcome {
   readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
   readonly scriptAssumptions?: readonly string[];
+  readonly reached?: readonly Situation[];
+  /** Set for random faults. */
+  readonly masterFault?: MasterFault;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */
@@ -71,6 +76,8 @@ const EMPTY_TALLY: CheckTally = { witnesses: 0, violations: 0, first: null, smal
 /** The tallies of all checks of a search. */
 export class Tallies {
   readonly scriptAssumptions = new Set<string>();
+  readonly reached = zeroSituationCounts();
+  readonly masterFaults = new Set<MasterFault>();
   readonly #tallies: CheckTally[];
   readonly #values: Measurement[][];
   #runs = 0;
@@ -97,6 +104,8 @@ export class Tallies {
   add(outcome: RunOutcome): void {
     if (outcome.figures !== undefined) this.#figures = addFigures(this.#figures, outcome.figures);
     for (const text of outcome.scriptAssumptions ?? []) this.scriptAssumptions.add(text);
+    for (const name of outcome.reached ?? []) this.reached[name]++;
+    this.masterFaults.add(outcome.masterFault ?? 'none');
     this.#runs++;
     this.#simulatedMs += outcome.simulatedMs;
     outcome.verdicts.forEach((verdict, checkIndex) => {

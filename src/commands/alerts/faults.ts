@@ -1,10 +1,5 @@
-/**
- * The cases that `alerts` simulates on a deployment: faults that stay unrepaired and should raise an alert,
- * and routine operations that should not.
- */
-
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode, podRepairMs } from '../../domain/deployment/pods.ts';
 import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -25,7 +20,7 @@ import {
   slowCommand,
 } from '../../experiment/faults/catalogue.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
-import { podRepairMs, rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
+import { rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
 import { beginAt, during } from '../../experiment/faults/schedule.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { pluralize } from '../../util/text/format.ts';

@@ -26,7 +26,7 @@ export function saveFindingScenarios(findings: readonly LintFinding[], folder: s
     const name = number === 1 ? rule.id : `${rule.id}-${number}`;
     const file = savedRunPath(folder, name, null);
     const command = sentinelsimCommand('run', [file, '--seed', String(played.seed)]);
-    const texts = { name, about: played.text, expect: [], head: [command] };
+    const texts = { name, about: played.text, expect: [], head: [command], seed: played.seed };
     writeSavedRun(file, counterexampleText(played.scenario, { kind: 'arbitrary' }, folder, texts));
     return [command];
   });

@@ -73,7 +73,12 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
   assertWithinLimits(prepared);
   announceLongWork(output, [prepared.scenario], 1);
   const targetArgs = [target, ...loadOptionsToArgs(request)];
-  printExplanation(explainRun(prepared, seed ?? DEFAULT_SEED), { prepared, targetArgs }, request, output);
+  printExplanation(
+    explainRun(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED),
+    { prepared, targetArgs },
+    request,
+    output,
+  );
   const [log] = pathKind(target) === 'folder' ? incidentFilesIn(target, 1) : [];
   if (log !== undefined)
     printToStderr(

@@ -92,6 +92,7 @@ export function saveWorstRun(
       name,
       about: `the worst run of ${variant.name}: ${description.happened}`,
       expect: [],
+      seed: sampled.seed,
       head: [command, ownerComment(folder, variant.path)],
     },
   );

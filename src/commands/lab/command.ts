@@ -102,7 +102,14 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
     printConfigWarnings(output, loadNotesOf(prepared.scenario.deployment), path, true, request);
     return prepared;
   };
-  if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed ?? DEFAULT_SEED);
+  if (!/\.md$/i.test(target)) {
+    const prepared = load(target);
+    const { seed = DEFAULT_SEED, violationAtUs } = prepared.scenario;
+    const input = createLabInput(prepared, request.seed ?? seed);
+    return violationAtUs === undefined || input.seed !== seed
+      ? input
+      : { ...input, at: violationAtUs / 1000 };
+  }
   const warnings: Problems = [];
   const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate, warnings);
   printDiagnostics(output, warnings);

@@ -37,7 +37,7 @@ export function scenarioText({ scenario, isDeployment }: PreparedRun, seed: numb
   const saved = isDeployment ? { ...scenario, failoverTest: true as const } : scenario;
   const command = sentinelsimCommand('run', [`${name}.yaml`, '--seed', String(seed)]);
   const text = (head: readonly string[]) =>
-    counterexampleText(saved, { kind: 'arbitrary' }, '.', { name, about, expect: [], head });
+    counterexampleText(saved, { kind: 'arbitrary' }, '.', { name, about, expect: [], head, seed });
   const plain = text([command]);
   return SECRET_PLACEHOLDER.test(plain)
     ? text([command, 'Passwords are replaced by placeholders such as secret-1.'])

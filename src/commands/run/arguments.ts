@@ -22,6 +22,8 @@ export interface RunRequest extends LoadOptions, FailOnOption, ClientOption {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;
+  /** Set if `--seed` is given, which overrides the seed of a scenario. */
+  readonly hasSeed?: true;
   readonly runs: number;
   readonly json?: true;
   /** Output file, with one run result (JSON) per line. */
@@ -77,23 +79,29 @@ export function registerRun(program: Command, accept: (request: RunRequest) => v
     .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action((target: string | undefined, options: Omit<RunRequest, 'command' | 'target'>) => {
-      const { seed, runs, client = [], trace, lab } = options;
-      const conflict = labOptionConflict(options);
-      if (conflict !== null) throw new UsageError(`error: ${conflict}`);
-      if (lab && trace !== undefined) throw new UsageError('error: --lab cannot be combined with --trace');
-      if (trace !== undefined && (runs > 1 || options.json || options.quiet))
-        throw new UsageError(
-          'error: --trace prints one run as text and cannot be combined with --runs, --json or --quiet',
-        );
-      if (runs > 1 && client.length > 0 && options.fault === undefined)
-        throw new UsageError(
-          'error: --client cannot be combined with --runs.\nFix: To run a client library with many seeds, use sentinelsim test --client.',
-        );
-      if (seed > MAX_SEED - runs + 1)
-        throw new UsageError(
-          `error: --seed ${seed} is too large for ${runs} consecutive seeds; the maximum seed is ${MAX_SEED}`,
-        );
-      accept({ command: 'run', ...withTarget(target, options, 'sentinelsim run --help') });
-    });
+    .action(
+      (target: string | undefined, options: Omit<RunRequest, 'command' | 'target'>, command: Command) => {
+        const { seed, runs, client = [], trace, lab } = options;
+        const conflict = labOptionConflict(options);
+        if (conflict !== null) throw new UsageError(`error: ${conflict}`);
+        if (lab && trace !== undefined) throw new UsageError('error: --lab cannot be combined with --trace');
+        if (trace !== undefined && (runs > 1 || options.json || options.quiet))
+          throw new UsageError(
+            'error: --trace prints one run as text and cannot be combined with --runs, --json or --quiet',
+          );
+        if (runs > 1 && client.length > 0 && options.fault === undefined)
+          throw new UsageError(
+            'error: --client cannot be combined with --runs.\nFix: To run a client library with many seeds, use sentinelsim test --client.',
+          );
+        if (seed > MAX_SEED - runs + 1)
+          throw new UsageError(
+            `error: --seed ${seed} is too large for ${runs} consecutive seeds; the maximum seed is ${MAX_SEED}`,
+          );
+        accept({
+          command: 'run',
+          ...withTarget(target, options, 'sentinelsim run --help'),
+          ...(command.getOptionValueSource('seed') === 'cli' && { hasSeed: true }),
+        });
+      },
+    );
 }

@@ -24,6 +24,7 @@ import { EXIT_CLOSED_PIPE, isStdoutClosed } from '../../cli/standardStreams.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
+import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
@@ -33,13 +34,16 @@ import { withClientLibraries } from '../../experiment/runner/applications.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
+import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts';
 import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
+import { withNamedProperty } from './namedProperty.ts';
 import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts.ts';
 import { testOutcomeOf } from './report/masterOutcome.ts';
 import { reportParagraphs } from './report/runReport.ts';
@@ -51,10 +55,11 @@ import { cautionsOf, configWarningsOf, isLoadNote } from './report/warnings.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(
-  request: RunRequest,
+  given: RunRequest,
   { worker, labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
-  const prepared = prepareRun(request);
+  const prepared = prepareRun(given);
+  const request = given.hasSeed ? given : { ...given, seed: prepared.scenario.seed ?? given.seed };
   assertWithinLimits(prepared);
   if (request.lab) assertFitsInLab(prepared);
   if (request.trace !== undefined) {
@@ -132,8 +137,10 @@ async function runOnce(
 ): Promise<number> {
   const requested = request.fault === undefined ? requestedApplications(request, prepared) : [];
   const startedAt = performance.now();
-  const result = simulate(prepared, request.seed);
-  const speed = speedText(result.simulatedMs, performance.now() - startedAt, '');
+  const simulated = simulate(prepared, request.seed);
+  const speed = speedText(simulated.simulatedMs, performance.now() - startedAt, '');
+  const result = (await withNamedProperty(prepared, simulated)) ?? simulated;
+  if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
   const evidence = await furtherEvidenceOf(prepared, result, requested, true);
   const corners = cornerFields(prepared.scenario.deployment, evidence);
@@ -167,6 +174,18 @@ async function runOnce(
     printText(output, [...failures, replay].join('\n'));
   }
   return exitStatusOf(verdict, request);
+}
+
+/** Names the parts of the scenario that had no effect on this run. */
+function printOmissions({ scenario }: PreparedRun, { document }: RunResult, output: Output): void {
+  const unfinished = unfinishedPartOf(document, scenario);
+  const texts = [...new Set(rejectedCommandTexts(document.actions))].slice(0, MAX_WARNING_LINES);
+  if (unfinished !== null) texts.push(`The run ends ${unfinished}. Set a longer duration.`);
+  if (scenario.property !== undefined && document.expectations.length === 0)
+    texts.push(
+      `${scenario.property} is not checked: only a single run checks a property, and only a built-in one.`,
+    );
+  for (const text of texts) printToStderr(output, `warning: ${escapeLine(text)}`);
 }
 
 /** Says why the exit status is 1, where `--quiet` hides the headline. */
@@ -274,6 +293,7 @@ async function runMany(
   interrupted: AbortSignal,
 ): Promise<RunOutcome> {
   const first = simulate(prepared, request.seed);
+  if (!request.quiet) printOmissions(prepared, first, output);
   const { podRestarts, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
   const context = { podRestarts, cornerTests, knownFailures };
   const data = { prepared, wantsJson: request.json || file !== null, context };

@@ -19,12 +19,24 @@ export function terminationMs({ workloads }: Kubernetes): number {
   return Math.max(0, ...gracesMs) + EXTRA_GRACE_MS + REMOVAL_MS;
 }
 
+/** From the termination of one pod in a rolling update to that of the next. */
+export function rolloutStepMs(kubernetes: Kubernetes, { pods, minReadyMs }: Workload): number {
+  const firstProbesMs = pods
+    .flatMap(({ containers }) => containers)
+    .flatMap(({ startupProbe, readinessProbe }) => [startupProbe ?? [], readinessProbe ?? []].flat())
+    .map(({ initialDelayMs, periodMs }) => initialDelayMs + periodMs);
+  return (
+    terminationMs(kubernetes) +
+    kubernetes.timing.podStartMs.max +
+    Math.max(READY_MS, ...firstProbesMs) +
+    minReadyMs
+  );
+}
+
 /** Until a rolling update has replaced all pods of the largest workload, unless a new pod stays unready. */
 export function rolloutMs(kubernetes: Kubernetes): number {
-  const { podStartMs, dnsCacheMs } = kubernetes.timing;
-  const eachMs = terminationMs(kubernetes) + podStartMs.max + READY_MS;
-  const totalsMs = kubernetes.workloads.map(({ pods, minReadyMs }) => pods.length * (eachMs + minReadyMs));
-  return Math.max(0, ...totalsMs) + dnsCacheMs.max;
+  const totalsMs = kubernetes.workloads.map((each) => each.pods.length * rolloutStepMs(kubernetes, each));
+  return Math.max(0, ...totalsMs) + kubernetes.timing.dnsCacheMs.max;
 }
 
 function probesOf({ pods }: Workload): Probe[] {
@@ -48,3 +60,13 @@ export function probeFailureMs({ workloads }: Kubernetes): number {
 export const probeCycleMs = memoize(({ workloads }: Kubernetes): number =>
   Math.max(0, ...workloads.flatMap(probesOf).map(({ periodMs, timeoutMs }) => periodMs + timeoutMs)),
 );
+
+/** How long Kubernetes may take to replace pods after a timeline action. */
+export function podActionMs({ do: name }: { readonly do: string }, kubernetes: Kubernetes): number {
+  if (name === 'rollout') return rolloutMs(kubernetes);
+  if (name === 'delete-pod' || name === 'drain' || name === 'stop')
+    return terminationMs(kubernetes) + replacementMs(kubernetes);
+  return name === 'kill' || name === 'power-off'
+    ? replacementMs(kubernetes)
+    : kubernetes.timing.dnsCacheMs.max;
+}

@@ -1,9 +1,10 @@
 /** Measures the duration of each phase of a failover (S-TIME-1 to S-TIME-6). */
 
 import { isOverBeforeZero, mayBeFault } from '../runResult/actions/classifyActions.ts';
-import { parseSwitch } from '../runResult/eventPayloads.ts';
+import { parseQuorum, parseSwitch } from '../runResult/eventPayloads.ts';
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../runResult/runDocument.ts';
-import { downSpans, isDownAt } from '../runResult/stateSpans.ts';
+import { type DownSpan, downSpans, isDownAt } from '../runResult/stateSpans.ts';
+import { unreachableSince } from './outageStart.ts';
 
 /**
  * The phases of a failover, each ending where the next begins:
@@ -42,7 +43,9 @@ export function phasesOf(
 ): FailoverPhases {
   const sdownAt = firstSdownAt(failover, events);
   const faultAt =
-    failover.odownAt === null ? null : faultStartAt(failover, { actions, events }, sdownAt ?? failover.tryAt);
+    failover.odownAt === null
+      ? null
+      : outageStartAt(failover, { actions, events }, sdownAt ?? failover.tryAt);
   const startAt = faultAt ?? sdownAt ?? failover.tryAt;
   const becameMasterAt = replicaPromotedAt(failover, events);
   const phaseEnds: (readonly [PhaseName, number | null])[] = [
@@ -85,7 +88,7 @@ export function lastFaultAt(
  * Like {@link lastFaultAt}, but counts from the termination of the old master's pod if that came later, as in a
  * drain or a rolling update.
  */
-export function faultStartAt(
+function lastCauseAt(
   failover: Pick<RunFailover, 'from'>,
   { actions, events }: Pick<RunDocument, 'actions' | 'events'>,
   before: number,
@@ -99,13 +102,9 @@ export function faultStartAt(
   return termination === undefined ? faultAt : Math.max(termination.t, faultAt ?? termination.t);
 }
 
-/**
- * Returns the time of the earliest SDOWN, on any Sentinel, that was still active when the attempt began. Null
- * for a forced failover.
- */
-export function firstSdownAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
-  if (failover.odownAt === null) return null;
-  const since = downSpans(events).find(
+/** The SDOWN periods of the old master that were active when the attempt began, in order of their start. */
+function sdownsBehind(failover: RunFailover, events: readonly RunEvent[]): DownSpan[] {
+  return downSpans(events).filter(
     (span) =>
       span.began.event === '+sdown' &&
       span.type === 'master' &&
@@ -113,7 +112,38 @@ export function firstSdownAt(failover: RunFailover, events: readonly RunEvent[])
       span.master === failover.master &&
       isDownAt(span, failover.tryAt),
   );
-  return since?.from ?? failover.sdownAt;
+}
+
+/**
+ * The time of the fault, up to `before`, since which a quorum of Sentinels has not reached the old master. Further
+ * faults during that outage do not move it.
+ */
+export function outageStartAt(
+  failover: RunFailover,
+  run: Pick<RunDocument, 'actions' | 'events'>,
+  before: number,
+): number | null {
+  if (failover.odownAt === null) return lastCauseAt(failover, run, before);
+  const odown = run.events.findLast(
+    ({ t, node, event }) => t <= failover.odownAt! && node === failover.leader && event === '+odown',
+  );
+  const quorum = (odown && parseQuorum(odown.message)?.needed) ?? 1;
+  const starts = sdownsBehind(failover, run.events)
+    .map(({ sentinel, from }) => unreachableSince(run, failover.from, sentinel, from) ?? from)
+    .sort((a, b) => a - b);
+  return (
+    lastCauseAt(failover, run, Math.min(before, starts.slice(0, quorum).at(-1) ?? before)) ??
+    lastCauseAt(failover, run, before)
+  );
+}
+
+/**
+ * Returns the time of the earliest SDOWN, on any Sentinel, that was still active when the attempt began. Null
+ * for a forced failover.
+ */
+export function firstSdownAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
+  if (failover.odownAt === null) return null;
+  return sdownsBehind(failover, events)[0]?.from ?? failover.sdownAt;
 }
 
 /**

@@ -3,7 +3,7 @@
 import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
-import { faultStartAt, lastFaultAt, type PhaseName, phasesOf } from './failoverPhases.ts';
+import { lastFaultAt, outageStartAt, type PhaseName, phasesOf } from './failoverPhases.ts';
 import { splitBrainMs } from './splitBrain.ts';
 import { downtimeMs, totalOutageMs } from './writeOutage.ts';
 
@@ -124,11 +124,11 @@ export function sumByName(counts: readonly Readonly<Record<string, number>>[]): 
 
 /**
  * Returns the duration of a failover, up to the moment when clients can learn of the new master. It counts
- * from the last fault on the old master before the attempt, or else from the last action before the attempt.
+ * from the start of the outage that it ends, or else from the last action before the attempt.
  */
 export function failoverTimeMs(failover: RunFailover, run: Pick<RunDocument, 'actions' | 'events'>): number {
   const before = run.actions.filter(({ t }) => t <= failover.tryAt);
-  const cause = faultStartAt(failover, run, failover.tryAt) ?? before.at(-1)?.t ?? 0;
+  const cause = outageStartAt(failover, run, failover.tryAt) ?? before.at(-1)?.t ?? 0;
   return (failover.promotedAt ?? failover.tryAt) - cause;
 }
 

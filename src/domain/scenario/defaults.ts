@@ -3,9 +3,6 @@ import type { Range } from '../../../models/random.ts';
 import type { ClientPlan, LinkConditions } from './scenario.ts';
 
 export const DEFAULT_SETTLE_US: Range = { min: 15_000_000, max: 25_000_000 };
-/** By default a run lasts this long after its last action ends, and at least {@link MIN_DURATION_US}. */
-export const AFTER_LAST_ENTRY_US = 30_000_000;
-export const MIN_DURATION_US = 60_000_000;
 export const DEFAULT_VALUE_BYTES = 100;
 export const DEFAULT_CONDITIONS: Required<Omit<LinkConditions, 'bandwidthBytesPerSecond'>> = {
   latencyUs: 50,

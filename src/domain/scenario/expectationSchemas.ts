@@ -39,7 +39,7 @@ export const expectationSchemas = lazy(
             { error: 'expected true, false or { within: 10s }' },
           )
           .describe(
-            'A failover promotes a replica, or none does (`false`). `within` limits the first one, from its cause until the leader reports the new master.',
+            'A failover promotes a replica, or none does (`false`). `within` limits the first one, from the start of the outage until the leader reports the new master.',
           ),
       }),
       failovers: z.strictObject({

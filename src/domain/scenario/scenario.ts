@@ -151,4 +151,9 @@ export interface Scenario {
   readonly clients: readonly ClientPlan[];
   readonly timeline: readonly TimelineEntry[];
   readonly expect: readonly Expectation[];
+  /** The default of `--seed`. */
+  readonly seed?: number;
+  /** What a saved counterexample violates, and when. */
+  readonly property?: string;
+  readonly violationAtUs?: number;
 }

@@ -6,18 +6,11 @@ import * as z from 'zod';
 import type { Range } from '../../../models/random.ts';
 import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
-import { formatExactMs } from '../../util/text/format.ts';
 import { DEFAULT_KUBERNETES_TIMING, OLD_ADDRESS_VALUES } from '../deployment/kubernetes.ts';
 import { EXPECTED_SETTINGS } from '../deployment/settingTable.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import { clientSchema } from './clientSchema.ts';
-import {
-  AFTER_LAST_ENTRY_US,
-  DEFAULT_CONDITIONS,
-  DEFAULT_SETTLE_US,
-  DEFAULT_VALUE_BYTES,
-  MIN_DURATION_US,
-} from './defaults.ts';
+import { DEFAULT_CONDITIONS, DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from './defaults.ts';
 import { expectationSchemas } from './expectationSchemas.ts';
 import { faultSchemas } from './faultSyntax.ts';
 import { topologySchema } from './topologySchema.ts';
@@ -128,8 +121,14 @@ const commonFields = lazy(() => ({
   ),
   duration: optionalKey(
     durationSchema,
-    `How long to simulate after time zero. Default: until ${formatExactMs(AFTER_LAST_ENTRY_US / 1000)} after the last action ends, and at least ${formatExactMs(MIN_DURATION_US / 1000)}.`,
+    'How long to simulate after time zero. Default: until all actions, rolling updates and hooks have ended, plus 30 s, or more for a long down-after or much data; at least 60 s. If a stated duration cuts the timeline short, an expectation that the rest could break is INCONCLUSIVE.',
   ),
+  seed: optionalKey(z.int().min(0), 'The seed that `run`, `explain` and `lab` use without `--seed`.', 1),
+  property: optionalKey(
+    z.string().min(1),
+    'The property that a counterexample violates. `run` checks it if it is a built-in protocol property.',
+  ),
+  violationAt: optionalKey(durationSchema, 'The time at which `lab` opens a counterexample.'),
   clients: optionalKey(
     z.array(clientSchema(), { error: 'expected a list of clients' }),
     'The applications that use the cluster. Default: none.',

@@ -2,6 +2,8 @@
 export interface PropertyVerdict {
   /** Description of the violation. Null if the property holds or was not exercised. */
   readonly violation: string | null;
+  /** When a protocol property was violated, in ms after time zero. */
+  readonly violatedAtMs?: number;
   readonly witnessed: boolean;
   /**
    * For a timing property: its limit, and the observed time that came closest to the limit or exceeded it the

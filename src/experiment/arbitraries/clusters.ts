@@ -5,42 +5,41 @@
 import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { defaultDurationUs, RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
 import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
-import { buildFaultTimeline, type FaultConstraints, faultPlans } from './faultTimelines.ts';
+import { buildRunFaults, eventPlans } from './eventFaults.ts';
+import { type FaultConstraints, faultPlans } from './faultTimelines.ts';
 import { networkArbitrary, networkOf } from './networks.ts';
 import { type ArbitraryRun, type ClusterOrigin, clusterOriginOf, printableRun } from './printableRun.ts';
 import { deploymentOf, type TopologyConstraints } from './topologies.ts';
 import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 
 export interface RunConstraints extends FaultConstraints {
-  /** Simulated time after time zero. Default: 60,000. */
+  /** Simulated time after time zero. Default: until the cluster has had time to recover, and at least 60,000. */
   readonly durationMs?: number;
+  /** If false, all faults begin at random times, and none at a step of a failover. Default: true. */
+  readonly atEvents?: boolean;
 }
 
 export interface ClusterConstraints extends TopologyConstraints, RunConstraints {}
 
-export const DEFAULT_DURATION_MS = 60_000;
 const MAX_SEED = 1_000_000;
 
-type GeneratedParts = Pick<Scenario, 'deployment' | 'timeline' | 'network' | 'clients' | 'dataset'>;
+type GeneratedParts = Pick<Scenario, 'deployment' | 'network' | 'clients' | 'dataset'>;
 
-function toPreparedRun(parts: GeneratedParts, durationMs: number): PreparedRun {
+function toScenario(parts: GeneratedParts): Scenario {
   const scenario: Scenario = {
     name: 'arbitrary',
     about: '',
     settleUs: DEFAULT_SETTLE_US,
-    durationUs: durationMs * 1000,
+    durationUs: 0,
+    timeline: [],
     expect: [],
     ...parts,
   };
-  return {
-    scenario: withConditions(scenario, parts.deployment.conditions),
-    isDeployment: false,
-    path: '(arbitrary)',
-  };
+  return withConditions(scenario, parts.deployment.conditions);
 }
 
 /**
@@ -52,7 +51,15 @@ function runArbitrary(
   constraints: RunConstraints,
   origin: ClusterOrigin,
 ): fc.Arbitrary<ArbitraryRun> {
-  const { durationMs = DEFAULT_DURATION_MS } = constraints;
+  const { durationMs, atEvents = true } = constraints;
+  // The default window grows with the timers, but must stay within a stated duration.
+  const fitted =
+    durationMs === undefined
+      ? constraints
+      : {
+          ...constraints,
+          untilMs: constraints.untilMs ?? Math.max(RANDOM_WINDOW_MS, Math.floor(durationMs / 2)),
+        };
   return fc
     .record({
       // No seed is simpler than another, so seeds do not shrink.
@@ -60,18 +67,24 @@ function runArbitrary(
       network: networkArbitrary,
       load: workloadArbitrary,
       deployment: deployments,
-      faults: faultPlans(constraints),
+      faults: faultPlans(fitted),
+      eventPlan: atEvents ? eventPlans : fc.constant(null),
     })
-    .map(({ faults, deployment, load, seed, network: networkDraft }) => {
-      // Sort like a scenario file, so that the printed scenario replays the same run.
-      const timeline = buildFaultTimeline(deployment, faults, constraints).sort((a, b) => a.atUs - b.atUs);
+    .map(({ faults, eventPlan, deployment, load, seed, network: networkDraft }) => {
       const clients = buildClients(deployment, load);
       const plan = {
         network: networkOf(deployment, networkDraft, faults.precondition === 'calm'),
         clients,
         dataset: datasetOf(load),
       };
-      return printableRun(toPreparedRun({ deployment, timeline, ...plan }, durationMs), seed, origin);
+      const base = toScenario({ deployment, ...plan });
+      const scenario = { ...base, timeline: buildRunFaults(base, seed, faults, eventPlan, fitted) };
+      const durationUs = durationMs === undefined ? defaultDurationUs(scenario) : 1000 * durationMs;
+      return printableRun(
+        { scenario: { ...scenario, durationUs }, isDeployment: false, path: '(arbitrary)' },
+        seed,
+        origin,
+      );
     });
 }
 

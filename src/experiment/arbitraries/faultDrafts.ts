@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { RANDOM_FAULT_MS } from '../../domain/scenario/timeSpans.ts';
 import { FAULT_KINDS, type FaultKind, type GeneratedPrecondition } from './faultKinds.ts';
 
 /**
@@ -27,7 +28,6 @@ export interface FaultPlan {
   readonly precondition: GeneratedPrecondition;
 }
 
-export const MAX_FAULT_MS = 25_000;
 const MAX_PICK = 9999;
 /** Generated more often than other kinds, because most properties concern what follows a master crash. */
 const FAVORED_KIND: FaultKind = 'kill-master';
@@ -48,7 +48,7 @@ function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
     extra: fc.nat(999),
     node: fc.nat(999),
     pick: fc.nat(MAX_PICK),
-    forMs: timeMsArbitrary(MAX_FAULT_MS),
+    forMs: timeMsArbitrary(RANDOM_FAULT_MS),
     atMs: timeMsArbitrary(untilMs),
   });
 }

@@ -1,15 +1,11 @@
 /** Arbitraries for fault timelines on a given deployment. */
+
 import type fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { RANDOM_WINDOW_MS, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { buildFault } from './buildFault.ts';
-import {
-  type FaultDraft,
-  type FaultPlan,
-  faultKindOf,
-  faultPlanArbitrary,
-  MAX_FAULT_MS,
-} from './faultDrafts.ts';
+import { type FaultDraft, type FaultPlan, faultKindOf, faultPlanArbitrary } from './faultDrafts.ts';
 import {
   FAULT_KINDS,
   type FaultGroup,
@@ -25,7 +21,7 @@ export { FAULT_KINDS, type FaultKind } from './faultKinds.ts';
 export interface FaultConstraints {
   /** The fault kinds to generate. Default: all. */
   readonly kinds?: readonly (FaultKind | FaultGroup)[];
-  /** Faults begin in `0 .. untilMs`. Default: 30,000. */
+  /** Faults begin in `0 .. untilMs`. Default: 30,000, or a multiple for a down-after above 10 s. */
   readonly untilMs?: number;
   /** Default: 0, so some runs have no fault. */
   readonly minFaults?: number;
@@ -38,7 +34,6 @@ export interface FaultConstraints {
   readonly heals?: boolean;
 }
 
-export const DEFAULT_UNTIL_MS = 30_000;
 const DEFAULT_MAX_FAULTS = 5;
 export const MIN_FAULT_MS = 50;
 export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
@@ -68,7 +63,7 @@ export function canHappen(kind: FaultKind, deployment: Deployment): boolean {
  */
 export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPlan> {
   const {
-    untilMs = DEFAULT_UNTIL_MS,
+    untilMs = RANDOM_WINDOW_MS,
     minFaults = 0,
     maxFaults = Math.max(minFaults, DEFAULT_MAX_FAULTS),
   } = constraints;
@@ -77,33 +72,62 @@ export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPla
   return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults, minFaults);
 }
 
-/**
- * Builds a timeline deterministically from the random choices in a `FaultPlan`. Sentinel commands are not
- * used if the deployment has no Sentinels.
- */
-export function buildFaultTimeline(
+/** The kinds that a run may use. Sentinel commands are left out if the deployment has no Sentinels. */
+export function usableKindsOf(
   deployment: Deployment,
-  { drafts, weights, precondition }: FaultPlan,
+  { precondition }: FaultPlan,
   constraints: FaultConstraints,
-): TimelineEntry[] {
-  const { untilMs = DEFAULT_UNTIL_MS, heals = false } = constraints;
-  const kinds = kindsOf(constraints).filter(
+): FaultKind[] {
+  return kindsOf(constraints).filter(
     (kind) =>
       canHappen(kind, deployment) &&
       KINDS_BY_PRECONDITION[precondition].includes(kind) &&
       !(constraints.minFaults && REPAIR_KINDS.includes(kind)),
   );
+}
+
+function windowMsOf(deployment: Deployment, { untilMs }: FaultConstraints): number {
+  return untilMs ?? RANDOM_WINDOW_MS * randomFaultScale(deployment);
+}
+
+/** Drafts are drawn without the deployment, so their times are scaled to its timers afterwards. */
+export function scaledDraftsOf(
+  deployment: Deployment,
+  { drafts }: FaultPlan,
+  constraints: FaultConstraints,
+): FaultDraft[] {
+  const { untilMs, heals = false } = constraints;
+  const scale = randomFaultScale(deployment);
+  return drafts.map((draft) => {
+    const atMs = untilMs === undefined ? draft.atMs * scale : draft.atMs;
+    const maxMs = heals ? windowMsOf(deployment, constraints) - atMs : Infinity;
+    const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs * scale, maxMs));
+    return { ...draft, atMs, forMs, staysDown: draft.staysDown && !heals };
+  });
+}
+
+/** Adds the repairs of `heals`, and sorts like a scenario file, so that a saved run replays the same. */
+export function completeTimeline(
+  deployment: Deployment,
+  faults: readonly TimelineEntry[],
+  constraints: FaultConstraints,
+): TimelineEntry[] {
+  const repairs = constraints.heals ? healingEntries(faults, windowMsOf(deployment, constraints)) : [];
+  return [...faults, ...repairs].sort((a, b) => a.atUs - b.atUs);
+}
+
+/** Builds a timeline deterministically from the random choices in a `FaultPlan`. */
+export function buildFaultTimeline(
+  deployment: Deployment,
+  plan: FaultPlan,
+  constraints: FaultConstraints,
+): TimelineEntry[] {
+  const kinds = usableKindsOf(deployment, plan, constraints);
   if (kinds.length === 0) return [];
-  const clampDuration = (draft: FaultDraft): FaultDraft => {
-    const maxMs = heals ? untilMs - draft.atMs : MAX_FAULT_MS;
-    const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs, maxMs));
-    return { ...draft, forMs, staysDown: draft.staysDown && !heals };
-  };
-  const timeline = drafts.flatMap((draft) =>
-    buildFault(faultKindOf(draft, weights, kinds), clampDuration(draft), deployment),
+  const faults = scaledDraftsOf(deployment, plan, constraints).flatMap((draft) =>
+    buildFault(faultKindOf(draft, plan.weights, kinds), draft, deployment),
   );
-  const entries = heals ? [...timeline, ...healingEntries(timeline, untilMs)] : timeline;
-  return entries.sort((a, b) => a.atUs - b.atUs);
+  return completeTimeline(deployment, faults, constraints);
 }
 
 /**

@@ -42,7 +42,7 @@ export function healingEntries(timeline: readonly TimelineEntry[], atMs: number)
   );
   const down = [...new Set([...notRestarted, ...lateStops])].filter((name) => !name.startsWith('@'));
   const lastUs = timeline.reduce((latest, { atUs }) => Math.max(latest, atUs), atMs * US_PER_MS);
-  const healMs = lastUs / US_PER_MS;
+  const healMs = Math.ceil(lastUs / US_PER_MS);
   const networkChanges = timeline.filter(({ verb }) => verb.do === 'network').length;
   return [
     ...(down.length === 0

@@ -2,14 +2,17 @@
  * Arbitraries for runs in three phases: chaos (faults begin), healing (all faults end) and quiet (no
  * actions).
  */
+
 import type fc from 'fast-check';
-import type { ClusterTarget } from '../../input/load/clusterTarget.ts';
+import { convergenceMs, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
+import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
 import { clusterOf, runOf } from './clusters.ts';
 import type { FaultConstraints } from './faultTimelines.ts';
 import { HEALING_MS } from './healing.ts';
 import type { ArbitraryRun } from './printableRun.ts';
 import type { TopologyConstraints } from './topologies.ts';
 
+/** `phasedRunOf` raises the default durations for a cluster with longer timers. */
 export interface PhaseConstraints extends Pick<FaultConstraints, 'kinds' | 'minFaults' | 'maxFaults'> {
   /** Duration of the chaos phase, in which faults begin and timed faults also end. Default: 20,000. */
   readonly chaosMs?: number;
@@ -20,8 +23,17 @@ export interface PhaseConstraints extends Pick<FaultConstraints, 'kinds' | 'minF
   readonly quietMs?: number;
 }
 
-function constraintsOf({ chaosMs = 20_000, quietMs = 130_000, ...faults }: PhaseConstraints) {
-  return { ...faults, heals: true, untilMs: chaosMs, durationMs: chaosMs + HEALING_MS + quietMs };
+const CHAOS_MS = 20_000;
+const QUIET_MS = 130_000;
+
+function constraintsOf({ chaosMs = CHAOS_MS, quietMs = QUIET_MS, ...faults }: PhaseConstraints) {
+  return {
+    ...faults,
+    atEvents: false,
+    heals: true,
+    untilMs: chaosMs,
+    durationMs: chaosMs + HEALING_MS + quietMs,
+  };
 }
 
 /** Three-phase runs of the given deployment. */
@@ -29,7 +41,13 @@ export function phasedRunOf(
   target: ClusterTarget,
   phases: PhaseConstraints = {},
 ): fc.Arbitrary<ArbitraryRun> {
-  return runOf(target, constraintsOf(phases));
+  const prepared = loadTarget(target, 'phasedRunOf');
+  const { deployment } = prepared.scenario;
+  const {
+    chaosMs = CHAOS_MS * randomFaultScale(deployment),
+    quietMs = Math.max(QUIET_MS, convergenceMs(deployment)),
+  } = phases;
+  return runOf(prepared, constraintsOf({ ...phases, chaosMs, quietMs }));
 }
 
 /** Three-phase runs of random clusters. */

@@ -22,12 +22,20 @@ export function clusterOriginOf(prepared: PreparedRun): ClusterOrigin {
   return prepared.isDeployment && isAsLoaded(prepared) ? originOfRun(prepared) : { kind: 'arbitrary' };
 }
 
+const origins = new WeakMap<PreparedRun, ClusterOrigin>();
+
+/** A run that a program has changed since it was drawn has no files that describe it. */
+export function originOfDrawnRun({ prepared }: ArbitraryRun): ClusterOrigin {
+  return origins.get(prepared) ?? { kind: 'arbitrary' };
+}
+
 /** Returns a run that fast-check prints as a YAML scenario for `sentinelsim run`. */
 export function printableRun(
   prepared: PreparedRun,
   seed: number,
   origin: ClusterOrigin,
 ): ArbitraryRun & fc.WithToStringMethod {
+  origins.set(prepared, origin);
   return {
     prepared,
     seed,
@@ -45,5 +53,6 @@ export function scenarioText({ prepared, seed }: ArbitraryRun, origin: ClusterOr
     about,
     expect: origin.expect ?? [],
     head,
+    seed,
   });
 }

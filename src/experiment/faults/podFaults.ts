@@ -2,10 +2,11 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
-import { podOfNode, podsOf } from '../../domain/deployment/pods.ts';
-import { probeFailureMs, replacementMs, rolloutMs, terminationMs } from '../../domain/deployment/podTimes.ts';
+import { podOfNode, podRepairMs, podsOf } from '../../domain/deployment/pods.ts';
+import { podActionMs, probeFailureMs, terminationMs } from '../../domain/deployment/podTimes.ts';
 import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
-import type { Action, Target } from '../../domain/scenario/scenario.ts';
+import type { Action, Scenario, Target } from '../../domain/scenario/scenario.ts';
+import { recoveryMs, selfRepairingFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { hostLossReactionUs } from '../../simulation/kubernetes/hostDisruptions.ts';
 import type { Fault } from './catalogue.ts';
 
@@ -32,20 +33,11 @@ export function rolloutTargetsOf(deployment: Deployment): Target[] {
     .map((node) => [node]);
 }
 
-function repairMs({ do: name }: Action, kubernetes: Kubernetes): number {
-  if (name === 'rollout') return rolloutMs(kubernetes);
-  if (name === 'delete-pod' || name === 'drain' || name === 'stop')
-    return terminationMs(kubernetes) + replacementMs(kubernetes);
-  return name === 'kill' || name === 'power-off'
-    ? replacementMs(kubernetes)
-    : kubernetes.timing.dnsCacheMs.max;
-}
-
 function reactionMs(action: Action, kubernetes: Kubernetes): number {
   const { dnsCacheMs } = kubernetes.timing;
   if (action.do === 'kill') return dnsCacheMs.max;
   if (action.do === 'power-off') return hostLossReactionUs(kubernetes.workloads) / 1000;
-  if (isPodAction(action.do) || action.do === 'stop') return repairMs(action, kubernetes);
+  if (isPodAction(action.do) || action.do === 'stop') return podActionMs(action, kubernetes);
   // A paused process ignores SIGTERM, so a failed liveness probe ends it only after the grace period.
   const probesMs = probeFailureMs(kubernetes);
   return probesMs === 0 ? 0 : probesMs + (action.do === 'pause' ? terminationMs(kubernetes) : dnsCacheMs.max);
@@ -61,10 +53,13 @@ export function isRepairedByKubernetes({ begin, end }: Fault): boolean {
   return end.length === 0 && begin.length > 0 && begin.every((action) => isPodAction(action.do));
 }
 
-/** How long after the end of a fault Kubernetes may still be replacing pods. 0 without pods. */
-export function podRepairMs({ begin }: Pick<Fault, 'begin'>, { kubernetes }: Deployment): number {
-  return kubernetes === undefined ? 0 : Math.max(0, ...begin.map((action) => repairMs(action, kubernetes)));
-}
-
 /** The seeds of a container crash or pod deletion. The new pod races with down-after, so one would hide the other outcome. */
 export const POD_RESTART_RUNS = 5;
+
+/** The time from the start of a fault, which lasts `forMs` unless Kubernetes repairs it, to the end of its run. */
+export function faultRunMs(fault: Fault, forMs: number, scenario: Scenario, isExtended: boolean): number {
+  const { deployment } = scenario;
+  const faultMs = isRepairedByKubernetes(fault) ? selfRepairingFaultMs(deployment, isExtended) : forMs;
+  const repairMs = 1000 * Math.ceil(podRepairMs(fault, deployment) / 1000);
+  return faultMs + repairMs + recoveryMs(scenario, isExtended ? 'extended' : 'repair', forMs);
+}

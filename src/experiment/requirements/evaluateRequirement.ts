@@ -7,6 +7,7 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { timeToSyncOf } from '../../simulation/run/builtInChecks.ts';
+import { canBreakLater, unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 
 export interface Requirement {
   /** The requirement as the user wrote it. */
@@ -90,7 +91,8 @@ export function evaluateRequirement(
 ): PropertyVerdict {
   const { expectation, percentile } = requirement;
   const { held, observed, needs } = run.expectations[index]!;
-  if ((!held && needs !== undefined) || !isDecidable(expectation, run))
+  const isCutShort = held && canBreakLater(expectation) && unfinishedPartOf(run, scenario) !== null;
+  if (isCutShort || (!held && needs !== undefined) || !isDecidable(expectation, run))
     return { violation: null, witnessed: false };
   const isOpen =
     expectation.kind === 'inSync'

@@ -1,5 +1,3 @@
-/** Simulates leader elections alone: many short ones to count the split votes, and one whose timing forces a split. */
-
 import { type Conditions, pathOf } from '../../../models/network/conditions.ts';
 import { createStream, drawBelow } from '../../../models/random.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
@@ -11,6 +9,7 @@ import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import type { Action } from '../../domain/scenario/actionSyntax.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { createCluster } from '../../simulation/run/cluster.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
@@ -18,7 +17,6 @@ import { maxOf } from '../../util/extremes.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Fault } from '../faults/catalogue.ts';
-import { longFaultMs } from '../faults/faultDurations.ts';
 import { listSingleFaults } from '../faults/faultList.ts';
 import { beginAt } from '../faults/schedule.ts';
 import { Experiment } from './experiment.ts';

@@ -1,14 +1,9 @@
-/**
- * Measures the cost of a fault (downtime, lost writes and so on), from its start until the cluster is healthy
- * again. A long fault is simulated only until the cluster reaches a steady state; the cost of the last
- * simulated seconds is then extrapolated to the rest.
- */
-
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { bitsOf } from '../../../models/random.ts';
 import { type RedisState, redisView, whyWritesRefused } from '../../../models/redis/index.ts';
 import { FAILOVER_IN_PROGRESS, O_DOWN } from '../../../models/sentinel/flags.ts';
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { podRepairMs } from '../../domain/deployment/pods.ts';
 import { STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { countFalseFailovers, failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
@@ -20,6 +15,7 @@ import {
 } from '../../domain/metrics/writeOutage.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
+import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { hasMasterFlag, hasStartingPod, isHealthy } from '../../simulation/run/clusterHealth.ts';
 import { isLoadingOrSyncing } from '../../simulation/run/clusterStartup.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
@@ -27,7 +23,7 @@ import { currentMaster, processOf, runningRedis, singleMaster } from '../../simu
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { podReactionMs, podRepairMs } from '../faults/podFaults.ts';
+import { podReactionMs } from '../faults/podFaults.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../faults/studyInjections.ts';
 import {
   awaitsKeepAliveFailure,
@@ -62,8 +58,6 @@ const LOSSY_WINDOW_US = 60 * SECOND_US;
  * masters.
  */
 const DEMOTION_WAIT_US = 16 * SECOND_US;
-/** Time for a repeated election, and for a replica to request a full resync. */
-const RECOVERY_MS = 120_000;
 /** Full resyncs that are still running after this time are assumed never to finish. */
 const MAX_RESYNC_US = 6 * 3600 * SECOND_US;
 /** The kernel drops a connection this long after the last reply from a dead peer (tcp_retries2). */
@@ -294,7 +288,9 @@ export class FaultMeasurement {
     const simulation = this.#simulation;
     const idleUs =
       this.#retriedAfterUs +
-      1000 * (RECOVERY_MS + podRepairMs(fault, simulation.cluster.scenario.deployment));
+      1000 *
+        (recoveryMs(simulation.cluster.scenario, 'resyncRequest') +
+          podRepairMs(fault, simulation.cluster.scenario.deployment));
     const latestUs = simulation.nowUs + MAX_RESYNC_US;
     let untilUs = simulation.nowUs + idleUs;
     this.#runUntil(() => {

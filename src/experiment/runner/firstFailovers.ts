@@ -4,14 +4,14 @@ import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
+import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { crash, type Fault, replicaPriority } from '../faults/catalogue.ts';
-import { longFaultMs, recoveryMs } from '../faults/faultDurations.ts';
+import { faultRunMs } from '../faults/podFaults.ts';
 import { during } from '../faults/schedule.ts';
 import { Experiment } from './experiment.ts';
 import { isResyncLooping } from './resyncLoop.ts';
@@ -85,8 +85,7 @@ function attemptFailover(
     ...priorities.flatMap((each) => during(each, -SECOND_US, downUs)),
     ...during(fault, 0, downUs),
   ].sort((a, b) => a.atUs - b.atUs);
-  const durationUs =
-    downUs + 1000 * (recoveryMs(fault, deployment, true) + resyncWaitMs(scenario, downUs / 1000));
+  const durationUs = 1000 * faultRunMs(fault, downUs / 1000, scenario, true);
   // The clients of the later runs start after this failover.
   const clients = scenario.clients.map((client) => ({ ...client, fromUs: durationUs + 1 }));
   const experiment = new Experiment(prepareScenario({ ...scenario, clients, timeline, durationUs }), seed);

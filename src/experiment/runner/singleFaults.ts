@@ -6,6 +6,7 @@ import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timing
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
+import { longFaultMs, shortFaultMs } from '../../domain/scenario/timeSpans.ts';
 import {
   configuredMastersOf,
   firstMaster,
@@ -14,8 +15,8 @@ import {
 } from '../../simulation/run/masterGroups.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { RESTART_MS } from '../faults/catalogue.ts';
-import { faultRunMs, longFaultMs, shortFaultMs } from '../faults/faultDurations.ts';
 import { listSingleFaults, type SingleFault } from '../faults/faultList.ts';
+import { faultRunMs } from '../faults/podFaults.ts';
 import { during } from '../faults/schedule.ts';
 import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
 
@@ -206,8 +207,7 @@ export function singleFaultRun(
     ...before,
     deployment: inCorner(deployment, corner),
     timeline: [...before.timeline, ...during(fault, atUs, 1000 * forMs)],
-    durationUs:
-      atUs + 1000 * (faultRunMs(fault, forMs, deployment, isExtended) + resyncWaitMs(scenario, forMs)),
+    durationUs: atUs + 1000 * faultRunMs(fault, forMs, scenario, isExtended),
   };
   return {
     prepared: { path: base.path, isDeployment: false, scenario: faulty },

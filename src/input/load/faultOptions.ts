@@ -1,21 +1,14 @@
 /** Turns `--fault` options, such as `pause @master for 8s`, into the timeline of a scenario. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { namesInUse, placementOf } from '../../domain/deployment/placement.ts';
 import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
 import { ACTION_NAMES, isActionName } from '../../domain/scenario/actionSyntax.ts';
-import { MIN_DURATION_US } from '../../domain/scenario/defaults.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
 import { FAULT_NAMES, FAULTS, isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
-import {
-  type Action,
-  actionDurationUs,
-  type ClientPlan,
-  type Scenario,
-  type TimelineEntry,
-} from '../../domain/scenario/scenario.ts';
+import type { Action, ClientPlan, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { defaultDurationUs } from '../../domain/scenario/timeSpans.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
 import {
@@ -75,9 +68,9 @@ function entryValueOf(text: string, deployment: Deployment, isOnlyFault: boolean
   const at = durationText(atUs);
   const times = { at, ...(forUs !== undefined && { for: durationText(forUs) }) };
   if (kind === 'failover')
-    return words.length > 0
-      ? reject('failover takes no target', { hint: 'write "failover"' })
-      : { ...times, failover: true };
+    return words.every((word) => word === '@master')
+      ? { ...times, failover: true }
+      : reject('the target of a failover is always @master', { hint: 'write "failover @master"' });
   const action = isFaultName(kind) ? FAULTS[kind].action : kind;
   if (!isActionName(action))
     reject(`unknown fault ${kind}`, {
@@ -146,15 +139,16 @@ export function withFaults(scenario: Scenario, faults: readonly string[]): Scena
     readFault(text, scenario, faults.length + scenario.timeline.length === 1),
   );
   const names = { deployment: scenario.deployment, clients: scenario.clients.map(({ name }) => name) };
-  const endUs = Math.max(...added.map(({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0)));
-  const recoveryUs = MIN_DURATION_US + 1000 * maxMasterSetting(scenario.deployment, 'downAfterMs');
   return {
     ...scenario,
     timeline: [
       ...scenario.timeline,
       ...added.flatMap((entry) => withRejoin(entry, [...scenario.timeline, ...added], names)),
     ].sort((a, b) => a.atUs - b.atUs),
-    durationUs: Math.max(scenario.durationUs, endUs + recoveryUs),
+    durationUs: Math.max(
+      scenario.durationUs,
+      defaultDurationUs({ ...scenario, timeline: added }, 'failoverAndRepair'),
+    ),
   };
 }
 

@@ -7,21 +7,17 @@ import { basename, dirname } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { withKubernetesTiming } from '../../domain/deployment/kubernetesTiming.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import {
-  AFTER_LAST_ENTRY_US,
-  DEFAULT_SETTLE_US,
-  DEFAULT_VALUE_BYTES,
-  MIN_DURATION_US,
-} from '../../domain/scenario/defaults.ts';
+import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
 import { readDurationUs, readNetwork } from '../../domain/scenario/networkConditions.ts';
 import { readClientNames, readClients } from '../../domain/scenario/readClients.ts';
 import { readExpectations } from '../../domain/scenario/readExpectations.ts';
-import { withConditions } from '../../domain/scenario/runConditions.ts';
-import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { bareScenarioOf, withConditions } from '../../domain/scenario/runConditions.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { outlineSchema } from '../../domain/scenario/schema.ts';
 import type { ScenarioNames } from '../../domain/scenario/targets.ts';
 import { readTimeline } from '../../domain/scenario/timelineSyntax.ts';
+import { defaultDurationUs } from '../../domain/scenario/timeSpans.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
@@ -138,22 +134,16 @@ function withOwnWorkload(deployment: Deployment, root: YamlNode, problems: Probl
   return { ...deployment, conditions };
 }
 
-function endOf(entry: TimelineEntry): number {
-  const forUs = 'forUs' in entry.verb ? entry.verb.forUs : null;
-  return entry.atUs + (forUs ?? 0);
-}
-
-/** The default duration in microseconds: 30 s past the end of the last entry, and at least one minute. */
-function defaultDuration(timeline: readonly TimelineEntry[]): number {
-  return Math.max(MIN_DURATION_US, ...timeline.map((entry) => endOf(entry) + AFTER_LAST_ENTRY_US));
-}
-
 /** The timeline and duration of a scenario. */
 export type ScenarioSchedule = Pick<Scenario, 'timeline' | 'durationUs'>;
 
+function durationUsOf(root: YamlNode, scenario: Scenario): number {
+  return readDurationUs(child(root, 'duration')) ?? defaultDurationUs(scenario);
+}
+
 function readSchedule(root: YamlNode, names: ScenarioNames): ScenarioSchedule {
   const timeline = readTimeline(child(root, 'timeline'), names);
-  return { timeline, durationUs: readDurationUs(child(root, 'duration')) ?? defaultDuration(timeline) };
+  return { timeline, durationUs: durationUsOf(root, { ...bareScenarioOf(names.deployment), timeline }) };
 }
 
 function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
@@ -161,7 +151,9 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
   const names: ScenarioNames = { deployment, clients, problems };
   const dataset = child(root, 'dataset');
   const isInline = child(root, 'topology') !== undefined;
-  return {
+  const [seed, property] = [childText(root, 'seed'), childText(root, 'property')];
+  const violationAtUs = readDurationUs(child(root, 'violationAt'));
+  const written: Scenario = {
     name,
     about: childText(root, 'about') ?? '',
     deployment,
@@ -175,9 +167,15 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
     clients: readClients(child(root, 'clients'), names).map((client) =>
       withDefaultCredentials(client, deployment, isInline),
     ),
-    ...readSchedule(root, names),
+    timeline: readTimeline(child(root, 'timeline'), names),
+    durationUs: 0,
     expect: readExpectations(child(root, 'expect'), names),
+    ...(seed && { seed: Number(seed) }),
+    ...(property && { property }),
+    ...(violationAtUs !== null && { violationAtUs }),
   };
+  const scenario = withConditions(written, deployment.conditions);
+  return hasErrors(problems) ? scenario : { ...scenario, durationUs: durationUsOf(root, scenario) };
 }
 
 /**
@@ -243,9 +241,7 @@ function readScenario(
     ? written
     : applyChanges(withOwnWorkload(written, valid!, problems), options);
   const known = problems.length;
-  const scenario = withResolvedPasswords(
-    withConditions(readSections(valid!, name, deployment, problems), deployment.conditions),
-  );
+  const scenario = withResolvedPasswords(readSections(valid!, name, deployment, problems));
   throwIfErrors(problems);
   reportExceededLimit(scenario, valid!, problems);
   throwIfErrors(problems);

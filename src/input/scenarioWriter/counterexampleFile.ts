@@ -62,6 +62,10 @@ export interface CounterexampleMetadata {
   readonly expect: readonly string[];
   /** Comment lines for the top of the file, such as the command that replays it. */
   readonly head: readonly string[];
+  readonly seed?: number;
+  /** The property that the run violates, and when. */
+  readonly property?: string;
+  readonly violatedAtMs?: number | undefined;
 }
 
 /** Converts text to a form usable in file names, such as `no-lost-write` or `failover-within-10s`. */
@@ -262,7 +266,7 @@ export function counterexampleText(
   original: Scenario,
   source: CounterexampleOrigin,
   folder: string,
-  { name, about, expect, head }: CounterexampleMetadata,
+  { name, about, expect, head, seed, property, violatedAtMs }: CounterexampleMetadata,
 ): string {
   const [scenario, origin] = withoutPasswords(original, source);
   const document = baseDocument(scenario, origin, folder);
@@ -274,6 +278,16 @@ export function counterexampleText(
   if (Object.keys(timing).length > 0) document.set('kubernetes', document.createNode(timing, { flow: true }));
   if (min === DEFAULT_SETTLE_US.min && max === DEFAULT_SETTLE_US.max) document.delete('settle');
   else document.set('settle', `${durationText(min)}..${durationText(max)}`);
+  const violationAt =
+    violatedAtMs === undefined ? undefined : durationText(1000 * Math.max(0, Math.ceil(violatedAtMs)));
+  for (const [key, value] of Object.entries({
+    seed,
+    property: property && maskKnownPasswords(property),
+    violationAt,
+  })) {
+    if (value === undefined) document.delete(key);
+    else document.set(key, value);
+  }
   document.set('duration', durationText(scenario.durationUs));
   document.set('timeline', flowItemList(document, scenario.timeline.map(entryValue)));
   document.delete('expect');

@@ -1,7 +1,7 @@
 /** The built-in checks of `sentinelsim test`. Each one is evaluated on a single run result. */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
-import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { proxyNamed } from '../../domain/deployment/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { hasLostEarlierWrites, STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
@@ -16,6 +16,7 @@ import type { RunAction, RunClient, RunDocument } from '../../domain/runResult/r
 import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
 import { CHECK_STATEMENTS } from '../../domain/scenario/checkNames.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { formatMs } from '../../util/text/format.ts';
 import { healthProblemsOf } from './clusterHealth.ts';
@@ -109,15 +110,6 @@ function collectFacts(run: CheckedRun, scenario: Scenario): RunFacts {
 
 const planOf = (client: RunClient, { clients }: Scenario) =>
   clients.find(({ name }) => name === client.name)!;
-
-/** However high down-after-milliseconds is, a longer outage is a failure. */
-const MAX_TOLERATED_OUTAGE_MS = 580_000;
-
-/** Twice down-after-milliseconds, which is enough for a failover. */
-export function toleratedOutageMs(deployment: Deployment): number {
-  const downAfterSec = Math.max(1, Math.ceil(maxMasterSetting(deployment, 'downAfterMs') / 1000));
-  return Math.min(MAX_TOLERATED_OUTAGE_MS, 2000 * downAfterSec);
-}
 
 /** An outage that still goes on at `atMs`, and by then has lasted longer than a failover takes. */
 function findOutageAt(

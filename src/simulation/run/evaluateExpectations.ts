@@ -10,6 +10,7 @@ import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { evaluateBuiltInChecks, timeToSyncOf } from './builtInChecks.ts';
 import { describeUnhealthyState } from './finalState.ts';
+import { canBreakLater, unfinishedPartOf } from './unfinishedTimeline.ts';
 
 type EvaluatedRun = Omit<RunDocument, 'expectations'>;
 type Evaluation = Omit<RunExpectation, 'expect'>;
@@ -43,13 +44,12 @@ export function evaluateExpectations(scenario: Scenario, run: EvaluatedRun): Run
 }
 
 /** What an expectation needs if it holds only because the run missed what it is about. */
-function missingEvidenceOf(
-  expectation: Expectation,
-  run: EvaluatedRun,
-  { timeline, durationUs, clients }: Scenario,
-): string | null {
+function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario: Scenario): string | null {
+  const { timeline, durationUs, clients } = scenario;
   if (timeline.length > 0 && timeline.every(({ atUs }) => atUs > durationUs))
     return 'a longer duration, because the run ends before its first action';
+  const unfinished = canBreakLater(expectation) ? unfinishedPartOf(run, scenario) : null;
+  if (unfinished !== null) return `a longer duration, because the run ends ${unfinished}`;
   if (expectation.kind === 'refused') {
     const kinds = clientsOf(run, expectation.client).flatMap(({ refused }) => Object.keys(refused));
     const meant = nearestWord(expectation.refusal, kinds);

@@ -4,7 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { replacementMs } from '../../domain/deployment/podTimes.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { bareScenarioOf } from '../../domain/scenario/runConditions.ts';
-import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
+import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { configuredMastersOf, type MasterGroup, masterGroupsOf } from './masterGroups.ts';
 
 /** The minimum time that a master stays down. */
@@ -14,11 +14,6 @@ const FAILOVER_ALLOWANCE_MS = 15_000;
 const MAX_DOWN_MS = 3_600_000;
 /** A failover counts as on time if it completes within down-after plus this margin. */
 const ON_TIME_MARGIN_MS = 5000;
-/**
- * Time simulated after the restart. An old master is demoted after ten seconds and may then need a full
- * resync.
- */
-const RECOVERY_MS = 30_000;
 /** Time for a new pod's init containers and start scripts, including their retries. */
 const START_SCRIPTS_MS = 60_000;
 
@@ -71,7 +66,7 @@ export function failoverTestPlansOf(deployment: Deployment): FailoverTestPlan[] 
       client: index === 0 ? 'app' : `app-${group.name}`,
       crashAt,
       backAt,
-      endAt: backAt + podStartMs + RECOVERY_MS + resyncWaitMs(bareScenarioOf(deployment), backAt - crashAt),
+      endAt: backAt + podStartMs + recoveryMs(bareScenarioOf(deployment), 'restart', backAt - crashAt),
       withinMs: group.downAfterMs + ON_TIME_MARGIN_MS,
     };
     crashAt = plan.endAt;

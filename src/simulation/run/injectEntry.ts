@@ -1,14 +1,40 @@
 /** Adds a timeline entry that a program passes to a running simulation. */
+
+import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
+import { isActionName } from '../../domain/scenario/actionSyntax.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
+import { isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import type { Action, Target } from '../../domain/scenario/scenario.ts';
+import { isRecord, warnIfMeantAsSeconds, warnOnce } from '../../util/parsing/options.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { formatMs } from '../../util/text/format.ts';
 import { resolveTarget } from './nodeRoles.ts';
 import type { Simulation } from './simulation.ts';
 
+/** A property test may draw zero nodes. */
+function hasNoTargets(entry: unknown): boolean {
+  if (!isRecord(entry)) return false;
+  const isEmpty = (value: unknown) => Array.isArray(value) && value.length === 0;
+  const [name = '', ...others] = Object.keys(entry).filter((key) => !['at', 'for', 'from'].includes(key));
+  if (others.length > 0 || name === 'redis-cli' || !(isActionName(name) || isFaultName(name))) return false;
+  const value = entry[name];
+  return (
+    (name !== 'command' && isEmpty(value)) ||
+    (name === 'partition' && isEmpty(entry.from)) ||
+    (Array.isArray(value) && value.some(isEmpty))
+  );
+}
+
+/** A test would otherwise go on without the set-up that it relies on. */
+export function warnOfRejectedCommands({ timeline }: Simulation): void {
+  if (timeline.entries.some(({ verb }) => 'words' in verb))
+    rejectedCommandTexts(timeline.actions()).forEach(warnOnce);
+}
+
 /**
  * The entry takes effect at its `at`, or else in the next microsecond, but not before time zero.
+ * Returns null for an empty list of targets, which does nothing.
  * @param source The function that messages name.
  */
 export function injectEntry(
@@ -16,7 +42,9 @@ export function injectEntry(
   value: unknown,
   source: string,
   clients: readonly string[] = simulation.cluster.scenario.clients.map(({ name }) => name),
-): Action {
+): Action | null {
+  if (hasNoTargets(value)) return null;
+  if (isRecord(value)) warnIfMeantAsSeconds(value.for, `${source}: for`);
   const { nowUs, cluster, timeline } = simulation;
   const isNow = (value as { at?: unknown } | null)?.at === undefined;
   const names = {

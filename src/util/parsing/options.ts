@@ -137,3 +137,11 @@ export function withLenientOptions<Value>(
       : new TypeError(mistakes.join('\n'), { cause });
   }
 }
+
+/** A bare number is milliseconds. Below `minMs`, it was surely meant as seconds. */
+export function warnIfMeantAsSeconds(duration: unknown, what: string, minMs = 100): void {
+  if (typeof duration === 'number' && Number.isInteger(duration) && duration > 0 && duration < minMs)
+    warnOnce(
+      `${what}: a bare number is milliseconds. Write '${duration}s' for seconds, or '${duration}ms' if you mean that.`,
+    );
+}

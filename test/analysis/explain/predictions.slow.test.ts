@@ -1,6 +1,7 @@
 /**
  * Checks an explanation's predictions for the time after a run against a longer simulation of the same run.
  */
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -10,9 +11,9 @@ import type { Explanation, Finding, Step } from '../../../src/analysis/explain/e
 import { parseInstance } from '../../../src/domain/runResult/eventPayloads.ts';
 import type { RunDocument, RunEvent } from '../../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
-import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { shortClusterOf, shortRunOf } from '../../support/shortRuns.ts';
 
 const LONGER_MS = 90_000;
 const LATEST_CUT_MS = 45_000;
@@ -155,9 +156,9 @@ const examples = fc
   .map(({ file, seed }) => ({ prepared: prepare(file), seed }));
 
 it.each([
-  ['any cluster', clusterOf()],
+  ['any cluster', shortClusterOf()],
   ['the examples', examples],
-  ['examples/redis-ha', runOf('examples/redis-ha')],
+  ['examples/redis-ha', shortRunOf('examples/redis-ha')],
 ])(
   '%s, truncated at any time: the predictions match a longer run',
   (_, runs) => {

@@ -2,6 +2,7 @@
  * Checks the node labels of the cluster diagram against the real state of the simulation, for random seeds
  * and times.
  */
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -17,7 +18,6 @@ import {
   sentinelViewModel,
   serverViewModel,
 } from '../../../src/commands/lab/nodeViewModels.ts';
-import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../../src/experiment/arbitraries/printableRun.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { createEndpointResolver } from '../../../src/simulation/run/addressResolution.ts';
@@ -26,6 +26,7 @@ import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { formatRoughTime } from '../../../src/util/text/format.ts';
 import { OBSTACLE_SCENARIOS, WAIT_SCENARIOS } from '../../analysis/explain/explainScenarios.ts';
 import { textFragmentsOf } from '../../analysis/explain/textFragments.ts';
+import { shortClusterOf, shortRunOf } from '../../support/shortRuns.ts';
 
 const SURPRISES = 'examples/surprises';
 
@@ -215,10 +216,10 @@ const waits = fc
   .map(({ name, seed }) => ({ prepared: WAIT_SCENARIOS[name]!(), seed }));
 
 it.each([
-  ['any cluster', clusterOf()],
+  ['any cluster', shortClusterOf()],
   ['any obstacle', obstacles],
   ['clients that wait', waits],
-  ['examples/redis-ha', runOf('examples/redis-ha')],
+  ['examples/redis-ha', shortRunOf('examples/redis-ha')],
 ])(
   '%s: every node label is true at any time',
   (_, runs) => {

@@ -1,23 +1,24 @@
 /**
  * Tests the range of generated runs, and that their timelines survive a round trip through a scenario file.
  */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { actionSchemas, isPodAction } from '../../../src/domain/scenario/actionSyntax.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
-import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
 import { phasedRunOf } from '../../../src/experiment/arbitraries/phases.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { shortClusterOf, shortRunOf } from '../../support/shortRuns.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 const minAndMax = (values: readonly number[]) => [Math.min(...values), Math.max(...values)];
 
 test('generates 1 to 3 masters with 0 to 6 replicas, 1 to 9 sentinels and up to 3 host groups', () => {
   const deployments = fc
-    .sample(clusterOf(), { numRuns: 600, seed: 1 })
+    .sample(shortClusterOf(), { numRuns: 600, seed: 1 })
     .map(({ prepared }) => prepared.scenario.deployment);
   const masters = deployments.map(
     ({ redis }) => redis.filter(({ config }) => config.replicaof === null).length,
@@ -30,7 +31,7 @@ test('generates 1 to 3 masters with 0 to 6 replicas, 1 to 9 sentinels and up to 
 
 test('generates every timeline action, targeting nodes, host groups and roles', () => {
   const timelines = fc
-    .sample(clusterOf(), { numRuns: 1500, seed: 1 })
+    .sample(shortClusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
   // `redis-cli` actions are generated as `command` actions instead, and the deployment has no pods.
   const actionNames = Object.keys(actionSchemas()).filter(
@@ -66,7 +67,9 @@ test.each(FAULT_KINDS)(
 
 test('the same seed generates the same runs, and phased runs end with a quiet period', () => {
   const [one, two] = [1, 1].map((seed) =>
-    fc.sample(runOf(deployment), { numRuns: 5, seed }).map((run) => ({ ...run.prepared, seed: run.seed })),
+    fc
+      .sample(shortRunOf(deployment), { numRuns: 5, seed })
+      .map((run) => ({ ...run.prepared, seed: run.seed })),
   );
   expect(one).toEqual(two);
   for (const { prepared } of fc.sample(phasedRunOf(deployment, { chaosMs: 10_000, quietMs: 60_000 }), 100)) {

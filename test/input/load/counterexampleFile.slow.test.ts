@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
-import { clusterOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import {
@@ -12,6 +11,7 @@ import {
   counterexampleText,
   slug,
 } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { shortClusterOf } from '../../support/shortRuns.ts';
 
 const METADATA = {
   name: 'found',
@@ -37,7 +37,7 @@ function comparableParts({ deployment, ...scenario }: Scenario) {
 
 it('a generated cluster (1 to 3 masters, 0 to 6 replicas, 1 to 9 Sentinels) round-trips through its file', () => {
   fc.assert(
-    fc.property(clusterOf(), ({ prepared: { scenario } }) => {
+    fc.property(shortClusterOf(), ({ prepared: { scenario } }) => {
       const read = parseScenario(textOf(scenario, { kind: 'arbitrary' }), 'found.yaml');
       const timeline = [...scenario.timeline].sort((a, b) => a.atUs - b.atUs);
       expect(comparableParts(read)).toEqual(comparableParts({ ...scenario, timeline }));

@@ -2,6 +2,7 @@
  * Checks that random streams are independent: later actions and additional nodes do not change other random
  * values.
  */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ClientSpec } from '../../../models/client/state.ts';
@@ -9,11 +10,11 @@ import { pathOf } from '../../../models/network/conditions.ts';
 import type { RedisState } from '../../../models/redis/index.ts';
 import type { SentinelState } from '../../../models/sentinel/index.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
-import { clusterOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 import { startDataNodes, startSentinels } from '../../../src/simulation/run/clusterStartup.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
+import { shortClusterOf } from '../../support/shortRuns.ts';
 
 const DURATION_MS = 20_000;
 const lossyNetwork = { latencyUs: 1000, jitterUs: 1000, lossPerMillion: 20_000, overrides: [] };
@@ -34,7 +35,7 @@ function documentAt(scenario: Scenario, seed: number, untilUs: number): string {
 }
 
 /** Generates random runs, each with one extra timeline entry. */
-const runsWithExtraEntry = clusterOf({ durationMs: DURATION_MS, untilMs: DURATION_MS }).chain(
+const runsWithExtraEntry = shortClusterOf({ durationMs: DURATION_MS, untilMs: DURATION_MS }).chain(
   ({ prepared, seed }) => {
     const { scenario } = prepared;
     const another = faultsAround(scenario.deployment, { untilMs: DURATION_MS, maxFaults: 1 });
@@ -119,7 +120,7 @@ test.each(Object.entries(addExtra))(
   'any cluster with an extra %s: the random values of the others are unchanged',
   (_, add) => {
     fc.assert(
-      fc.property(clusterOf({ sentinels: { min: 1, max: 5 } }), ({ prepared: { scenario }, seed }) => {
+      fc.property(shortClusterOf({ sentinels: { min: 1, max: 5 } }), ({ prepared: { scenario }, seed }) => {
         const values = randomValuesOf(add(scenario), seed);
         for (const [owner, expected] of randomValuesOf(scenario, seed))
           expect([owner, values.get(owner)]).toEqual([owner, expected]);
@@ -131,7 +132,7 @@ test.each(Object.entries(addExtra))(
 
 test('any cluster with an extra client: the run is unchanged until that client starts', () => {
   fc.assert(
-    fc.property(clusterOf({ durationMs: DURATION_MS }), ({ prepared: { scenario }, seed }) => {
+    fc.property(shortClusterOf({ durationMs: DURATION_MS }), ({ prepared: { scenario }, seed }) => {
       const fromUs = 10_000_000;
       const late = { ...scenario.clients[0]!, name: 'another', fromUs };
       const lossy = { ...scenario, network: lossyNetwork };

@@ -4,6 +4,7 @@ import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
 import { formatExactMs, formatList, formatMs } from '../../../util/text/format.ts';
 import {
+  afterRestartMs,
   beginAtMs,
   crashAndRestart,
   crashesText,
@@ -17,7 +18,6 @@ import {
   type Outage,
   quickRestart,
   quickRestartText,
-  RECOVERY_MS,
   restartsText,
   withoutEarlyStop,
 } from './outage.ts';
@@ -31,7 +31,7 @@ const RESYNC_MS = 10_000;
 
 export const INITIAL_MASTER_OUTAGES = {
   'master-does-not-start': {
-    schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
+    schedule: ({ deployment }) => ({ timeline: [], lastsMs: afterRestartMs(deployment) }),
     cost: (run, { master }) => downtimeCost(run, `${master} does not start`),
   },
   reboot: {
@@ -56,11 +56,11 @@ export const INITIAL_MASTER_OUTAGES = {
   },
   'late-replicas': {
     involvesFailover: true,
-    schedule({ master, servers, downAfterMs }) {
+    schedule({ deployment, master, servers, downAfterMs }) {
       const replicas = servers.filter((server) => server !== master);
       const backMs = downAfterMs + ATTEMPT_MS;
       const timeline = [...beginAtMs(faults.crash([master]), 0), ...crashAndRestart(replicas, 0, backMs)];
-      return { timeline, lastsMs: backMs + RECOVERY_MS, outageStartMs: 0 };
+      return { timeline, lastsMs: backMs + afterRestartMs(deployment), outageStartMs: 0 };
     },
     cost(run, { master, servers, downAfterMs, deployment }) {
       const replicas = servers.filter((server) => server !== master);
@@ -84,7 +84,7 @@ export const INITIAL_MASTER_OUTAGES = {
       if (unsynced.length === 0) return null;
       const description = `${formatList(unsynced)} ${unsynced.length === 1 ? 'has' : 'have'} still not synced`;
       return {
-        text: `${crashesText(nodes, deployment)} and ${restartsText(nodes, downMs, deployment)}: ${formatExactMs(RECOVERY_MS)} later ${description} with the new master`,
+        text: `${crashesText(nodes, deployment)} and ${restartsText(nodes, downMs, deployment)}: ${formatExactMs(afterRestartMs(deployment))} later ${description} with the new master`,
       };
     },
   },

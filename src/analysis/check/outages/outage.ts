@@ -8,7 +8,9 @@ import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.t
 import { gapsEndingAfter, gapsOfAll, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import { podActionText } from '../../../domain/runResult/actions/podActionText.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import type { ClientPlan, LibraryPlan, TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import { recoveryMs } from '../../../domain/scenario/timeSpans.ts';
 import { containerCrash, crash, type Fault, RESTART_MS } from '../../../experiment/faults/catalogue.ts';
 import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
 import type { OutageCost } from '../../../input/lint/findingFault.ts';
@@ -83,7 +85,8 @@ export const crashAndRestart = (target: readonly string[], atMs: number, afterMs
   duringMs(crash(target), atMs, afterMs);
 
 /** How long a run continues after a node has returned, to observe the effects. */
-export const RECOVERY_MS = 30_000;
+export const afterRestartMs = (deployment: Deployment): number =>
+  recoveryMs(bareScenarioOf(deployment), 'restart');
 
 /** A crash from which the nodes return at once: by Docker's restart policy, or by the kubelet. */
 export const quickRestart = (
@@ -113,9 +116,9 @@ export const hostText = (node: string, { kubernetes }: Deployment) =>
 
 export const wholeSecondsText = (ms: number) => `${Math.floor(ms / 1000)} s`;
 
-export function crashSchedule({ nodes, master, downMs }: FaultContext): FaultSchedule {
+export function crashSchedule({ deployment, nodes, master, downMs }: FaultContext): FaultSchedule {
   const timeline = crashAndRestart(nodes, 0, downMs);
-  const lastsMs = downMs + RECOVERY_MS;
+  const lastsMs = downMs + afterRestartMs(deployment);
   return nodes.includes(master) ? { timeline, lastsMs, outageStartMs: 0 } : { timeline, lastsMs };
 }
 

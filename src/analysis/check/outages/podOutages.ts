@@ -6,9 +6,9 @@ import { withOldAddress } from '../../../domain/deployment/timingCorners.ts';
 import { hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import { faultRunMs } from '../../../experiment/faults/faultDurations.ts';
-import { POD_RESTART_RUNS } from '../../../experiment/faults/podFaults.ts';
+import { faultRunMs, POD_RESTART_RUNS } from '../../../experiment/faults/podFaults.ts';
 import { ADVISED_MIN_READY_MS } from '../../../input/lint/rules/rollingUpdateTooFast.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import {
@@ -115,7 +115,10 @@ function podRestart(
     endsWhenHealthy: true,
     schedule: ({ master, deployment }) => {
       const fault = faultOn([master]);
-      return { timeline: beginAtMs(fault, 0), lastsMs: faultRunMs(fault, 0, deployment, true) };
+      return {
+        timeline: beginAtMs(fault, 0),
+        lastsMs: faultRunMs(fault, 0, bareScenarioOf(deployment), true),
+      };
     },
     cost: (run, { master }) =>
       hasLostEarlierWrites(run.clients, 0) ? lostWritesCost(run, describe(master)) : null,
@@ -191,7 +194,10 @@ export const POD_OUTAGES = {
     remedy: withPatientRollout,
     schedule: ({ master, deployment }) => {
       const fault = faults.rollingUpdate([master]);
-      return { timeline: beginAtMs(fault, 0), lastsMs: faultRunMs(fault, 0, deployment, true) };
+      return {
+        timeline: beginAtMs(fault, 0),
+        lastsMs: faultRunMs(fault, 0, bareScenarioOf(deployment), true),
+      };
     },
     cost: (run) => downtimeCost(run, 'a rolling update'),
   },

@@ -1,14 +1,13 @@
-/** Outages after a failover. They expose settings and state that only the initial master has. */
-
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
+import { podRepairMs } from '../../../domain/deployment/pods.ts';
 import { EARLY_WRITES_FROM_US, hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import { podRepairMs } from '../../../experiment/faults/podFaults.ts';
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import {
+  afterRestartMs,
   beginAtMs,
   crashAndRestart,
   crashesText,
@@ -21,7 +20,6 @@ import {
   type Outage,
   quickRestart,
   quickRestartText,
-  RECOVERY_MS,
 } from './outage.ts';
 
 /** Time by which a planned failover has completed. */
@@ -67,7 +65,7 @@ export const POST_FAILOVER_OUTAGES = {
         ...beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0),
         ...quickRestart(['@master'], FAILOVER_DONE_MS, deployment),
       ],
-      lastsMs: FAILOVER_DONE_MS + 2 * RECOVERY_MS,
+      lastsMs: FAILOVER_DONE_MS + 2 * afterRestartMs(deployment),
       outageStartMs: FAILOVER_DONE_MS,
     }),
     cost: (run) => {
@@ -102,7 +100,7 @@ export const POST_FAILOVER_OUTAGES = {
       ...(context.deployment.kubernetes !== undefined && {
         client: { fromUs: 1000 * FAILOVER_DONE_MS + EARLY_WRITES_FROM_US },
         // The restart can cause another failover, and losses are counted only once a single master is left.
-        lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
+        lastsMs: FAILOVER_DONE_MS + afterRestartMs(context.deployment),
       }),
     }),
     cost: (run, context) =>
@@ -134,13 +132,13 @@ export const POST_FAILOVER_OUTAGES = {
   },
   'new-master-crashes': {
     involvesFailover: true,
-    schedule: ({ master, nextMaster, downMs }) => ({
+    schedule: ({ deployment, master, nextMaster, downMs }) => ({
       timeline: [
         ...beginAtMs(faults.crash([master]), 0),
         ...beginAtMs(faults.crash([nextMaster]), downMs),
         ...endAtMs(faults.crash([master]), downMs + LATER_MS),
       ],
-      lastsMs: downMs + LATER_MS + 2 * RECOVERY_MS,
+      lastsMs: downMs + LATER_MS + 2 * afterRestartMs(deployment),
     }),
     cost(run, context) {
       const { master, nextMaster, downMs } = context;
@@ -184,7 +182,9 @@ export const POST_FAILOVER_OUTAGES = {
         ...crashAndRestart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, faults.RESTART_MS),
       ],
       lastsMs:
-        FAILOVER_DONE_MS + RECOVERY_MS + podRepairMs(faults.crash(context.servers), context.deployment),
+        FAILOVER_DONE_MS +
+        afterRestartMs(context.deployment) +
+        podRepairMs(faults.crash(context.servers), context.deployment),
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
@@ -199,7 +199,7 @@ export const POST_FAILOVER_OUTAGES = {
       const addresses = new Map([...deployment.addresses].filter(([name]) => !nodes.includes(name)));
       return { ...deployment, addresses };
     },
-    schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
+    schedule: ({ deployment }) => ({ timeline: [], lastsMs: afterRestartMs(deployment) }),
     cost: (run, { nodes }) => {
       const cost = downtimeCost(run, `${formatList(nodes)} restarts with another IP`);
       return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
@@ -240,7 +240,7 @@ export const POST_FAILOVER_OUTAGES = {
         ...failoverIfNeeded(context),
         ...quickRestart(context.nodes, FAILOVER_DONE_MS, context.deployment),
       ],
-      lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
+      lastsMs: FAILOVER_DONE_MS + afterRestartMs(context.deployment),
     }),
     cost: (run, context) =>
       run.events.some(({ event, node }) => event === 'fatal-config' && context.nodes.includes(node))
@@ -254,7 +254,7 @@ export const POST_FAILOVER_OUTAGES = {
         ...failoverIfNeeded(context),
         ...quickRestart(context.nodes, FAILOVER_DONE_MS, context.deployment),
       ],
-      lastsMs: FAILOVER_DONE_MS + faults.RESTART_MS + RECOVERY_MS,
+      lastsMs: FAILOVER_DONE_MS + faults.RESTART_MS + afterRestartMs(context.deployment),
       outageStartMs: FAILOVER_DONE_MS,
       client: { fromUs: 1000 * (FAILOVER_DONE_MS + faults.RESTART_MS) },
     }),

@@ -97,6 +97,7 @@ export function searchJson(
     ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
     ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
+    reached: search.reached,
     replication: {
       partialResyncs: search.figures.partialResyncs,
       fullResyncs: search.figures.fullResyncs,
@@ -159,6 +160,13 @@ export function searchJunit(
         ? { name, status: 'failed', message, details: '' }
         : { name, status: 'skipped', message },
   );
+  if (search.areFaultsTooShort)
+    cases.push({
+      name: 'a fault of the master is detected',
+      status: 'failed',
+      message: inconclusiveText(search),
+      details: '',
+    });
   return junitXml('sentinelsim test', target, [...cases, ...warnings]);
 }
 

@@ -38,8 +38,10 @@ interface ReportParts {
 }
 
 /** Names a check that no run exercised, and says what would. */
-export function inconclusiveText({ findings, runs }: SearchSummary): string {
+export function inconclusiveText({ findings, runs, areFaultsTooShort }: SearchSummary): string {
   const untested = findings.flatMap(({ check, verdict }) => (verdict === 'not tested' ? check : []));
+  if (areFaultsTooShort && !untested.some(isRequested))
+    return `In ${pluralize(runs, 'run')}, no fault of the master outlasted down-after-milliseconds, so no failover was tested. Add --runs or other --faults, or remove the scenario's duration.`;
   const [first, ...others] = untested.some(isRequested) ? untested.filter(isRequested) : untested;
   if (first === undefined) return 'Nothing was checked.';
   const more = others.length === 0 ? '' : ` ${pluralize(others.length, 'other check')} went unexercised too.`;
@@ -121,6 +123,12 @@ export function assembleReport(
       LABEL_WIDTH,
     ),
     ...notes,
+    ...(isVerbose
+      ? labelledRow(
+          'Reached',
+          Object.entries(search.reached).map(([name, runs]) => `${name} ${formatNumber(runs)}`),
+        )
+      : []),
     ...(isVerbose ? labelledText('Speed', speedText(search)) : []),
     ...footerOf(search, plan, [shellCommand(advice?.fixFlags ? next : (failed[0]?.explainArgs ?? next))]),
   ];

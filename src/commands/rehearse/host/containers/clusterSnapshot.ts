@@ -1,6 +1,8 @@
 /** A snapshot of the cluster's state, against which the statements in a runbook are checked. */
+
 import { type RedisState, redisView } from '../../../../../models/redis/index.ts';
 import { maxMasterSetting } from '../../../../domain/deployment/deployment.ts';
+import { recoveryMs } from '../../../../domain/scenario/timeSpans.ts';
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { currentMaster, processOf } from '../../../../simulation/run/nodeRoles.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
@@ -63,16 +65,12 @@ export function clusterSnapshotOf({ simulation, nowMs }: DockerRuntime): Cluster
   return snapshotOf(simulation.cluster, nowMs);
 }
 
-/** Time for an election, a promotion and a full resync of a small data set. */
-const RECOVERY_MS = 45_000;
 const CHECK_INTERVAL_MS = 5_000;
 
 /** Returns the state that the cluster reaches if it is left alone. The simulation itself does not advance. */
 export function eventualSnapshotOf({ simulation, deployment, nowMs }: DockerRuntime): ClusterSnapshot {
   const world = simulation.cluster.world.fork();
-  // A split vote is repeated after twice the failover timeout.
-  const retryMs = 2 * maxMasterSetting(deployment, 'failoverTimeoutMs');
-  const forMs = Math.min(maxMasterSetting(deployment, 'downAfterMs') + retryMs + RECOVERY_MS, 600_000);
+  const forMs = recoveryMs(simulation.cluster.scenario, 'secondAttempt');
   const cluster = { ...simulation.cluster, world };
   const first = mastersIn(cluster);
   for (let passedMs = CHECK_INTERVAL_MS; ; passedMs += CHECK_INTERVAL_MS) {

@@ -1,0 +1,17 @@
+import type { RunAction } from '../runDocument.ts';
+
+/** A run result has an error reply as plain text, so only its code tells it from a value. */
+const ERROR_REPLY =
+  /^(ERR|NO[A-Z]{4,}|WRONG[A-Z]+|READONLY|INPROG|LOADING|MISCONF|MASTERDOWN|OOM|BUSY[A-Z]*|DENIED|EXECABORT) /;
+
+/** One sentence for each command that got an error. It leaves out the arguments, which may hold a password. */
+export function rejectedCommandTexts(actions: readonly RunAction[]): string[] {
+  return actions.flatMap(({ args: [node, name, subcommand], reply }) => {
+    if (typeof reply !== 'string' || !ERROR_REPLY.test(reply)) return [];
+    const command =
+      /^(CONFIG|SENTINEL|CLIENT|DEBUG|ACL)$/i.test(String(name)) && subcommand
+        ? `${name} ${subcommand}`
+        : name;
+    return `${node} rejected the command ${command}: ${reply.replace(/(, with args beginning|(?<=modifier) ').*/s, '')}`;
+  });
+}

@@ -1,0 +1,124 @@
+import { type Deployment, maxMasterSetting } from '../deployment/deployment.ts';
+import { podRepairMs } from '../deployment/pods.ts';
+import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
+import { resyncWaitMs } from './snapshotCosts.ts';
+
+/** Time for an election, and for all replicas to switch to the new master. */
+const FAILOVER_MARGIN_MS = 20_000;
+const MAX_FAULT_MS = 600_000;
+const SHORT_STEPS = 6;
+const MIN_RUN_MS = 60_000;
+
+const downAfterMs = (deployment: Deployment): number => maxMasterSetting(deployment, 'downAfterMs');
+const failoverTimeoutMs = (deployment: Deployment): number =>
+  maxMasterSetting(deployment, 'failoverTimeoutMs');
+
+/** From a fault of the master to the end of a failover whose first election succeeds. */
+export function promptFailoverMs(deployment: Deployment): number {
+  return downAfterMs(deployment) + 5000;
+}
+
+/** However high down-after-milliseconds is, a longer outage is a failure. */
+const MAX_TOLERATED_OUTAGE_MS = 580_000;
+
+/** Twice down-after-milliseconds, which is enough for a failover. */
+export function toleratedOutageMs(deployment: Deployment): number {
+  const downAfterSec = Math.max(1, Math.ceil(maxMasterSetting(deployment, 'downAfterMs') / 1000));
+  return Math.min(MAX_TOLERATED_OUTAGE_MS, 2000 * downAfterSec);
+}
+
+/** Sentinel's delay before a second failover attempt. */
+export function retryMs(deployment: Deployment): number {
+  return Math.min(MAX_FAULT_MS, 2 * maxMasterSetting(deployment, 'failoverTimeoutMs'));
+}
+
+/** Long enough for a failover; if `isExtended`, for a second attempt too. */
+export function longFaultMs(deployment: Deployment, isExtended: boolean): number {
+  const extraMs = isExtended ? retryMs(deployment) : 0;
+  return Math.min(MAX_FAULT_MS, toleratedOutageMs(deployment) + FAILOVER_MARGIN_MS + extraMs);
+}
+
+/** What Kubernetes repairs by itself has no duration, but may need this time for a failover. */
+export function selfRepairingFaultMs(deployment: Deployment, isExtended: boolean): number {
+  const extraMs = isExtended ? retryMs(deployment) : 0;
+  return Math.min(MAX_FAULT_MS, maxMasterSetting(deployment, 'downAfterMs') + extraMs);
+}
+
+/** Step 1 to 6 of evenly spaced durations, up to twice down-after-milliseconds. */
+export function shortFaultMs(deployment: Deployment, step: number): number {
+  return 1000 * Math.max(1, Math.round((toleratedOutageMs(deployment) * step) / SHORT_STEPS / 1000));
+}
+
+/** The longest random fault, and the time in which such faults begin, before {@link randomFaultScale} applies. */
+export const RANDOM_FAULT_MS = 25_000;
+export const RANDOM_WINDOW_MS = 30_000;
+
+/** The factor with which more than half of the random faults outlast down-after-milliseconds. */
+export function randomFaultScale(deployment: Deployment): number {
+  return Math.ceil((toleratedOutageMs(deployment) + 5000) / RANDOM_FAULT_MS);
+}
+
+/** Covers TILT, the delays before roles are corrected, link timeouts and three failover attempts with all their waits. */
+export function convergenceMs(deployment: Deployment): number {
+  return 90_000 + 2 * downAfterMs(deployment) + 10 * failoverTimeoutMs(deployment);
+}
+
+/** How long an empty cluster gets, by what is awaited. */
+const WAITS_MS = {
+  /** A returning node is reconfigured after ten seconds, and then resyncs. */
+  restart: () => 30_000,
+  /** The last action of a timeline may be a restart, or cause a failover. */
+  timeline: (deployment) => Math.max(30_000, downAfterMs(deployment) + FAILOVER_MARGIN_MS),
+  /** After a fault has ended, Sentinels may also be in TILT for 30 s. */
+  repair: () => 60_000,
+  failoverAndRepair: (deployment) => downAfterMs(deployment) + 60_000,
+  secondAttempt: (deployment) =>
+    Math.min(MAX_FAULT_MS, downAfterMs(deployment) + retryMs(deployment) + 45_000),
+  thirdAttempt: (deployment) => downAfterMs(deployment) + 5 * failoverTimeoutMs(deployment) + 120_000,
+  /** A replica notices a dead link only after repl-timeout, and a full resync may fail once. */
+  resyncRequest: () => 120_000,
+  /** Before a cluster is reported as not recovering. */
+  extended: (deployment) => Math.max(300_000, retryMs(deployment) + 60_000),
+} satisfies Record<string, (deployment: Deployment) => number>;
+
+export type Recovery = keyof typeof WAITS_MS;
+
+/** The wait for recovery after a fault of `faultMs`, including the time to resync the data. */
+export function recoveryMs(scenario: Scenario, awaited: Recovery, faultMs = 0): number {
+  return WAITS_MS[awaited](scenario.deployment) + resyncWaitMs(scenario, faultMs);
+}
+
+/** How long a command blocks its server. */
+export function sleepMs(words: readonly unknown[]): number {
+  return 1000 * Number(/^debug sleep (\d*\.?\d+)$/i.exec(words.join(' '))?.[1] ?? 0);
+}
+
+export function entryEndUs({ atUs, verb }: TimelineEntry): number {
+  return (
+    atUs + (verb.do === 'command' ? Math.round(1000 * sleepMs(verb.words)) : (actionDurationUs(verb) ?? 0))
+  );
+}
+
+/** Until the actions, rolling updates and hooks have ended, and the cluster has had time to recover. */
+export function defaultDurationUs(scenario: Scenario, awaited: Recovery = 'timeline'): number {
+  const endsUs = scenario.timeline.map(
+    (entry) =>
+      entryEndUs(entry) +
+      1_000_000 * Math.ceil(podRepairMs({ begin: [entry.verb] }, scenario.deployment) / 1000),
+  );
+  if (endsUs.length === 0) return 1000 * MIN_RUN_MS;
+  const endUs = Math.max(0, ...endsUs);
+  return Math.max(1000 * MIN_RUN_MS, endUs + 1000 * recoveryMs(scenario, awaited, endUs / 1000));
+}
+
+/** Long enough for the `convergence` property, unless that takes over ten minutes. */
+export function convergenceDurationUs(scenario: Scenario): number {
+  const { timeline, deployment } = scenario;
+  const lastMs = Math.ceil(Math.max(0, ...timeline.map(entryEndUs)) / 1000);
+  const limitMs = Math.max(MAX_FAULT_MS - lastMs, WAITS_MS.extended(deployment));
+  const repairMs = podRepairMs({ begin: timeline.map(({ verb }) => verb) }, deployment);
+  return (
+    1000 *
+    (lastMs + repairMs + resyncWaitMs(scenario, lastMs) + Math.min(limitMs, convergenceMs(deployment) + 1000))
+  );
+}

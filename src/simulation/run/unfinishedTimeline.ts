@@ -1,0 +1,39 @@
+import { unreachableSince } from '../../domain/metrics/outageStart.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
+import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
+import { isReplacingPods } from '../kubernetes/podReplacement.ts';
+
+type Run = Pick<RunDocument, 'actions' | 'events' | 'final'>;
+
+function isFailoverDue(run: Run, { deployment, durationUs }: Scenario): boolean {
+  const endAt = durationUs / 1000;
+  const recentAt = endAt - promptFailoverMs(deployment);
+  return (
+    run.actions.some(({ t }) => t > recentAt) &&
+    run.final.some(
+      (view) =>
+        'configEpoch' in view &&
+        view.master !== null &&
+        (unreachableSince(run, view.master, view.node, endAt) ?? recentAt) > recentAt,
+    )
+  );
+}
+
+/** Completes "the run ends …". Null if the run is not cut short. */
+export function unfinishedPartOf(run: Run, scenario: Scenario): string | null {
+  const { timeline, durationUs } = scenario;
+  if (timeline.length === 0) return null;
+  if (timeline.some(({ atUs }) => atUs > durationUs)) return 'before its last action';
+  if (timeline.some((entry) => entryEndUs(entry) > durationUs)) return 'before its last fault does';
+  if (isReplacingPods(run, scenario)) return 'while pods are still being replaced';
+  return isFailoverDue(run, scenario) ? 'before the Sentinels can replace the master' : null;
+}
+
+/** False for an expectation that stays true once it holds. */
+export function canBreakLater(expectation: Expectation): boolean {
+  if ('happens' in expectation) return !expectation.happens;
+  if (expectation.kind === 'elapsed') return false;
+  if ('atMostUs' in expectation) return expectation.atMostUs !== null;
+  return expectation.kind === 'keys' || !('atMost' in expectation) || expectation.atMost !== null;
+}

@@ -1,0 +1,88 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { assertProperty, catalogue, checkRun, defineProperty, runOf } from '../../properties/index.ts';
+import { SITUATIONS } from '../../src/domain/metrics/situations.ts';
+import { defineCluster, prepare, simulate } from '../../src/index.ts';
+import { runCli } from '../support/cli.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
+
+const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s' });
+const quorum = defineProperty({
+  name: 'quorum',
+  check: ({ on, assert }) => on('+odown', ({ reports }) => assert(reports >= 2)),
+});
+
+test('fails without evidence, and rejects an unknown situation', () => {
+  const quiet = runOf(cluster, { maxFaults: 0 });
+  expect(() => assertProperty(quorum, quiet, { numRuns: 2, mustReach: ['tilt'] })).toThrow(
+    /quorum was never exercised.*No run reached tilt/,
+  );
+  expect(() => assertProperty(quorum, quiet, { mustReach: ['split-vot'] })).toThrow('split-vote');
+  expect(() => assertProperty([], quiet)).toThrow(TypeError);
+});
+
+test('the catalogue holds under faults at events', () => {
+  const properties = catalogue.filter(({ holds }) => holds);
+  for (const { prepared, seed } of fc.sample(runOf(cluster, { minFaults: 2 }), { seed: 1, numRuns: 30 }))
+    expect(
+      checkRun(prepared, seed, properties).judgements.flatMap(({ verdict }) => verdict.violation ?? []),
+    ).toEqual([]);
+});
+
+test('pauses outlast a down-after of 30 s, and the counts are returned', () => {
+  const runs = runOf(defineCluster({ downAfter: '30s' }), { kinds: ['pause'], minFaults: 2 });
+  const evidence = assertProperty([quorum], runs, { seed: 1, numRuns: 10, mustReach: ['second-election'] });
+  expect(evidence).toMatchObject({ runs: 10, exercised: { quorum: evidence.reached.odown } });
+});
+
+test('a leader crashes in the millisecond of its election', () => {
+  const runs = fc.sample(runOf(cluster, { kinds: ['kill'], minFaults: 2, maxFaults: 2 }), {
+    seed: 1,
+    numRuns: 20,
+  });
+  const hits = ({ failovers, actions }) =>
+    failovers.some(
+      ({ leader, electedAt }) =>
+        electedAt !== null &&
+        actions.some(({ t, args }) => args[0] === leader && Math.abs(t - electedAt) < 1),
+    );
+  expect(runs.some(({ prepared, seed }) => hits(simulate(prepared, seed).document))).toBe(true);
+});
+
+test('a counterexample is shrunk and saved, and run replays its violation without options', async () => {
+  const out = temporaryFolder();
+  const property = catalogue.find(({ name }) => name === 'no-lost-write');
+  const file = join(out, 'counterexample-no-lost-write.yaml');
+  expect(() => assertProperty(property, runOf(cluster, { kinds: ['isolate'] }), { seed: 1, out })).toThrow(
+    `lab ${file}`,
+  );
+  const { seed, timeline, violationAtUs } = prepare(file).scenario;
+  expect(timeline.length).toBeLessThanOrEqual(2);
+  expect(violationAtUs).toBeGreaterThan(timeline[0].atUs);
+  const replay = async (...args) => JSON.parse((await runCli(['run', file, '--json', ...args])).out);
+  expect(await replay()).toMatchObject({
+    seed,
+    verdict: 'FAIL',
+    expectations: [{ expect: 'no-lost-write' }],
+  });
+  expect((await replay('--seed', '1')).seed).toBe(1);
+});
+
+test('a search whose faults all end before SDOWN is inconclusive', async () => {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'short.yaml'), 'deployment: example:basic\nduration: 4s\n');
+  const { status, out } = await runCli(
+    ['test', 'short.yaml', '--faults', 'pause', '--runs', '8', '--workers', '1'],
+    { cwd },
+  );
+  expect(out).toMatch(/^INCONCLUSIVE .*no fault of the master outlasted/);
+  expect(status).toBe(1);
+});
+
+test('the manual has the shares of every situation', () => {
+  const page = readFileSync('docs/reference/properties.md', 'utf8');
+  for (const [name, { meaning }] of Object.entries(SITUATIONS))
+    expect(page).toContain(`| \`${name}\` | ${meaning} |`);
+});
