@@ -122,7 +122,7 @@ test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot
   // Double failures that include the master do not count towards the row's figures.
   expect(master.summary.runs).toBeLessThan(master.failures.length);
   expect(master.summary).toMatchObject({ replaced: master.summary.runs, stuck: master.summary.runs });
-  expect(change!.text).toBe('Set the same masterauth on all servers');
+  expect(change!.text).toBe("Set masterauth to the servers' password on r1");
 });
 
 test('ioredis with default options: a paused master is fatal, and a lost quorum stays fatal', async () => {
