@@ -3,6 +3,7 @@
  * `check` and the whole test. What fails there joins those runs: it pulls in another repair, or rejects its cause.
  */
 
+import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
@@ -30,7 +31,7 @@ interface Probe extends Symptom {
 }
 
 /** A check is given up once this many of its runs have failed with repairs that seemed to work. */
-const MAX_PROBES_PER_CHECK = 4;
+const MAX_PROBES_PER_CHECK = 5;
 const REPEATS = 20;
 
 const isError = ({ severity }: LintFinding): boolean => severity === 'error';
@@ -96,8 +97,15 @@ class RepairSearch {
     const { table, reverts, planOf } = selector;
     const plain = table.filter(({ isTradeOff }) => !isTradeOff);
     const all = [...table, ...reverts];
+    const onlySets = (candidate: RepairCandidate) =>
+      planOf(candidate)?.operations.every((operation) => operation.do === 'set') ?? true;
+    // A timeout that a warning names is a likelier cause, and a smaller edit, than the layout of the project.
+    const warned = (this.#goal.repairs === 'failures' ? this.#reference.findings() : [])
+      .flatMap(({ severity, repairs }) => (severity === 'warning' ? repairs : []))
+      .filter(({ isTradeOff, needs }) => isTradeOff && needs.length === 0);
     const additions = [
-      plain.filter((each) => planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true),
+      plain.filter(onlySets),
+      [...plain.filter(onlySets), ...warned],
       plain,
       ...(this.#probes.some(({ run }) => run === undefined) ? plain.map((each) => [each]) : []),
       ...(this.#goal.repairs === 'failures' && this.#probes.some(({ run }) => run !== undefined)
@@ -165,6 +173,8 @@ class RepairSearch {
 
   /** Whether the check had passed. A step that does not repair failures must not reveal any either. */
   async #isRegression(check: string): Promise<boolean> {
+    const first = await this.#trials.test(this.#reference, true);
+    if (first !== null && failedChecksOf(first).includes(check)) return false;
     const before = await this.#trials.test(this.#reference);
     return (
       before !== null &&
@@ -253,8 +263,12 @@ class RepairSearch {
 function startRepairsOf(selector: RepairSelector): Promise<Selection> {
   const hasErrors = startErrorsOf(selector.base).length > 0;
   const all = hasErrors ? selector.withRepairsOf([], isStartError) : [];
+  const starts = startErrorsOf(selector.revisionOf(all)).length === 0;
+  // A wrong address of the master is worth new addresses only if the result can then be tested.
   const countOf = (revision: Revision) =>
-    startErrorsOf(revision).reduce((sum, { repeats }) => sum + 1 + repeats.length, 0);
+    startErrorsOf(revision)
+      .filter(({ rule }) => starts || rule.id !== 'master-not-found')
+      .reduce((sum, { repeats }) => sum + 1 + repeats.length, 0);
   return selector.minimize(all, async (each) => countOf(each) <= countOf(selector.revisionOf(all)));
 }
 
