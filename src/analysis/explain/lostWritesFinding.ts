@@ -4,7 +4,7 @@
  */
 import { isForced } from '../../domain/runResult/failovers.ts';
 import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
-import { durabilityAdvice, lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
+import { lossTextsOf, restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { coordinatedFailoverAdvice } from '../../input/lint/failoverRights.ts';
 import { formatMs, formatTimeRange, pluralize } from '../../util/text/format.ts';
@@ -14,16 +14,10 @@ import { type Finding, type Step, step, withImportance } from './explanation.ts'
 const LOWER_MAX_LAG =
   'lower min-replicas-max-lag, so that a partitioned master stops accepting writes sooner. Trade-off: more write downtime when replicas lag';
 
-/** The kubelet's restarts cannot be disabled. */
-const KEEP_DATA_IN_PODS = 'set appendonly yes, and keep the data folder on a persistent volume claim';
-
 /** Does not suggest min-replicas-to-write to a deployment that already sets it everywhere. */
 function fixOf(reason: string, { context: { deployment } }: Evidence): string {
   const { fix } = lossTextsOf(reason);
-  if (reason === 'restarted-with-older-data' && deployment?.redis.every(({ config }) => config.appendonly))
-    return durabilityAdvice(deployment);
-  if (reason === 'restarted-with-older-data' && deployment?.kubernetes !== undefined)
-    return KEEP_DATA_IN_PODS;
+  if (reason === 'restarted-with-older-data') return restartLossFix(deployment);
   const isSetEverywhere = deployment?.redis.every(({ config }) => config.minReplicasToWrite > 0) ?? false;
   return isSetEverywhere && fix.startsWith('set min-replicas-to-write') ? LOWER_MAX_LAG : fix;
 }

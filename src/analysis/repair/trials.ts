@@ -38,6 +38,8 @@ export interface FailingRun {
 /** The budget of all repairs together. A large test raises it to `MIN_TESTS` times its own runs. */
 export const MAX_REPAIR_RUNS = 1500;
 const MIN_TESTS = 5;
+/** Each test would start and warm up new workers, so they pay off later than in a single test. */
+const IN_PROCESS_FACTOR = 4;
 
 export const failedChecksOf = ({ summary }: TestResult): string[] =>
   summary.findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? check.name : []));
@@ -81,8 +83,10 @@ export class Trials {
     const { planOf, optionsOf, progress, stop } = this.#setup;
     const plan = stopped?.plan ?? planOf(prepared);
     this.#setBudget(plan);
+    const usual = optionsOf(plan);
     const options = {
-      ...optionsOf(plan),
+      ...usual,
+      ...(usual.inProcessMs !== undefined && { inProcessMs: IN_PROCESS_FACTOR * usual.inProcessMs }),
       stopsAtFirstFailure,
       skipsShrinking: true,
       progress: (runs: number) => progress(this.runs + runs),

@@ -85,6 +85,13 @@ export function durabilityAdvice(deployment: Deployment | null | undefined): str
     : `${volume}, and set appendfsync always against power loss, which slows writes`;
 }
 
+export function restartLossFix(deployment: Deployment | null | undefined): string {
+  if (deployment?.redis.every(({ config }) => config.appendonly)) return durabilityAdvice(deployment);
+  return deployment?.kubernetes === undefined
+    ? LOSS_REASONS['restarted-with-older-data'].fix
+    : 'set appendonly yes, and keep the data folder on a persistent volume claim';
+}
+
 export type LossReason = keyof typeof LOSS_REASONS;
 
 /**
