@@ -40,7 +40,7 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
 export const EXPECTATION_EXAMPLES: Readonly<Record<ExpectationName, string>> = {
   failover: '{ failover: { within: 10s } }',
   failovers: '{ failovers: { atMost: 1 } }',
-  fullResyncs: '{ fullResyncs: { atMost: 0 } }',
+  fullResyncs: '{ fullResyncs: { atMost: 1 } }',
   inSync: '{ inSync: { within: 2m } }',
   lostWrites: '{ lostWrites: { atMost: 0 } }',
   downtime: '{ downtime: { atMost: 10s, client: app } }',
