@@ -229,6 +229,8 @@ export type StreamCommand =
   | { readonly kind: 'PUBLISH'; readonly channel: string; readonly payload: Payload; readonly sharded?: true }
   /** Many writes of the `load` setting at once. It can be divided at any byte. */
   | { readonly kind: 'BULK'; readonly bytes: number }
+  /** A DEL for each of the last populated keys. */
+  | { readonly kind: 'EVICT'; readonly count: number }
   | { readonly kind: 'SELECT' }
   | { readonly kind: 'PING' }
   | { readonly kind: 'GETACK' }

@@ -164,6 +164,7 @@ export const EVENT_TOPICS = {
     'writes-paused': logLine('verbose', 'CLIENT PAUSE holds all writes (recorded only on pods)'),
     'writes-unpaused': logLine('verbose', 'the pause of CLIENT PAUSE has ended (recorded only on pods)'),
     'disk-error': logLine('warning', 'a save failed, so writes and PING may get -MISCONF'),
+    'oom-killed': logLine('warning', 'the kernel kills the server, because it exceeds its memory limit'),
     'saved-rdb': logLine('notice', 'a snapshot was written'),
   },
   'Redis: clients': {

@@ -1,8 +1,10 @@
 /** The append-only file: what is written when, and the rewrite that follows a full sync (R-AOF-2 to R-AOF-9). */
+
 import type { Snapshot, StreamCommand } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { commandBytes } from './bytes.ts';
 import { fsync } from './clock.ts';
+import { aofRewriteSize, fitsOnDisk } from './diskAccount.ts';
 import { log } from './log.ts';
 import type { AofFiles } from './spec.ts';
 import type { RedisState } from './state.ts';
@@ -18,7 +20,7 @@ export function appendToAof(state: RedisState, host: Host, command: StreamComman
   // R-AOF-6: before the AOF is on, only a running rewrite gathers what is written.
   if (persistence.aof === 'off' || (persistence.aof === 'wait-rewrite' && state.child?.kind !== 'aof'))
     return;
-  if (!persistence.aofWriteOk || !host.diskWritable()) {
+  if (!persistence.aofWriteOk || !fitsOnDisk(state, host, bytes)) {
     refuseAofWrite(state, host, command);
     return;
   }
@@ -62,7 +64,8 @@ function refuseAofWrite(state: RedisState, host: Host, command: StreamCommand): 
 /** Tries again to write what the disk refused; without anything to write the error stays (`flushAppendOnlyFile`). */
 export function retryAofWrite(state: RedisState, host: Host): void {
   const persistence = state.persistence;
-  if (persistence.aofUnwritten.length === 0 || !host.diskWritable()) return;
+  const [next] = persistence.aofUnwritten;
+  if (next === undefined || !fitsOnDisk(state, host, commandBytes(next))) return;
   persistence.aofWriteOk = true;
   for (const command of persistence.aofUnwritten) writeCommand(state, host, command, commandBytes(command));
   persistence.aofUnwritten = [];
@@ -137,11 +140,7 @@ function countCommandBytes(state: RedisState): void {
 export function setRewriteMark(state: RedisState): void {
   const { config, persistence, disk } = state;
   persistence.aofRewriteAtBytes = Number.POSITIVE_INFINITY;
-  if (disk.aof === null || config.autoAofRewritePercentage === 0) return;
+  if (disk.aof === null) return;
   const base = Math.max(disk.aof.base.rdbBytes, 1);
-  const total = Math.max(
-    config.autoAofRewriteMinSizeBytes + 1,
-    Math.ceil(base + (base * config.autoAofRewritePercentage) / 100),
-  );
-  persistence.aofRewriteAtBytes = Math.max(total - base, 1);
+  persistence.aofRewriteAtBytes = Math.max(aofRewriteSize(config, base) - base, 1);
 }

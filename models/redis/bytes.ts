@@ -72,6 +72,8 @@ export function commandBytes(command: StreamCommand): number {
       return keysBytes(4, [command.key]);
     case 'WORDS':
       return wordsBytes(command.words);
+    case 'EVICT':
+      return command.count * keysBytes(3, ['key:123456']);
     case 'BULK':
       return command.bytes;
     case 'FLUSHALL':

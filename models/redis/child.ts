@@ -5,6 +5,7 @@ import type { Host } from '../process.ts';
 import { dropGathered, installRewrite, waitForRewrite } from './aof.ts';
 import { durationUs, fsync, stall, unixSeconds } from './clock.ts';
 import { tellCopied } from './copyOnWrite.ts';
+import { fitsOnDisk } from './diskAccount.ts';
 import { memoryBytes, takeSnapshot } from './keyspace.ts';
 import { childPid, log, logChild } from './log.ts';
 import type { Child } from './persistenceState.ts';
@@ -79,7 +80,7 @@ export function reapChild(state: RedisState, host: Host, child: Child): boolean 
     log(state, host, '* Background RDB transfer terminated with success');
     return true;
   }
-  if (!host.diskWritable()) {
+  if (!fitsOnDisk(state, host, child.snapshot.rdbBytes)) {
     childFailed(state, host, child);
     return false;
   }
@@ -140,7 +141,7 @@ export function saveNow(state: RedisState, host: Host): boolean {
   const persistence = state.persistence;
   const snapshot = takeSnapshot(state.keyspace);
   stall(state, host, durationUs(snapshot.rdbBytes, state.machine.rdbBytesPerSecond));
-  if (!host.diskWritable()) {
+  if (!fitsOnDisk(state, host, snapshot.rdbBytes)) {
     log(state, host, '# Write error saving DB on disk: No space left on device');
     host.announce('disk-error', 'Error saving the data set');
     return false;

@@ -1,6 +1,7 @@
 /** What a child costs in memory: a page that the server writes to is copied first, and the child keeps the old one. */
+import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { memoryBytes, RESIDENT_BESIDE_BYTES, snapshotSize, usedMemory } from './keyspace.ts';
+import { memoryBytes, snapshotSize } from './keyspace.ts';
 import { logChild } from './log.ts';
 import type { Child } from './persistenceState.ts';
 import type { RedisState } from './state.ts';
@@ -22,20 +23,18 @@ function untouched(often: number): number {
 }
 
 /** Copied since the fork, estimated from the number of changes: the more are copied, the fewer are left to be. */
-export function copiedBytes({ keyspace, persistence }: RedisState, { snapshot, dirtyAtFork }: Child): number {
+export function copiedBytesAfter(changes: number, snapshot: Snapshot, mappedBytes: number): number {
   const keys = snapshotSize(snapshot);
-  const changed = Math.min(Math.max(0, persistence.dirty - dirtyAtFork), keys);
+  const changed = Math.min(Math.max(0, changes), keys);
   if (changed === 0) return CHILD_BYTES;
-  const most = WRITTEN_SHARE * Math.max(memoryBytes(keyspace), snapshot.rdbBytes);
+  const most = WRITTEN_SHARE * Math.max(mappedBytes, snapshot.rdbBytes);
   const often = (changed * (TOUCHED_BYTES + snapshot.rdbBytes / keys)) / most;
   const pages = Math.round((most * (1 - untouched(often))) / PAGE_BYTES);
   return CHILD_BYTES + PAGE_BYTES * pages;
 }
 
-/** What the machine has to have for a server and its child. */
-export function machineMemory(state: RedisState): number {
-  const copied = state.child === null ? 0 : copiedBytes(state, state.child);
-  return usedMemory(state.keyspace) + RESIDENT_BESIDE_BYTES + copied;
+export function copiedBytes({ keyspace, persistence }: RedisState, { snapshot, dirtyAtFork }: Child): number {
+  return copiedBytesAfter(persistence.dirty - dirtyAtFork, snapshot, memoryBytes(keyspace));
 }
 
 /** A child process reports its copy-on-write size before it exits. */

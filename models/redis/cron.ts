@@ -11,6 +11,7 @@ import { finishChild } from './fullSync.ts';
 import { hasExpiries } from './keyspace.ts';
 import { loadRdb } from './load.ts';
 import { callbackAfter } from './loadTiming.ts';
+import { enforceMemoryLimit } from './memoryLimit.ts';
 import { expirePause } from './pause.ts';
 import type { Load } from './persistenceState.ts';
 import { replicationCron } from './replicationCron.ts';
@@ -36,6 +37,8 @@ export function serverCron(state: RedisState, host: Host): void {
   cron.nextUs = host.nowUs;
   if (shutdownTick(state, host)) return;
   const everySecond = cron.loops % cron.loopsPerSecond === 0;
+  const isChildDone = state.child !== null && host.nowUs >= childDeadlineUs(state, host);
+  if ((everySecond || isChildDone) && enforceMemoryLimit(state, host)) return;
   if (everySecond) closeIdleClients(state, host);
   if (everySecond && state.outputBuffers.size > 0) checkOutputBuffers(state, host);
   if (hasExpiries(state.keyspace)) dropExpired(state, host);

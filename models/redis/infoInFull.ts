@@ -10,7 +10,7 @@ import { copiedBytes } from './copyOnWrite.ts';
 import { databaseOf } from './data/keyNames.ts';
 import { buildInfo } from './info.ts';
 import { replicationLines } from './infoText.ts';
-import { RESIDENT_BESIDE_BYTES, usedMemory } from './keyspace.ts';
+import { memoryAccountOf, RESIDENT_BESIDE_BYTES, usedMemory } from './memoryAccount.ts';
 import type { RedisState } from './state.ts';
 
 function server(state: RedisState, host: Host): string {
@@ -48,11 +48,14 @@ function human(bytes: number): string {
   return `${(bytes / 1024 ** step).toFixed(2)}${'BKMGT'[step]}`;
 }
 
-function memory({ keyspace, config, backlog }: RedisState): string {
-  const used = usedMemory(keyspace);
+function memory(state: RedisState): string {
+  const { config } = state;
+  const account = memoryAccountOf(state);
+  const { backlog, buffers } = account;
+  const used = usedMemory(account);
   const resident = used + RESIDENT_BESIDE_BYTES;
-  const dataset = used - STARTUP_BYTES;
-  const backlogBytes = backlog === null ? 0 : config.replBacklogSizeBytes;
+  const overhead = STARTUP_BYTES + backlog + buffers;
+  const dataset = used - overhead;
   return `used_memory:${used}
 used_memory_human:${human(used)}
 used_memory_rss:${resident}
@@ -60,7 +63,7 @@ used_memory_rss_human:${human(resident)}
 used_memory_peak:${used}
 used_memory_peak_human:${human(used)}
 used_memory_peak_perc:100.00%
-used_memory_overhead:${STARTUP_BYTES}
+used_memory_overhead:${overhead}
 used_memory_startup:${STARTUP_BYTES}
 used_memory_dataset:${dataset}
 used_memory_dataset_perc:100.00%
@@ -93,10 +96,10 @@ rss_overhead_ratio:1.00
 rss_overhead_bytes:0
 mem_fragmentation_ratio:${(resident / used).toFixed(2)}
 mem_fragmentation_bytes:${RESIDENT_BESIDE_BYTES}
-mem_not_counted_for_evict:0
-mem_replication_backlog:${backlogBytes}
-mem_total_replication_buffers:${backlogBytes}
-mem_clients_slaves:0
+mem_not_counted_for_evict:${buffers}
+mem_replication_backlog:${backlog}
+mem_total_replication_buffers:${backlog + buffers}
+mem_clients_slaves:${buffers}
 mem_clients_normal:0
 mem_cluster_links:0
 mem_aof_buffer:0

@@ -50,12 +50,12 @@ const RDB_POPULATED_KEY_BYTES = 14;
 /** The values of DEBUG POPULATE are mostly zero bytes, which LZF squeezes (R-FULL-7: 36 MB for a million values of 100 B). */
 export const RDB_POPULATED_VALUE_MAX_BYTES = 22;
 /** Memory of one key beside its value, from the same sample (177 MB). */
-const KEY_OVERHEAD_BYTES = 77;
+export const KEY_OVERHEAD_BYTES = 77;
 /** The length of a name such as `key:123456`, which counts towards the key's size. */
 const POPULATED_NAME_BYTES = 10;
-export const SERVER_BYTES = 1_000_000;
-/** RSS overhead of an empty Redis 7.0.15. */
-export const RESIDENT_BESIDE_BYTES = 6_046_400;
+const SERVER_BYTES = 1_000_000;
+/** Of a populated key beside the allocation of its value. Measured: 65 on Redis 6.2, 73 on 7.0 and 48 on 8.8. */
+const POPULATED_KEY_BYTES = 65;
 
 export function createKeyspace(): Keyspace {
   return {
@@ -142,6 +142,10 @@ export function populatedKey(index: number): string {
   return `key:${index}`;
 }
 
+export function removePopulated(keyspace: Keyspace, count: number): void {
+  keyspace.populatedKeys = Math.max(0, keyspace.populatedKeys - count);
+}
+
 /** DEBUG POPULATE: existing keys are left alone. */
 export function populate(
   keyspace: Keyspace,
@@ -168,7 +172,7 @@ export function applyBulk(keyspace: Keyspace, bytes: number): void {
 
 /** The number of writes that a command stands for. */
 export function writesIn(command: StreamCommand, data: Keyspace | Snapshot): number {
-  if (command.kind !== 'BULK') return 1;
+  if (command.kind !== 'BULK') return command.kind === 'EVICT' ? command.count : 1;
   return Math.ceil(command.bytes / (SET_OVERHEAD_BYTES + (data.populatedValueBytes || BULK_VALUE_BYTES)));
 }
 
@@ -265,9 +269,22 @@ export function memoryWith(key: string, value: Value): number {
   return KEY_OVERHEAD_BYTES - POPULATED_NAME_BYTES + key.length + valueBytes(value);
 }
 
-/** `used_memory`, roughly. */
-export function usedMemory({ map, populatedKeys, populatedValueBytes }: Keyspace): number {
-  let bytes = SERVER_BYTES + populatedKeys * (KEY_OVERHEAD_BYTES + populatedValueBytes);
+/** jemalloc has four size classes for each doubling, so an allocation wastes up to a fifth. */
+export function allocatedBytes(bytes: number): number {
+  let step = 8;
+  while (8 * step < bytes) step *= 2;
+  return step * Math.ceil(bytes / step);
+}
+
+export function populatedKeyMemory(valueBytes: number): number {
+  const headerBytes = valueBytes < 256 ? 4 : valueBytes < 65_536 ? 6 : 10;
+  return POPULATED_KEY_BYTES + allocatedBytes(headerBytes + valueBytes);
+}
+
+/** The `used_memory` of a server that has only this data. */
+export function dataMemory(data: Keyspace | Snapshot): number {
+  const map = 'map' in data ? data.map : data.keys;
+  let bytes = SERVER_BYTES + data.populatedKeys * populatedKeyMemory(data.populatedValueBytes);
   map.forEach((value, key) => {
     bytes += memoryWith(key, value);
   });
@@ -276,6 +293,6 @@ export function usedMemory({ map, populatedKeys, populatedValueBytes }: Keyspace
 
 /** What a fork has to map, roughly. */
 export function memoryBytes(keyspace: Keyspace): number {
-  const populated = keyspace.populatedKeys * (KEY_OVERHEAD_BYTES + keyspace.populatedValueBytes);
+  const populated = keyspace.populatedKeys * populatedKeyMemory(keyspace.populatedValueBytes);
   return SERVER_BYTES + populated + keyspace.map.size * (KEY_OVERHEAD_BYTES + 24);
 }

@@ -7,6 +7,7 @@ import { createBacklog } from './backlog.ts';
 import { beginInitialRewrite } from './child.ts';
 import { delayTick, fsync, passTicks, stall, unixSeconds } from './clock.ts';
 import { signalFlush } from './data/signals.ts';
+import { fitsOnDisk } from './diskAccount.ts';
 import { linkUp } from './handshake.ts';
 import { clearKeyspace, keyspaceSize, loadSnapshot, snapshotSize } from './keyspace.ts';
 import { loseMaster, reconnectAfterFailure, retryLater } from './link.ts';
@@ -63,6 +64,7 @@ export function delayLoad(load: Load, byUs: number): void {
 /** The load is over; the cron continues from here. */
 export function leaveLoad(state: RedisState, host: Host, load: Load): void {
   state.load = null;
+  state.roomBytes = -1;
   makeUpForTicks(state, load.timing, host.wallUs - load.timing.lastingUs);
   delayTick(state, host.nowUs);
   state.rescheduleNeeded = true;
@@ -70,8 +72,8 @@ export function leaveLoad(state: RedisState, host: Host, load: Load): void {
 }
 
 /** R-FULL-8: a payload that the disk does not take is given up, and asked for again at once. */
-export function keepsRdb(state: RedisState, host: Host): boolean {
-  if (loadsFromSocket(state) || host.diskWritable()) return true;
+export function keepsRdb(state: RedisState, host: Host, receivedBytes: number): boolean {
+  if (loadsFromSocket(state) || fitsOnDisk(state, host, receivedBytes)) return true;
   log(
     state,
     host,
@@ -146,6 +148,7 @@ export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot
   if (swaps) discardData(state, host, 'Swapping active DB with loaded DB');
   host.limitReading?.(link.connection!, Number.POSITIVE_INFINITY);
   loadSnapshot(state.keyspace, snapshot);
+  state.roomBytes = -1;
   state.replId = link.replId;
   state.replId2 = NO_REPLID;
   state.secondOffset = -1;

@@ -2,13 +2,23 @@
  * `maxmemory`: before each command keys are evicted until there is room again; where none may be, commands that would take more are
  * refused.
  */
+
 import type { Request } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { below, bitsAt } from '../random.ts';
 import { propagateRemoval } from './data/effects.ts';
 import { signalRemoval } from './data/signals.ts';
-import { deleteKeys, memoryWith, populatedKey, readKey, usedMemory } from './keyspace.ts';
+import {
+  allocatedBytes,
+  dataMemory,
+  deleteKeys,
+  memoryWith,
+  populatedKey,
+  populatedKeyMemory,
+  removePopulated,
+} from './keyspace.ts';
 import { leastFrequentlyUsed, leastRecentlyUsed } from './keyUsage.ts';
+import { propagateWrite } from './propagate.ts';
 import { flagsOf } from './requestFlags.ts';
 import { type Client, isReplica, type RedisState } from './state.ts';
 
@@ -26,21 +36,55 @@ function victim(state: RedisState, { nowUs }: Host): string | undefined {
   if (among === 'noeviction') return undefined;
   if (how === 'ttl') return [...expires].sort(([, one], [, other]) => one - other)[0]?.[0];
   const keys = among === 'volatile' ? expires : map;
-  if (how === 'random' && keys.size > 0)
+  if (how === 'random' && keys.size > (among === 'allkeys' ? populatedKeys : 0))
     return [...keys.keys()][below(bitsAt(counts.evicted, nowUs), keys.size)];
   if (among === 'allkeys' && populatedKeys > 0) return populatedKey(populatedKeys - 1);
   return how === 'lfu' ? leastFrequentlyUsed(state, keys, nowUs) : leastRecentlyUsed(keyspace, keys);
 }
 
+/** Before 7.0 the backlog is allocated whole. What exceeds its size waits for a replica, and is not counted here. */
+export function backlogMemory({
+  backlog,
+  config,
+  traits,
+}: Pick<RedisState, 'backlog' | 'config' | 'traits'>): number {
+  if (backlog === null) return 0;
+  const sizeBytes = config.replBacklogSizeBytes;
+  return traits.copiesStreamPerReplica ? allocatedBytes(sizeBytes) : Math.min(backlog.histlen, sizeBytes);
+}
+
+const excessBytes = (state: RedisState): number => backlogMemory(state) - state.roomBytes;
+
+/** Populated keys are evicted in batches, because there can be millions. */
+const MAX_BATCH_KEYS = 10_000;
+
+function evictPopulated(state: RedisState, host: Host): void {
+  const { keyspace } = state;
+  const keyBytes = populatedKeyMemory(keyspace.populatedValueBytes);
+  const count = Math.min(keyspace.populatedKeys, MAX_BATCH_KEYS, Math.ceil(excessBytes(state) / keyBytes));
+  removePopulated(keyspace, count);
+  state.roomBytes += count * keyBytes;
+  state.counts.evicted += count;
+  if (state.areKeysObserved)
+    for (let index = 0; index < count; index++)
+      signalRemoval(state, host, populatedKey(keyspace.populatedKeys + index), 'evicted');
+  propagateWrite(state, host, { kind: 'EVICT', count });
+}
+
 /** Until there is room again, or nothing is left that may go. */
 function evict(state: RedisState, host: Host): void {
-  while (state.roomBytes < 0) {
+  while (excessBytes(state) > 0) {
     const key = victim(state, host);
     if (key === undefined) {
       state.isFull = true;
       return;
     }
-    state.roomBytes += memoryWith(key, readKey(state.keyspace, key) ?? '');
+    const value = state.keyspace.map.get(key);
+    if (value === undefined) {
+      evictPopulated(state, host);
+      continue;
+    }
+    state.roomBytes += memoryWith(key, value);
     deleteKeys(state.keyspace, [key]);
     state.counts.evicted++;
     state.evicted.add(key);
@@ -54,11 +98,11 @@ export function makeRoom(state: RedisState, host: Host, request: Request): void 
   const { config, keyspace } = state;
   const isIgnored = isReplica(state) && config.replicaIgnoreMaxmemory;
   state.isFull = false;
-  if (state.roomBytes < 0 || isIgnored) {
-    state.roomBytes = isIgnored ? -1 : config.maxmemoryBytes - usedMemory(keyspace);
+  if (isIgnored || excessBytes(state) > 0) {
+    state.roomBytes = isIgnored ? -1 : config.maxmemoryBytes - dataMemory(keyspace);
     if (isIgnored) return;
   }
-  if (state.roomBytes < 0) evict(state, host);
+  evict(state, host);
   if (!state.isFull) state.roomBytes -= bytesOf(request);
 }
 

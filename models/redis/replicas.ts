@@ -42,7 +42,10 @@ function backlogLimitBytes({ config, traits, replicas }: RedisState): number {
 }
 
 /** The limit in force (R-OBUF-3). */
-function replicaOutputLimit({ config, traits }: RedisState): RedisConfig['outputBufferLimits']['replica'] {
+export function replicaOutputLimit({
+  config,
+  traits,
+}: Pick<RedisState, 'config' | 'traits'>): RedisConfig['outputBufferLimits']['replica'] {
   const { hardBytes, softBytes, softSeconds } = config.outputBufferLimits.replica;
   const raised = (bytes: number): number => bytes && Math.max(bytes, config.replBacklogSizeBytes);
   return {

@@ -23,6 +23,7 @@ import {
   rejectRdb,
   sendNewline,
 } from './load.ts';
+import { enforceMemoryLimit } from './memoryLimit.ts';
 import { releaseHeld } from './pause.ts';
 import type { Load } from './persistenceState.ts';
 import { serveReadyKeys } from './readyKeys.ts';
@@ -75,7 +76,7 @@ function receiveTransfer(state: RedisState, host: Host, message: Message): void 
   if (message.kind === 'stream') state.link.unread.push(message);
   else state.link.ioSec = unixSeconds(host);
   if (message.kind !== 'rdb-begin' && message.kind !== 'rdb-end') return;
-  if (!keepsRdb(state, host)) return;
+  if (!keepsRdb(state, host, message.kind === 'rdb-end' ? message.snapshot.rdbBytes : 0)) return;
   if (message.kind === 'rdb-begin') {
     state.link.eofMarked = message.eofMarked;
     if (message.snapshot && canLoadRdb(state.traits.rdb, message.format))
@@ -103,6 +104,7 @@ function receiveFromClient(state: RedisState, host: Host, client: Client, messag
 function continueLoad(state: RedisState, host: Host, load: Load): void {
   const over = host.nowUs >= load.endUs;
   if (over) {
+    if (enforceMemoryLimit(state, host)) return;
     leaveLoad(state, host, load);
     if (load.kind === 'boot') finishBootLoad(state, host);
     else finishSyncLoad(state, host, load.snapshot, load.oldData !== undefined);

@@ -1,4 +1,5 @@
 /** Commands about the server itself. */
+
 import { userLine, usersOf } from '../acl/userLine.ts';
 import { unixSec, unixUs } from '../calendar.ts';
 import { errorReply, OK, type Reply } from '../commands.ts';
@@ -13,7 +14,8 @@ import { commandSpecs } from './commandSpecs.ts';
 import { CONNECTION_COMMANDS } from './connectionCommands.ts';
 import { integerIn } from './data/numbers.ts';
 import { getDirectives } from './directives.ts';
-import { memoryBytes, populate } from './keyspace.ts';
+import { populate } from './keyspace.ts';
+import { memoryAccountOf, usedMemory } from './memoryAccount.ts';
 import { predatesCommand } from './olderVersions.ts';
 import type { CommandHandler } from './scriptCalls.ts';
 import { SCRIPTING_COMMANDS } from './scripting.ts';
@@ -81,8 +83,9 @@ function slowlogEntries(state: RedisState, [text = '10']: readonly string[]): Re
   );
 }
 
-function memoryStats({ keyspace }: RedisState): Reply {
-  const used = memoryBytes(keyspace);
+function memoryStats(state: RedisState): Reply {
+  const { keyspace } = state;
+  const used = usedMemory(memoryAccountOf(state));
   const fields: readonly (readonly [string, number])[] = [
     ['peak.allocated', used],
     ['total.allocated', used],

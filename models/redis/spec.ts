@@ -14,6 +14,14 @@ export type ConfigFile = 'writable' | 'not-replaceable' | 'read-only' | 'none';
  */
 export type Told = 'once' | 'at-each-start' | 'by-sentinels';
 
+/** What the container grants a server. */
+export interface ServerLimits {
+  readonly memoryBytes?: number | undefined;
+  readonly diskBytes?: number | undefined;
+  /** Set if the data files take memory. Docker's `tmpfs` is new at each start; a pod's `memory` volume outlives a container. */
+  readonly dataFolder?: 'tmpfs' | 'memory' | undefined;
+}
+
 export interface RedisSpec {
   /** The configuration as the operator wrote it. */
   readonly config: RedisConfig;
@@ -25,6 +33,7 @@ export interface RedisSpec {
   /** Left out for Redis 7.0.15. */
   readonly traits?: ServerTraits;
   readonly machine: Machine;
+  readonly limits?: ServerLimits;
   /** Loaded at the first boot of a master, before anything else. */
   readonly dataset: {
     readonly keys: number;

@@ -16,7 +16,7 @@ import type { RdbTransfer, StreamFlow } from './flowState.ts';
 import type { Keyspace } from './keyspace.ts';
 import type { Child, Load, Persistence } from './persistenceState.ts';
 import type { SecondConnection, SecondConnectionOffer } from './secondConnection.ts';
-import type { ConfigFile, RedisDisk } from './spec.ts';
+import type { ConfigFile, RedisDisk, ServerLimits } from './spec.ts';
 
 export const NO_REPLID = '0000000000000000000000000000000000000000';
 
@@ -229,7 +229,8 @@ export interface RedisState {
   keyRandom: RandomStream | null;
   /** A client has used WATCH, a blocking command other than BLPOP, or keyspace notifications. */
   areKeysObserved: boolean;
-  /** A lower bound of free memory. Negative if it must be recomputed. */
+  limits: ServerLimits;
+  /** A lower bound of what the data leaves of `maxmemory`. Negative if it must be recomputed. */
   roomBytes: number;
   /** Commands that take memory get -OOM. */
   isFull: boolean;

@@ -7,7 +7,7 @@ import { saveAfterFlush } from './child.ts';
 import { unixSeconds } from './clock.ts';
 import { replayWrite } from './data/execution.ts';
 import { signalFlush } from './data/signals.ts';
-import { applyBulk, clearKeyspace, deleteKeys, populate, writeText } from './keyspace.ts';
+import { applyBulk, clearKeyspace, deleteKeys, populate, removePopulated, writeText } from './keyspace.ts';
 import { noteUse } from './keyUsage.ts';
 import { popLeft, pushRight } from './lists.ts';
 import { log } from './log.ts';
@@ -25,6 +25,7 @@ const WRITES: ReadonlySet<StreamCommand['kind']> = new Set([
   'FLUSHALL',
   'WORDS',
   'BULK',
+  'EVICT',
   'DEBUG POPULATE',
 ]);
 
@@ -87,6 +88,9 @@ export function applyRare(state: RedisState, host: Host, command: StreamCommand)
       return areKeysObserved
         ? replayWrite(state, host, command)
         : typeof popLeft(keyspace, command.key) === 'string';
+    case 'EVICT':
+      removePopulated(keyspace, command.count);
+      return true;
     case 'BULK':
       applyBulk(keyspace, command.bytes);
       return true;

@@ -63,6 +63,7 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/commands/lab/podHistories.ts': 'containers',
   'models/redis/configCommands.ts': 'operatorCommands',
   'models/redis/copyOnWrite.ts': 'operatorCommands',
+  'models/redis/memoryAccount.ts': 'operatorCommands',
   'models/redis/failover.ts': 'operatorCommands',
   'models/redis/infoInFull.ts': 'operatorCommands',
   'models/redis/commandChecks.ts': 'operatorCommands',

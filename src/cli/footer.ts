@@ -2,6 +2,7 @@
 
 import type { Range } from '../../models/random.ts';
 import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/serverVersion.ts';
+import { SETTINGS } from '../domain/deployment/settingTable.ts';
 import type { TimingDependence } from '../domain/deployment/timingCorners.ts';
 import { seriesOf } from '../domain/deployment/versions.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
@@ -83,7 +84,10 @@ const LARGE_DATA_BYTES = 10_000_000;
 function workloadItems({ workload }: Assumptions): string[] {
   if (workload === undefined) return [];
   const { dataBytes, loadBytesPerSecond: load } = workload;
-  if (dataBytes === 0 && load === 0) return ['empty and idle (--change data=100mb --change load=1mb/s)'];
+  if (dataBytes === 0 && load === 0)
+    return [
+      `empty and idle (--change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`,
+    ];
   const speeds = [
     `compression ${workload.compressionRatio}`,
     `saving-speed ${formatBytes(workload.savingBytesPerSecond)}/s`,

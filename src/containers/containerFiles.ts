@@ -18,6 +18,9 @@ export interface Mount {
   readonly readOnly: boolean;
   /** Set for a volume that Docker creates, which root owns unless the image has the target folder. */
   readonly isRootOwned?: true;
+  /** Set for a tmpfs. */
+  readonly isInMemory?: true;
+  readonly sizeBytes?: number;
   /** Where the Compose file declares the mount. */
   readonly at: Position;
 }

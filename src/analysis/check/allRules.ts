@@ -14,6 +14,7 @@ import { dataFolderShared } from '../../input/lint/rules/dataFolderShared.ts';
 import { dataLossOnRestart } from '../../input/lint/rules/dataLossOnRestart.ts';
 import { defaultPassword } from '../../input/lint/rules/defaultPassword.ts';
 import { deprecatedDirective } from '../../input/lint/rules/deprecatedDirective.ts';
+import { diskLimit } from '../../input/lint/rules/diskLimit.ts';
 import { doesNotStart } from '../../input/lint/rules/doesNotStart.ts';
 import { downAfterTooShort } from '../../input/lint/rules/downAfterTooShort.ts';
 import { hookDoesNotFailOver, hookLosesWrites } from '../../input/lint/rules/failoverHooks.ts';
@@ -120,6 +121,7 @@ export const LINT_RULES: readonly LintRule[] = [
   scaledByHand,
   slowDetection,
   memoryLimit,
+  diskLimit,
   quorumNeedsAll,
   nameVanishes,
   addressNotFixed,

@@ -96,6 +96,7 @@ const ABOUT_SERVER_SETTINGS = [
   'settings-on-master-only',
   'backlog-small',
   'memory-limit',
+  'disk-limit',
 ];
 
 /** Other rules are about restarts, mounts, logins or applications. Assumed settings are not judged either. */

@@ -1,14 +1,18 @@
 /** The one source of the failures that qualify a PASS, for every command and the library. */
 
+import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { resourceShortagesOf, shortagePosition } from '../../domain/scenario/resourceShortages.ts';
 import { notCheckedInRun, notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { loadLintContext } from '../check/loadLintContext.ts';
 import { LIVE_RULES } from '../check/snapshotRules.ts';
+import { shortageText } from './exhaustedResources.ts';
 
 /** Reads the files again, because rules need more than a deployment keeps. Empty if there are no files. */
 function failuresKnownToCheck({ path, reading = {} }: PreparedRun): KnownFailure[] {
@@ -23,6 +27,24 @@ function failuresKnownToCheck({ path, reading = {} }: PreparedRun): KnownFailure
   });
 }
 
+/** Unlike `check`, this knows the data and load of a scenario, and needs no files. */
+function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
+  const { allow = [] } = scenario.deployment;
+  const shortages = resourceShortagesOf(scenario).filter(
+    ({ rule, effect, certainty }) =>
+      certainty !== 'possible' &&
+      !allow.includes(rule) &&
+      !(effect === 'eviction' && allow.includes(DATA_LOSS_RULE)),
+  );
+  return firstOfEach(shortages, ({ rule }) => rule).map((each) => ({
+    source: 'check',
+    code: each.rule,
+    text: shortageText(each),
+    at: shortagePosition(each),
+    allow: each.rule,
+  }));
+}
+
 /** What the caller's own runs have shown. */
 export interface RunEvidence {
   readonly failures?: readonly KnownFailure[];
@@ -35,7 +57,11 @@ export function knownFailuresOf(
   prepared: PreparedRun,
   { failures = [], scriptAssumptions = [] }: RunEvidence = {},
 ): KnownFailure[] {
-  const errors = failuresKnownToCheck(prepared);
+  const shortages = shortageFailures(prepared);
+  const errors = [
+    ...failuresKnownToCheck(prepared).filter(({ code }) => !shortages.some((each) => each.code === code)),
+    ...shortages,
+  ];
   const unchecked = notCheckedOf(prepared.scenario.deployment, scriptAssumptions);
   return [
     ...errors,
@@ -60,4 +86,6 @@ export const ROOT_CAUSE_RULES: readonly string[] = [
   'tls-one-sided',
   'network-policy-blocks',
   'rdb-format-too-new',
+  'memory-limit',
+  'disk-limit',
 ];

@@ -5,7 +5,7 @@ import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
 import { isLibraryOption } from '../../domain/scenario/conditionSettings.ts';
 import { withNodeNames } from '../../domain/scenario/networkConditions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { withData } from '../../domain/scenario/runConditions.ts';
+import { withAssumedData } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { workloadSettingNamed } from '../../domain/scenario/workloadSettings.ts';
 import { APP_CLIENT_NAME } from '../../experiment/faults/studyInjections.ts';
@@ -44,14 +44,6 @@ function libraryOf({ scenario }: PreparedRun, { application, dimensions, namedVa
 
 const DEFAULT_DATA_BYTES = 1_000_000_000;
 
-/** The data set size if the user gives none: 1 GB, or half of the smallest `maxmemory` if that is less. */
-function defaultDataBytes({ deployment }: Scenario): number {
-  const limits = deployment.redis.map(({ config }) => config.maxmemoryBytes).filter((bytes) => bytes > 0);
-  return (
-    deployment.conditions?.dataBytes ?? Math.min(DEFAULT_DATA_BYTES, ...limits.map((bytes) => bytes / 2))
-  );
-}
-
 /** The base scenario of a deployment's variants: no faults, and one writing client. */
 function baseOf(source: DeploymentSource, request: StudyRequest): VariantBase {
   const prepared = source.prepared ?? prepare(source.path, source.reading);
@@ -72,7 +64,7 @@ function baseOf(source: DeploymentSource, request: StudyRequest): VariantBase {
   };
   return {
     prepared,
-    scenario: scenario.dataset.keys > 0 ? faultFree : withData(faultFree, defaultDataBytes(scenario)),
+    scenario: withAssumedData(faultFree, DEFAULT_DATA_BYTES),
   };
 }
 

@@ -11,12 +11,18 @@ export {
 } from '../../../models/redis/commandChecks.ts';
 export { executeWords } from '../../../models/redis/commandLookup.ts';
 export { configGet, configSet } from '../../../models/redis/configCommands.ts';
-export { machineMemory, tellCopied } from '../../../models/redis/copyOnWrite.ts';
+export { tellCopied } from '../../../models/redis/copyOnWrite.ts';
 export { dropExpired, expiryDueUs } from '../../../models/redis/data/activeExpiry.ts';
 export { replayWrite, retryBlocked } from '../../../models/redis/data/execution.ts';
 export { signalFlush, signalRemoval } from '../../../models/redis/data/signals.ts';
 export { abortFailover, failoverCommand, progressFailover } from '../../../models/redis/failover.ts';
 export { infoInFull } from '../../../models/redis/infoInFull.ts';
+export {
+  containerMemory,
+  killIfOverLimit,
+  memoryAccountOf,
+  usedMemory,
+} from '../../../models/redis/memoryAccount.ts';
 export { clientKill } from '../../../models/sentinel/commands/clientKill.ts';
 export { config } from '../../../models/sentinel/commands/config.ts';
 export { debug } from '../../../models/sentinel/commands/debug.ts';

@@ -6,6 +6,7 @@ import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import type { Footer } from '../../cli/footer.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
@@ -68,6 +69,9 @@ export function analyseRun(
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),
     furtherWarnings: () =>
       [
+        ...exhaustedResourceTexts(prepared.scenario, result.document).filter(
+          (text) => !knownFailures.some((each) => each.text === text),
+        ),
         ...loginWarnings(prepared, result),
         ...libraryLimits(prepared, own),
         // The headline quotes the first known failure.

@@ -5,7 +5,7 @@
 
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import { withNodeNames } from '../../domain/scenario/networkConditions.ts';
-import { withData } from '../../domain/scenario/runConditions.ts';
+import { withAssumedData } from '../../domain/scenario/runConditions.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/studyInjections.ts';
 import { deserializeCached, serializeCluster } from '../../experiment/pool/serializeCluster.ts';
@@ -53,7 +53,7 @@ export function survivalScenarioOf(
     clients,
     timeline: [],
   };
-  return dataset.keys > 0 ? scenario : withData(scenario, deployment.conditions?.dataBytes ?? DATA_BYTES);
+  return withAssumedData(scenario, DATA_BYTES);
 }
 
 /**

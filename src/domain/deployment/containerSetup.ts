@@ -22,6 +22,8 @@ export interface Volume {
   readonly name: string;
   /** `config` is a ConfigMap, Secret or downward API volume; `persistent` a claim, or a Docker volume. */
   readonly kind: 'emptyDir' | 'persistent' | 'config';
+  /** A tmpfs, which a restart of its container empties under Docker, and a restart of its host in a pod. */
+  readonly isInMemory?: true;
   /** The files after the first start, by relative path. Data files belong to the server model instead. */
   readonly files: StoredFiles;
   /** The folders that the first start created, by relative path. They may be empty. */

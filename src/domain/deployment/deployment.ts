@@ -4,7 +4,7 @@
  */
 
 import type { RedisConfig } from '../../../models/redis/config.ts';
-import type { Told } from '../../../models/redis/spec.ts';
+import type { ServerLimits, Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { ContainerSetup } from './containerSetup.ts';
@@ -29,7 +29,21 @@ export const DEFAULT_STOP_GRACE_MS = 10_000;
 /** Maps a directive, or the name of a monitored master, to the position of the line that sets it. */
 export type DirectivePositions = ReadonlyMap<string, Position>;
 
-export interface RedisNode {
+export interface SizeLimit {
+  readonly bytes: number;
+  readonly at: Position;
+}
+
+/** The limits of a server's container and data folder. */
+export interface ServerResources extends Pick<ServerLimits, 'dataFolder'> {
+  readonly memoryLimit?: SizeLimit;
+  /** Beyond it, writes to the data folder fail. */
+  readonly diskLimit?: SizeLimit;
+  /** Beyond it, the kubelet evicts the pod. */
+  readonly ephemeralLimit?: SizeLimit;
+}
+
+export interface RedisNode extends ServerResources {
   readonly kind: 'redis';
   /** The hostname: the Compose service name, or the node's name in the scenario. */
   readonly name: string;

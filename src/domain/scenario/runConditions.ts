@@ -1,8 +1,16 @@
+import {
+  allocatedBytes,
+  createKeyspace,
+  dataMemory,
+  populatedKeyMemory,
+} from '../../../models/redis/keyspace.ts';
 import type { Deployment, RunConditions } from '../deployment/deployment.ts';
 import { DEFAULT_SETTLE_US } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
 const DEFAULT_VALUE_BYTES = 100;
+/** Of `maxmemory`. The rest is for the writes of clients. */
+const MAX_ASSUMED_SHARE = 0.95;
 
 /** Returns the scenario with an initial data set of this size in bytes. */
 export function withData(
@@ -11,6 +19,26 @@ export function withData(
   valueBytes = scenario.workload?.valueBytes ?? DEFAULT_VALUE_BYTES,
 ): Scenario {
   return { ...scenario, dataset: { keys: Math.round(bytes / valueBytes), valueBytes } };
+}
+
+/** For a scenario without data: at most `maxBytes`, half of each `maxmemory`, and what fits beside the backlog. */
+export function withAssumedData(scenario: Scenario, maxBytes: number): Scenario {
+  const { dataset, deployment, workload } = scenario;
+  if (dataset.keys > 0) return scenario;
+  if (deployment.conditions?.dataBytes !== undefined)
+    return withData(scenario, deployment.conditions.dataBytes);
+  const valueBytes = workload?.valueBytes ?? DEFAULT_VALUE_BYTES;
+  const sizes = deployment.redis.flatMap(({ config: { maxmemoryBytes, replBacklogSizeBytes } }) => {
+    const roomBytes =
+      MAX_ASSUMED_SHARE * maxmemoryBytes -
+      allocatedBytes(replBacklogSizeBytes) -
+      dataMemory(createKeyspace());
+    return maxmemoryBytes === 0
+      ? []
+      : [maxmemoryBytes / 2, (roomBytes * valueBytes) / populatedKeyMemory(valueBytes)];
+  });
+  const sized = withData(scenario, Math.max(0, Math.min(maxBytes, ...sizes)));
+  return { ...sized, dataset: { ...sized.dataset, assumed: true } };
 }
 
 export function withConditions(scenario: Scenario, conditions: RunConditions | undefined): Scenario {

@@ -143,7 +143,12 @@ export interface Scenario {
   /** Also runs and checks the built-in failover test, as for a deployment without a scenario. */
   readonly failoverTest?: true;
   readonly network: NetworkPlan;
-  readonly dataset: { readonly keys: number; readonly valueBytes: number };
+  readonly dataset: {
+    readonly keys: number;
+    readonly valueBytes: number;
+    /** The user has stated no size, so the limits on memory and disk do not act. */
+    readonly assumed?: true;
+  };
   readonly workload?: DataWorkload;
   /** The range of the settling time before time zero, in microseconds. The run's seed picks the value. */
   readonly settleUs: Range;

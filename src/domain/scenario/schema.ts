@@ -68,6 +68,10 @@ const datasetSchema = () =>
   z.strictObject({
     keys: countSchema.describe('The number of keys.'),
     valueBytes: optionalKey(countSchema, 'The size of each value, in bytes.', DEFAULT_VALUE_BYTES),
+    assumed: optionalKey(
+      z.literal(true),
+      'The size is a guess, so the limits of containers and volumes do not act.',
+    ),
   });
 
 const rangeText = ({ min, max }: Range) => `${durationText(min * 1000)}..${durationText(max * 1000)}`;

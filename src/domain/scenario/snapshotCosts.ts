@@ -1,11 +1,12 @@
 /** The sizes and speeds that follow from a scenario's data and workload. */
 
+import type { Snapshot } from '../../../models/commands.ts';
 import { DEFAULT_MACHINE, MACHINE_WITH_DATA, type Machine } from '../../../models/machine.ts';
 import { bandwidthOf, tcpBytesPerSecond } from '../../../models/network/throughput.ts';
 import { durationUs } from '../../../models/redis/clock.ts';
 import { compressedBytes } from '../../../models/redis/compression.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
-import { createKeyspace, populate, rdbBytes } from '../../../models/redis/keyspace.ts';
+import { createKeyspace, populate, takeSnapshot } from '../../../models/redis/keyspace.ts';
 import { flushDurationUs, timeLoad } from '../../../models/redis/loadTiming.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
@@ -57,26 +58,37 @@ export function effectiveWorkloadOf(
   };
 }
 
+/** The initial data, as this server saves it. */
+export function initialSnapshotOf(scenario: Scenario, config: RedisConfig): Snapshot {
+  const keyspace = createKeyspace();
+  populate(
+    keyspace,
+    scenario.dataset.keys,
+    scenario.dataset.valueBytes,
+    storedValueBytesOf(scenario, config),
+  );
+  return takeSnapshot(keyspace);
+}
+
+/** The phases of a full resync over the slowest link. The fork lasts for the first part of the transfer, or all of it. */
+export function fullSyncPhasesOf(
+  scenario: Scenario,
+  config: RedisConfig,
+): Record<'delayUs' | 'forkUs' | 'transferUs' | 'loadUs', number> {
+  const { rdbBytes: bytes, populatedKeys: keys } = initialSnapshotOf(scenario, config);
+  const server = { config, machine: serverMachineOf(scenario) };
+  const saveUs = durationUs(bytes, server.machine.rdbBytesPerSecond);
+  const sendUs = durationUs(bytes, slowestLinkOf(scenario));
+  const loadUs = timeLoad(server, { bytes, keys }, null, flushDurationUs(server, keys)).lastingUs;
+  if (!config.replDisklessSync) return { delayUs: 0, forkUs: saveUs, transferUs: saveUs + sendUs, loadUs };
+  const forkUs = Math.max(saveUs, sendUs);
+  return { delayUs: config.replDisklessSyncDelaySec * SECOND_US, forkUs, transferUs: forkUs, loadUs };
+}
+
 /** From PSYNC to the end of the load, for the slowest server and link. Catching up with `load` comes after it. */
 export function estimateFullSyncUs(scenario: Scenario): number {
-  const { keys, valueBytes } = scenario.dataset;
-  const machine = serverMachineOf(scenario);
-  const linkBytesPerSecond = slowestLinkOf(scenario);
-  const timesUs = scenario.deployment.redis.map(({ config }) => {
-    const keyspace = createKeyspace();
-    populate(keyspace, keys, valueBytes, storedValueBytesOf(scenario, config));
-    const bytes = rdbBytes(keyspace);
-    const [saveUs, sendUs] = [
-      durationUs(bytes, machine.rdbBytesPerSecond),
-      durationUs(bytes, linkBytesPerSecond),
-    ];
-    const transferUs = config.replDisklessSync
-      ? config.replDisklessSyncDelaySec * SECOND_US + Math.max(saveUs, sendUs)
-      : saveUs + sendUs;
-    const server = { config, machine };
-    return transferUs + timeLoad(server, { bytes, keys }, null, flushDurationUs(server, keys)).lastingUs;
-  });
-  return Math.max(...timesUs);
+  const phases = scenario.deployment.redis.map(({ config }) => fullSyncPhasesOf(scenario, config));
+  return Math.max(...phases.map(({ delayUs, transferUs, loadUs }) => delayUs + transferUs + loadUs));
 }
 
 function slowestLinkOf(scenario: Scenario): number {

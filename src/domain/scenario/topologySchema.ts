@@ -5,6 +5,7 @@ import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { DEFAULT_STOP_GRACE_MS, FLAT_NETWORK } from '../deployment/deployment.ts';
 import { EXPECTED_SERVER, SERVER_NAME } from '../deployment/serverVersion.ts';
+import { parseSize } from './byteRates.ts';
 import { durationSchema, nameSchema, optionalKey } from './valueSchemas.ts';
 
 const confLines = lazy(() =>
@@ -65,6 +66,13 @@ const wiringSchema = () =>
 
 const serverSchema = () => z.string().regex(SERVER_NAME, { error: `expected ${EXPECTED_SERVER}` });
 
+const sizeSchema = () => {
+  const error = 'expected a size above zero, such as 512mb';
+  return z
+    .union([z.string(), z.number()], { error })
+    .refine((size) => Boolean(parseSize(String(size))), { error });
+};
+
 const containerSchema = () =>
   z.strictObject({
     nodes: z
@@ -86,6 +94,16 @@ const containerSchema = () =>
     addedModules: optionalKey(
       z.array(z.string().min(1)),
       "The modules that a server's command line loads. `bundled` stands for those that the official image of its version adds. A server exits if its config file has one of them too.",
+    ),
+    memoryLimit: optionalKey(sizeSchema(), 'The memory at which the kernel kills a server, such as `512mb`.'),
+    diskLimit: optionalKey(sizeSchema(), 'The size of the volume with its data folder.'),
+    ephemeralLimit: optionalKey(
+      sizeSchema(),
+      'The size of its files at which Kubernetes evicts its pod. Only `check` uses it.',
+    ),
+    dataFolder: optionalKey(
+      z.enum(['tmpfs', 'memory']),
+      'Set this if its files take memory. A `tmpfs` is also empty at each start.',
     ),
     neverStarts: optionalKey(z.literal(true), 'Set this if the process never runs.'),
     told: optionalKey(

@@ -1,7 +1,7 @@
 /** Turns what the simulation leaves out into known failures, so that the verdict is WARN at best. */
 
 import { memoize } from '../../util/memoize.ts';
-import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { SCRIPT_ITEM } from '../deployment/coverage.ts';
@@ -33,10 +33,14 @@ export const loadNotesOf = memoize((deployment: Deployment): readonly Diagnostic
   ),
 );
 
+/** The file and line in brackets, after a space. Empty for a cluster made in code. */
+export function placeSuffix({ file, line }: Position): string {
+  return file === '' ? '' : ` (${file.startsWith('--') ? file : `${withExampleNames(file)}:${line}`})`;
+}
+
 /** One sentence that names the line. */
 export function notCheckedText({ at, message }: Pick<Diagnostic, 'at' | 'message'>): string {
-  const place = at.file.startsWith('--') ? at.file : `${withExampleNames(at.file)}:${at.line}`;
-  return `Not checked${at.file === '' ? '' : ` (${place})`}: ${message.replace(/\.$/, '')}.`;
+  return `Not checked${placeSuffix(at)}: ${message.replace(/\.$/, '')}.`;
 }
 
 /** What only a run can show to be unchecked. Empty if the user allows the item. */

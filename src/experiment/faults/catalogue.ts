@@ -2,6 +2,7 @@
  * The fault catalogue: for each kind of fault, the timeline actions that begin and end it. Each analysis
  * builds its faults from these, but names and describes them itself.
  */
+import { populatedKeyMemory } from '../../../models/redis/keyspace.ts';
 import type { Action, Target } from '../../domain/scenario/scenario.ts';
 
 export interface Fault {
@@ -124,7 +125,7 @@ export function slowCommand(target: Target, seconds: number): Fault {
 const FILLER_VALUE_BYTES = 100_000;
 
 export function fillMemory(target: Target, bytes: number): Fault {
-  const keys = Math.floor(bytes / FILLER_VALUE_BYTES);
+  const keys = Math.floor(bytes / populatedKeyMemory(FILLER_VALUE_BYTES));
   return commands(target, ['DEBUG', 'POPULATE', String(keys), 'key', String(FILLER_VALUE_BYTES)]);
 }
 

@@ -1,8 +1,11 @@
 import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
 import type { Container, StartedServer, StartResult } from '../../containers/container.ts';
+import type { Mount } from '../../containers/containerFiles.ts';
+import { mountOf } from '../../containers/containerFiles.ts';
 import type { Image } from '../../containers/image.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
+import { isSentinelCommand, parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { DiagnosticContext } from '../../containers/serverFiles.ts';
+import type { ServerResources } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
@@ -11,6 +14,7 @@ import type { ContainerCandidate } from './candidateContainers.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { withSkippedTool } from './emulationLimits.ts';
 import { whyPathMayExist } from './imageContents.ts';
+import { memoryLimit } from './parser/memoryLimit.ts';
 import { withProgramAsConfigError } from './programAsConfigFile.ts';
 import { nodeOf, type UnnamedNode } from './serverToNode.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
@@ -72,6 +76,21 @@ function showsIntent({ node }: RedisDraft | SentinelDraft, problems: Problems): 
   return node.config.masters.length > 0 && problems.every(isAboutLine);
 }
 
+/** The servers of one container get equal shares of its memory. */
+function serviceResources(
+  service: ComposeService,
+  data: Mount | undefined,
+  { servers }: StartResult,
+): ServerResources {
+  const limit = memoryLimit(service);
+  const shares = servers.filter(({ words }) => !isSentinelCommand(words)).length || 1;
+  return {
+    ...(limit && { memoryLimit: { bytes: Math.floor(limit.bytes / shares), at: limit.at } }),
+    ...(data?.isInMemory && { dataFolder: 'tmpfs' }),
+    ...(data?.sizeBytes !== undefined && { diskLimit: { bytes: data.sizeBytes, at: data.at } }),
+  };
+}
+
 export function nodesOf(
   { instance, image, container }: ContainerCandidate,
   start: StartResult,
@@ -87,7 +106,8 @@ export function nodesOf(
     const nodeProblems: Diagnostic[] = [];
     const source = { service, image, project, server, positions };
     const whyMayExist = (path: string) => whyPathMayExist(source, server.files, path);
-    const node = nodeOf({ ...source, whyMayExist }, nodeProblems);
+    const resourcesOf = (path: string) => serviceResources(service, mountOf(server.files, path), start);
+    const node = nodeOf({ ...source, whyMayExist, resourcesOf }, nodeProblems);
     diagnostics.push(
       ...withSkippedTool(withProgramAsConfigError(nodeProblems, server, service), source, start, commandAt),
     );

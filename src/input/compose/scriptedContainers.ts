@@ -85,7 +85,7 @@ function mountedEntries(files: ContainerFiles, mount: Mount, read: (path: string
 
 /** Each container gets its own copy of a volume, as its node has its own disk. */
 function volumeOf(container: string, mount: Mount, entries: Entries): { volume: Volume; mount: VolumeMount } {
-  const { target, readOnly, at } = mount;
+  const { target, readOnly, isInMemory, at } = mount;
   const isFile = entries.some(([path, { kind }]) => path === target && kind === 'file');
   const root = isFile ? posix.dirname(target) : target;
   const inside: Entries = entries.flatMap(([path, entry]) =>
@@ -93,7 +93,14 @@ function volumeOf(container: string, mount: Mount, entries: Entries): { volume: 
   );
   const name = `${container}:${target}`;
   return {
-    volume: { name, kind: 'persistent', files: storedFilesOf(inside), folders: storedFoldersOf(inside), at },
+    volume: {
+      name,
+      kind: 'persistent',
+      ...(isInMemory && { isInMemory }),
+      files: storedFilesOf(inside),
+      folders: storedFoldersOf(inside),
+      at,
+    },
     mount: { volume: name, target, subPath: isFile ? posix.basename(target) : '', readOnly, at },
   };
 }

@@ -14,7 +14,7 @@ import { BUNDLED } from '../../domain/deployment/addedModules.ts';
 import type { ConfLine, FileView } from '../../domain/deployment/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
 import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/configChanges.ts';
-import type { FileMount, RedisNode } from '../../domain/deployment/deployment.ts';
+import type { FileMount, RedisNode, ServerResources } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
@@ -35,6 +35,17 @@ export interface ServerSource {
   readonly positions: DiagnosticContext;
   /** Why the real container may have a path that the emulated one lacks, as a clause. Null if it cannot. */
   readonly whyMayExist?: (path: string) => string | null;
+  readonly resourcesOf: (dataPath: string) => ServerResources;
+}
+
+/** The path of the data folder inside the container. */
+export function dataPathOf(
+  { server, image }: Pick<ServerSource, 'server' | 'image'>,
+  config: RedisConfig,
+): string {
+  const workingFolder =
+    image.vendor === 'bitnami' ? `/bitnami/${image.server?.product ?? 'redis'}/data` : server.folder;
+  return posix.resolve(workingFolder, config.unmodelled.dir ?? '');
 }
 
 /**
@@ -108,7 +119,7 @@ function addedModulesOf(
 }
 
 function redisOf(
-  { image, server }: ServerSource,
+  { image, server, resourcesOf }: ServerSource,
   { lines, ...rest }: NodeInput,
   problems: Problems,
 ): UnnamedNode {
@@ -121,11 +132,15 @@ function redisOf(
   const config = withSentSettings(read, server);
   const told = toldBy(server, read, config);
   const modules = addedModulesOf(server, rest, config);
+  const resources = resourcesOf(dataPathOf({ server, image }, config));
   return {
     kind: 'redis',
     port: config.port,
     announced: config.replicaAnnounceIp,
-    named: (name) => ({ node: { kind: 'redis', name, config, ...rest, ...told, ...modules }, places }),
+    named: (name) => ({
+      node: { kind: 'redis', name, config, ...rest, ...told, ...modules, ...resources },
+      places,
+    }),
   };
 }
 

@@ -1,7 +1,6 @@
 /** Finds the Compose keys of nodes that are not checked, leaving out values that are known to be harmless. */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import { isSentinelCommand } from '../../containers/serverCommandLine.ts';
 import { addNotChecked, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -17,7 +16,6 @@ export interface ServiceFacts {
   readonly origin: NodeOrigin;
   /** The containers of the other nodes of its kind. */
   readonly peers: readonly NodeOrigin[];
-  readonly maxmemoryBytes: number;
   readonly hasDeclaredHosts: boolean;
 }
 
@@ -69,16 +67,8 @@ const limitBytesOf = ({ instance }: NodeOrigin): number =>
 const isWithinMemoryLimit: IsHarmless = (value, { origin }) =>
   parseSizeBytes(textOf(value)) <= limitBytesOf(origin);
 
-/** All servers hold the same data, so one with less memory than another is safe only under its own maxmemory. */
-const hasEnoughMemory: IsHarmless = (_, { origin, peers, maxmemoryBytes }) => {
-  const bytes = limitBytesOf(origin);
-  if (bytes < MIN_MEMORY_BYTES || bytes < maxmemoryBytes) return false;
-  return (
-    maxmemoryBytes > 0 ||
-    isSentinelCommand(origin.server.words) ||
-    peers.every((peer) => limitBytesOf(peer) <= bytes)
-  );
-};
+/** The memory account leaves out start scripts, health checks and Sentinels, which matter only under a tiny limit. */
+const hasEnoughMemory: IsHarmless = (_, { origin }) => limitBytesOf(origin) >= MIN_MEMORY_BYTES;
 
 /** The names of linux/capability.h. */
 const CAPABILITIES =

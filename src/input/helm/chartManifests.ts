@@ -1,5 +1,6 @@
 /** Builds Kubernetes objects that behave like a rendered Bitnami chart. Their positions are those of the values. */
 
+import { lookUp } from '../../../models/lookUp.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
@@ -72,6 +73,46 @@ function environmentOf(values: ChartValues, pods: readonly string[]): unknown[] 
     .map(([name, value]) => ({ name, value: String(value).replaceAll('$', '$$$$') }));
 }
 
+/** The memory limits of `resourcesPreset`, in MiB. */
+const PRESET_MEMORY: Readonly<Record<string, number>> = {
+  nano: 192,
+  micro: 384,
+  small: 768,
+  medium: 1536,
+  large: 3072,
+  xlarge: 6144,
+  '2xlarge': 12_288,
+};
+
+/** `resources` replaces the preset. */
+function resourcesOf(values: ChartValues, container: Container): YamlNode | undefined {
+  const own = valueAt(values, `${container}.resources`);
+  const path = `${container}.resourcesPreset`;
+  const mebibytes = lookUp(PRESET_MEMORY, textAt(values, path));
+  if (isSet(own) || mebibytes === undefined) return own;
+  return toNode(
+    { limits: { memory: `${mebibytes}Mi`, 'ephemeral-storage': '2Gi' } },
+    positionOf(values, path),
+  );
+}
+
+function storeOf(
+  values: ChartValues,
+  container: Container,
+  name: string,
+): { isClaim: boolean; source: YamlNode } {
+  const pathOf = (key: string) => `${container}.persistence.${key}`;
+  const own = (key: string) =>
+    isOn(values, pathOf(key))
+      ? toNode(textAt(values, pathOf(key)), positionOf(values, pathOf(key)))
+      : undefined;
+  const isClaim = isOn(values, pathOf('enabled'));
+  const source = isClaim
+    ? { metadata: { name }, spec: { resources: { requests: { storage: own('size') } } } }
+    : { name, emptyDir: { medium: own('medium'), sizeLimit: own('sizeLimit') } };
+  return { isClaim, source: toNode(source, positionOf(values, pathOf('enabled'))) };
+}
+
 function containerOf(values: ChartValues, container: Container, pods: readonly string[]): unknown {
   const role = container === 'sentinel' ? container : 'server';
   const mount = (name: string, path: string) =>
@@ -81,7 +122,7 @@ function containerOf(values: ChartValues, container: Container, pods: readonly s
     image: imageOf(values, container),
     command: ['bash', `/chart/start-${role}.sh`],
     env: environmentOf(values, pods),
-    resources: valueAt(values, `${container}.resources`),
+    resources: resourcesOf(values, container),
     lifecycle: { preStop: { exec: { command: ['bash', `/chart/stop-${role}.sh`] } } },
     ...probesOf(values, container),
     volumeMounts: [
@@ -138,12 +179,7 @@ function podLabelsOf({ chart }: ChartValues): Record<string, string> {
 
 function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
   const name = fullNameOf(values);
-  const stores = (
-    [
-      ['data', 'replica.persistence.enabled'],
-      ['sentinel', 'sentinel.persistence.enabled'],
-    ] as const
-  ).map(([volume, path]) => ({ volume, isClaim: isOn(values, path), at: positionOf(values, path) }));
+  const stores = [storeOf(values, 'replica', 'data'), storeOf(values, 'sentinel', 'sentinel')];
   return {
     serviceName: `${name}-headless`,
     replicas: pods.length,
@@ -164,15 +200,11 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
         containers: [containerOf(values, 'replica', pods), containerOf(values, 'sentinel', pods)],
         volumes: [
           { name: 'chart', configMap: { name } },
-          ...stores.flatMap(({ volume, isClaim, at }) =>
-            isClaim ? [] : toNode({ name: volume, emptyDir: {} }, at),
-          ),
+          ...stores.flatMap(({ isClaim, source }) => (isClaim ? [] : source)),
         ],
       },
     },
-    volumeClaimTemplates: stores.flatMap(({ volume, isClaim, at }) =>
-      isClaim ? toNode({ metadata: { name: volume } }, at) : [],
-    ),
+    volumeClaimTemplates: stores.flatMap(({ isClaim, source }) => (isClaim ? source : [])),
   };
 }
 

@@ -20,7 +20,8 @@ export const VALUE_COVERAGE = coverageTable({
       ${under('replica', 'disableCommands extraFlags')}
       ${under('sentinel', 'enabled masterSet quorum downAfterMilliseconds failoverTimeout parallelSyncs getMasterTimeout redisShutdownWaitFailover')}`,
     'it is passed on to the StatefulSet or its disruption budget': `pdb sentinel.terminationGracePeriodSeconds
-      ${ofBoth('startupProbe livenessProbe readinessProbe persistence.enabled resources')}
+      ${ofBoth('startupProbe livenessProbe readinessProbe resources resourcesPreset')}
+      ${ofBoth(under('persistence', 'enabled size sizeLimit medium'))}
       ${under('replica', 'replicaCount podManagementPolicy updateStrategy minReadySeconds pdb tolerations nodeSelector')}
       ${under('replica', 'affinity podAffinityPreset podAntiAffinityPreset nodeAffinityPreset topologySpreadConstraints')}`,
   },
@@ -37,9 +38,8 @@ export const VALUE_COVERAGE = coverageTable({
       'existingSecretPasswordKey usePasswordFiles',
     ),
     'the servers need no privileges': `replica.podSecurityContext ${ofBoth('containerSecurityContext')}`,
-    'volumes, processors and memory are assumed to suffice':
-      ofBoth(`resourcesPreset extraVolumes persistentVolumeClaimRetentionPolicy
-      ${under('persistence', 'storageClass size sizeLimit medium annotations labels path subPath')}`),
+    'the cluster is assumed to provide the volumes': ofBoth(`extraVolumes persistentVolumeClaimRetentionPolicy
+      ${under('persistence', 'storageClass annotations labels path subPath')}`),
     "the chart's policy always admits its own pods and DNS, and other rules only add to it": 'networkPolicy',
     'the chart sets TLS alike on all nodes, and certificates are assumed valid': 'tls',
     'the Service still leads to the ready pods': 'sentinel.service',

@@ -17,6 +17,7 @@ import { countAt, scalarsAt, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import type { PlannedPod } from './pods.ts';
+import { serverResourcesOf } from './serverResources.ts';
 import { limitsOf, reportFailedStart, reportMissingConfig, reportUnknownServer } from './startFailures.ts';
 
 export interface SimulatedContainer extends PlannedContainer {
@@ -110,7 +111,8 @@ function readNode(
     variableAt: (line: string) => (/^\s*(?:#|$)/.test(line) ? commandAt : origins.placeOf(line)),
   };
   reportUncheckedVariables(image, Object.entries(definition.environment), () => definition.at, problems);
-  return nodeOf({ service, image, server, positions }, problems);
+  const resourcesOf = (path: string) => serverResourcesOf(container, path, pod, manifests);
+  return nodeOf({ service, image, server, positions, resourcesOf }, problems);
 }
 
 /** A pod's first server, or else its first Sentinel, has the pod's name. */

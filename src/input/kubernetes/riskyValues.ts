@@ -23,7 +23,7 @@ interface FieldUse {
   readonly parent: YamlNode;
   readonly object: KubernetesObject;
   readonly manifests: Manifests;
-  /** The room that a server needs, if the field is in its container or data volume. Otherwise 0. */
+  /** The room that a server needs, if the field is in its data volume. Otherwise 0. */
   readonly dataBytes: number;
 }
 
@@ -195,8 +195,8 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
   priorityClassName: unlessDefined('PriorityClass', /^system-(?:cluster|node)-critical$/),
   imagePullPolicy: ifMentions(/^Never$/),
   // A missing request is set to the limit.
-  limits: ({ value, parent, dataBytes }) =>
-    isAtMost(field(value, 'memory'), Math.max(MIN_BYTES, dataBytes)) ||
+  limits: ({ value, parent }) =>
+    isAtMost(field(value, 'memory'), MIN_BYTES) ||
     isAtMost(field(value, 'ephemeral-storage'), MIN_BYTES) ||
     isAtMost(field(value, 'cpu'), MIN_CPUS) ||
     exceedsNode(value, field(parent, 'requests')),

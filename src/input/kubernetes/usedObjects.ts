@@ -50,7 +50,7 @@ function leftOutOf({ pod: { spec }, containers }: StartedPod): readonly YamlNode
   ];
 }
 
-/** The container and the data volume of each server, with its `maxmemory`. */
+/** The data volume of each server, with the least size that is plausible for it. */
 function neededBytesOf({ pod, nodes }: StartedPod): readonly (readonly [YamlNode, number])[] {
   const volumes = [
     ...listAt(pod.spec, 'volumes'),
@@ -63,9 +63,7 @@ function neededBytesOf({ pod, nodes }: StartedPod): readonly (readonly [YamlNode
     const data = volumes.filter(
       (each) => `${pod.name}/${textAt(field(each, 'metadata') ?? each, 'name')}` === mount?.volume,
     );
-    return [container.yaml, ...data].map(
-      (each) => [each, Math.max(MIN_BYTES, node.config.maxmemoryBytes)] as const,
-    );
+    return data.map((each) => [each, MIN_BYTES] as const);
   });
 }
 

@@ -12,6 +12,8 @@ import type { PlannedPod } from './pods.ts';
 import { resourceField } from './resources.ts';
 
 export interface PodVolume {
+  /** Its entry of `volumes` or `volumeClaimTemplates`. */
+  readonly source: YamlNode;
   readonly volume: Volume;
   /** The manifest's value behind each file. */
   readonly sources: ReadonlyMap<string, YamlScalar>;
@@ -104,7 +106,14 @@ export function findVolume(name: string, pod: PlannedPod, context: ReadContext):
     { text: value.text, executable: (mode & 0o111) !== 0 },
   ]);
   return {
-    volume: { name: `${pod.name}/${name}`, kind, files: Object.fromEntries(stored), at: source.at },
+    source,
+    volume: {
+      name: `${pod.name}/${name}`,
+      kind,
+      ...(textAt(source, 'emptyDir', 'medium') === 'Memory' && { isInMemory: true }),
+      files: Object.fromEntries(stored),
+      at: source.at,
+    },
     sources: new Map(files.map(({ path, value }) => [path, value])),
   };
 }

@@ -7,6 +7,7 @@ import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { isSpread, placementKey } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
+import { dataPathOf } from '../compose/serverToNode.ts';
 import { directivePosition, type LintContext } from './lintContext.ts';
 import { podDataFolder } from './podDetails.ts';
 
@@ -21,11 +22,8 @@ export interface DataFolder {
 }
 
 /** Returns the path of the data folder inside the container. */
-export function containerDataPath({ server, image }: NodeOrigin, { node }: RedisDraft): string {
-  const dir = node.config.unmodelled.dir ?? '';
-  const workingFolder =
-    image.vendor === 'bitnami' ? `/bitnami/${image.server?.product ?? 'redis'}/data` : server.folder;
-  return posix.resolve(workingFolder, dir);
+export function containerDataPath(origin: NodeOrigin, { node }: RedisDraft): string {
+  return dataPathOf(origin, node.config);
 }
 
 export function containerDataFolder(origin: NodeOrigin, draft: RedisDraft): DataFolder {

@@ -1,6 +1,3 @@
-/** Finds memory settings that cause unintended evictions, OOM kills or refused writes. */
-import { SERVER_BYTES } from '../../../models/redis/keyspace.ts';
-import { memoryLimit } from '../compose/parser/memoryLimit.ts';
 import { adviseEviction } from './advice.ts';
 import {
   directivePosition,
@@ -10,14 +7,9 @@ import {
   serversOf,
 } from './lintContext.ts';
 import type { SimulatedHit } from './rule.ts';
-import { possibleMastersOf } from './writeObstacles.ts';
 
 /** Names that suggest a cache or session store, where evicting keys is fine. */
 const CACHE_NAME = /cache|session/i;
-/**
- * Highest safe ratio of maxmemory to the container's limit. Forks and replica output buffers need the rest.
- */
-const MAX_MEMORY_RATIO = 0.85;
 
 function formatMegabytes(bytes: number): string {
   return `${Math.round(bytes / 1_048_576)} MB`;
@@ -43,25 +35,21 @@ export function findUnsafeEviction({ master, monitors }: ReplicationGroup): read
   ];
 }
 
-/**
- * Finds servers that the kernel would kill because maxmemory is unset or too close to the container's memory
- * limit.
- */
-export function findOomKillRisk({ compose }: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
-  const atRisk = serversOf(group).flatMap((server) => {
-    const service = compose?.origins.get(nameOf(server))?.instance.service;
-    const limit = service === undefined ? null : memoryLimit(service);
-    const { maxmemoryBytes } = server.node.config;
-    const isSafe = limit === null || (maxmemoryBytes > 0 && maxmemoryBytes <= MAX_MEMORY_RATIO * limit.bytes);
-    return isSafe ? [] : [{ name: nameOf(server), limit, maxmemoryBytes }];
-  });
+/** Finds containers with a memory limit whose data can grow without one. */
+export function findMissingMaxmemory(
+  { compose }: LintContext,
+  group: ReplicationGroup,
+): readonly SimulatedHit[] {
+  if (compose === null) return [];
+  const atRisk = serversOf(group).flatMap(({ node: { name, config, memoryLimit: limit } }) =>
+    limit === undefined || config.maxmemoryBytes > 0 ? [] : { name, limit },
+  );
   const [first] = atRisk;
   if (first === undefined) return [];
-  const { limit, maxmemoryBytes } = first;
+  const { limit } = first;
   // All servers hold the same data, so those with the same or a lower limit are killed too.
   const nodes = atRisk.filter((each) => each.limit.bytes <= limit.bytes).map(({ name }) => name);
-  const maxmemoryText = maxmemoryBytes === 0 ? 'is not set' : `is ${formatMegabytes(maxmemoryBytes)}`;
-  const message = `The container is limited to ${formatMegabytes(limit.bytes)}, and maxmemory ${maxmemoryText}. As the data grows, the kernel OOM-kills every server with this limit at about the same time.`;
+  const message = `The container is limited to ${formatMegabytes(limit.bytes)}, and maxmemory is not set. As the data grows, the kernel OOM-kills every server with this limit at about the same time.`;
   return [
     {
       at: limit.at,
@@ -70,19 +58,6 @@ export function findOomKillRisk({ compose }: LintContext, group: ReplicationGrou
       fault: { outage: 'crash', group, nodes },
     },
   ];
-}
-
-/** Finds a maxmemory that an empty server already exceeds, usually because its unit is missing. */
-export function findUnusableLimit(group: ReplicationGroup): readonly SimulatedHit[] {
-  return possibleMastersOf(group)
-    .filter(({ node: { config } }) => config.maxmemoryBytes > 0 && config.maxmemoryBytes < SERVER_BYTES)
-    .map((server) => ({
-      at: directivePosition(server, 'maxmemory'),
-      message: `${nameOf(server)} refuses all writes as master, because an empty server exceeds its maxmemory of ${server.node.config.maxmemoryBytes} bytes.`,
-      fix: 'Give maxmemory a unit, as in 512mb.',
-      consequence: 'stops-writes',
-      fault: null,
-    }));
 }
 
 export function findSmallerReplica({ master, replicas }: ReplicationGroup): readonly SimulatedHit[] {

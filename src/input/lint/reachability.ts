@@ -52,7 +52,7 @@ export const ACCESS_RESTRICTIONS: readonly AccessRestriction[] = [
   {
     text: 'only local connections (bind 127.0.0.1)',
     directive: 'bind',
-    fix: 'Set bind 0.0.0.0.',
+    fix: 'Add the address that the other nodes use to bind.',
     applies: listensLocally,
   },
   {

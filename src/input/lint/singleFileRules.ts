@@ -12,6 +12,7 @@ import { badDirective } from './rules/badDirective.ts';
 import { commandRenamed } from './rules/commandRenamed.ts';
 import { defaultPassword } from './rules/defaultPassword.ts';
 import { deprecatedDirective } from './rules/deprecatedDirective.ts';
+import { diskLimit } from './rules/diskLimit.ts';
 import { doesNotStart } from './rules/doesNotStart.ts';
 import { downAfterTooShort } from './rules/downAfterTooShort.ts';
 import { failoverTimeout } from './rules/failoverTimeout.ts';
@@ -138,6 +139,7 @@ export const PARTLY_JUDGED: readonly LintRule[] = [
   notChecked,
   settingWithoutEffect,
   memoryLimit,
+  diskLimit,
   partOf(noWriteFence, findWritableReplica),
   partOf(masterNotFound, findNoMonitor),
   partOf(sentinelsClosed, findLocalOnlySentinel),

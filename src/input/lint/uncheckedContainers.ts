@@ -8,7 +8,7 @@ import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import { child, itemsOf } from '../../util/parsing/yamlTree.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
 import { isWriteDenied } from '../compose/configPathChecks.ts';
@@ -17,7 +17,7 @@ import { isTrue, textOf } from '../compose/parser/yamlNodes.ts';
 import { serviceArgs } from '../compose/serviceArgs.ts';
 import { reportUncheckedKeys } from '../compose/uncheckedKeys.ts';
 import { configPathOf } from './configPersistence.ts';
-import { containerDataPath, hasPersistence } from './dataFolders.ts';
+import { containerDataPath } from './dataFolders.ts';
 import { changesOwners } from './fileOwnership.ts';
 import type { LintContext } from './lintContext.ts';
 import { directivePosition, serversOf } from './lintContext.ts';
@@ -30,19 +30,13 @@ const OWNERS = {
 
 type StorageRisk = readonly [item: string, at: Position, why: string];
 
-/** The simulation assumes that a server can write to its data folder, and that a restart keeps it. */
+/** The simulation assumes that a server can write to its data folder. */
 function dataFolderRiskOf(origin: NodeOrigin, draft: RedisDraft): StorageRisk | null {
   const folder = containerDataPath(origin, draft);
   const { server, image } = origin;
   const { service } = origin.instance;
   const { yaml } = service;
   const mount = mountOf(server.files, folder);
-  const inMemory = [
-    ...itemsOf(child(yaml, 'tmpfs')),
-    ...itemsOf(child(yaml, 'volumes')).filter((each) => textOf(child(each, 'type')) === 'tmpfs'),
-  ];
-  if (inMemory.some(({ at }) => at === mount?.at))
-    return hasPersistence(draft) ? ['tmpfs', mount!.at, 'is a tmpfs, which every restart empties'] : null;
   if (mount?.readOnly) return ['mount.read_only', mount.at, 'is mounted read-only'];
   if (mount === undefined && isTrue(child(yaml, 'read_only')))
     return ['read_only', child(yaml, 'read_only')!.at, 'has no mount, and the container is read-only'];
@@ -166,11 +160,7 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
       const origin = origins.get(node.name);
       if (origin === undefined) continue;
       const peers = members.flatMap((each) => (each === member ? [] : (origins.get(each.node.name) ?? [])));
-      const maxmemoryBytes = node.kind === 'redis' ? node.config.maxmemoryBytes : 0;
-      reportUncheckedKeys(
-        { project, origin, peers, maxmemoryBytes, hasDeclaredHosts: boxes.size > 0 },
-        problems,
-      );
+      reportUncheckedKeys({ project, origin, peers, hasDeclaredHosts: boxes.size > 0 }, problems);
       reportStorage(origin, member, problems);
       if (node.kind === 'redis') reportMountedDataFile(origin, { node, places }, problems);
       reportJoinedNetwork(origin, [...origins.values()], problems);

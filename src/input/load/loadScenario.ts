@@ -162,6 +162,7 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
     dataset: {
       keys: Number(childText(dataset, 'keys') ?? 0),
       valueBytes: Number(childText(dataset, 'valueBytes') ?? DEFAULT_VALUE_BYTES),
+      ...(child(dataset, 'assumed') && { assumed: true }),
     },
     settleUs: parseDurationRange(childText(root, 'settle') ?? '') ?? DEFAULT_SETTLE_US,
     clients: readClients(child(root, 'clients'), names).map((client) =>

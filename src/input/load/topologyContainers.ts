@@ -1,6 +1,7 @@
 /** Reads and writes the `containers:` and `server:` sections of a scenario's topology. */
 
 import type { Told } from '../../../models/redis/spec.ts';
+import type { ServerResources } from '../../domain/deployment/deployment.ts';
 import {
   DEFAULT_STOP_GRACE_MS,
   type Deployment,
@@ -10,6 +11,7 @@ import {
 } from '../../domain/deployment/deployment.ts';
 import { readNodeNames } from '../../domain/deployment/hostGroups.ts';
 import { parseServerName, type ServerVersion, serverName } from '../../domain/deployment/serverVersion.ts';
+import { parseSize } from '../../domain/scenario/byteRates.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -20,9 +22,26 @@ export type ContainerSettings = Pick<
   RedisNode | SentinelNode,
   'configFile' | 'server' | 'stopGraceMs' | 'neverStarts'
 > &
-  Pick<RedisNode, 'told' | 'addedModules'>;
+  Pick<RedisNode, 'told' | 'addedModules'> &
+  ServerResources;
+
+const LIMIT_KEYS = ['memoryLimit', 'diskLimit', 'ephemeralLimit'] as const;
 
 const DEFAULT_SETTINGS: ContainerSettings = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
+
+function readResources(node: YamlNode): ServerResources {
+  const dataFolder = childText(node, 'dataFolder') as ServerResources['dataFolder'];
+  const limits = LIMIT_KEYS.flatMap((key) => {
+    const value = child(node, key);
+    return value?.kind === 'scalar' ? [[key, { bytes: parseSize(String(value.value))!, at: value.at }]] : [];
+  });
+  return { ...Object.fromEntries(limits), ...(dataFolder && { dataFolder }) };
+}
+
+function resourcesValue({ dataFolder, ...node }: ServerResources): Record<string, unknown> {
+  const limits = LIMIT_KEYS.flatMap((key) => (node[key] ? [[key, node[key].bytes]] : []));
+  return { ...Object.fromEntries(limits), ...(dataFolder && { dataFolder }) };
+}
 
 function readContainer(node: YamlNode): ContainerSettings {
   const image = childText(node, 'image');
@@ -34,6 +53,7 @@ function readContainer(node: YamlNode): ContainerSettings {
     stopGraceMs: grace === undefined ? DEFAULT_SETTINGS.stopGraceMs : parseDuration(grace)! / 1000,
     ...(image === undefined ? {} : { server: parseServerName(image)! }),
     ...(told === undefined ? {} : { told }),
+    ...readResources(node),
     ...(modules && { addedModules: toPlain(modules) as string[] }),
     ...(child(node, 'neverStarts') && { neverStarts: true }),
   };
@@ -113,6 +133,7 @@ export function containersValue(deployment: Deployment): Record<string, unknown>
         : { stopGrace: durationText(stopGraceMs * 1000) }),
       ...(node.kind === 'redis' && node.told !== undefined ? { told: node.told } : {}),
       ...(node.kind === 'redis' && node.addedModules && { addedModules: node.addedModules }),
+      ...(node.kind === 'redis' && resourcesValue(node)),
       ...(neverStarts && { neverStarts }),
     };
     const key = JSON.stringify(settings);

@@ -1,5 +1,7 @@
 /** Measures `data`, `value-size` and `load` on the masters of a running cluster. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { KEY_OVERHEAD_BYTES, populatedKeyMemory } from '../../../models/redis/keyspace.ts';
 import {
   type Fields,
   type MeasuredWorkload,
@@ -21,7 +23,9 @@ function dataOf({ info }: NodeState): Omit<MeasuredWorkload, 'loadBytesPerSecond
   const bytes = numberIn(info, 'used_memory_dataset') ?? numberIn(info, 'used_memory');
   if (keys <= 0 || bytes === null) return {};
   const valueBytes = Math.max(1, Math.floor(bytes / keys) - KEY_BYTES);
-  return { dataBytes: keys * valueBytes, valueBytes };
+  // The measured size includes the allocator's rounding, which the model would add again.
+  const share = Math.min(1, (valueBytes + KEY_OVERHEAD_BYTES) / populatedKeyMemory(valueBytes));
+  return { dataBytes: Math.ceil(keys * share) * valueBytes, valueBytes };
 }
 
 /** Null if the node gave no reply, or its replication history changed meanwhile. */

@@ -96,6 +96,7 @@ export interface ContainerRuntime {
   kill(container: string): void;
   /** Empties a volume, including the data files of servers. */
   clearVolume(volume: string): void;
+  clearMemoryVolumes(container: string): void;
   /** Discards a container's writable layer, as removing it and creating it again does. */
   clearLayer(container: string, keptFolders?: readonly string[]): void;
   /** The files that a process in the container sees. They can be read and written as long as the world lasts. */

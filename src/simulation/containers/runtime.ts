@@ -89,6 +89,12 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     this.#context.files.clear(volumeStore(volume));
   }
 
+  clearMemoryVolumes(container: string): void {
+    const mounts = this.#index.containers.get(container)?.definition.mounts ?? [];
+    for (const { name, isInMemory } of this.#index.deployment.containerSetup!.volumes)
+      if (isInMemory && mounts.some(({ volume }) => volume === name)) this.clearVolume(name);
+  }
+
   clearLayer(container: string, kept?: readonly string[]): void {
     this.#context.files.clear(layerStore(container), kept);
   }
@@ -163,6 +169,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     if (container === undefined) return;
     // The kubelet creates a new container at each restart, whereas Docker starts the old one again.
     if (this.#hasPods) this.clearLayer(name);
+    else this.clearMemoryVolumes(name);
     if (container.runsCommand) this.#runMain(container, PROGRAM_START_US);
     else for (const { process } of container.nodes) this.#world.start(process);
   }

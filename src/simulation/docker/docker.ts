@@ -1,5 +1,5 @@
 /** Docker as a controller on the container runtime: restart policies, health checks and memory limits. */
-import { machineMemory, type RedisState } from '../../../models/redis/index.ts';
+import { containerMemory, type RedisState } from '../../../models/redis/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ActionOf } from '../../domain/scenario/actionSyntax.ts';
 import type { Controller } from '../../engine/controller.ts';
@@ -117,7 +117,7 @@ export class Docker implements Controller {
       .filter(({ name }) => container.nodes.includes(name))
       .map(({ name }) => this.#processOf(name))
       .filter(({ status, state }) => status !== 'down' && state !== null);
-    const bytes = servers.reduce((sum, { state }) => sum + machineMemory(state as RedisState), 0);
+    const bytes = servers.reduce((sum, { state }) => sum + containerMemory(state as RedisState), 0);
     if (bytes > container.memoryBytes) {
       dockerStateOf(this.#world, container).isOverLimit = true;
       this.#apply!(this.#world, { do: 'kill', target: container.nodes });

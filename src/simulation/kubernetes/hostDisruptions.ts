@@ -44,7 +44,7 @@ export function loseHost(context: KubernetesContext, host: string): void {
 
 /**
  * Uncordons a host, and powers it on. Its pods then start again with new addresses, run their init containers
- * and find their `emptyDir` volumes as they were.
+ * and find their `emptyDir` volumes as they were, except those in memory.
  */
 export function restoreHost(context: KubernetesContext, host: string): void {
   const state = context.state.hosts.get(host)!;
@@ -55,6 +55,7 @@ export function restoreHost(context: KubernetesContext, host: string): void {
     context.pod(pod).evictAtUs = null;
     if (!wasLost || context.pod(pod).deletedUs !== null) continue;
     setUnready(context, pod, `its node ${host} has restarted`);
+    for (const { container } of pod.containers) context.runtime.clearMemoryVolumes(container);
     releaseAddress(context.world.state, pod.machine);
     startLater(context, pod, context.nowUs);
   }

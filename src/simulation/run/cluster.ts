@@ -13,6 +13,7 @@ import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { bandwidthOf } from '../../../models/network/throughput.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
+import type { ServerLimits } from '../../../models/redis/spec.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
 import { tlsOf } from '../../../models/tls.ts';
 import { moduleSpecOf } from '../../domain/deployment/addedModules.ts';
@@ -80,6 +81,21 @@ export interface Cluster {
 const NO_BOOT_TIME = { min: 0, max: 0 };
 const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
 
+function limitsOf(
+  { memoryLimit, diskLimit, dataFolder }: RedisNode,
+  { dataset, deployment }: Scenario,
+  mode: SimulationMode,
+): ServerLimits {
+  if (dataset.assumed) return { dataFolder };
+  // In a session, Docker enforces the limit, so that `docker inspect` and the timeline show the kill.
+  const isLeftToDocker = mode.containerSetup !== undefined && mode.containerSetup !== deployment.containerSetup;
+  return {
+    memoryBytes: isLeftToDocker ? undefined : memoryLimit?.bytes,
+    diskBytes: diskLimit?.bytes,
+    dataFolder,
+  };
+}
+
 function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode: SimulationMode): Program {
   const spec: RedisSpec = {
     ...moduleSpecOf(node, hasContainer(scenario.deployment, node.name)),
@@ -88,6 +104,7 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
     told: hasContainer(scenario.deployment, node.name) ? undefined : node.told,
     traits: serverTraitsOf(node),
     machine: serverMachineOf(scenario),
+    limits: limitsOf(node, scenario, mode),
     dataset: { ...scenario.dataset, storedValueBytes: storedValueBytesOf(scenario, node.config) },
     literalCron: mode.literalTicks,
   };

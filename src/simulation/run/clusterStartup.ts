@@ -38,10 +38,18 @@ export function startDataNodes(cluster: Cluster, notStarted?: ReadonlySet<string
   for (let idleSinceUs = 0, untilUs = SYNC_STEP_US; ; untilUs += SYNC_STEP_US) {
     world.runUntil(untilUs);
     const outOfSync = namesOutOfSync(cluster).filter((name) => !notStarted?.has(name));
-    if (isLoadingOrSyncing(cluster)) idleSinceUs = world.nowUs;
+    if (isLoadingOrSyncing(cluster) && !isResyncRepeating(cluster)) idleSinceUs = world.nowUs;
     const isTimedOut = world.nowUs - idleSinceUs >= IDLE_LIMIT_US || world.nowUs >= SYNC_LIMIT_US;
     if (outOfSync.length === 0 || isTimedOut) return outOfSync;
   }
+}
+
+/** More full resyncs than this for each server mean that one fails every time, as on a disk that is too small. */
+const MAX_RESYNCS_PER_SERVER = 5;
+
+function isResyncRepeating(cluster: Cluster): boolean {
+  const servers = runningRedis(cluster);
+  return servers.some(({ state }) => state.syncFull > MAX_RESYNCS_PER_SERVER * servers.length);
 }
 
 /** True if any server is loading its data or receiving a full resync. */

@@ -1,4 +1,5 @@
 /** Reads the mounts of a service: volumes, tmpfs, configs and secrets. */
+
 import { posix } from 'node:path';
 import type { Mount } from '../../../containers/containerFiles.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
@@ -12,6 +13,7 @@ import {
 } from '../../../util/parsing/yamlTree.ts';
 import { rememberValue } from '../../../util/text/knownPasswords.ts';
 import { setVariableHint } from './dotEnv.ts';
+import { parseSizeBytes } from './memoryLimit.ts';
 import type { ServiceContext } from './serviceContext.ts';
 import { isTrue, textOf, textOrNull } from './yamlNodes.ts';
 
@@ -77,6 +79,12 @@ function isRootOwned(name: string | null, { model }: ServiceContext): boolean {
   });
 }
 
+/** `options` are those of `mount`, such as `size=64m,mode=1777`. */
+function tmpfsFields(options: string): Pick<Mount, 'isInMemory' | 'sizeBytes'> {
+  const sizeBytes = parseSizeBytes(/\bsize=([^,]*)/.exec(options)?.[1] ?? '');
+  return { isInMemory: true, ...(sizeBytes > 0 && { sizeBytes }) };
+}
+
 function volumeMount(node: YamlNode, context: ServiceContext): Mount {
   const type = textOf(child(node, 'type'));
   const source = textOrNull(child(node, 'source'));
@@ -90,7 +98,10 @@ function volumeMount(node: YamlNode, context: ServiceContext): Mount {
   const isNamed = type === 'volume' && source !== null;
   if (type === 'bind' && source !== null) checkSource(node, source, context);
   const folder = type === 'bind' ? source : isNamed ? deviceOf(node, source, context) : null;
+  const driver = isNamed ? child(child(child(context.model, 'volumes'), source), 'driver_opts') : undefined;
   return {
+    ...(type === 'tmpfs' && tmpfsFields(`size=${textOf(child(child(node, 'tmpfs'), 'size'))}`)),
+    ...(textOf(child(driver, 'type')) === 'tmpfs' && tmpfsFields(textOf(child(driver, 'o')))),
     target,
     source: folder,
     content: null,
@@ -158,7 +169,7 @@ function fileMount(
 
 function tmpfsMount(node: YamlNode): Mount {
   const target = normalizeTarget(textOf(node).split(':', 1)[0]!);
-  return { target, source: null, content: null, readOnly: false, at: node.at };
+  return { target, source: null, content: null, readOnly: false, ...tmpfsFields(textOf(node)), at: node.at };
 }
 
 /** The volumes of a service, plus those inherited through `volumes_from` whose target is still free. */
