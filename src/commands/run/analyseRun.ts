@@ -63,15 +63,15 @@ export function analyseRun(
     podRestarts,
     cornerTests,
     knownFailures,
+    exhaustedResources: exhaustedResourceTexts(prepared.scenario, result.document).filter(
+      (text) => text !== knownFailures[0]?.text,
+    ),
     datasetKeys: prepared.scenario.dataset.keys,
     noFailover: isReplaced ? [] : noFailoverReasons(prepared, request.seed),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),
     furtherWarnings: () =>
       [
-        ...exhaustedResourceTexts(prepared.scenario, result.document).filter(
-          (text) => !knownFailures.some((each) => each.text === text),
-        ),
         ...loginWarnings(prepared, result),
         ...libraryLimits(prepared, own),
         // The headline quotes the first known failure.

@@ -83,12 +83,12 @@ const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
 
 function limitsOf(
   { memoryLimit, diskLimit, dataFolder }: RedisNode,
-  { dataset, deployment }: Scenario,
+  { dataset }: Scenario,
   mode: SimulationMode,
 ): ServerLimits {
   if (dataset.assumed) return { dataFolder };
   // In a session, Docker enforces the limit, so that `docker inspect` and the timeline show the kill.
-  const isLeftToDocker = mode.containerSetup !== undefined && mode.containerSetup !== deployment.containerSetup;
+  const isLeftToDocker = mode.containerSetup !== undefined;
   return {
     memoryBytes: isLeftToDocker ? undefined : memoryLimit?.bytes,
     diskBytes: diskLimit?.bytes,

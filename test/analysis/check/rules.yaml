@@ -488,6 +488,9 @@ rules:
   names-and-addresses-mixed:
     yes: ["r2/redis.conf: 10.9.0.11 → r1"]
     no: ["r2/redis.conf: 10.9.0.11 → r1", "s*/sentinel.conf: + sentinel resolve-hostnames yes"]
+  disk-limit:
+    yes: ["r*/redis.conf: + auto-aof-rewrite-percentage 0"]
+    no: ["r*/redis.conf: + auto-aof-rewrite-percentage 200"]
   backlog-small:
     yes: ["r1/redis.conf: + repl-backlog-size 512kb"]
     no: ["r1/redis.conf: + repl-backlog-size 1mb"]

@@ -32,6 +32,8 @@ export interface ReportContext {
   readonly applications?: () => Forecasts | null;
   /** Warnings about client libraries and DNS, which take further simulations. Also called lazily. */
   readonly furtherWarnings?: () => readonly string[];
+  /** The limits on memory and disk that are reached, unless the headline quotes them. */
+  readonly exhaustedResources?: readonly string[];
   readonly footer?: Footer;
 }
 

@@ -137,6 +137,7 @@ export function runVerdictSection(
           outcome.text,
         ];
   const details = [
+    ...(context.exhaustedResources ?? []),
     ...scopeTexts(verdict, context),
     ...unexercisedTexts(checks),
     ...outcome.details,
