@@ -4,7 +4,7 @@ import { RedisLab } from '../../support/redisLab.ts';
 
 const FULL = "-OOM command not allowed when used memory > 'maxmemory'.";
 /** An empty server takes about a megabyte, and one of these a hundredth. */
-const SMALL = 'maxmemory 1100000';
+const SMALL = ['maxmemory 1116384', 'repl-backlog-size 16kb'];
 const REPLICA = 'replicaof r1 6379';
 const VALUE = 'x'.repeat(10_000);
 
@@ -14,7 +14,7 @@ function fill(lab: RedisLab, keys: number): unknown[] {
 
 describe('maxmemory', () => {
   test('1 master, noeviction: what would take more is refused, the rest is not', () => {
-    const lab = new RedisLab({ r1: [SMALL] });
+    const lab = new RedisLab({ r1: SMALL });
     expect(fill(lab, 15).at(-1)).toBe(FULL);
     expect(lab.ask('r1', 'GET k0')).toBe(VALUE);
     expect(lab.ask('r1', 'RPUSH list a')).toBe(FULL);
@@ -23,7 +23,7 @@ describe('maxmemory', () => {
   });
 
   test('1 master, noeviction: more room is used at once', () => {
-    const lab = new RedisLab({ r1: [SMALL] });
+    const lab = new RedisLab({ r1: SMALL });
     fill(lab, 15);
     lab.ask('r1', 'CONFIG SET maxmemory 2mb');
     expect(lab.ask('r1', 'SET a 1')).toBe('OK');
@@ -32,7 +32,7 @@ describe('maxmemory', () => {
   test.each(['allkeys-lru', 'allkeys-random'])(
     'master and replica, %s: both lose the same keys (R-LOSS-18)',
     (policy) => {
-      const lab = new RedisLab({ r1: [SMALL, `maxmemory-policy ${policy}`], r2: [REPLICA] });
+      const lab = new RedisLab({ r1: [...SMALL, `maxmemory-policy ${policy}`], r2: [REPLICA] });
       expect(new Set(fill(lab, 30))).toEqual(new Set(['OK']));
       lab.run(0.1);
       expect(lab.state('r1').counts.evicted).toBeGreaterThan(15);
@@ -42,7 +42,7 @@ describe('maxmemory', () => {
   );
 
   test('1 master, volatile-ttl: what expires first goes first, and what never does stays', () => {
-    const lab = new RedisLab({ r1: [SMALL, 'maxmemory-policy volatile-ttl'] });
+    const lab = new RedisLab({ r1: [...SMALL, 'maxmemory-policy volatile-ttl'] });
     lab.ask('r1', `SET late ${VALUE} EX 900`);
     lab.ask('r1', `SET soon ${VALUE} EX 60`);
     const answers = fill(lab, 15);
@@ -52,7 +52,7 @@ describe('maxmemory', () => {
   });
 
   test('master and replica: the replica ignores its own maxmemory until it is a master', () => {
-    const lab = new RedisLab({ r1: [], r2: [REPLICA, SMALL] });
+    const lab = new RedisLab({ r1: [], r2: [REPLICA, ...SMALL] });
     fill(lab, 30);
     lab.run(0.1);
     expect(lab.ask('r2', 'DBSIZE')).toBe(30);
@@ -63,7 +63,7 @@ describe('maxmemory', () => {
 
 describe('the use of keys', () => {
   function cacheWith(policy: string) {
-    const lines = [SMALL, `maxmemory-policy ${policy}`];
+    const lines = [...SMALL, `maxmemory-policy ${policy}`];
     const lab = new RedisLab({ r1: lines, r2: [REPLICA, ...lines] });
     const ask = (line, node = 'r1') => lab.connect(node).ask(parseOutsideRequest(line.split(' ')));
     const addPage = (index, node = 'r1') =>

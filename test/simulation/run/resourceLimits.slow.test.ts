@@ -141,7 +141,14 @@ describe('limits are read, and saved with a scenario', () => {
       },
     ],
   ])('Compose: %j', (keys) => {
-    const saved = savedOf('compose.yaml', { services: { a: { image: 'redis:7.0.15', ...keys } } });
+    const script =
+      'echo sentinel resolve-hostnames yes >s; echo sentinel monitor m a 6379 1 >>s; exec redis-sentinel s';
+    const saved = savedOf('compose.yaml', {
+      services: {
+        s: { image: 'redis:7.0.15', command: ['sh', '-c', script] },
+        a: { image: 'redis:7.0.15', ...keys },
+      },
+    });
     expect(saved).toMatchObject({ memoryLimit: 1024 * MB, diskLimit: 64 * MB, dataFolder: 'tmpfs' });
   });
 
