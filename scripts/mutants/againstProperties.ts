@@ -9,8 +9,8 @@ import type { Mutant } from './mutant.ts';
 import { NEVER_ENDS } from './outcome.ts';
 
 const RUNNER = fileURLToPath(new URL('./propertyRunner.ts', import.meta.url));
-/** Output folder for bundles. Inside node_modules, so that their package imports resolve. */
-const BUNDLE_FOLDER = `${ROOT}node_modules/.cache/mutants`;
+/** Output folder for bundles. Inside the package, so that they find its dependencies and examples. */
+const BUNDLE_FOLDER = `${ROOT}.cache/mutants`;
 /** Maximum wait for the next run to finish. A run normally takes well under a second. */
 const RUN_TIMEOUT_MS = 120_000;
 
@@ -49,7 +49,7 @@ async function bundle(mutant: Mutant | null): Promise<string> {
 export async function caughtByProperties(mutant: Mutant | null, defaultRuns = 0): Promise<string[]> {
   const child = spawn(process.execPath, [await bundle(mutant), String(defaultRuns)], {
     cwd: ROOT,
-    stdio: ['ignore', 'pipe', 'ignore'],
+    stdio: ['ignore', 'pipe', 'inherit'],
   });
   const names = new Set<string>();
   const onTimeout = () => {
