@@ -108,9 +108,7 @@ export function assertProperty(
   const exercised = properties.map(() => 0);
   const reached = zeroSituationCounts();
   const failures = new Map<ArbitraryRun, PropertyResult>();
-  let shrinkAttempts = 0;
   const holds = (run: ArbitraryRun): boolean => {
-    if (failures.size > 0 && ++shrinkAttempts > MAX_SHRINK_ATTEMPTS) return true;
     const checked = checkRun(run.prepared, run.seed, properties);
     const failure = checked.judgements.find(({ verdict }) => verdict.violation !== null);
     if (failure !== undefined) failures.set(run, failure);
@@ -121,7 +119,7 @@ export function assertProperty(
     for (const name of situationsOf(checked.document)) reached[name]++;
     return true;
   };
-  const details = fc.check(fc.property(runs, holds), {
+  const details = fc.check(fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), holds), {
     ...(seed !== undefined && { seed }),
     ...(numRuns !== undefined && { numRuns }),
   });

@@ -88,6 +88,8 @@ export interface SearchOptions {
  * at most.
  */
 const MAX_SHRINK_ATTEMPTS = 500;
+/** A worst run that passes is only an illustration. */
+const MAX_WORST_RUN_ATTEMPTS = 30;
 
 function* simulationTasks({ runs, timeMs }: SearchOptions): Generator<SearchTask> {
   const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
@@ -135,7 +137,17 @@ function shrinkTasks(
 ) {
   const { requirement } = check;
   const task = (index: number | undefined | null, minValue: number | null = null) =>
-    index == null ? [] : [{ do: 'shrink' as const, index, checkIndex, minValue, tries: MAX_SHRINK_ATTEMPTS }];
+    index == null
+      ? []
+      : [
+          {
+            do: 'shrink' as const,
+            index,
+            checkIndex,
+            minValue,
+            tries: minValue === null ? MAX_SHRINK_ATTEMPTS : MAX_WORST_RUN_ATTEMPTS,
+          },
+        ];
   // Single faults are all equally small, so a threshold gets the run that exceeds it the most.
   const exceedsLimit =
     requirement !== null && worst !== null && upperBoundOf(worst) > limitOf(requirement.expectation)!;

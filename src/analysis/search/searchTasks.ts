@@ -122,8 +122,7 @@ function shrink(
     const { violation, violatedAtMs } = verdicts[checkIndex]!;
     return { checkIndex, index, shrinks, violation, violatedAtMs, seed, prepared };
   }
-  let attempts = 0;
-  const property = fc.property(runArbitraryOf(plan, index), (run) => ++attempts > tries || !reproduces(run));
+  const property = fc.property(fc.limitShrink(runArbitraryOf(plan, index), tries), (run) => !reproduces(run));
   const details = fc.check(property, fastCheckParameters(plan, index));
   const shrunk = details.counterexample?.[0];
   if (shrunk === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);

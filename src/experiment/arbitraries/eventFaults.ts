@@ -2,6 +2,7 @@
  * Random faults that begin at the steps of a failover, which are too short for a random time to hit. A trial
  * simulation finds their times. A fault changes nothing before it, so the resulting plain timeline hits the same steps.
  */
+
 import fc from 'fast-check';
 import type { EventName } from '../../../models/events.ts';
 import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
@@ -11,7 +12,8 @@ import { promptFailoverMs, retryMs } from '../../domain/scenario/timeSpans.ts';
 import type { SimulationEvent } from '../../engine/world.ts';
 import { createEventConverter } from '../../simulation/run/eventRecorder.ts';
 import { nodeNamingOf } from '../../simulation/run/lazyRunResult.ts';
-import { resolveTarget } from '../../simulation/run/nodeRoles.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { currentMaster } from '../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { buildFault } from './buildFault.ts';
 import { type FaultDraft, type FaultPlan, faultKindOf } from './faultDrafts.ts';
@@ -121,10 +123,13 @@ export function buildRunFaults(
     .map((trigger, index) => ({ trigger, draft: others[index]! }));
   const faults = others.slice(waiting.length).flatMap(randomFault);
   const timeline = [...scenario.timeline, ...faults].sort((a, b) => a.atUs - b.atUs);
-  const simulation = new Simulation(prepareScenario({ ...scenario, timeline, durationUs: Infinity }), seed);
+  const needsTrial = timeline.length > 0 || waiting.length > 0 || eventPlan.healsDuringVote;
+  const simulation = needsTrial
+    ? new Simulation(prepareScenario({ ...scenario, timeline, durationUs: Infinity }), seed)
+    : null;
   const add = (entry: TimelineEntry) => {
     faults.push(entry);
-    simulation.add(entry);
+    simulation?.add(entry);
   };
   const limited = (forMs: number, atMs: number) =>
     Math.max(MIN_FAULT_MS, Math.min(forMs, heals ? Math.floor(untilMs - atMs) : Infinity));
@@ -147,8 +152,10 @@ export function buildRunFaults(
   const startMs = Math.max(0, Math.min(first.atMs, untilMs - failoverMs));
   const endMs = Math.min(untilMs, startMs + failoverMs);
   const extraMs = waiting.some(({ trigger }) => trigger.needsRetry) ? retryMs(deployment) : 0;
-  simulation.runTo(startMs * US_PER_MS - 1);
-  addOutage(resolveTarget(simulation, ['@master'])[0]!, startMs * US_PER_MS, failoverMs + extraMs, first);
+  simulation?.runTo(startMs * US_PER_MS - 1);
+  const master = (simulation && currentMaster(simulation.cluster)) ?? firstMaster(deployment);
+  addOutage(master, startMs * US_PER_MS, failoverMs + extraMs, first);
+  if (simulation === null) return completeTimeline(deployment, faults, constraints);
   let votes = 0;
   for (const [raw, atUs] of eventsUntil(simulation, endMs * US_PER_MS)) {
     // The first vote is the candidate's own.
