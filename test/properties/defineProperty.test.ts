@@ -11,7 +11,11 @@ test('only an assertion that ran exercises the property', () => {
     (event) =>
     ({ on, assert }) =>
       on(event, ({ from }) => assert(false, () => `${from} was replaced`));
-  expect(verdictOf(failOn('+switch-master'))).toEqual({ violation: 'redis-1 was replaced', witnessed: true });
+  expect(verdictOf(failOn('+switch-master'))).toEqual({
+    violatedAtMs: expect.any(Number),
+    violation: 'redis-1 was replaced',
+    witnessed: true,
+  });
   expect(verdictOf(failOn('+tilt'))).toEqual({ violation: null, witnessed: false });
   expect(verdictOf(failOn('+switch-master'), { precondition: 'calm' }).witnessed).toBe(false);
 });

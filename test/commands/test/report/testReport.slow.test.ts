@@ -71,6 +71,7 @@ function searchOf(findings: readonly SearchFinding[]): SearchSummary {
     runsMs: 2000,
     shrinkingMs: 150,
     figures: NO_FIGURES,
+    reached: { odown: 40, failover: 38 },
     interrupted: false,
     findings,
   };
@@ -201,6 +202,8 @@ it('JSON output has every check with its statistics and counterexample, and no m
   const { laws, ...head } = JSON.parse(searchJson(search, files, 'examples/redis-ha', context.plan, [], []));
   expect(head).toEqual({
     schema: 'sentinelsim/test/1',
+    replication: { cause: null, fullResyncs: 0, lostLoad: null, partialResyncs: 0 },
+    reached: { odown: 40, failover: 38 },
     target: 'examples/redis-ha',
     seed: SEED,
     runs: 64,
