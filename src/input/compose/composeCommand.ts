@@ -8,7 +8,7 @@ import { findDefaultComposeFile, findProjectFiles } from './parser/findFiles.ts'
 const areSamePaths = (some: readonly string[], others: readonly string[]): boolean =>
   some.length === others.length && some.every((path, index) => resolve(path) === resolve(others[index]!));
 
-/** The project's name needs no option: Compose derives the same one from these files. */
+/** Compose derives the project's name from these files. A `-p` would override the name that the user's shell gives it. */
 function optionsIn(folder: string, { files, envFiles, profiles }: ComposeInvocation): string[] {
   const isDefault =
     areSamePaths([dirname(files[0]!)], [folder]) &&

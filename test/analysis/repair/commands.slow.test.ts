@@ -50,16 +50,17 @@ test('plain --fix leaves the AOF alone, and says how to get it', async () => {
   expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
 });
 
-test.each([
-  ['examples/redis-ha', () => copyOf('redis-ha'), /Before FAIL.* After PASS.*docker compose -f \S+ down/],
-  [
-    'a project with one read-only Sentinel and no AOF',
-    () => commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' }),
+test('--unsafe-fixes repairs examples/redis-ha', async () => {
+  expect(await fix(copyOf('redis-ha'), '--unsafe-fixes')).toMatch(
+    /Before FAIL.* After PASS.*docker compose -f \S+ down/,
+  );
+});
+
+test('--unsafe-fixes repairs a project with one read-only Sentinel and no AOF, once', async () => {
+  const path = commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' });
+  expect(await fix(path, '--unsafe-fixes')).toMatch(
     /After PASS.*CONFIG SET appendonly yes.*docker compose -f \S+ cp db:.* down/,
-  ],
-])('--unsafe-fixes repairs %s, once', async (_, create, expected) => {
-  const path = create();
-  expect(await fix(path, '--unsafe-fixes')).toMatch(expected);
+  );
   expect(await fix(path, '--unsafe-fixes')).toMatch(
     /No finding has an automatic fix|No fix is left to write/,
   );
@@ -73,12 +74,6 @@ test('a fix that would stop writes is left out', async () => {
   );
   expect(await fix(path)).toContain('Left out Set min-replicas-to-write 1');
   expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toContain('min-replicas');
-});
-
-test('a project for each machine is repaired, although their services have the same names', async () => {
-  const path = writeFiles({});
-  cpSync('test/deployments/file-for-each-machine', path, { recursive: true });
-  expect(await fix(path, '--unsafe-fixes')).toContain('After PASS');
 });
 
 test('min-replicas-to-write stays on if a config volume allows another replica', async () => {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
+import { instructionsFor } from '../../../src/input/lint/repairs/steps.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { BITNAMI, commandProject, SENTINEL_CONF } from './projects.ts';
 import { withAllRepairs } from './repairedFiles.ts';
@@ -10,6 +11,14 @@ import { withAllRepairs } from './repairedFiles.ts';
 /** The text of the edited files. */
 const edited = (path, ids, allowsUnsafe = true) =>
   [...withAllRepairs(path, {}, { ids, allowsUnsafe }).after.files.values()].join('');
+
+function stepsText(path, ids) {
+  const { before, after } = withAllRepairs(path, {}, { ids });
+  const steps = after.repairs.flatMap(({ steps = [] }) => steps);
+  return instructionsFor(before.context, after.context, steps)
+    .map(({ text }) => text)
+    .join(' ');
+}
 
 const findingOf = (path, id) =>
   lintDeployment(loadLintContext(path, {})).findings.find(({ rule }) => rule.id === id);
@@ -225,6 +234,25 @@ test('servers that share a folder get their own before they get an AOF', () => {
     text.replaceAll('command: redis-server', 'volumes: ["./d:/data"]\n    $&'),
   );
   expect(edited(path, ['enable-aof']).match(/[^"]+(?=:\/data)/g)).toEqual(['./d', 'db-1-data', 'db-2-data']);
+  expect(stepsText(path, ['enable-aof'])).toContain('on each server except db-1 and db-2');
+});
+
+test('new nodes start before a setting that needs them takes effect', () => {
+  expect(stepsText(commandProject({ replicas: 0 }), ['min-replicas'])).toMatch(
+    /Start the new nodes.*Restart one/,
+  );
+});
+
+test('a revert names its risk, but not the arguments of a module', () => {
+  const masterOptions = ' --protected-mode yes --loadmodule /m/a.so tulip';
+  const context = loadLintContext(commandProject({ masterOptions }), {});
+  const text = revertRepairs(context)
+    .flatMap(({ plan }) => plan(context) ?? [])
+    .map(({ text, cause }) => `${text} ${cause}`)
+    .join('\n');
+  expect(text).toContain('set loadmodule as on db');
+  expect(text).not.toContain('tulip');
+  expect(text).toMatch(/protected-mode to no .*anyone on the network/);
 });
 
 test('a repair names only the servers that lack it', () => {

@@ -10,6 +10,7 @@ import { LABEL_WIDTH } from '../../../cli/footer.ts';
 import { labelledText } from '../../../cli/screen.ts';
 import { briefTradeOff } from '../../../domain/deployment/tradeOffs.ts';
 import type { Repair } from '../../../input/lint/repairs/repair.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 
@@ -37,11 +38,11 @@ async function verdictText(revision: Revision, trials: Trials): Promise<string> 
   return `${verdict}${reasons.length === 0 ? '' : ` (${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${worstCostsOf(result.summary).join(', ')}.`;
 }
 
-function newWarningLines(base: Revision, revision: Revision): string[] {
-  const idsOf = (each: Revision) =>
-    each.findings().flatMap(({ rule, severity }) => (severity === 'note' ? [] : rule.id));
-  const ids = [...new Set(idsOf(revision))].filter((id) => !idsOf(base).includes(id));
-  return ids.length === 0 ? [] : labelledText('New', `check then also reports ${formatList(ids)}.`);
+function newWarningTexts(base: Revision, revision: Revision): string[] {
+  const warningsOf = (each: Revision) => each.findings().filter(({ severity }) => severity !== 'note');
+  return firstOfEach(warningsOf(revision), ({ rule }) => rule.id)
+    .filter(({ rule }) => !warningsOf(base).some((each) => each.rule === rule))
+    .map(({ rule, message }) => `check then also reports ${rule.id}: ${message}`);
 }
 
 export async function fixSummaryLines(
@@ -74,7 +75,7 @@ export async function fixSummaryLines(
       : [
           ...labelledText('Before', await verdictText(base, trials)),
           ...labelledText('After', await verdictText(revision, trials)),
-          ...newWarningLines(base, revision),
+          ...list('New', newWarningTexts(base, revision)),
         ]),
   ];
 }

@@ -73,7 +73,7 @@ export function prepareProject(compose: ComposeContext): Instruction[] {
   const names = formatList([...new Set(invocationsOf(compose).map(({ name }) => name))]);
   return [
     {
-      text: `Check that Compose runs these files as ${names}. If you start them with a -p or --env-file of your own, add it below.`,
+      text: `Check that Compose runs these files as ${names}. If you start them with a -p or --env-file of your own, add it below. Unset a COMPOSE_FILE or COMPOSE_PROJECT_NAME that your shell has for another project.`,
     },
     ...when(
       [...compose.origins.values()].some(({ instance }) => instance.machine !== undefined),

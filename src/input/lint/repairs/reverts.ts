@@ -18,7 +18,7 @@ const NEVER_REMOVED =
 export const PER_NODE_SETTING =
   /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;
 const MASTER_SETTING = /^(?:replicaof|sentinel monitor)/;
-const SECRET = /pass|masterauth|^user |rename-command/;
+const SECRET = /pass|masterauth|^user |rename-command|loadmodule/;
 /** Timing, buffers and the nodes' own logins. Any other setting may concern data or access. */
 const HARMLESS =
   /^(?:timeout|hz|tcp-|maxclients|client-output|master(?:auth|user)|repl-(?:timeout|ping|backlog|diskless-sync)|sentinel (?:down-after|failover-timeout|parallel|master-reboot|resolve|auth-|sentinel-|rename|myid|known-|\w+-epoch))/;
@@ -56,8 +56,12 @@ function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | 
   const state =
     present === undefined ? 'missing' : SECRET.test(name) || other !== undefined ? 'set' : present;
   const target = SECRET.test(name) && model !== null ? `as on ${nameOf(model)}` : `to ${value}`;
+  const risk =
+    name === 'protected-mode' && value === 'no'
+      ? ' (without a password, anyone on the network can then connect)'
+      : '';
   const details = {
-    text: value === null ? `Remove ${name} from {nodes}` : `On {nodes}, set ${name} ${target}`,
+    text: value === null ? `Remove ${name} from {nodes}` : `On {nodes}, set ${name} ${target}${risk}`,
     cause: `${name} is ${state === 'set' && model !== null ? 'different' : state} on {nodes}`,
     steps: stepsOf(name),
   };

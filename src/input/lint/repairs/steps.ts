@@ -1,6 +1,8 @@
 /** What to do on a running cluster, so that edited files cost no data. */
 
-import type { LintContext } from '../lintContext.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { serverDataFolder, serversSharingData } from '../dataFolders.ts';
+import { type LintContext, nameOf } from '../lintContext.ts';
 import { type Instruction, prepareProject, recreateProject, updateServices, when } from './composeSteps.ts';
 
 export type RepairStep =
@@ -11,12 +13,24 @@ export type RepairStep =
   | 'new-addresses'
   | 'new-nodes';
 
+/** Servers that get a folder of their own still share the old one, where they would overwrite each other's AOF. */
+function enableAof(before: LintContext, after: LintContext): Instruction {
+  const moved = serversSharingData(before).flatMap(({ server }) =>
+    serverDataFolder(before, server).store === serverDataFolder(after, server).store ? [] : nameOf(server),
+  );
+  const except = moved.length === 0 ? '' : ` except ${formatList(moved)} (still in a shared folder)`;
+  return {
+    text: `Before any restart, run CONFIG SET appendonly yes on each server${except}, or it starts empty. Wait until INFO persistence shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.`,
+  };
+}
+
 /** Takes the deployment before and after the repairs. */
 export function instructionsFor(
   before: LintContext,
-  { compose }: LintContext,
+  after: LintContext,
   steps: readonly RepairStep[],
 ): Instruction[] {
+  const { compose } = after;
   const has = (step: RepairStep) => steps.includes(step);
   const apply =
     has('recreate') && compose !== null
@@ -26,6 +40,8 @@ export function instructionsFor(
             has('recreate'),
             'The volume claims of a StatefulSet cannot change. Remove it with kubectl delete statefulset NAME -n NAMESPACE --cascade=orphan, which keeps the pods, and apply the new one.',
           ),
+          // A higher quorum or min-replicas-to-write cannot be met without them.
+          ...when(has('new-nodes'), 'Start the new nodes first, and wait until the Sentinels list them.'),
           {
             text: 'Restart one node at a time, and wait until it is in sync. Run SENTINEL FAILOVER before you restart the master.',
           },
@@ -41,10 +57,7 @@ export function instructionsFor(
       'Read the diff: it changes who can reach the nodes, or what they may do there.',
     ),
     ...when(has('new-addresses'), 'Check that no other network of the host uses the new addresses.'),
-    ...when(
-      has('enable-aof'),
-      'Before any restart, run CONFIG SET appendonly yes on each server, or it starts empty. Wait until INFO persistence shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok.',
-    ),
+    ...(has('enable-aof') ? [enableAof(before, after)] : []),
     ...(compose === null ? [] : prepareProject(compose)),
     ...apply,
     ...when(
