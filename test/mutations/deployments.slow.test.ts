@@ -57,14 +57,14 @@ test.for(matrixOf(DEFECTS, 37).filter(suitsSurvive))(
   },
 );
 
-test.each([
-  ['failover-timeout given in seconds', 'Compose'],
-  ['maxmemory without its unit on one server', 'topology'],
-])('test passes once check --fix has repaired: %s, as %s', async (name, form) => {
-  const path = FORMS[form](layoutOf(DEFECTS[name], 0));
-  expect(await verdictAfterFix(path)).toBe('PASS');
-  expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS' });
-});
+test.each([['failover-timeout given in seconds', 'Compose']])(
+  'test passes once check --fix has repaired: %s, as %s',
+  async (name, form) => {
+    const path = FORMS[form](layoutOf(DEFECTS[name], 0));
+    expect(await verdictAfterFix(path)).toBe('PASS');
+    expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS' });
+  },
+);
 
 test.each([
   ['only hourly snapshots on one server', 'manifests', 'data-loss-on-restart'],

@@ -44,7 +44,6 @@ test.each([
   ['stop_signal', { service: { stop_signal: 'SIGKILL' } }],
   ['user', { service: { user: '1234' } }],
   ['LD_PRELOAD', { service: { environment: { LD_PRELOAD: '/lib/other.so' } } }],
-  ['tmpfs', { service: { volumes: [CONFIG], tmpfs: '/data' } }],
   ['mount.read_only', { service: { volumes: [CONFIG, 'redis-1:/data:ro'] } }],
   [
     'volume.driver_opts',

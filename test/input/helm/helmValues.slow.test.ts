@@ -266,13 +266,11 @@ test.each([
   expect(new Set(pods.map(({ host }) => host)).size).toBe(1);
 });
 
-test('the defaults are all checked, but not a memory limit below maxmemory', () => {
+test('the defaults are all checked, but not a tiny memory limit', () => {
   const items = (text) =>
     load(`sentinel: { enabled: true }\n${text}`).notes.flatMap(({ notChecked }) => notChecked ?? []);
   expect(items('')).toEqual([]);
-  expect(
-    items('replica: { configuration: maxmemory 1gb, resources: { limits: { memory: 64Mi } } }'),
-  ).toContain('limits');
+  expect(items('replica: { resources: { limits: { memory: 8Mi } } }')).toContain('limits');
 });
 
 test('the chart of an application does not claim the values of Redis beside it', () => {

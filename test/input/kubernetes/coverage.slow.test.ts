@@ -14,7 +14,6 @@ const scaler = (name) => withObject('HorizontalPodAutoscaler', `spec: { scaleTar
 const gadget = (app) => withObject('Gadget', `spec: { selector: { app: ${app} } }`, 'example.com/v1');
 const limited = (memory) => ({
   'envFrom:': `resources: { limits: { memory: ${memory} } }`,
-  'dir /data': 'maxmemory 1gb',
 });
 const init = (script) => ({
   '      initContainers:': `      initContainers:\n        - { name: first, image: busybox, command: [sh, -c, ${script}] }`,
@@ -31,7 +30,7 @@ test.each([
     withObject('PodMonitor', 'spec: { selector: {} }'),
   ],
   ['Service', withObject('Service', 'spec: { selector: { app: stor }, ports: [{ port: 26379 }] }'), {}],
-  ['limits', limited('512Mi'), limited('2Gi')],
+  ['limits', limited('8Mi'), limited('2Gi')],
   [
     'limits',
     { 'envFrom:': 'resources: { requests: { cpu: 1 }, limits: { memory: 512Gi } }' },

@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { resourceShortagesOf } from '../../../src/domain/scenario/resourceShortages.ts';
 import { withAssumedData } from '../../../src/domain/scenario/runConditions.ts';
+import { contextOfDeployment } from '../../../src/input/lint/repairs/repair.ts';
+import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { containersValue } from '../../../src/input/load/topologyContainers.ts';
 import { runningRedis } from '../../../src/simulation/run/nodeRoles.ts';
@@ -173,4 +175,32 @@ describe('limits are read, and saved with a scenario', () => {
     };
     expect(savedOf('values.yaml', values)).toMatchObject(expected);
   });
+});
+
+test('a limit that a server exceeds only at its maxmemory is named', () => {
+  const under = (memoryLimit) => messagesOf(prepare(scenarioFile(['maxmemory 1gb'], { memoryLimit }, {})));
+  expect(under('1gb')).toMatch(/^At maxmemory, a is OOM-killed/);
+  expect(under('1500mb')).toBe('');
+});
+
+test('no repair removes maxmemory or bind', () => {
+  const { deployment } = prepare(
+    join(
+      writeFiles({
+        's.yaml': JSON.stringify({
+          duration: '1s',
+          topology: {
+            redis: { a: ['maxmemory 5mb', 'bind 127.0.0.1', 'timeout 9'] },
+            sentinels: { s: ['sentinel resolve-hostnames yes', 'sentinel monitor m a 6379 1'] },
+          },
+        }),
+      }),
+      's.yaml',
+    ),
+  ).scenario;
+  const keys = revertRepairs(contextOfDeployment(deployment))
+    .map(({ key }) => key)
+    .join();
+  expect(keys).toContain('timeout');
+  expect(keys).not.toMatch(/maxmemory|bind/);
 });
