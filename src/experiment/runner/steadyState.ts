@@ -176,7 +176,7 @@ function isServerSteady(server: RedisState, growthBytes: number): boolean {
     server.replicas.every(({ bufferBytes }) => bufferBytes === 0) &&
     server.failover.phase === 'none' &&
     server.shutdown.phase === 'none' &&
-    memoryBytes(server.keyspace) + growthBytes < limitBytes &&
+    memoryBytes(server.keyspace) + config.replBacklogSizeBytes + growthBytes < limitBytes &&
     config.replTimeoutSec >= config.replPingReplicaPeriodSec + MIN_REPLICATION_SLACK_SEC &&
     (config.minReplicasToWrite === 0 || config.minReplicasMaxLagSec >= MIN_REPLICATION_SLACK_SEC)
   );
