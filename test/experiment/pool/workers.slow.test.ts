@@ -52,7 +52,7 @@ test('the results of alerts do not depend on the number of workers', async () =>
   const { deployment } = prepared.scenario;
   const installation = defaultPrometheusSetup(deployment);
   const faults = listAlertFaults(deployment, 60_000_000).slice(1, 4);
-  const { groups } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []).book;
+  const { groups } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []).ruleSet;
   const runs = buildFaultRuns(prepared, faults, installation, 60);
   const job = { runs, installation, groups, seed: 1, phaseCount: 1 };
   await expectSameResults('alerts', createAlertWorker, job, [0, 1, 2, 3, 4, 5]);

@@ -30,7 +30,7 @@ test.for(Object.entries(SAVED_AS))('scenarios, rules and study parts open in %s'
   const scenario = loadScenario(fileWith('s.yaml', save(`about: Grüße\n${SCENARIO}`)));
   expect(scenario).toMatchObject({ about: 'Grüße', timeline: [{ verb: { forUs: 90_000_000 } }] });
   expect(
-    loadAlertInputs([fileWith('r.yml', save(ALERT_RULES))], []).book.groups.flatMap(({ rules }) => rules),
+    loadAlertInputs([fileWith('r.yml', save(ALERT_RULES))], []).ruleSet.groups.flatMap(({ rules }) => rules),
   ).toHaveLength(1);
   expect([...readResults([fileWith('p.jsonl', save(STUDY_PART))]).keys()]).toEqual(['0a1b', '2c3d']);
 });
@@ -43,7 +43,7 @@ test('a runbook from a web page has the same steps', () => {
 
 test('rules are read from every document of a file', () => {
   const file = fileWith('r.yml', `${ALERT_RULES}---\n${ALERT_RULES.replace('NoMaster', 'Other')}`);
-  expect(loadAlertInputs([file], []).book.groups.flatMap(({ rules }) => rules)).toHaveLength(2);
+  expect(loadAlertInputs([file], []).ruleSet.groups.flatMap(({ rules }) => rules)).toHaveLength(2);
 });
 
 test.for([
