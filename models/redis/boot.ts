@@ -29,7 +29,7 @@ const TICK_COST_US = { min: 200, max: 450 };
 
 export function bootServer(spec: RedisSpec, disk: RedisDisk, host: Host): RedisState {
   const state = createState(spec, disk, host);
-  if (state.limits.dataFolder === 'tmpfs') disk.rdb = disk.aof = null;
+  if (state.limits?.dataFolder === 'tmpfs') disk.rdb = disk.aof = null;
   logStart(host, state.traits, state.config.port, isReplica(state) ? 'S' : 'M');
   log(state, host, '# Server initialized');
   if (spec.addedModules !== undefined && !loadModules(state, spec.addedModules, host)) return state;
@@ -176,7 +176,7 @@ function createState(spec: RedisSpec, disk: RedisDisk, host: Host): RedisState {
     keyspace: createKeyspace(),
     keyRandom: null,
     areKeysObserved: false,
-    limits: spec.limits ?? {},
+    limits: spec.limits,
     roomBytes: -1,
     isFull: false,
     evicted: new Set(),

@@ -33,7 +33,7 @@ export function usedDiskBytes(state: RedisState): number {
 
 /** Whether so many bytes can be written beside the complete files. */
 export function fitsOnDisk(state: RedisState, host: Host, bytes: number): boolean {
-  const { diskBytes: limitBytes } = state.limits;
+  const limitBytes = state.limits?.diskBytes;
   return (
     host.diskWritable() && (limitBytes === undefined || diskBytes(diskAccountOf(state, bytes)) <= limitBytes)
   );

@@ -63,7 +63,7 @@ export function memoryAccountOf(state: RedisState): Required<MemoryAccount> {
     buffers: outputMemory(traits, replicas.map(outputBufferBytes), backlog) + unreadBytes(state),
     secondCopy: load?.oldData === undefined ? 0 : dataMemory(load.snapshot),
     copyOnWrite: child === null ? 0 : copiedBytes(state, child),
-    files: limits.dataFolder === undefined ? 0 : usedDiskBytes(state),
+    files: limits?.dataFolder === undefined ? 0 : usedDiskBytes(state),
   };
 }
 

@@ -8,7 +8,7 @@ const MAX_AMPLIFICATION = 16;
 
 /** Returns true if the server was killed. Measuring visits every key, so a nearly empty server is skipped. */
 export function enforceMemoryLimit(state: RedisState, host: Host): boolean {
-  const { memoryBytes } = state.limits;
+  const memoryBytes = state.limits?.memoryBytes;
   if (memoryBytes === undefined) return false;
   const isSmall =
     state.keyspace.populatedKeys === 0 &&

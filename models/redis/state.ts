@@ -229,7 +229,7 @@ export interface RedisState {
   keyRandom: RandomStream | null;
   /** A client has used WATCH, a blocking command other than BLPOP, or keyspace notifications. */
   areKeysObserved: boolean;
-  limits: ServerLimits;
+  limits?: ServerLimits | undefined;
   /** A lower bound of what the data leaves of `maxmemory`. Negative if it must be recomputed. */
   roomBytes: number;
   /** Commands that take memory get -OOM. */

@@ -10,7 +10,8 @@ import { memoryBytes } from '../../../models/redis/keyspace.ts';
 import { MASTER, SENTINEL, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, linkOf, masterOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
-import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { resourceShortagesOf } from '../../domain/scenario/resourceShortages.ts';
+import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { ControllerTimer } from '../../engine/controller.ts';
 import { type EventKind, pendingEvents } from '../../engine/eventQueue.ts';
 import type { World } from '../../engine/world.ts';
@@ -27,6 +28,7 @@ import {
 } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { WRITE_LOAD } from '../../simulation/run/writeLoad.ts';
+import { memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { isLeavingOldMaster } from './clientProbes.ts';
 import { arePeriodicChecksSteady } from './periodicChecks.ts';
@@ -48,6 +50,14 @@ const BYTES_PER_WRITE = 1000;
 /** Any other event is an action, a retry or the timer of a container, and may change the cluster. */
 const ROUTINE_EVENTS: ReadonlySet<EventKind> = new Set(['wake', 'deliver', 'unblock', 'keep-alive']);
 
+/** With data or load, a later save or a growing file can reach a limit without any fault. */
+const mayReachLimit = memoize(
+  (scenario: Scenario): boolean =>
+    (scenario.dataset.keys > 0 || Boolean(scenario.workload?.loadBytesPerSecond)) &&
+    !scenario.dataset.assumed &&
+    resourceShortagesOf(scenario).some(({ certainty }) => certainty === 'certain'),
+);
+
 export function isSteady(simulation: Simulation): boolean {
   const { cluster } = simulation;
   const { deployment, clients } = cluster.scenario;
@@ -58,7 +68,8 @@ export function isSteady(simulation: Simulation): boolean {
     (deployment.kubernetes === undefined ? areNodesSteady(simulation) : arePodsSteady(simulation)) &&
     clients.every((client) => isClientSteady(simulation, client)) &&
     arePathsReliable(cluster.world.state) &&
-    doPathsCarryLoad(cluster)
+    doPathsCarryLoad(cluster) &&
+    !mayReachLimit(cluster.scenario)
   );
 }
 
