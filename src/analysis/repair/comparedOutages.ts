@@ -5,6 +5,7 @@ import type { Deployment, RedisNode, SentinelNode } from '../../domain/deploymen
 import { configPathOf } from '../../input/lint/configPersistence.ts';
 import type { FindingFault, OutageName } from '../../input/lint/findingFault.ts';
 import { type LintContext, nameOf, type ReplicationGroup } from '../../input/lint/lintContext.ts';
+import { podOf } from '../../input/lint/podDetails.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { OUTAGES } from '../check/outages/allOutages.ts';
 import { CLIENT_OUTAGES } from '../check/outages/clientOutages.ts';
@@ -54,7 +55,9 @@ function restartsOf(group: ReplicationGroup, { compose }: LintContext): Compared
 export function comparedOutages(before: Revision, after: Revision): ComparedOutage[] {
   const { context } = before;
   const outages: ComparedOutage[] = [
-    ...(context.draft.kubernetes ? [] : context.groups).flatMap((group) => restartsOf(group, context)),
+    ...context.groups
+      .filter(({ master }) => podOf(context, master) === undefined)
+      .flatMap((group) => restartsOf(group, context)),
     ...[...before.findings(), ...after.findings()].flatMap(({ rule, fault }) =>
       fault !== null && isComparable(fault) ? { text: `the outage of ${rule.id}`, fault } : [],
     ),

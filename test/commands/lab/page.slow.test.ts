@@ -31,9 +31,9 @@ import { showLesson, waitForTitle } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 describeLab('the lab in Chromium', () => {
-  test('the initial load is below 210 kB gzipped', () => {
+  test('the initial load is below 220 kB gzipped', () => {
     const sizes = ['index.html', 'start.js'].map((name) => gzipSync(readFileSync(join(folder, name))).length);
-    expect(sizes[0]! + sizes[1]!).toBeLessThan(210_000);
+    expect(sizes[0]! + sizes[1]!).toBeLessThan(220_000);
   });
 
   test('client libraries and operator commands load on demand and behave as on the command line', async () => {

@@ -27,15 +27,16 @@ export function startErrorLines(revision: Revision): string[] {
 async function verdictText(revision: Revision, trials: Trials): Promise<string> {
   const first = await trials.test(revision, true);
   // After an outage that does not end, further runs are slow and show nothing worse.
-  const result = first?.summary.findings.some(({ worst }) => worst?.isOpen)
-    ? first
-    : await trials.test(revision);
+  const isOpen = first?.summary.findings.some(({ worst }) => worst?.isOpen);
+  const result = isOpen ? first : await trials.test(revision);
   if (result === null)
     return `not tested, because ${startErrorsOf(revision).length > 0 ? 'the cluster cannot start' : 'the files cannot be simulated'}`;
   const knownFailures = await trials.knownFailures(revision);
   const verdict = verdictOfSearch(result.summary, knownFailures);
   const reasons = verdict === 'WARN' ? knownFailures.map(({ code }) => code) : failedTitlesOf(result.summary);
-  return `${verdict}${reasons.length === 0 ? '' : ` (${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${worstCostsOf(result.summary).join(', ')}.`;
+  // The lost writes of a test that has stopped early cannot be compared with those of a whole one.
+  const costs = worstCostsOf(result.summary).slice(0, isOpen ? 1 : undefined);
+  return `${verdict}${reasons.length === 0 ? '' : ` (${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${costs.join(', ')}.`;
 }
 
 function newWarningTexts(base: Revision, revision: Revision): string[] {

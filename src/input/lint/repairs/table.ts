@@ -134,6 +134,13 @@ const namesHost = ({ node }: NodeDraft): boolean =>
     return /^sentinel (?:monitor|known-)|announce-ip$/.test(name) && !isNumeric(host) && !isPlaceholder(host);
   });
 
+/** No repair separates these, because the files do not say whose data the folder holds. */
+function sharesDataWithOtherGroup(context: LintContext, servers: RepairScope['servers']): boolean {
+  const shared = serversSharingData(context);
+  const keys = shared.flatMap(({ server, key }) => (servers.includes(server) ? key : []));
+  return shared.some(({ server, key }) => keys.includes(key) && !servers.includes(server));
+}
+
 /** In the order in which they are applied. */
 const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
   'resolve-hostnames': {
@@ -207,11 +214,13 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
     // Servers that share a folder would append to one file.
     needs: ['separate-data'],
     plan: ({ context, servers }) =>
-      settingsRepair(context, settingOn(servers, 'appendonly', 'yes'), {
-        text: 'Set appendonly yes on {servers}',
-        cause: 'the AOF is off on {nodes}',
-        steps: ['enable-aof'],
-      }),
+      sharesDataWithOtherGroup(context, servers)
+        ? null
+        : settingsRepair(context, settingOn(servers, 'appendonly', 'yes'), {
+            text: 'Set appendonly yes on {servers}',
+            cause: 'the AOF is off on {nodes}',
+            steps: ['enable-aof'],
+          }),
   },
   'output-limit': { plan: raiseOutputLimit, isTradeOff: true },
   backlog: { plan: raiseBacklog, isTradeOff: true },

@@ -2,7 +2,7 @@ import { wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
-import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
+import { hitsFromDiagnostics, oncePerLine, readLineAt } from '../hits.ts';
 import type { LintContext } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 import { nodesConfiguredAt } from '../startupFailures.ts';
@@ -35,6 +35,9 @@ export const masterNotFound: SimulatedRule = {
       .filter(({ code }) => code !== 'monitors-nothing' || !isExplained(context))
       .map((hit) => ({
         ...hit,
+        // With extra_hosts, the line can name the right service and still lead elsewhere.
+        ...(hit.fix?.startsWith(`Use ${readLineAt(hit.at).trim()}`) &&
+          readLineAt(hit.at) !== '' && { fix: undefined }),
         fault: faultRelyingOnSentinels(context.groups[0], nodesConfiguredAt(context, hit.at)),
         // The address may be that of another master, on a host outside the files.
         severity: hit.code === 'unknown-address' ? 'warning' : 'error',
