@@ -18,14 +18,19 @@ const KEY_BYTES = 28;
 
 type AskInfo = (node: NodeState) => Promise<Fields>;
 
+/** A measured size includes the allocator's rounding, so the model must not round it up by a whole size class again. */
+function inNearestSizeClass(bytes: number): number {
+  const errorOf = (size: number) => Math.abs(populatedKeyMemory(size) - KEY_OVERHEAD_BYTES - bytes);
+  const sizes = Array.from({ length: 12 }, (_, percent) => Math.ceil(bytes * (1 - percent / 100)));
+  return sizes.reduce((best, size) => (errorOf(size) < errorOf(best) ? size : best));
+}
+
 function dataOf({ info }: NodeState): Omit<MeasuredWorkload, 'loadBytesPerSecond'> {
   const keys = numberedLines(info, 'db').reduce((sum, db) => sum + (numberIn(db, 'keys') ?? 0), 0);
   const bytes = numberIn(info, 'used_memory_dataset') ?? numberIn(info, 'used_memory');
   if (keys <= 0 || bytes === null) return {};
-  const valueBytes = Math.max(1, Math.floor(bytes / keys) - KEY_BYTES);
-  // The measured size includes the allocator's rounding, which the model would add again.
-  const share = Math.min(1, (valueBytes + KEY_OVERHEAD_BYTES) / populatedKeyMemory(valueBytes));
-  return { dataBytes: Math.ceil(keys * share) * valueBytes, valueBytes };
+  const valueBytes = inNearestSizeClass(Math.max(1, Math.floor(bytes / keys) - KEY_BYTES));
+  return { dataBytes: keys * valueBytes, valueBytes };
 }
 
 /** Null if the node gave no reply, or its replication history changed meanwhile. */
