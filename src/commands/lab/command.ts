@@ -27,7 +27,6 @@ import { exportLab } from './report/exportLab.ts';
 import { serveLab } from './report/serveLab.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 
-const DEFAULT_SEED = 1;
 const EXAMPLE = 'example:redis-ha';
 
 const hasLoadOptions = (request: LabRequest) => loadOptionsToArgs(request).length > 0;
@@ -102,14 +101,7 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
     printConfigWarnings(output, loadNotesOf(prepared.scenario.deployment), path, true, request);
     return prepared;
   };
-  if (!/\.md$/i.test(target)) {
-    const prepared = load(target);
-    const { seed = DEFAULT_SEED, violationAtUs } = prepared.scenario;
-    const input = createLabInput(prepared, request.seed ?? seed);
-    return violationAtUs === undefined || input.seed !== seed
-      ? input
-      : { ...input, at: violationAtUs / 1000 };
-  }
+  if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed);
   const warnings: Problems = [];
   const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate, warnings);
   printDiagnostics(output, warnings);

@@ -26,10 +26,12 @@ function toSentence(text: string): string {
   return capitalized.replace(/\.?$/, '.');
 }
 
-export function createLabInput(original: PreparedRun, seed: number): SimulatedInput {
+/** A counterexample opens at its violation, which holds only for its own seed. */
+export function createLabInput(original: PreparedRun, requestedSeed?: number): SimulatedInput {
   assertFitsInLab(original);
   const prepared = withoutSecrets(original);
-  const { name, about, deployment } = prepared.scenario;
+  const { name, about, deployment, seed: ownSeed = 1, violationAtUs } = prepared.scenario;
+  const seed = requestedSeed ?? ownSeed;
   const [master, ...otherMasters] = deployment.redis.filter(({ config }) => config.replicaof === null);
   const fault = deployment.kubernetes === undefined ? 'crashes' : 'is killed and replaced late';
   const title =
@@ -48,7 +50,7 @@ export function createLabInput(original: PreparedRun, seed: number): SimulatedIn
     prepared,
     seed,
     view: null,
-    at: null,
+    at: violationAtUs !== undefined && seed === ownSeed ? violationAtUs / 1000 : null,
     changes: [],
   };
 }

@@ -55,7 +55,7 @@ export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string 
   mount(files);
   try {
     const target = targetPathOf([...files.keys()]);
-    return isRunDocument(target) ? loadDocumentInput(target, null) : createLabInput(prepare(target), 1);
+    return isRunDocument(target) ? loadDocumentInput(target, null) : createLabInput(prepare(target));
   } catch (error) {
     if (missingScriptOf(error) !== null) throw error;
     return error instanceof Error ? error.message : String(error);

@@ -89,3 +89,10 @@ test.each([
 ])('rejects %s', (line, message) => {
   expect(() => parseArguments(line.split(' '))).toThrow(message);
 });
+
+test('a counterexample opens with its seed at the violation, unless another seed is given', () => {
+  const file = join(temporaryFolder(), 'found.yaml');
+  writeFileSync(file, 'deployment: example:basic\nseed: 7\nviolationAt: 5100ms\n');
+  expect(createLabInput(prepare(file))).toMatchObject({ seed: 7, at: 5100 });
+  expect(createLabInput(prepare(file), 1).at).toBeNull();
+});
