@@ -81,6 +81,21 @@ test('a search whose faults all end before SDOWN is inconclusive', async () => {
   expect(status).toBe(1);
 });
 
+test('the built-in checks do not pass on a timeline that is cut short', async () => {
+  const cwd = temporaryFolder();
+  const timeline = [
+    { at: '0s', crash: 'redis-3', for: '1s' },
+    { at: '30s', crash: ['redis-1', '@sentinels'] },
+  ];
+  writeFileSync(
+    join(cwd, 'short.yaml'),
+    JSON.stringify({ deployment: 'example:basic', duration: '20s', timeline }),
+  );
+  const { status, out } = await runCli(['test', 'short.yaml', '--runs', '1', '--workers', '1'], { cwd });
+  expect(out).toMatch(/^INCONCLUSIVE +The run ends before its last action/);
+  expect(status).toBe(1);
+});
+
 test('the manual has the shares of every situation', () => {
   const page = readFileSync('docs/reference/properties.md', 'utf8');
   for (const [name, { meaning }] of Object.entries(SITUATIONS))

@@ -10,6 +10,7 @@ import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/ver
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { CaseSampler } from '../../experiment/runner/caseSampler.ts';
+import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { CornerTally } from './cornerTally.ts';
 import { allowsSampling } from './judgeRun.ts';
@@ -57,6 +58,8 @@ export interface SearchSummary {
   readonly reached: Readonly<SituationCounts>;
   /** True if random faults hit a master, but all ended before a Sentinel marked it as down. */
   readonly areFaultsTooShort: boolean;
+  /** Completes "the run ends …", if the rest of the scenario's timeline could break a check. */
+  readonly unfinishedPart: string | null;
   readonly timingDependence: TimingDependence | null;
   /** What any run assumed about a script that it could not simulate. */
   readonly scriptAssumptions: readonly string[];
@@ -241,6 +244,11 @@ export async function search(
       exercised: verdicts.flatMap(({ check, tally }) => (tally.witnesses > 0 ? check.name : [])),
       reached: tallies.reached,
       areFaultsTooShort: tallies.masterFaults.has('undetected') && !tallies.masterFaults.has('detected'),
+      unfinishedPart: checks.some(
+        ({ requirement }) => requirement === null || canBreakLater(requirement.expectation),
+      )
+        ? tallies.unfinishedPart
+        : null,
       timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
       interrupted: stop.aborted,
@@ -257,13 +265,13 @@ export function isRequested({ requirement, property }: Check): boolean {
 const STATUSES = { held: 'passed', falsified: 'failed', 'not tested': 'unexercised' } as const;
 
 export function verdictOfSearch(
-  { findings, areFaultsTooShort }: SearchSummary,
+  { findings, areFaultsTooShort, unfinishedPart }: SearchSummary,
   knownFailures: readonly KnownFailure[],
 ): Verdict {
   const checks = findings.map(({ check, verdict }) => ({
     status: STATUSES[verdict],
     isRequested: isRequested(check),
   }));
-  if (areFaultsTooShort) checks.push({ status: 'unexercised', isRequested: true });
+  if (areFaultsTooShort || unfinishedPart) checks.push({ status: 'unexercised', isRequested: true });
   return decideVerdict(checks, knownFailures);
 }

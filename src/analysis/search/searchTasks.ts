@@ -5,6 +5,7 @@ import { situationsOf } from '../../domain/metrics/situations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
+import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import {
   type JudgedCase,
@@ -78,7 +79,9 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
       scriptAssumptions,
       reached: situationsOf(document),
       ...(plan.space.kind === 'around' &&
-        plan.space.kinds.length > 0 && { masterFault: masterFaultOf(document, run.prepared.scenario) }),
+        (plan.space.kinds.length > 0
+          ? { masterFault: masterFaultOf(document, run.prepared.scenario) }
+          : { unfinishedPart: unfinishedPartOf(document, run.prepared.scenario) })),
       ...figures,
       ...(outcome && { caseOutcome: outcome }),
     };

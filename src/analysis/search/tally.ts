@@ -22,6 +22,8 @@ export interface RunOutcome {
   readonly reached?: readonly Situation[];
   /** Set for random faults. */
   readonly masterFault?: MasterFault;
+  /** For a run of the scenario's own timeline: what its duration cuts short. */
+  readonly unfinishedPart?: string | null;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */
@@ -78,6 +80,7 @@ export class Tallies {
   readonly scriptAssumptions = new Set<string>();
   readonly reached = zeroSituationCounts();
   readonly masterFaults = new Set<MasterFault>();
+  unfinishedPart: string | null = null;
   readonly #tallies: CheckTally[];
   readonly #values: Measurement[][];
   #runs = 0;
@@ -106,6 +109,7 @@ export class Tallies {
     for (const text of outcome.scriptAssumptions ?? []) this.scriptAssumptions.add(text);
     for (const name of outcome.reached ?? []) this.reached[name]++;
     this.masterFaults.add(outcome.masterFault ?? 'none');
+    this.unfinishedPart ??= outcome.unfinishedPart ?? null;
     this.#runs++;
     this.#simulatedMs += outcome.simulatedMs;
     outcome.verdicts.forEach((verdict, checkIndex) => {

@@ -4,13 +4,18 @@ import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { isReplacingPods } from '../kubernetes/podReplacement.ts';
 
-type Run = Pick<RunDocument, 'actions' | 'events' | 'final'>;
+type Run = Pick<RunDocument, 'actions' | 'events' | 'final' | 'failovers'>;
 
 function isFailoverDue(run: Run, { deployment, durationUs }: Scenario): boolean {
   const endAt = durationUs / 1000;
   const recentAt = endAt - promptFailoverMs(deployment);
+  if (!run.actions.some(({ t }) => t > recentAt)) return false;
+  const isPromoting = run.failovers.some(
+    ({ electedAt, promotedAt, abortedAt }) =>
+      electedAt !== null && electedAt > recentAt && promotedAt === null && abortedAt === null,
+  );
   return (
-    run.actions.some(({ t }) => t > recentAt) &&
+    isPromoting ||
     run.final.some(
       (view) =>
         'configEpoch' in view &&

@@ -29,6 +29,7 @@ test.each([
 test.each([
   ['INCONCLUSIVE', [{ at: '0s', crash: 'redis-2' }, crashAt('30s')], NO_FAILOVER],
   ['INCONCLUSIVE', [crashAt('18s')], NO_FAILOVER],
+  ['INCONCLUSIVE', [{ at: '19800ms', failover: true }], NO_FAILOVER],
   ['PASS', [{ at: '18s', crash: 'redis-2' }], NO_FAILOVER],
   ['PASS', [{ ...crashAt('0s'), for: '1m' }], [{ failover: true }]],
   ['INCONCLUSIVE', [{ ...crashAt('0s'), for: '1m' }], [{ fullResyncs: { atMost: 5 } }]],

@@ -160,9 +160,9 @@ export function searchJunit(
         ? { name, status: 'failed', message, details: '' }
         : { name, status: 'skipped', message },
   );
-  if (search.areFaultsTooShort)
+  if (search.areFaultsTooShort || search.unfinishedPart)
     cases.push({
-      name: 'a fault of the master is detected',
+      name: search.unfinishedPart ? 'the timeline runs to its end' : 'a fault of the master is detected',
       status: 'failed',
       message: inconclusiveText(search),
       details: '',

@@ -38,7 +38,13 @@ interface ReportParts {
 }
 
 /** Names a check that no run exercised, and says what would. */
-export function inconclusiveText({ findings, runs, areFaultsTooShort }: SearchSummary): string {
+export function inconclusiveText({
+  findings,
+  runs,
+  areFaultsTooShort,
+  unfinishedPart,
+}: SearchSummary): string {
+  if (unfinishedPart) return `The run ends ${unfinishedPart}. Lengthen or remove the scenario's duration.`;
   const untested = findings.flatMap(({ check, verdict }) => (verdict === 'not tested' ? check : []));
   if (areFaultsTooShort && !untested.some(isRequested))
     return `In ${pluralize(runs, 'run')}, no fault of the master outlasted down-after-milliseconds, so no failover was tested. Add --runs or other --faults, or remove the scenario's duration.`;
