@@ -125,7 +125,6 @@ export class ClusterRun {
     const simulation = this.#simulation;
     const names = checkWait(simulation.cluster, event, options, { where: aFunction });
     const { within, node = null, message = null, where } = options;
-    warnIfMeantAsSeconds(within, 'waitFor: within');
     const calledUs = simulation.nowUs;
     const actionEndsUs = simulation.timeline.entries.map(
       ({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0),

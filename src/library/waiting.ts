@@ -1,7 +1,15 @@
 /** What `waitFor` of a run and of `sentinelsim/testing` have in common. */
 import { recoveryMs } from '../domain/scenario/timeSpans.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
-import { aDuration, aString, checkOptions, listOf, oneOf, type ValueCheck } from '../util/parsing/options.ts';
+import {
+  aDuration,
+  aString,
+  checkOptions,
+  listOf,
+  oneOf,
+  type ValueCheck,
+  warnIfMeantAsSeconds,
+} from '../util/parsing/options.ts';
 import { EVENT_NAMES } from './clusterEvents.ts';
 
 /** How long to wait after the last timeline entry. */
@@ -13,7 +21,7 @@ export function defaultWaitUs({ scenario }: Cluster): number {
 export function checkWait(
   { scenario: { deployment } }: Cluster,
   event: string | readonly string[],
-  options: unknown,
+  options: { readonly within?: unknown },
   moreChecks: Readonly<Record<string, ValueCheck>> = {},
 ): readonly string[] {
   const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
@@ -23,6 +31,7 @@ export function checkWait(
     within: aDuration,
     ...moreChecks,
   });
+  warnIfMeantAsSeconds(options.within, 'waitFor: within');
   const names = [event].flat();
   listOf(oneOf('event', EVENT_NAMES), false)(names, 'waitFor: the list of events');
   return names;

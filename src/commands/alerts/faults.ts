@@ -1,3 +1,8 @@
+/**
+ * The cases that `alerts` simulates on a deployment: faults that stay unrepaired and should raise an alert,
+ * and routine operations that should not.
+ */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode, podRepairMs } from '../../domain/deployment/pods.ts';
 import { isPodAction } from '../../domain/scenario/actionSyntax.ts';

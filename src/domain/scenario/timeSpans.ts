@@ -1,3 +1,5 @@
+/** The lengths of faults, waits and runs, derived from the cluster's timers, data and hooks. */
+
 import { type Deployment, maxMasterSetting } from '../deployment/deployment.ts';
 import { podRepairMs } from '../deployment/pods.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
@@ -23,13 +25,13 @@ const MAX_TOLERATED_OUTAGE_MS = 580_000;
 
 /** Twice down-after-milliseconds, which is enough for a failover. */
 export function toleratedOutageMs(deployment: Deployment): number {
-  const downAfterSec = Math.max(1, Math.ceil(maxMasterSetting(deployment, 'downAfterMs') / 1000));
+  const downAfterSec = Math.max(1, Math.ceil(downAfterMs(deployment) / 1000));
   return Math.min(MAX_TOLERATED_OUTAGE_MS, 2000 * downAfterSec);
 }
 
 /** Sentinel's delay before a second failover attempt. */
 export function retryMs(deployment: Deployment): number {
-  return Math.min(MAX_FAULT_MS, 2 * maxMasterSetting(deployment, 'failoverTimeoutMs'));
+  return Math.min(MAX_FAULT_MS, 2 * failoverTimeoutMs(deployment));
 }
 
 /** Long enough for a failover; if `isExtended`, for a second attempt too. */
@@ -41,7 +43,7 @@ export function longFaultMs(deployment: Deployment, isExtended: boolean): number
 /** What Kubernetes repairs by itself has no duration, but may need this time for a failover. */
 export function selfRepairingFaultMs(deployment: Deployment, isExtended: boolean): number {
   const extraMs = isExtended ? retryMs(deployment) : 0;
-  return Math.min(MAX_FAULT_MS, maxMasterSetting(deployment, 'downAfterMs') + extraMs);
+  return Math.min(MAX_FAULT_MS, downAfterMs(deployment) + extraMs);
 }
 
 /** Step 1 to 6 of evenly spaced durations, up to twice down-after-milliseconds. */
@@ -56,6 +58,11 @@ export const RANDOM_WINDOW_MS = 30_000;
 /** The factor with which more than half of the random faults outlast down-after-milliseconds. */
 export function randomFaultScale(deployment: Deployment): number {
   return Math.ceil((toleratedOutageMs(deployment) + 5000) / RANDOM_FAULT_MS);
+}
+
+/** The same for `forAllFaults`, where two thirds of the faults outlast it. */
+export function applicationFaultScale(deployment: Deployment): number {
+  return Math.ceil((3 * downAfterMs(deployment)) / RANDOM_FAULT_MS) || 1;
 }
 
 /** Covers TILT, the delays before roles are corrected, link timeouts and three failover attempts with all their waits. */

@@ -1,3 +1,5 @@
+/** Simulates leader elections alone: many short ones to count the split votes, and one whose timing forces a split. */
+
 import { type Conditions, pathOf } from '../../../models/network/conditions.ts';
 import { createStream, drawBelow } from '../../../models/random.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';

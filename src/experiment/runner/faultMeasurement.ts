@@ -1,3 +1,9 @@
+/**
+ * Measures the cost of a fault (downtime, lost writes and so on), from its start until the cluster is healthy
+ * again. A long fault is simulated only until the cluster reaches a steady state; the cost of the last
+ * simulated seconds is then extrapolated to the rest.
+ */
+
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { bitsOf } from '../../../models/random.ts';
 import { type RedisState, redisView, whyWritesRefused } from '../../../models/redis/index.ts';

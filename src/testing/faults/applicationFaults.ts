@@ -1,10 +1,10 @@
 /** Random faults for application code. Most hit a master, and every one ends, so that a correct body can finish. */
 
 import type fc from 'fast-check';
-import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PodActionName } from '../../domain/scenario/actionSyntax.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { RANDOM_FAULT_MS } from '../../domain/scenario/timeSpans.ts';
+import { applicationFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { buildFault } from '../../experiment/arbitraries/buildFault.ts';
 import {
   type FaultDraft,
@@ -148,8 +148,7 @@ function build(kind: ApplicationFaultKind, draft: FaultDraft, space: FaultSpace)
 /** Timelines of one or more faults. They shrink to fewer, simpler and shorter faults at whole seconds. */
 export function applicationFaults(space: FaultSpace): fc.Arbitrary<TimelineEntry[]> {
   const { deployment, kinds, fromMs, untilMs, maxFaults } = space;
-  // Most faults must outlast down-after-milliseconds, or there would be no failover to test.
-  const stretch = Math.ceil((3 * maxMasterSetting(deployment, 'downAfterMs')) / RANDOM_FAULT_MS) || 1;
+  const stretch = applicationFaultScale(deployment);
   return faultPlanArbitrary(kinds.length, untilMs - fromMs, maxFaults)
     .filter(({ drafts }) => drafts.length > 0)
     .map(({ drafts, weights }) =>

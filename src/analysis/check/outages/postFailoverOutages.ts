@@ -1,3 +1,5 @@
+/** Outages after a failover. They expose settings and state that only the initial master has. */
+
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
 import { podRepairMs } from '../../../domain/deployment/pods.ts';
 import { EARLY_WRITES_FROM_US, hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
