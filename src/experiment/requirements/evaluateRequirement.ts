@@ -92,7 +92,8 @@ export function evaluateRequirement(
   const { expectation, percentile } = requirement;
   const { held, observed, needs } = run.expectations[index]!;
   const isCutShort = held && canBreakLater(expectation) && unfinishedPartOf(run, scenario) !== null;
-  if (isCutShort || (!held && needs !== undefined) || !isDecidable(expectation, run))
+  const lacksEvidence = needs !== undefined && (!held || expectation.kind === 'fullResyncs');
+  if (isCutShort || lacksEvidence || !isDecidable(expectation, run))
     return { violation: null, witnessed: false };
   const isOpen =
     expectation.kind === 'inSync'

@@ -1,7 +1,12 @@
 /** Evaluates a scenario's expectations against its run result. */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import { countResyncs, fullResyncText, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import {
+  countResyncs,
+  fullResyncText,
+  mainFullResyncOf,
+  resyncLoopOf,
+} from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
@@ -9,6 +14,7 @@ import type { EventMatcher, Expectation, Scenario } from '../../domain/scenario/
 import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { evaluateBuiltInChecks, timeToSyncOf } from './builtInChecks.ts';
+import { healthProblemsOf } from './clusterHealth.ts';
 import { describeUnhealthyState } from './finalState.ts';
 import { canBreakLater, unfinishedPartOf } from './unfinishedTimeline.ts';
 
@@ -50,6 +56,8 @@ function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario
     return 'a longer duration, because the run ends before its first action';
   const unfinished = canBreakLater(expectation) ? unfinishedPartOf(run, scenario) : null;
   if (unfinished !== null) return `a longer duration, because the run ends ${unfinished}`;
+  if (expectation.kind === 'fullResyncs' && canBreakLater(expectation) && isResyncPending(run, scenario))
+    return `a run that ends in sync, but ${describeUnhealthyState(run, scenario.deployment)}`;
   if (expectation.kind === 'refused') {
     const kinds = clientsOf(run, expectation.client).flatMap(({ refused }) => Object.keys(refused));
     const meant = nearestWord(expectation.refusal, kinds);
@@ -65,6 +73,14 @@ function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario
   return absent === undefined
     ? null
     : `${absent.name} to run at the end, or client: NAME to count the writes of another client`;
+}
+
+/** After a permanent fault the cluster is never healthy, so only a replica without a link counts. */
+function isResyncPending(run: EvaluatedRun, scenario: Scenario): boolean {
+  return (
+    timeToSyncOf(run, scenario)?.isOpen ??
+    healthProblemsOf(run, scenario.deployment).some(({ code }) => code === 'out-of-sync')
+  );
 }
 
 function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenario): Evaluation {
@@ -144,6 +160,8 @@ function evaluateInSync(withinUs: number, run: EvaluatedRun, scenario: Scenario)
   const isInTime = 1000 * time.ms <= withinUs;
   if (!time.isOpen) return { held: isInTime, observed: seconds(time.ms) };
   const observed = `over ${seconds(time.ms)}: ${describeUnhealthyState(run, scenario.deployment)}`;
+  if (resyncLoopOf(run, run.durationMs - time.ms).length > 0)
+    return { held: false, observed: `${observed}, and a resync starts over for ever` };
   return { held: false, observed, ...(isInTime && { needs: 'a longer duration' }) };
 }
 

@@ -16,12 +16,12 @@ async function report(command, changes, ...args) {
 }
 const fewRuns = () => ['--runs', '3', '--workers', '1', '--out', temporaryFolder()];
 
-async function runScenario(change, fault, expectation) {
+async function runScenario(change, fault, expectation, duration = undefined) {
   const file = join(temporaryFolder(), 'scenario.yaml');
   const deployment = { path: 'example:basic', change };
   writeFileSync(
     file,
-    JSON.stringify({ deployment, timeline: [{ at: '0s', ...fault }], expect: [expectation] }),
+    JSON.stringify({ deployment, duration, timeline: [{ at: '0s', ...fault }], expect: [expectation] }),
   );
   const { out, err } = await runCli(['run', file]);
   return (out + err).replaceAll(/\s+/g, ' ');
@@ -47,6 +47,20 @@ test('in sync within includes catching up, and needs a fault that ends', async (
   expect(await inSync('10s')).toMatch(/^FAIL/);
   expect(await inSync('25s')).toMatch(/^PASS/);
   expect(await inSync('25s', {})).toMatch(/^INCONCLUSIVE/);
+});
+
+test('no full resync is undecided until the old master has rejoined', async () => {
+  const until = (duration) =>
+    runScenario({}, { partition: 'redis-1', for: '30s' }, { fullResyncs: { atMost: 0 } }, duration);
+  expect(await until('32s')).toMatch(/^INCONCLUSIVE.*a run that ends in sync/);
+  expect(await until('90s')).toMatch(/^FAIL/);
+});
+
+test('in sync within fails before its deadline if a resync starts over', async () => {
+  const change = { maxmemory: 0, data: '300mb', load: '50mb/s' };
+  expect(await runScenario(change, { crash: 'redis-2', for: '10s' }, { inSync: { within: '20m' } })).toMatch(
+    /^FAIL.*starts over for ever/,
+  );
 });
 
 test('the lost load is given in bytes and seconds', async () => {
