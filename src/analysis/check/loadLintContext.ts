@@ -61,7 +61,7 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
 export function loadLintContext(path: string, options: LoadOptions): LintContext {
   const source = readScenarioSource(path, options) ?? { path, options };
   return 'draft' in source
-    ? withChangesApplied(createLintContext(source.draft, source.boxes, null), options)
+    ? withChangesApplied(createLintContext(source.draft, source.boxes, null), source.options)
     : loadFiles(source.path, source.options);
 }
 

@@ -27,7 +27,7 @@ function failuresKnownToCheck({ path, reading = {} }: PreparedRun): KnownFailure
   });
 }
 
-/** Unlike `check`, this knows the data and load of a scenario, and needs no files. */
+/** Unlike `check`, this needs no files. */
 function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
   const { allow = [] } = scenario.deployment;
   const shortages = resourceShortagesOf(scenario).filter(

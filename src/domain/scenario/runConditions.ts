@@ -5,10 +5,9 @@ import {
   populatedKeyMemory,
 } from '../../../models/redis/keyspace.ts';
 import type { Deployment, RunConditions } from '../deployment/deployment.ts';
-import { DEFAULT_SETTLE_US } from './defaults.ts';
+import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
-const DEFAULT_VALUE_BYTES = 100;
 /** Of `maxmemory`. The rest is for the writes of clients. */
 const MAX_ASSUMED_SHARE = 0.95;
 

@@ -146,10 +146,18 @@ function readSchedule(root: YamlNode, names: ScenarioNames): ScenarioSchedule {
   return { timeline, durationUs: durationUsOf(root, { ...bareScenarioOf(names.deployment), timeline }) };
 }
 
+export function readDataset(root: YamlNode): Scenario['dataset'] {
+  const dataset = child(root, 'dataset');
+  return {
+    keys: Number(childText(dataset, 'keys') ?? 0),
+    valueBytes: Number(childText(dataset, 'valueBytes') ?? DEFAULT_VALUE_BYTES),
+    ...(child(dataset, 'assumed') && { assumed: true }),
+  };
+}
+
 function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
   const clients = readClientNames(child(root, 'clients'), { deployment, problems });
   const names: ScenarioNames = { deployment, clients, problems };
-  const dataset = child(root, 'dataset');
   const isInline = child(root, 'topology') !== undefined;
   const [seed, property] = [childText(root, 'seed'), childText(root, 'property')];
   const violationAtUs = readDurationUs(child(root, 'violationAt'));
@@ -159,11 +167,7 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
     deployment,
     ...(childText(root, 'failoverTest') === 'true' ? { failoverTest: true as const } : {}),
     network: readNetwork(child(root, 'network'), names),
-    dataset: {
-      keys: Number(childText(dataset, 'keys') ?? 0),
-      valueBytes: Number(childText(dataset, 'valueBytes') ?? DEFAULT_VALUE_BYTES),
-      ...(child(dataset, 'assumed') && { assumed: true }),
-    },
+    dataset: readDataset(root),
     settleUs: parseDurationRange(childText(root, 'settle') ?? '') ?? DEFAULT_SETTLE_US,
     clients: readClients(child(root, 'clients'), names).map((client) =>
       withDefaultCredentials(client, deployment, isInline),

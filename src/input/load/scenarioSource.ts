@@ -1,10 +1,12 @@
 /** Finds the deployment of a scenario file without loading the rest, for `check`. */
 import { basename, dirname } from 'node:path';
+import type { Change } from '../../domain/deployment/changes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { draftWithServer } from '../../domain/deployment/serverChange.ts';
 import { outlineSchema } from '../../domain/scenario/schema.ts';
+import { WORKLOAD_SETTINGS } from '../../domain/scenario/workloadSettings.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
@@ -14,13 +16,14 @@ import { isManifestText } from '../kubernetes/manifestFiles.ts';
 import { isAllowSetting, readAllowSettings } from '../lint/readAllowed.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { isDeployment } from './loadDeployment.ts';
-import { readLoadOptions } from './loadScenario.ts';
+import { readDataset, readLoadOptions } from './loadScenario.ts';
 import { readTopologyDraft } from './readTopology.ts';
 import { readTopologyScripts } from './topologyScripts.ts';
 
-type ScenarioSource =
+type ScenarioSource = { readonly options: LoadOptions } & (
   | { readonly draft: DeploymentDraft; readonly boxes: Deployment['boxes'] }
-  | { readonly path: string; readonly options: LoadOptions };
+  | { readonly path: string }
+);
 
 function readScenarioRoot(path: string): YamlNode | null {
   const opened = readText(path);
@@ -38,6 +41,20 @@ function readScenarioRoot(path: string): YamlNode | null {
   return root!;
 }
 
+/** The scenario's data and load, by which rules and repairs size memory and buffers. */
+function workloadChangesOf(root: YamlNode): Change[] {
+  const { keys, valueBytes, assumed } = readDataset(root);
+  const isReplaced = child(child(child(root, 'deployment'), 'change'), 'data') !== undefined;
+  const ofDataset: Record<string, string> =
+    keys === 0 || assumed || isReplaced
+      ? {}
+      : { data: String(keys * valueBytes), valueSize: String(valueBytes) };
+  return Object.entries(WORKLOAD_SETTINGS).flatMap(([key, { name, parse }]) => {
+    const value = ofDataset[key] ?? childText(root, key) ?? childText(child(root, 'network'), key);
+    return value && parse(value) !== null ? { name, value } : [];
+  });
+}
+
 /**
  * The topology of a scenario, or where its deployment is. Null if the path is no scenario.
  * @throws InputError for a mistake in the scenario that no rule covers.
@@ -46,7 +63,8 @@ export function readScenarioSource(path: string, options: LoadOptions): Scenario
   const root = readScenarioRoot(path);
   if (root === null) return null;
   reportIgnoredOptions(options, 'a scenario', path);
-  const { set = [], change = [] } = options;
+  const { set = [] } = options;
+  const change = [...workloadChangesOf(root), ...(options.change ?? [])];
   const topology = child(root, 'topology');
   if (topology === undefined) {
     const node = child(root, 'deployment')!;
@@ -69,5 +87,9 @@ export function readScenarioSource(path: string, options: LoadOptions): Scenario
   const scripts = readTopologyScripts(topology, problems);
   throwIfErrors(problems.filter(({ rule }) => rule === undefined));
   const allowed = [...(draft.allowed ?? []), ...readAllowSettings(set)];
-  return { draft: { ...draftWithServer({ ...draft, ...scripts }, change), allowed }, boxes };
+  return {
+    draft: { ...draftWithServer({ ...draft, ...scripts }, change), allowed },
+    boxes,
+    options: { ...options, change },
+  };
 }

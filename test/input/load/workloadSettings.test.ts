@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { parseRate, rateText } from '../../../src/domain/scenario/byteRates.ts';
 import { effectiveWorkloadOf } from '../../../src/domain/scenario/snapshotCosts.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
@@ -76,3 +77,14 @@ test('a saved scenario keeps the settings of defineCluster', () => {
     compressionRatio: 2.5,
   });
 });
+
+test.each(['deployment: example:basic', 'topology: { redis: { db: [] } }'])(
+  'rules and repairs know the data and load of a scenario with %s',
+  (cluster) => {
+    const file = join(temporaryFolder(), 'run.yaml');
+    writeFileSync(file, `${cluster}\ndataset: { keys: 5, valueBytes: 20 }\nload: 2k/s\ncompression: 2\n`);
+    expect(loadLintContext(file, { change: [{ name: 'compression', value: '3' }] }).draft.conditions).toEqual(
+      { dataBytes: 100, valueBytes: 20, loadBytesPerSecond: 2000, compressionRatio: 3 },
+    );
+  },
+);

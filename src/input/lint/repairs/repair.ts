@@ -213,7 +213,7 @@ export function contextOfDeployment(deployment: Deployment, origin?: LintContext
     aliases,
     addresses,
     wiring,
-    ...(conditions && { conditions }),
+    ...(conditions && { conditions: { ...origin?.draft.conditions, ...conditions } }),
   };
   return createLintContext(draft, boxes, origin?.compose ?? null);
 }
