@@ -54,7 +54,9 @@ function checkFullSync(scope: PropertyScope): void {
   const records: (ReplicationRecord | undefined)[] = [];
   for (const { process, state } of runningServers(cluster)) {
     const isMaster = state.config.replicaof === null;
-    records[cluster.processByName.get(process.name)!] = { isMaster, hasPosition: isMaster, former: null };
+    // The first sync may have ended before the checks begin.
+    const hasPosition = isMaster || state.link.phase === 'connected';
+    records[cluster.processByName.get(process.name)!] = { isMaster, hasPosition, former: null };
   }
   const checkFullResync = ({ process, node }: SimulationEvent) => {
     const replica = processes[process]!.state as RedisState;
