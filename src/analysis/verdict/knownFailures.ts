@@ -6,6 +6,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { resourceShortagesOf, shortagePosition } from '../../domain/scenario/resourceShortages.ts';
 import { notCheckedInRun, notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { isAllowedAt } from '../../input/lint/readAllowed.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
@@ -31,9 +32,10 @@ function failuresKnownToCheck({ path, reading = {} }: PreparedRun): KnownFailure
 function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
   const { allow = [] } = scenario.deployment;
   const shortages = resourceShortagesOf(scenario).filter(
-    ({ rule, effect, certainty }) =>
+    ({ rule, effect, certainty, node, at }) =>
       certainty !== 'possible' &&
       !allow.includes(rule) &&
+      !isAllowedAt(shortagePosition({ node, at }), rule) &&
       !(effect === 'eviction' && allow.includes(DATA_LOSS_RULE)),
   );
   return firstOfEach(shortages, ({ rule }) => rule).map((each) => ({

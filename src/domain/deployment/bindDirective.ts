@@ -24,7 +24,9 @@ export function checkBind(line: ConfLine | undefined, problems: Problems): void 
     {
       found: line.text,
       expected: 'space-separated addresses without a port or netmask',
-      hint: word.text.startsWith('#') ? TRAILING_COMMENT_HINT : 'use bind 0.0.0.0',
+      hint: word.text.startsWith('#')
+        ? TRAILING_COMMENT_HINT
+        : 'use an address of the host, as in bind 10.0.0.1',
       rule: 'bad-directive',
     },
   );

@@ -54,6 +54,6 @@ export function reportUnavailableBindAddress(
   addError(problems, { ...line.at, column: first.column }, text, {
     found: line.text,
     expected: 'an address of the container',
-    hint: 'use bind 0.0.0.0, and restrict access with Docker networks and published ports',
+    hint: 'bind to the ipv4_address of the service',
   });
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { resourceShortagesOf } from '../../../src/domain/scenario/resourceShortages.ts';
 import { withAssumedData } from '../../../src/domain/scenario/runConditions.ts';
 import { contextOfDeployment } from '../../../src/input/lint/repairs/repair.ts';
@@ -203,4 +204,23 @@ test('no repair removes maxmemory or bind', () => {
     .join();
   expect(keys).toContain('timeout');
   expect(keys).not.toMatch(/maxmemory|bind/);
+});
+
+test.each([
+  ['memory-limit', 'mem_limit: 64m', 'memory-limit'],
+  ['not-checked/tmpfs', 'tmpfs: /data', 'disk-limit'],
+])('a comment allows %s', (id, line, code) => {
+  const codesWith = (comment) => {
+    const compose = `services:
+  s:
+    image: redis:7.0.15
+    command: sh -c "echo sentinel resolve-hostnames yes >s; echo sentinel monitor m a 6379 1 >>s; exec redis-sentinel s"
+  a:
+    image: redis:7.0.15
+    command: redis-server --appendonly yes --maxmemory 1gb
+    ${line} ${comment}`;
+    return knownFailuresOf(prepare(writeFiles({ 'compose.yaml': compose }))).map((each) => each.code);
+  };
+  expect(codesWith('')).toContain(code);
+  expect(codesWith(`# sentinelsim: allow ${id}`)).not.toContain(code);
 });

@@ -1,3 +1,4 @@
+import { notCheckedId } from '../../../domain/deployment/allowedRules.ts';
 import { hasPersistence, serverDataFolder } from '../dataFolders.ts';
 import { type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import type { Hit, StaticRule } from '../rule.ts';
@@ -15,6 +16,8 @@ function findTmpfs(context: LintContext, group: ReplicationGroup): Hit[] {
       message: `${nameOf(server)} saves its data to a tmpfs, which every restart empties. If it returns as the master, the replicas copy its empty data set.`,
       fix: 'Mount a volume at the data folder instead.',
       consequence: 'loses-data',
+      // Earlier releases reported a tmpfs under this id, which users' files still allow.
+      allowId: notCheckedId('tmpfs'),
     },
   ];
 }
