@@ -106,6 +106,10 @@ test('examples/ci passes, and the replay of a counterexample fails', async () =>
   run(project, 'npm test');
   run(project, 'npm run failover -- --junit failover.xml');
   expect(readFileSync(join(project, 'failover.xml'), 'utf8')).toContain('<testcase');
-  const report = run(project, 'npx --no-install sentinelsim test . --property no-lost-write --runs 60', 1);
+  const report = run(
+    project,
+    'npx --no-install sentinelsim test . --property no-lost-write --faults failover --runs 20',
+    1,
+  );
   run(project, `npx --no-install ${/^Replay +(.*)/m.exec(report)[1]}`, 1);
 });

@@ -21,6 +21,7 @@ export interface ClusterSetting {
   readonly sentinel?: readonly string[];
   readonly durationS?: number;
   readonly keys?: number;
+  readonly wait?: number;
   readonly clients?: readonly object[];
   /** The network topology. Default: one flat network. */
   readonly wiring?: object;
@@ -71,6 +72,7 @@ export function scenario(timeline: readonly object[], setting: ClusterSetting = 
       wiring,
     },
     ...(keys === 0 ? {} : { dataset: { keys, valueBytes: 100 } }),
+    wait: setting.wait,
     duration: `${durationS}s`,
     clients,
     timeline,
@@ -396,6 +398,7 @@ export const WAIT_SCENARIOS: Readonly<Record<string, () => PreparedRun>> = {
       { at: '0s', command: ['r1', 'CONFIG', 'SET', 'maxmemory', '1000000'] },
       { at: '20s', command: ['r1', 'CONFIG', 'SET', 'maxmemory', '0'] },
     ]),
+  'no replica confirms the writes': () => scenario(kill('0s', 'r2', 'r3'), { wait: 1, durationS: 20 }),
 };
 
 const COORDINATED = { at: '1s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster', 'COORDINATED'] };

@@ -150,7 +150,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   [/^writes to (\S+)$/, isWriting],
   [/^connected to (\S+)$/, isConnected],
   [
-    /^(?:no write succeeds|finds no master|gets no reply)$/,
+    /^(?:no write succeeds|finds no master|gets no reply|WAIT times out)$/,
     (probe) => msSinceLastAck(probe) >= (recordOf(probe).writeUs ?? 0) / 1000,
   ],
   [

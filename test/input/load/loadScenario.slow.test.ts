@@ -40,8 +40,8 @@ describe('parseScenario', () => {
     expect(scenario.deployment.redis[0]!.config.protectedMode).toBe(false);
   });
 
-  test('the default duration ends 30 s after the last entry ends', () => {
-    expect(parse('timeline:\n  - { at: 20s, pause: r1, for: 40s }\n').durationUs).toBe(90_000_000);
+  test('the default duration leaves time for a failover after the last entry ends', () => {
+    expect(parse('timeline:\n  - { at: 20s, pause: r1, for: 40s }\n').durationUs).toBe(110_000_000);
   });
 
   test('entries are sorted by time, and ties keep their file order', () => {

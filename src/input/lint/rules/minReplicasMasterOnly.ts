@@ -17,7 +17,7 @@ export const minReplicasMasterOnly: SimulatedRule = {
       const { master, replicas } = group;
       const unfenced = replicas.filter(({ node }) => node.config.minReplicasToWrite === 0);
       if (master.node.config.minReplicasToWrite === 0 || unfenced.length === 0) return [];
-      const message = `min-replicas-to-write is missing on ${formatList(unfenced.map(nameOf))}. Once promoted, ${unfenced.length === 1 ? 'it' : 'each'} accepts writes while partitioned, and later loses them.`;
+      const message = `min-replicas-to-write is missing on ${formatList(unfenced.map(nameOf))}. Once promoted, ${unfenced.length === 1 ? 'it' : 'each'} loses writes in a partition.`;
       return [
         {
           at: directivePosition(master, 'min-replicas-to-write'),

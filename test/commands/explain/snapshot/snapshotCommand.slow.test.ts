@@ -125,7 +125,8 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
     const args = [...PATIENT, '--map', `127.0.0.1:${master.port}=127.0.0.1:${forwarded.port}`];
     const { text, folder } = await snapshot(urlOf(sentinels[0]), args, { REDISCLI_AUTH: ADMIN });
     expect(text).toContain('3 servers and 3 Sentinels answered');
-    expect(connections).toBe(1);
+    // One for the state, and two that measure the load.
+    expect(connections).toBe(3);
     expect(textIn(folder)).toContain(` ${master.port} 2\n`);
   });
 
@@ -188,7 +189,7 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('other clusters', () => {
     expect((await runBuiltCli(['explain', folder])).out).toContain(
       'down or stale count towards the majority',
     );
-    expect((await runBuiltCli(['run', folder])).out).toContain('(2 votes, 2 required)');
+    expect((await runBuiltCli(['run', folder, '--verbose'])).out).toContain('(2 votes, 2 required)');
   });
 
   test.skipIf(spawnSync('openssl', ['version']).status !== 0)(
