@@ -2,8 +2,8 @@
 import { posix } from 'node:path';
 import type { ServerResources, SizeLimit } from '../../domain/deployment/deployment.ts';
 import { type Field, field, textAt } from './fields.ts';
-import type { SimulatedContainer } from './firstStart.ts';
 import type { Manifests } from './objects.ts';
+import type { PlannedContainer } from './podContainers.ts';
 import type { PlannedPod } from './pods.ts';
 import { parseMilliQuantity } from './resources.ts';
 
@@ -26,7 +26,7 @@ function claimedSize(source: Field, { workload }: PlannedPod, { objects }: Manif
 }
 
 export function serverResourcesOf(
-  { yaml, volumes, definition }: SimulatedContainer,
+  { yaml, volumes, definition }: PlannedContainer,
   dataPath: string,
   pod: PlannedPod,
   manifests: Manifests,
