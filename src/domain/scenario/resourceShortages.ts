@@ -13,7 +13,7 @@ import { serverMachineOf } from './snapshotCosts.ts';
 export interface Shortage {
   readonly rule: 'memory-limit' | 'disk-limit';
   readonly effect: 'OOM' | 'eviction' | 'kill' | 'full-disk';
-  /** `certain` follows from what is stated, `likely` needs the data to grow, and `possible` also needs traffic. */
+  /** `certain` follows from what is stated, `likely` needs the data to grow, and `possible` also needs an assumed load. */
   readonly certainty: 'certain' | 'likely' | 'possible';
   readonly node: RedisNode;
   /** A position, or a directive of the node. */
@@ -124,13 +124,14 @@ function casesOf(scenario: Scenario, node: RedisNode): Case[] {
     ...full,
     workload: { ...full.workload, loadBytesPerSecond },
   });
-  const load = scenario.workload?.loadBytesPerSecond || LIGHT_LOAD_BYTES_PER_SECOND;
+  const statedLoad = scenario.workload?.loadBytesPerSecond;
+  const load = statedLoad || LIGHT_LOAD_BYTES_PER_SECOND;
   return [
     stated,
     { scenario: under(0), certainty: 'likely', condition: 'At maxmemory, ' },
     {
       scenario: under(load),
-      certainty: 'possible',
+      certainty: statedLoad ? 'likely' : 'possible',
       condition: `At maxmemory and ${formatBytes(load)}/s of writes, `,
     },
   ];

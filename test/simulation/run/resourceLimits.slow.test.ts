@@ -13,6 +13,7 @@ import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const MB = 2 ** 20;
+const CACHE = ['maxmemory 512mb', 'maxmemory-policy allkeys-lru'];
 
 function scenarioFile(lines, container, rest) {
   const topology = {
@@ -223,4 +224,12 @@ test.each([
   };
   expect(codesWith('')).toContain(code);
   expect(codesWith(`# sentinelsim: allow ${id}`)).not.toContain(code);
+});
+
+test.each([
+  ['likely', { load: '5mb/s' }],
+  ['possible', {}],
+])('the kill of a full cache during a fork is %s with %j', (certainty, load) => {
+  const { scenario } = prepare(scenarioFile(CACHE, { memoryLimit: '530mb' }, { data: '100mb', ...load }));
+  expect(resourceShortagesOf(scenario)[0]).toMatchObject({ effect: 'kill', certainty });
 });
