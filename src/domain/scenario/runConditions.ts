@@ -4,7 +4,7 @@ import {
   dataMemory,
   populatedKeyMemory,
 } from '../../../models/redis/keyspace.ts';
-import type { Deployment, RunConditions } from '../deployment/deployment.ts';
+import type { Deployment, RedisNode, RunConditions } from '../deployment/deployment.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -38,6 +38,13 @@ export function withAssumedData(scenario: Scenario, maxBytes: number): Scenario 
   });
   const sized = withData(scenario, Math.max(0, Math.min(maxBytes, ...sizes)));
   return { ...sized, dataset: { ...sized.dataset, assumed: true } };
+}
+
+/** The keys that a server starts with as master. A running cache has already evicted what exceeds `maxmemory`. */
+export function initialKeysOf({ dataset }: Scenario, { config }: RedisNode): number {
+  if (config.maxmemoryBytes === 0 || !config.maxmemoryPolicy.startsWith('allkeys')) return dataset.keys;
+  const roomBytes = Math.max(0, config.maxmemoryBytes - dataMemory(createKeyspace()));
+  return Math.min(dataset.keys, Math.floor(roomBytes / populatedKeyMemory(dataset.valueBytes)));
 }
 
 export function withConditions(scenario: Scenario, conditions: RunConditions | undefined): Scenario {

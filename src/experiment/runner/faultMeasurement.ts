@@ -44,6 +44,7 @@ import type { Outcome } from './outcome.ts';
 import { rdbOnlyServers, snapshotIntervalMs } from './rdbSnapshots.ts';
 import { isReplicaReadable } from './replicaReads.ts';
 import { type CostFunction, SkippedTime } from './skippedTime.ts';
+import { initialKeysOf } from '../../domain/scenario/runConditions.ts';
 
 /**
  * The polling interval for the cluster state. A client without an acknowledged write in this time counts as
@@ -365,7 +366,9 @@ export class FaultMeasurement {
 
   /** True if less than half of the initial keys are left, which is taken as a loss of the whole data set. */
   #hasLostAllData(): boolean {
-    const { keys } = this.#simulation.cluster.scenario.dataset;
+    const { scenario } = this.#simulation.cluster;
+    const masters = scenario.deployment.redis.filter(({ config }) => config.replicaof === null);
+    const keys = Math.min(scenario.dataset.keys, ...masters.map((node) => initialKeysOf(scenario, node)));
     const master = this.#finalMaster;
     return master !== undefined && redisView(master).keys < keys / 2;
   }

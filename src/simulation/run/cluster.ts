@@ -32,6 +32,7 @@ import {
   serverCredentialsOf,
 } from '../../domain/scenario/clientCredentials.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
+import { initialKeysOf } from '../../domain/scenario/runConditions.ts';
 import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { serverMachineOf, storedValueBytesOf } from '../../domain/scenario/snapshotCosts.ts';
 import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
@@ -105,7 +106,11 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
     traits: serverTraitsOf(node),
     machine: serverMachineOf(scenario),
     limits: limitsOf(node, scenario, mode),
-    dataset: { ...scenario.dataset, storedValueBytes: storedValueBytesOf(scenario, node.config) },
+    dataset: {
+      ...scenario.dataset,
+      keys: initialKeysOf(scenario, node),
+      storedValueBytes: storedValueBytesOf(scenario, node.config),
+    },
     literalCron: mode.literalTicks,
   };
   return nodeProgram(node, machine, redisBehaviour, spec);

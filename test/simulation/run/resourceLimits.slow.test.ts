@@ -233,3 +233,9 @@ test.each([
   const { scenario } = prepare(scenarioFile(CACHE, { memoryLimit: '530mb' }, { data: '100mb', ...load }));
   expect(resourceShortagesOf(scenario)[0]).toMatchObject({ effect: 'kill', certainty });
 });
+
+test('a cache starts with only the data that fits its maxmemory', () => {
+  const { seen, keys } = outcomeOf(prepare(scenarioFile(CACHE, { memoryLimit: '1500mb' }, { data: '1gb' })));
+  expect(seen.join()).not.toMatch(/oom/i);
+  expect((keys[1]! * 177) / (512 * MB)).toBeCloseTo(1, 1);
+});
