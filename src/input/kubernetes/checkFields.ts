@@ -16,9 +16,9 @@ interface Walk {
   readonly manifests: Manifests;
   /** Containers and volumes that play no part in the simulation. */
   readonly leftOut: ReadonlySet<YamlNode>;
-  /** The room that the containers and data volumes of servers need. */
-  readonly neededBytes: ReadonlyMap<YamlNode, number>;
-  readonly dataBytes: number;
+  /** The volumes and claim templates that hold the data of servers. */
+  readonly dataVolumes: ReadonlySet<YamlNode>;
+  readonly isInDataVolume: boolean;
   readonly problems: Problems;
 }
 
@@ -150,7 +150,7 @@ function checkMapping(outer: Walk, node: YamlNode, ancestors: Ancestors): void {
   const walk = {
     ...outer,
     problems: isLeftOut ? [] : problems,
-    dataBytes: outer.neededBytes.get(node) ?? outer.dataBytes,
+    isInDataVolume: outer.isInDataVolume || outer.dataVolumes.has(node),
   };
   const entries = entriesOf(node);
   const countBefore = walk.problems.length;
@@ -186,7 +186,7 @@ export function checkFields(
   manifests: Manifests,
   leftOut: ReadonlySet<YamlNode>,
   problems: Problems,
-  neededBytes: Walk['neededBytes'] = new Map(),
+  dataVolumes: Walk['dataVolumes'] = new Set(),
 ): void {
   const { kind, name, root } = object;
   const version = textAt(root, 'apiVersion') ?? '';
@@ -213,5 +213,5 @@ export function checkFields(
     );
     return;
   }
-  checkMapping({ object, manifests, leftOut, problems, neededBytes, dataBytes: 0 }, root, [kind]);
+  checkMapping({ object, manifests, leftOut, problems, dataVolumes, isInDataVolume: false }, root, [kind]);
 }

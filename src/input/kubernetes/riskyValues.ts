@@ -23,8 +23,7 @@ interface FieldUse {
   readonly parent: YamlNode;
   readonly object: KubernetesObject;
   readonly manifests: Manifests;
-  /** The room that a server needs, if the field is in its data volume. Otherwise 0. */
-  readonly dataBytes: number;
+  readonly isInDataVolume: boolean;
 }
 
 type IsRisky = (use: FieldUse) => boolean;
@@ -73,7 +72,7 @@ export function addressesController(metadata: Field, section: 'labels' | 'annota
 }
 
 /** Assumed bounds, outside which a quantity is more likely a mistake than a choice. */
-export const MIN_BYTES = 16 * 2 ** 20;
+const MIN_BYTES = 16 * 2 ** 20;
 const MIN_VOLUME_BYTES = 64 * 2 ** 10;
 const MIN_CPUS = 0.01;
 const NODE_CAPACITY: Readonly<Record<string, number>> = {
@@ -239,10 +238,10 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
   internalTrafficPolicy: unless(/^Cluster$/),
   protocol: unless(/^TCP$/),
 
-  emptyDir: ({ value, dataBytes }) =>
-    isAtMost(field(value, 'sizeLimit'), Math.max(MIN_VOLUME_BYTES, dataBytes)),
-  resources: ({ value, dataBytes }) =>
-    isAtMost(field(value, 'requests', 'storage'), Math.max(MIN_VOLUME_BYTES, dataBytes)),
+  emptyDir: ({ value, isInDataVolume }) =>
+    isAtMost(field(value, 'sizeLimit'), isInDataVolume ? MIN_BYTES : MIN_VOLUME_BYTES),
+  resources: ({ value, isInDataVolume }) =>
+    isAtMost(field(value, 'requests', 'storage'), isInDataVolume ? MIN_BYTES : MIN_VOLUME_BYTES),
   accessModes: unless(/^ReadWrite/),
   volumeMode: unless(/^Filesystem$/),
   volumeName: ({ object }) => replicasOf(object) > 1,

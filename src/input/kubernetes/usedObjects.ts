@@ -10,8 +10,8 @@ import { isNetworkPolicy, policySelects } from './networkPolicies.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
 import { reportOtherContainers } from './otherContainers.ts';
 import type { PlannedPod } from './pods.ts';
-import { MIN_BYTES } from './riskyValues.ts';
 import { selectedPods } from './services.ts';
+import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
 
 /** An object without a selector counts if it mentions the pods, because the selector may be misspelt. */
 function isUsedBy(
@@ -50,20 +50,26 @@ function leftOutOf({ pod: { spec }, containers }: StartedPod): readonly YamlNode
   ];
 }
 
-/** The data volume of each server, with the least size that is plausible for it. */
-function neededBytesOf({ pod, nodes }: StartedPod): readonly (readonly [YamlNode, number])[] {
+/** Each server of a pod, with its data folder and the mounts of its container. */
+function storageOf({ nodes }: StartedPod) {
+  return nodes.flatMap(({ draft: { node }, container, server }) => {
+    if (node.kind !== 'redis') return [];
+    const folder = posix.resolve(server.folder, node.config.unmodelled.dir ?? '');
+    return { node, folder, mounts: container.definition.mounts };
+  });
+}
+
+function dataVolumesOf(started: StartedPod): readonly YamlNode[] {
+  const { pod } = started;
   const volumes = [
     ...listAt(pod.spec, 'volumes'),
     ...listAt(pod.workload.root, 'spec', 'volumeClaimTemplates'),
   ];
-  return nodes.flatMap(({ draft: { node }, container, server }) => {
-    if (node.kind !== 'redis') return [];
-    const folder = posix.resolve(server.folder, node.config.unmodelled.dir ?? '');
-    const mount = container.definition.mounts.findLast(({ target }) => `${folder}/`.startsWith(`${target}/`));
-    const data = volumes.filter(
+  return storageOf(started).flatMap(({ folder, mounts }) => {
+    const mount = mounts.findLast(({ target }) => `${folder}/`.startsWith(`${target}/`));
+    return volumes.filter(
       (each) => `${pod.name}/${textAt(field(each, 'metadata') ?? each, 'name')}` === mount?.volume,
     );
-    return data.map((each) => [each, MIN_BYTES] as const);
   });
 }
 
@@ -75,12 +81,17 @@ export function checkUsedObjects(started: readonly StartedPod[], manifests: Mani
     [...workloads].flatMap(({ root }) => scalarsBelow(field(root, 'spec')).map(({ text }) => text)),
   );
   const leftOut = new Set(started.flatMap(leftOutOf));
-  const neededBytes = new Map(started.flatMap(neededBytesOf));
+  const dataVolumes = new Set(started.flatMap(dataVolumesOf));
   const problems: Problems = [];
   for (const object of manifests.objects)
     if (workloads.has(object) || (namespaces.has(object.namespace) && isUsedBy(object, pods, words)))
-      checkFields(object, manifests, leftOut, problems, neededBytes);
+      checkFields(object, manifests, leftOut, problems, dataVolumes);
   for (const pod of started) reportOtherContainers(pod, manifests, problems);
+  // The pods of a workload share their mounts, so one server stands for all.
+  const mountedFiles: Problems = [];
+  for (const { node, folder, mounts } of started.flatMap(storageOf))
+    reportMountedDataFile(node, folder, mounts, mountedFiles);
+  problems.push(...mountedFiles.slice(0, 1));
   return uniqueDiagnostics(problems).filter(
     ({ message, rule }, index, all) =>
       rule !== undefined || all.findIndex((each) => each.message === message) === index,

@@ -21,6 +21,7 @@ import { containerDataPath } from './dataFolders.ts';
 import { changesOwners } from './fileOwnership.ts';
 import type { LintContext } from './lintContext.ts';
 import { directivePosition, serversOf } from './lintContext.ts';
+import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
 
 /** The users that own the data folder of an image. */
 const OWNERS = {
@@ -70,22 +71,6 @@ function reportStorage(origin: NodeOrigin, draft: RedisDraft | SentinelDraft, pr
       readOnly!.at,
       'read_only',
       `${node.name} writes ${path}, but its container is read-only`,
-    );
-}
-
-/** Redis replaces these files by a rename, which the kernel refuses for a mount point. */
-function reportMountedDataFile(origin: NodeOrigin, draft: RedisDraft, problems: Problems): void {
-  const { name, config } = draft.node;
-  const { dbfilename = 'dump.rdb', appendfilename = 'appendonly.aof' } = config.unmodelled;
-  const names = [dbfilename, ...(config.appendonly ? [appendfilename] : [])];
-  const paths = names.map((each) => posix.join(containerDataPath(origin, draft), each));
-  const mount = origin.server.files.mounts.find(({ target }) => paths.includes(target));
-  if (mount !== undefined)
-    addNotChecked(
-      problems,
-      mount.at,
-      'mounted-data-file',
-      `${mount.target} of ${name} is itself a mount, which Redis cannot replace, so saves and full resyncs may fail`,
     );
 }
 
@@ -162,7 +147,8 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
       const peers = members.flatMap((each) => (each === member ? [] : (origins.get(each.node.name) ?? [])));
       reportUncheckedKeys({ project, origin, peers, hasDeclaredHosts: boxes.size > 0 }, problems);
       reportStorage(origin, member, problems);
-      if (node.kind === 'redis') reportMountedDataFile(origin, { node, places }, problems);
+      if (node.kind === 'redis')
+        reportMountedDataFile(node, containerDataPath(origin, { node, places }), origin.server.files.mounts, problems);
       reportJoinedNetwork(origin, [...origins.values()], problems);
       const variables = child(origin.instance.service.yaml, 'environment');
       reportUncheckedVariables(
