@@ -20,6 +20,7 @@ import {
   totalOutageMs,
 } from '../../domain/metrics/writeOutage.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
+import { initialKeysOf } from '../../domain/scenario/runConditions.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { hasMasterFlag, hasStartingPod, isHealthy } from '../../simulation/run/clusterHealth.ts';
@@ -44,7 +45,6 @@ import type { Outcome } from './outcome.ts';
 import { rdbOnlyServers, snapshotIntervalMs } from './rdbSnapshots.ts';
 import { isReplicaReadable } from './replicaReads.ts';
 import { type CostFunction, SkippedTime } from './skippedTime.ts';
-import { initialKeysOf } from '../../domain/scenario/runConditions.ts';
 
 /**
  * The polling interval for the cluster state. A client without an acknowledged write in this time counts as

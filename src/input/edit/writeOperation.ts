@@ -1,11 +1,10 @@
 /** Turns an operation of a repair into edited files. The caller loads them, to see whether they have the effect. */
 
 import { mountOf } from '../../containers/containerFiles.ts';
-import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { groupBy } from '../../util/sorted.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
+import { dataPathOf } from '../compose/serverToNode.ts';
 import { configPathOf } from '../lint/configPersistence.ts';
-import { containerDataPath } from '../lint/dataFolders.ts';
 import type { LintContext } from '../lint/lintContext.ts';
 import type { NodeDraft, RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
 import { findNodeDraft, isUnsafeRepair } from '../lint/repairs/repair.ts';
@@ -56,7 +55,7 @@ function writeStructure(
   );
   return services.every(([, [name]]) => {
     const [origin, node] = [originOf(name!), findNodeDraft(context, name!)!];
-    const dataPath = node.node.kind === 'redis' ? containerDataPath(origin, node as RedisDraft) : null;
+    const dataPath = node.node.kind === 'redis' ? dataPathOf(origin, node.node.config) : null;
     switch (operation.do) {
       case 'fix-addresses':
         return writeAddress(editor, origin, operation.plan, operation.plan.addresses.get(name!)!);

@@ -1,6 +1,7 @@
 /** Checks the fields of the simulated workloads, and of the objects that they depend on. */
 
 import { posix } from 'node:path';
+import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { checkFields } from './checkFields.ts';
@@ -11,7 +12,6 @@ import type { KubernetesObject, Manifests } from './objects.ts';
 import { reportOtherContainers } from './otherContainers.ts';
 import type { PlannedPod } from './pods.ts';
 import { selectedPods } from './services.ts';
-import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
 
 /** An object without a selector counts if it mentions the pods, because the selector may be misspelt. */
 function isUsedBy(

@@ -21,13 +21,8 @@ export interface DataFolder {
   readonly at: Position | null;
 }
 
-/** Returns the path of the data folder inside the container. */
-export function containerDataPath(origin: NodeOrigin, { node }: RedisDraft): string {
-  return dataPathOf(origin, node.config);
-}
-
 export function containerDataFolder(origin: NodeOrigin, draft: RedisDraft): DataFolder {
-  const folder = containerDataPath(origin, draft);
+  const folder = dataPathOf(origin, draft.node.config);
   const mount = mountOf(origin.server.files, folder);
   if (mount === undefined) return { store: null, at: null };
   const inside = posix.relative(mount.target, folder);

@@ -1,3 +1,4 @@
+/** Finds memory settings that cause unintended evictions, OOM kills or refused writes. */
 import { adviseEviction } from './advice.ts';
 import {
   directivePosition,

@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import type { Mount } from '../../containers/containerFiles.ts';
 import { mountOf } from '../../containers/containerFiles.ts';
+import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
 import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -14,14 +15,13 @@ import type { ComposeService } from '../compose/composeProject.ts';
 import { isWriteDenied } from '../compose/configPathChecks.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { isTrue, textOf } from '../compose/parser/yamlNodes.ts';
+import { dataPathOf } from '../compose/serverToNode.ts';
 import { serviceArgs } from '../compose/serviceArgs.ts';
 import { reportUncheckedKeys } from '../compose/uncheckedKeys.ts';
 import { configPathOf } from './configPersistence.ts';
-import { containerDataPath } from './dataFolders.ts';
 import { changesOwners } from './fileOwnership.ts';
 import type { LintContext } from './lintContext.ts';
 import { directivePosition, serversOf } from './lintContext.ts';
-import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
 
 /** The users that own the data folder of an image. */
 const OWNERS = {
@@ -33,7 +33,7 @@ type StorageRisk = readonly [item: string, at: Position, why: string];
 
 /** The simulation assumes that a server can write to its data folder. */
 function dataFolderRiskOf(origin: NodeOrigin, draft: RedisDraft): StorageRisk | null {
-  const folder = containerDataPath(origin, draft);
+  const folder = dataPathOf(origin, draft.node.config);
   const { server, image } = origin;
   const { service } = origin.instance;
   const { yaml } = service;
@@ -141,14 +141,14 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
   );
   for (const members of [...groups.map(serversOf), draft.sentinels]) {
     for (const member of members) {
-      const { node, places } = member;
+      const { node } = member;
       const origin = origins.get(node.name);
       if (origin === undefined) continue;
       const peers = members.flatMap((each) => (each === member ? [] : (origins.get(each.node.name) ?? [])));
       reportUncheckedKeys({ project, origin, peers, hasDeclaredHosts: boxes.size > 0 }, problems);
       reportStorage(origin, member, problems);
       if (node.kind === 'redis')
-        reportMountedDataFile(node, containerDataPath(origin, { node, places }), origin.server.files.mounts, problems);
+        reportMountedDataFile(node, dataPathOf(origin, node.config), origin.server.files.mounts, problems);
       reportJoinedNetwork(origin, [...origins.values()], problems);
       const variables = child(origin.instance.service.yaml, 'environment');
       reportUncheckedVariables(
@@ -158,9 +158,7 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
         problems,
       );
       const dataMount =
-        node.kind === 'redis'
-          ? mountOf(origin.server.files, containerDataPath(origin, { node, places }))
-          : undefined;
+        node.kind === 'redis' ? mountOf(origin.server.files, dataPathOf(origin, node.config)) : undefined;
       for (const other of others) {
         const access = accessOf(other, origin, dataMount);
         if (access !== null)

@@ -178,3 +178,9 @@ test('a resourceFieldRef gives the memory limit in bytes', () => {
   );
   expect(redis[0]!.config.maxmemoryBytes).toBe(64 * 1024 * 1024);
 });
+
+test('a subPath mount at the snapshot file is not checked', () => {
+  const folder = 'mountPath: /data }';
+  const { notes } = load(edited({ [folder]: 'mountPath: /data/dump.rdb, subPath: dump.rdb }' }));
+  expect(notes.filter(({ notChecked }) => notChecked === 'mounted-data-file')).toHaveLength(1);
+});

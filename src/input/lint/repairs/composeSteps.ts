@@ -7,9 +7,10 @@ import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { composeCommand, invocationOf } from '../../compose/composeCommand.ts';
 import type { ComposeInvocation, ComposeProject, ComposeService } from '../../compose/composeProject.ts';
 import { isForSwarm } from '../../compose/parser/swarm.ts';
+import { dataPathOf } from '../../compose/serverToNode.ts';
 import { buildsOf, withDefaultTag } from '../../compose/serviceImages.ts';
 import { configPathOf } from '../configPersistence.ts';
-import { containerDataPath, lacksDataVolume } from '../dataFolders.ts';
+import { lacksDataVolume } from '../dataFolders.ts';
 import { type ComposeContext, type LintContext, nameOf } from '../lintContext.ts';
 
 export interface Instruction {
@@ -111,7 +112,7 @@ export function recreateProject(
     if (origin === undefined || !lacksDataVolume(before, master)) return [];
     const { service } = origin.instance;
     const invocation = invocationOf(repaired.project, service);
-    const folder = `${service.name}:${containerDataPath(origin, master)}`;
+    const folder = `${service.name}:${dataPathOf(origin, master.node.config)}`;
     const archive = shellQuote(`${nameOf(master)}.tar`);
     return {
       out: `${composeCommand(invocation, ['cp', `${folder}/.`, '-'])} > ${archive}`,

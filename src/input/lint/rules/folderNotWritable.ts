@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { folderNotWritable as folderNotWritableCause } from '../../../domain/causes/processCauses.ts';
 import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { containerDataPath } from '../dataFolders.ts';
+import { dataPathOf } from '../../compose/serverToNode.ts';
 import { findUnwritableFolder, type UnwritableFolder } from '../fileOwnership.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
@@ -35,7 +35,7 @@ interface WriteFailure extends UnwritableFolder {
 function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonly WriteFailure[] {
   const origin = compose?.origins.get(nameOf(server));
   if (origin === undefined) return [];
-  const folder = containerDataPath(origin, server);
+  const folder = dataPathOf(origin, server.node.config);
   const log = server.places.get('logfile')?.words[1]?.text ?? '';
   const logFolder =
     log === '' ? null : findUnwritableFolder(origin, posix.dirname(posix.resolve(folder, log)));
