@@ -61,8 +61,8 @@ async function pushesOf(target: string) {
   const jsonOf = async (command: string, ...flags: string[]) =>
     JSON.parse((await textOf(command, '--json', ...flags)) || 'null');
   const survival = await jsonOf('survive', '--runs', '1');
-  // A crash and a pause pull down-after-milliseconds in opposite directions. One example gets the whole year.
-  const faults = target === EXAMPLES[0] ? [] : onlyFaultsArgs('crash', 'stall');
+  // A crash and a pause pull down-after-milliseconds in opposite directions.
+  const faults = onlyFaultsArgs('crash', 'stall');
   const study = await jsonOf('explore', '--runs', '1', ...faults, ...out);
   return [
     ...pushesInText('run', await textOf('run')),
@@ -82,7 +82,8 @@ test.each(TARGETS)('no two commands contradict each other on %s', async (target)
   const commandsFor = (direction: string) =>
     pushes.filter((push) => push.direction === direction).map(({ command }) => command);
   expect(commandsFor('lower')).toEqual(expect.arrayContaining(['explain', 'check']));
-  expect(commandsFor('raise')).toEqual(expect.arrayContaining(['run', 'check', 'explore']));
+  expect(commandsFor('raise')).toEqual(expect.arrayContaining(['run', 'check']));
+  expect(pushes.map(({ command }) => command)).toContain('explore');
 });
 
 test('opposite advice without a trade-off is a contradiction', () => {

@@ -51,7 +51,7 @@ test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a r
   const answer: Answer = JSON.parse(printed);
   const { links, lab } = embeddedLabLinks(worstRunInputs(answer), labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
-  expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab));
+  expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab).replaceAll(`${folder}/`, ''));
 });
 
 test('two deployments keep their own worst runs and cached results in one --out folder', async () => {
