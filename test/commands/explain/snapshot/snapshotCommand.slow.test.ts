@@ -189,7 +189,7 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('other clusters', () => {
     expect((await runBuiltCli(['explain', folder])).out).toContain(
       'down or stale count towards the majority',
     );
-    expect((await runBuiltCli(['run', folder, '--verbose'])).out).toContain('(2 votes, 2 required)');
+    expect((await runBuiltCli(['run', folder, '--verbose'])).out).toContain('2 votes, 2 required');
   });
 
   test.skipIf(spawnSync('openssl', ['version']).status !== 0)(
