@@ -90,14 +90,14 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
   },
   'min-replicas-is-not-synchronous': {
     change: 'no partition before the crash',
-    from: 'at: -500ms, cut',
-    to: 'at: 0s, cut',
+    from: 'at: -500ms, partition',
+    to: 'at: 0s, partition',
     breaks: ['lost writes at least 15 at most 30'],
   },
   'new-sentinels-know-nothing': {
     change: 'a master that stays up until the new Sentinels have reached it',
-    from: 'at: 0s, kill: r1',
-    to: 'at: 20s, kill: r1',
+    from: 'at: 0s, crash: r1',
+    to: 'at: 20s, crash: r1',
     breaks: ['no failover', 'no event +odown'],
   },
   'old-master-returns': {
@@ -113,8 +113,8 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
   },
   'overtaken-failover': {
     change: 'a replica that the first leader need not wait for',
-    from: 'cut: [[r3, s2], [r2]]',
-    to: 'cut: [[s2], [r2]]',
+    from: 'partition: [[r3, s2], [r2]]',
+    to: 'partition: [[s2], [r2]]',
     breaks: ['downtime at least 30s', 'NOMASTER for at least 25s'],
   },
   'planned-failover': {
@@ -142,14 +142,14 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
   },
   'quorum-1': {
     change: 'a second running Sentinel',
-    from: 'kill: [s2, s3]',
-    to: 'kill: [s3]',
+    from: 'crash: [s2, s3]',
+    to: 'crash: [s3]',
     breaks: ['no failover'],
   },
   'reset-then-crash': {
     change: 'a crash after the next INFO',
-    from: 'at: 10ms, kill: r1',
-    to: 'at: 11s, kill: r1',
+    from: 'at: 10ms, crash: r1',
+    to: 'at: 11s, crash: r1',
     breaks: ['no failover'],
   },
   'retry-waits': {

@@ -41,6 +41,7 @@ test('the default end follows down-after and the data', () => {
   const deployment = { path: 'example:basic', change: { 'down-after-milliseconds': 90_000 } };
   expect(run({ deployment, timeline: [crashAt('0s')], expect: NO_FAILOVER }).verdict).toBe('FAIL');
   const { document } = run({
+    deployment: { path: 'example:basic', change: { maxmemory: 0 } },
     data: '8gb',
     timeline: [{ ...crashAt('0s'), for: '20s' }],
     expect: [{ inSync: { within: '1h' } }],
