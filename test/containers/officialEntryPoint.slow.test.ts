@@ -3,10 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { Revision } from '../../src/analysis/repair/revision.ts';
 import { openHost } from '../../src/commands/rehearse/host/openHost.ts';
-import { tableRepairs } from '../../src/input/lint/repairs/table.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { withAllRepairs } from '../analysis/repair/repairedFiles.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 
 function project(image, { server = {}, sentinel = {}, files = {} }) {
@@ -99,11 +98,7 @@ test.each(['recommended', 'redis-ha', 'kubernetes'])('examples/%s can run on Red
   expect(context.draft.redis.map(({ node }) => node.addedModules)).toEqual([undefined, undefined, undefined]);
 });
 
-function repairedFiles(folder, id) {
-  const loadContext = () => loadLintContext(folder, {});
-  const base = new Revision({ loadContext, prepare: () => null, edits: 'all' }, loadContext());
-  return base.withAll(tableRepairs(base.context, [id])).files;
-}
+const repairedFiles = (folder, id) => withAllRepairs(folder, {}, { ids: [id] }).after.files;
 
 const SAVED_MODULE = { 'a/r.conf': 'loadmodule /usr/local/lib/redis/modules//rejson.so\n' };
 
