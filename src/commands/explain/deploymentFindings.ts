@@ -1,10 +1,12 @@
 /** The findings of `check` for a deployment that was named next to the evidence of an incident. */
+
+import { resolve } from 'node:path';
 import { lintDeployment } from '../../analysis/check/findings.ts';
 import { loadLintContext } from '../../analysis/check/loadLintContext.ts';
 import type { RuleFinding } from '../../analysis/incidents/diagnosis/fact.ts';
-import { keepInMemory } from '../../cli/streamTargets.ts';
 import { type LogFile, rawLines } from '../../input/logs/textLines.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { withFileOverrides } from '../../util/parsing/readFiles.ts';
 
 /** Null if the path is no deployment. */
 export function deploymentFindings(path: string): RuleFinding[] | null {
@@ -49,8 +51,8 @@ export function quotedDeploymentFindings(files: readonly LogFile[]): RuleFinding
   );
   if (quoted === undefined || another !== undefined || NEEDS_CONTEXT.test(quoted.text)) return undefined;
   const path = 'quoted-in-post/compose.yaml';
-  keepInMemory(path, quoted.text);
-  return deploymentFindings(path)?.map((each) => ({
+  const findings = withFileOverrides(new Map([[resolve(path), quoted.text]]), () => deploymentFindings(path));
+  return findings?.map((each) => ({
     ...each,
     source: { ...each.source, file: quoted.post },
   }));
