@@ -2,6 +2,7 @@
  * The `sentinelsim` command: parses the arguments, dispatches to a subcommand and returns the exit status.
  */
 
+import { runInNewContext } from 'node:vm';
 import type { Command, CommandHost, CommandRequest } from './cli/command.ts';
 import { parseCommandLine, type TextRequest } from './cli/parseArguments.ts';
 import { createWarnOnce, type Output, printText, type Stream, wantsColour } from './cli/printing.ts';
@@ -21,6 +22,7 @@ import { SERVE } from './commands/serve/index.ts';
 import { SURVIVE } from './commands/survive/index.ts';
 import { TEST } from './commands/test/index.ts';
 import { distFile } from './util/distFile.ts';
+import { allowInterruptions } from './util/interruptibly.ts';
 import { onIgnoredFlags } from './util/parsing/ignoredFlags.ts';
 
 /** The table of commands, in the order of `--help`. */
@@ -97,6 +99,9 @@ export function main(args: readonly string[]): Promise<number> {
   process.once('exit', failIfOutputIsLost);
   // Node's own status for an uncaught error is 1, which here means that a check failed.
   process.on('uncaughtException', (error) => process.exit(reportError(error, plainOutput(streams))));
+  allowInterruptions((work) =>
+    runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false }),
+  );
   return runCommandLine(args, {
     ...streams,
     input: () => process.stdin,

@@ -3,7 +3,9 @@
  * input alone, so the same command on the same machine always prints the same.
  */
 import { availableParallelism } from 'node:os';
+import { maxMasterSetting } from '../domain/deployment/deployment.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
+import { longFaultMs } from '../domain/scenario/timeSpans.ts';
 import { totalCpuMsOf, workloadOf } from '../domain/scenario/workload.ts';
 import { maxOf } from '../util/extremes.ts';
 import { fitsInHeap, largerHeapAdvice } from '../util/heapGuard.ts';
@@ -12,15 +14,19 @@ import { type Output, printToStderr } from './printing.ts';
 
 /** Below a minute, because a slow or busy machine takes several times the estimate. */
 const LONG_MS = 30_000;
-/** A run of `test`, `survive` or `explore` lasts about this long. */
+/** A run of `test`, `survive` or `explore` lasts about this long, unless down-after-milliseconds is high. */
 const TYPICAL_FAULT_US = 50_000_000;
 const TYPICAL_POD_FAULT_US = 150_000_000;
 
 /** Stands for the runs of an analysis that injects its own faults. */
 export function withTypicalFault(scenario: Scenario): Scenario {
   const hasPods = scenario.deployment.kubernetes !== undefined;
-  return { ...scenario, durationUs: hasPods ? TYPICAL_POD_FAULT_US : TYPICAL_FAULT_US };
+  const leastUs = hasPods ? TYPICAL_POD_FAULT_US : TYPICAL_FAULT_US;
+  return { ...scenario, durationUs: Math.max(leastUs, 1000 * longFaultMs(scenario.deployment, false)) };
 }
+
+/** While a node is down, the retries of its peers cost several times the estimate for a healthy cluster. */
+const LONG_WAIT_MS = 300_000;
 
 /** With this many nodes, even a few short runs can take minutes. */
 const MANY_NODES = 400;
@@ -57,6 +63,14 @@ export function announceLongWork(
         ? 'this is a long run'
         : `this is long work (${bound}${pluralize(runs, 'run')} on ${pluralize(cores, 'core')})`;
     printToStderr(output, `note: ${work}; it may take ${bound}roughly ${roughDuration(ms)}.`);
+  } else if (
+    runs > 1 &&
+    scenarios.some(({ deployment }) => maxMasterSetting(deployment, 'downAfterMs') >= LONG_WAIT_MS)
+  ) {
+    printToStderr(
+      output,
+      'note: this is long work, because each run waits for down-after-milliseconds; it may take minutes.',
+    );
   } else {
     const nodes = maxOf(
       scenarios.map(({ deployment }) => deployment.redis.length + deployment.sentinels.length),

@@ -208,7 +208,7 @@ export function startProgress(
   const textOf = (done: number, fraction: number, elapsedMs: number, note: string) => {
     const of = timeMs === null ? `of ${bound}${formatNumber(Math.max(done, runs))} runs` : 'runs';
     const left =
-      fraction < 1 && (bound === '' || elapsedMs >= WARM_UP_MS)
+      fraction > 0 && fraction < 1 && (bound === '' || elapsedMs >= WARM_UP_MS)
         ? `${bound}${formatEstimate((elapsedMs / fraction) * (1 - fraction))} left`
         : '';
     return [`${formatNumber(done)} ${of}`, left, note].filter((part) => part !== '').join(', ');

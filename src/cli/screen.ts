@@ -4,7 +4,7 @@ import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
 
-/** Without `--verbose`, stdout and stderr of a command together have at most this many lines. */
+/** Without `--verbose`, stdout and stderr of a command together have at most this many lines, besides progress. */
 export const SCREEN_LINES = 30;
 
 /** The indentation of a verdict's sentence and of what follows it. */
@@ -31,6 +31,16 @@ export function verdictLines(
     ...wrapped(sentence).map((line, index) => (index === 0 ? prefix : indent) + paint.bold(line)),
     ...notes.flatMap(wrapped).map((line) => indent + line),
   ];
+}
+
+/** One line for a failure that is shown before the report, which has the details. */
+export function earlyFailureLine(text: string): string {
+  const full = `Found a failure: ${text}`;
+  const [line, ...rest] = wrap(
+    full.length < PAGE_WIDTH ? full : full.replace(/(?<= when .*): .*/, ''),
+    PAGE_WIDTH - 1,
+  );
+  return `${line}${rest.length > 0 ? '…' : '.'}`;
 }
 
 /** Puts the first known failure in front of the sentence of a verdict, and names the others. */

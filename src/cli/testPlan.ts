@@ -6,6 +6,7 @@
 import { catalogue } from '../../properties/catalogue.ts';
 import { subjectProperties, toSearchProperty } from '../../properties/evaluateProperties.ts';
 import type { Property as CataloguedProperty } from '../../properties/property.ts';
+import { turnsFor } from '../analysis/search/judgeRun.ts';
 import type { PropertyInfo, SearchPlan } from '../analysis/search/searchPlan.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import { withTestClients, withWritingClient } from '../experiment/faults/testClients.ts';
 import { collectRequirements } from '../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../experiment/runner/applications.ts';
-import { singleFaultCases } from '../experiment/runner/singleFaults.ts';
+import { type PlanningOptions, singleFaultCases } from '../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../util/text/wrap.ts';
@@ -44,6 +45,9 @@ export interface TestSettings extends ClientOption {
   /** Number of worker processes. Defaults to one per core. */
   readonly workers?: number;
 }
+
+/** False if the user has set the extent of the test, which then leaves out no run. */
+export const isAdaptive = ({ runs, time }: TestSettings): boolean => runs === undefined && time === undefined;
 
 const DEFAULT_MAX_FAULTS = 5;
 
@@ -133,6 +137,7 @@ export function propertiesThatHold(): PropertyInfo[] {
 function searchSpaceOf(
   request: TestSettings,
   prepared: PreparedRun,
+  onPlanning: PlanningOptions['onPlanning'],
 ): Exclude<SearchPlan['space'], { kind: 'clusters' }> {
   const { faults, maxFaults } = request;
   const hasProperties = checksProperties(request);
@@ -145,9 +150,9 @@ function searchSpaceOf(
   );
   const hasOwnClients = base === prepared;
   if (!hasProperties && faults === undefined && maxFaults === undefined) {
-    return hasTimeline
-      ? { kind: 'around', base, kinds: [], maxFaults: 0, hasOwnClients }
-      : { kind: 'single', base, ...singleFaultCases(base, request.seed) };
+    if (hasTimeline) return { kind: 'around', base, kinds: [], maxFaults: 0, hasOwnClients };
+    const turns = isAdaptive(request) && turnsFor(collectRequirements(base, request.require));
+    return { kind: 'single', base, ...singleFaultCases(base, request.seed, { ...turns, onPlanning }) };
   }
   const faultLimit = maxFaults ?? (hasProperties ? DEFAULT_MAX_FAULTS : 1);
   return {
@@ -169,9 +174,13 @@ function propertiesToCheck({ property, laws }: TestSettings, { scenario }: Prepa
  * Builds the search plan.
  * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
  */
-export function buildSearchPlan(request: TestSettings, prepared: PreparedRun): SearchPlan {
+export function buildSearchPlan(
+  request: TestSettings,
+  prepared: PreparedRun,
+  onPlanning?: PlanningOptions['onPlanning'],
+): SearchPlan {
   const properties = propertiesToCheck(request, prepared);
-  const space = searchSpaceOf(request, prepared);
+  const space = searchSpaceOf(request, prepared, onPlanning);
   const { base } = space;
   return {
     space,

@@ -16,12 +16,13 @@ import type { Scenario } from '../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../domain/scenario/workload.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { inProcessMsFor } from '../experiment/pool/workers.ts';
+import { interruptibly } from '../util/interruptibly.ts';
 import { LIMITS } from '../util/limits.ts';
 import { currentFileOverrides, withFileOverrides } from '../util/parsing/readFiles.ts';
 import { failureText } from './faultSummary.ts';
 import { withTypicalFault } from './longWork.ts';
 import type { TestSettings } from './testPlan.ts';
-import { buildSearchPlan } from './testPlan.ts';
+import { buildSearchPlan, isAdaptive } from './testPlan.ts';
 
 export function defaultRunCount({ space }: SearchPlan): number {
   return space.kind === 'single' ? space.cases.length : DEFAULT_RUNS;
@@ -46,7 +47,7 @@ export function searchOptionsOf(
   const cpuMs = totalCpuMsOf(scenarios, runs) * (plan.space.kind === 'single' ? SINGLE_FAULT_SHARE : 1);
   return {
     runs,
-    isAdaptive: settings.runs === undefined && timeMs === null,
+    isAdaptive: isAdaptive(settings),
     timeMs,
     processes,
     ...(processes === null && { inProcessMs: inProcessMsFor(cpuMs) }),
@@ -62,7 +63,7 @@ export function testSetupOf(
   stop: AbortSignal,
 ): TestSetup {
   const setup: TestSetup = {
-    planOf: (prepared) => buildSearchPlan(settings, prepared),
+    planOf: (prepared) => interruptibly(() => buildSearchPlan(settings, prepared)),
     optionsOf: (plan) => ({ ...searchOptionsOf(settings, plan, worker), progress }),
     knownFailuresOf: async (revision, result) =>
       (await qualifyResult(revision.prepared()!, result, setup, revision.files)).knownFailures,
@@ -93,7 +94,7 @@ export async function qualifyResult(
         stop,
       )
     : [];
-  const assessed = splitVoteOfSearch(plan, summary);
+  const assessed = interruptibly(() => splitVoteOfSearch(plan, summary));
   const failures = [
     ...ownLibraries.flatMap(({ application, failure }) =>
       failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
@@ -107,7 +108,9 @@ export async function qualifyResult(
   const knownFailures =
     hasPassed || (plan.space.kind === 'single' && !summary.interrupted)
       ? withFileOverrides(files, () =>
-          knownFailuresOf(base, { failures, scriptAssumptions: summary.scriptAssumptions }),
+          interruptibly(() =>
+            knownFailuresOf(base, { failures, scriptAssumptions: summary.scriptAssumptions }),
+          ),
         )
       : [];
   return { ownLibraries, assessed, knownFailures };

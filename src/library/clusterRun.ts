@@ -13,6 +13,7 @@ import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEnt
 import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
 import { currentMaster } from '../simulation/run/nodeRoles.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
+import { memoize } from '../util/memoize.ts';
 import {
   aFunction,
   checkOptions,
@@ -47,6 +48,12 @@ interface Subscription {
   readonly handler: (event: never) => void;
 }
 
+/** Runs of one scenario object share what is derived from it. */
+const openEndedRunOf = memoize((target: PreparedRun): PreparedRun => {
+  const scenario = { ...withTestClients(target).scenario, about: '', timeline: [], durationUs: Infinity };
+  return { ...target, scenario, isDeployment: false };
+});
+
 export class ClusterRun {
   readonly #target: PreparedRun;
   readonly #simulation: Simulation;
@@ -58,9 +65,8 @@ export class ClusterRun {
   #isInHandler = false;
 
   constructor(target: PreparedRun, seed: number) {
-    const scenario = { ...withTestClients(target).scenario, about: '', timeline: [], durationUs: Infinity };
     this.#target = target;
-    this.#simulation = new Simulation({ ...target, scenario, isDeployment: false }, seed);
+    this.#simulation = new Simulation(openEndedRunOf(target), seed);
     const reader = new EventReader(this.#simulation.cluster, this.#simulation.zeroUs);
     this.#simulation.runTo(0);
     warnOfKnownFailures(this.knownFailures);

@@ -14,6 +14,7 @@ import { applyChanges } from '../input/load/applyChanges.ts';
 import { type ClusterTarget, isPath, isTarget, loadTarget, pathOf } from '../input/load/clusterTarget.ts';
 import { deploymentScenarioOf, prepare } from '../input/load/prepare.ts';
 import { firstMaster } from '../simulation/run/masterGroups.ts';
+import { memoizeText } from '../util/memoize.ts';
 import type { Duration } from '../util/parsing/options.ts';
 import {
   aDuration,
@@ -134,6 +135,9 @@ function withChanges(from: ClusterTarget, change: readonly Change[]): PreparedRu
   };
 }
 
+/** A property defines the same few clusters in every run. Files of the user can change, so those are read each time. */
+const changedExample = memoizeText((changes) => withChanges('example:basic', JSON.parse(changes)));
+
 function withoutTimeline(prepared: PreparedRun): PreparedRun {
   const { failoverTest: _, ...scenario } = prepared.scenario;
   return prepared.isDeployment
@@ -155,7 +159,11 @@ function warnOfUnreachableQuorum({ sentinels }: Deployment): void {
 /** @throws TypeError for an invalid option, and InputError for a setting that cannot be applied. */
 export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
   checkOptions('defineCluster', options, OPTIONS);
-  const prepared = withoutTimeline(withChanges(options.from ?? 'example:basic', changesOf(options)));
+  const changes = changesOf(options);
+  const prepared =
+    options.from == null
+      ? changedExample(JSON.stringify(changes))
+      : withoutTimeline(withChanges(options.from, changes));
   const { deployment } = prepared.scenario;
   warnIfMeantAsSeconds(options.downAfter, 'defineCluster: downAfter');
   warnIfMeantAsSeconds(options.failoverTimeout, 'defineCluster: failoverTimeout', 500);

@@ -6,7 +6,7 @@ export class EnvironmentError extends Error {
   override readonly name: string = 'EnvironmentError';
 }
 
-/** Ctrl-C ended a wait for another program. */
+/** Ctrl-C ended a wait for another program, or work that has no partial result. */
 export class InterruptedError extends EnvironmentError {}
 
 const SYSTEM_ERROR_TEXTS: Readonly<Record<string, string>> = {

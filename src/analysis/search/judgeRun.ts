@@ -15,7 +15,11 @@ import {
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import { Checkpoints } from '../../experiment/runner/sharedStartUps.ts';
-import { type SingleFaultCase, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
+import {
+  type PlanningOptions,
+  type SingleFaultCase,
+  singleFaultRun,
+} from '../../experiment/runner/singleFaults.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import {
   builtInChecksFor,
@@ -140,6 +144,10 @@ function withOutcome(judged: JudgedRun, { requirements }: RunChecks, hasFailedOn
 /** False if a requirement needs all repetitions: they weigh in a percentile, and nothing warns of an event. */
 export const allowsSampling = (requirements: readonly Requirement[]): boolean =>
   requirements.every(({ percentile, expectation }) => percentile === null && limitOf(expectation) !== null);
+
+/** Identical nodes take turns wherever repetitions may be left out. */
+export const turnsFor = (requirements: readonly Requirement[]): PlanningOptions =>
+  allowsSampling(requirements) ? { turnsUnder: requirements.map(({ expectation }) => expectation) } : {};
 
 /**
  * If a built-in check fails, the run is repeated with time for a second failover attempt and for recovery, and only

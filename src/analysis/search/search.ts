@@ -82,6 +82,8 @@ export interface SearchOptions {
   /** Stop at the first run that fails a check. */
   readonly stopsAtFirstFailure?: boolean;
   readonly skipsShrinking?: boolean;
+  /** Called once, for the first run that fails a check, while the search goes on. */
+  readonly onFailure?: (finding: SearchFinding) => void;
   /** Called after every task with the number of finished runs and a short status text. */
   readonly progress: (runs: number, note: string) => void;
 }
@@ -206,7 +208,25 @@ export async function search(
     const startedAt = performance.now();
     let coveredRuns = 0;
     for await (const outcome of outcomesOf(plan, options, workers, stop)) {
+      const checkIndex =
+        tallies.violatedChecks > 0
+          ? -1
+          : (outcome?.verdicts ?? []).findIndex(({ violation }) => violation !== null);
       if (outcome !== null) for (const each of [tallies, corners]) each.add(outcome);
+      if (checkIndex >= 0 && options.onFailure !== undefined) {
+        const result = workers.runInProcess({
+          do: 'shrink',
+          index: outcome!.index,
+          checkIndex,
+          minValue: null,
+          tries: 0,
+        });
+        if ('found' in result)
+          options.onFailure({
+            ...checkResultOf(checks[checkIndex]!, tallies, checkIndex),
+            counterexample: result.found,
+          });
+      }
       progress(++coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
       if (options.stopsAtFirstFailure && tallies.violatedChecks > 0) break;
     }

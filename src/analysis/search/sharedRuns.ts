@@ -13,7 +13,7 @@ import { caseAt, type SingleFaultPlan, singleFaultCases } from '../../experiment
 import { isAsLoaded } from '../../input/load/prepare.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
-import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks } from './judgeRun.ts';
+import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
 import { type Check, checksOf } from './searchPlan.ts';
 import { assessSplitVote, splitVoteFailures } from './splitVote.ts';
 
@@ -71,7 +71,9 @@ export class SharedRuns {
       requirements: requirements.map((each) => ({ ...each, percentile: null })),
     };
     this.checks = checksOf({ ...protocol, questions, requirements });
-    this.plan = lazy(() => (faults === 'single' ? singleFaultCases(base, FIRST_SEED) : null));
+    this.plan = lazy(() =>
+      faults === 'single' ? singleFaultCases(base, FIRST_SEED, turnsFor(requirements)) : null,
+    );
   }
 
   /** The number of runs, with the repetitions that `test` leaves out. */

@@ -8,6 +8,7 @@ import type { Application } from '../../experiment/runner/applications.ts';
 import { withClientLibraries } from '../../experiment/runner/applications.ts';
 import type { SingleFaultCase } from '../../experiment/runner/singleFaults.ts';
 import { singleFaultCases } from '../../experiment/runner/singleFaults.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import { formatList } from '../../util/text/format.ts';
 import { judgeSingleFault } from '../search/judgeRun.ts';
 import type { RunEvidence } from './knownFailures.ts';
@@ -32,8 +33,9 @@ export async function trySingleFaults(
   stop: AbortSignal,
   applications: readonly Application[] = [],
 ): Promise<Required<RunEvidence>> {
+  if (stop.aborted) return { failures: [], scriptAssumptions: [] };
   const base = withClientLibraries(withTestClients(prepared), applications);
-  const { cases, untriedMasters } = singleFaultCases(base, seed);
+  const { cases, untriedMasters } = interruptibly(() => singleFaultCases(base, seed, { turnsUnder: [] }));
   const scriptAssumptions: string[] = [];
   for (const faultCase of cases) {
     // Lets the handler of Ctrl-C run.

@@ -3,7 +3,6 @@
  * with `--watch`.
  */
 
-import { type FSWatcher, watch } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { checkAssumptions } from '../../analysis/check/checkAssumptions.ts';
 import { checkDeployment } from '../../analysis/check/findings.ts';
@@ -22,6 +21,7 @@ import {
   printToStderr,
 } from '../../cli/printing.ts';
 import { targetArgs } from '../../cli/suggestedCommand.ts';
+import { watchInputs } from '../../cli/watchInputs.ts';
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { verdictOfFindings } from '../../domain/verdict/verdict.ts';
 import { confKindOf } from '../../input/conf/singleConfFile.ts';
@@ -168,51 +168,12 @@ function statusOf({ findings }: LintResult, { failOn, hasDefaultFailOn }: CheckR
 }
 
 /** Debounce delay, because editors save a file in several steps. */
-const DEBOUNCE_MS = 100;
-
-/** Lints again whenever anything changes in a folder that holds an input file, until interrupted. */
-function watchAndLint(request: CheckRequest, output: Output, interrupted: AbortSignal): Promise<void> {
-  let watchers: FSWatcher[] = [];
-  let timer: NodeJS.Timeout | undefined;
-  const scheduleLint = () => {
-    clearTimeout(timer);
-    timer = setTimeout(lintAndWatch, DEBOUNCE_MS);
-  };
-  const lintAndWatch = () => {
-    for (const watcher of watchers) watcher.close();
-    let files: readonly string[] = [request.target];
-    if (output.out.isTTY) output.out.write('\x1b[2J\x1b[H');
-    try {
-      const result = lint(request, output);
-      const { draft, compose } = result.context;
-      const lines = [...draft.redis, ...draft.sentinels].flatMap(({ places }) => [...places.values()]);
-      files = [draft.file, ...(compose?.files ?? []), ...lines.map(({ at }) => at.file)];
-      print(result, request, output);
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      printDiagnostics(output, error.diagnostics);
-    }
-    const folders = new Set(files.map((file) => (pathKind(file) === 'folder' ? file : dirname(file))));
-    watchers = [...folders]
-      .filter((folder) => pathKind(folder) === 'folder')
-      .map((folder) => watch(folder, scheduleLint).on('error', scheduleLint));
-  };
-  lintAndWatch();
-  return new Promise((done) => {
-    interrupted.addEventListener('abort', () => {
-      clearTimeout(timer);
-      for (const watcher of watchers) watcher.close();
-      done();
-    });
-  });
-}
-
 export async function checkCommand(
   request: CheckRequest,
   { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
   if (request.watch) {
-    await watchAndLint(request, output, interrupted);
+    await watchInputs({ output, interrupted }, [], () => print(lint(request, output), request, output));
     return EXIT_OK;
   }
   if (request.save !== undefined) assertWritableFolder(request.save, '--save', { mayLackParents: true });

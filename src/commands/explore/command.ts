@@ -27,6 +27,7 @@ import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { maskPasswords } from '../../util/text/knownPasswords.ts';
@@ -257,7 +258,7 @@ export async function exploreCommand(
   const question = questionOf(request);
   if (request.shard === undefined || request.shard.of === 1) assertWritableFile(request.html, '--html');
   const isAnnounced = announceManyVariants(question, extent, output);
-  const study = planStudy(question, extent);
+  const study = interruptibly(() => planStudy(question, extent));
   if (!isAnnounced) announceLongStudy(study, request, output);
   const warningLines = request.quiet ? [] : printDeploymentWarnings(study, question, request, output);
   if (request.shard !== undefined && request.shard.of > 1)

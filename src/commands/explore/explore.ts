@@ -4,6 +4,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { distFile } from '../../util/distFile.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import {
   aFunction,
   anObject,
@@ -85,7 +86,10 @@ export async function* explore(study: Study, options: ExploreOptions = {}): Asyn
     for (const candidate of sampler.candidates) {
       // Lets the handler of Ctrl-C run.
       await setImmediate();
-      if (!stop.aborted) candidate.singleFaults = measureSingleFaults(candidate.variant.scenario, study.seed);
+      if (!stop.aborted)
+        candidate.singleFaults = interruptibly(() =>
+          measureSingleFaults(candidate.variant.scenario, study.seed),
+        );
     }
     const end = sampler.isConclusive ? 'firm' : stop.aborted ? 'stopped' : 'budget';
     const answer = buildStudyResult(sampler, {

@@ -18,6 +18,7 @@ import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { DEFAULT_POD_RUNS, type SurviveRequest } from './arguments.ts';
@@ -44,19 +45,9 @@ export async function surviveCommand(
   request: SurviveRequest,
   { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
-  const prepared = prepare(request.target, request);
+  const prepared = interruptibly(() => prepare(request.target, request));
   const { scenario } = prepared;
   const topologies = topologiesOf(scenario.deployment);
-  const problems: Problems = [];
-  const { name } = scenario.deployment;
-  for (const topology of topologies)
-    reportUnwritable(
-      { name, scenario: survivalScenarioOf(topology, scenario) },
-      fileStart(request.target),
-      problems,
-    );
-  throwIfErrors(problems);
-
   const { seed, json } = request;
   const isAdaptive = request.hasDefaultRuns === true;
   const runs = isAdaptive && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
@@ -64,11 +55,23 @@ export async function surviveCommand(
   const clients = requested.length === 0 ? [{}] : requested.map(({ library }) => ({ library }));
   assertWritableFile(request.html, '--html');
   const runsPerFailure = clients.length * runs;
-  const failureCounts = topologies.map((topology) => enumerateFailures(topology).length);
+  const failureCounts = interruptibly(() => topologies.map((topology) => enumerateFailures(topology).length));
   const runCount = runsPerFailure * failureCounts.reduce((sum, count) => sum + count, 0);
   const scenarios = topologies.map((topology) => withTypicalFault(survivalScenarioOf(topology, scenario)));
   const bound = isAdaptive ? 'up to ' : '';
   announceLongWork(output, scenarios, runCount, null, bound);
+  const problems: Problems = [];
+  const { name } = scenario.deployment;
+  for (const topology of topologies)
+    interruptibly(() =>
+      reportUnwritable(
+        { name, scenario: survivalScenarioOf(topology, scenario) },
+        fileStart(request.target),
+        problems,
+      ),
+    );
+  throwIfErrors(problems);
+
   const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, runCount) * (isAdaptive ? ADAPTIVE_SHARE : 1));
   const setup = { name: 'survive', data: null };
   const workers = new Workers(createSurviveTaskHandler(), setup, worker, null, inProcessMs);
@@ -88,10 +91,12 @@ export async function surviveCommand(
       stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
     if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
       const tried = await trySingleFaults(prepared, seed, interrupted, requested);
-      knownFailures = knownFailuresOf(prepared, {
-        failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
-        scriptAssumptions: [tried, ...stages].flatMap(({ scriptAssumptions }) => scriptAssumptions),
-      });
+      knownFailures = interruptibly(() =>
+        knownFailuresOf(prepared, {
+          failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
+          scriptAssumptions: [tried, ...stages].flatMap(({ scriptAssumptions }) => scriptAssumptions),
+        }),
+      );
     }
     if (!interrupted.aborted) {
       bar.printAbove([...surviveVerdictLines(stages, knownFailures, paint, ['Double failures follow.']), '']);

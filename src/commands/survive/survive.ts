@@ -18,6 +18,7 @@ import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { loginAsReplica } from '../../input/lint/logins.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
 import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
 import {
@@ -284,7 +285,11 @@ async function survivalOf(
     ),
     seed,
     ...scores,
-    lines: groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed, runs)),
+    lines: options.stop.aborted
+      ? []
+      : interruptibly(() =>
+          groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed, runs)),
+        ),
     change: await findBestChange(topology, runner, options),
     hasRdbOnlyServer: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
   };

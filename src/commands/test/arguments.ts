@@ -1,6 +1,6 @@
 /** The argument specification of `sentinelsim test`. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addClientOption,
@@ -35,6 +35,7 @@ export interface TestRequest extends LoadOptions, FailOnOption, TestSettings, Ve
   readonly junit?: string;
   /** Output folder for counterexamples. */
   readonly out: string;
+  readonly watch?: true;
   readonly quiet?: true;
   /** False when `--no-color` was given. */
   readonly color: boolean;
@@ -97,6 +98,12 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .option('--laws', 'same as --all-properties')
     .option('--property <name>', 'check only this protocol property (repeatable)', collectRepeated)
     .option('--about', 'describe the --property instead of checking it')
+    .addOption(
+      new Option(
+        '--watch',
+        'test again when an input file changes, and show how the figures moved',
+      ).conflicts('lab'),
+    )
     .option('--json', 'print the result as JSON')
     .option('--lab', 'then open the failing and worst runs in the browser')
     .option('--junit <file>', 'also write a JUnit report')

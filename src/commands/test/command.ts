@@ -11,11 +11,17 @@ import {
   saveCounterexamples,
   saveSplitVote,
 } from '../../analysis/search/saveCounterexamples.ts';
-import { type SearchSummary, search, verdictOfSearch } from '../../analysis/search/search.ts';
+import {
+  type SearchFinding,
+  type SearchSummary,
+  search,
+  verdictOfSearch,
+} from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { adviceLines } from '../../cli/adviceText.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
+import { failureText } from '../../cli/faultSummary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import type { Progress } from '../../cli/printing.ts';
@@ -28,7 +34,7 @@ import {
   startProgress,
 } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
-import { verdictLines, withKnownFailures } from '../../cli/screen.ts';
+import { earlyFailureLine, verdictLines, withKnownFailures } from '../../cli/screen.ts';
 import { suggestedArgs } from '../../cli/suggestedCommand.ts';
 import type { TestSettings } from '../../cli/testPlan.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
@@ -39,11 +45,15 @@ import {
   testSetupOf,
   typicalScenarioOf,
 } from '../../cli/testSetup.ts';
+import { watchInputs } from '../../cli/watchInputs.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { prepare } from '../../input/load/prepare.ts';
+import { InterruptedError } from '../../util/environmentError.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
@@ -51,27 +61,66 @@ import { searchAnnotations, searchJson, searchJunit } from './report/ciOutputs.t
 import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
+import { movedFigureLines, type Tested } from './report/movedFigures.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
 
-/** Runs the command and returns the exit status. `interrupted` stops the search early. */
-export async function testCommand(
-  request: TestRequest,
-  { worker, labFolder, output, interrupted }: CommandHost,
-): Promise<number> {
+/** Runs the command and returns the exit status. */
+export async function testCommand(request: TestRequest, host: CommandHost): Promise<number> {
+  const { output } = host;
   if (request.about) {
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
-  const base = prepare(request.target, request);
-  const plan = buildSearchPlan(request, base);
+  if (!request.watch) {
+    const { verdict } = await testOnce(request, host);
+    return verdict === null ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
+  }
+  let previous: Tested | undefined;
+  await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
+    const tested = await testOnce(request, host);
+    if (previous !== undefined && tested.verdict !== null)
+      (request.json ? printToStderr : printText)(output, movedFigureLines(previous, tested).join('\n'));
+    previous = tested;
+  });
+  return EXIT_INTERRUPTED;
+}
+
+/** Planning simulates failovers, which takes long on a large input. So the note and the progress begin before those. */
+function planWithProgress(request: TestRequest, base: PreparedRun, output: Output): SearchPlan {
+  let progress: Progress | undefined;
+  const announce = (plannedRuns: number): Progress => {
+    const { runs = plannedRuns, time, workers } = request;
+    if (time === undefined) announceLongWork(output, [typicalScenarioOf(base)], runs, workers);
+    return startProgress(output, runs);
+  };
+  try {
+    const plan = interruptibly(() =>
+      buildSearchPlan(request, base, (expectedRuns) => {
+        progress ??= announce(expectedRuns);
+        if (!request.quiet) progress.update(0, 'preparing failovers');
+      }),
+    );
+    progress ??= announce(defaultRunCount(plan));
+    return plan;
+  } finally {
+    progress?.clear();
+  }
+}
+
+/** `interrupted` stops the search early. */
+async function testOnce(
+  request: TestRequest,
+  { worker, labFolder, output, interrupted }: CommandHost,
+): Promise<Tested> {
+  const base = interruptibly(() => prepare(request.target, request));
   assertWritableFolder(request.out, '--out');
   assertWritableFile(request.junit, '--junit');
+  const plan = planWithProgress(request, base, output);
   const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
   const warnings = printConfigWarnings(output, notes, request.target, request.verbose, request);
   const maxLines = linesLeftAfter(warnings, request.verbose);
-  const { runs, timeMs, processes } = searchOptionsOf(request, plan, worker);
-  if (timeMs === null) announceLongWork(output, [typicalScenarioOf(base)], runs, processes);
+  const { runs, timeMs } = searchOptionsOf(request, plan, worker);
   /** Runs one part of the test, with a progress bar of its own. */
   const withProgress = <Result>(
     progress: Progress,
@@ -88,8 +137,12 @@ export async function testCommand(
       ),
     ).finally(progress.clear);
   const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
+  const onFailure = (finding: SearchFinding) => {
+    progress.clear();
+    printToStderr(output, earlyFailureLine(failureText(finding, plan)));
+  };
   const result = await withProgress(progress, '', ({ optionsOf }) =>
-    search(plan, optionsOf(plan), interrupted),
+    search(plan, { ...optionsOf(plan), ...(!request.quiet && { onFailure }) }, interrupted),
   );
   const tested = { plan, summary: result };
   const { ownLibraries, assessed, knownFailures } = await withProgress(progress, '', (setup) =>
@@ -112,7 +165,7 @@ export async function testCommand(
               isDefaultTest,
             ),
           time === undefined ? request : { ...untimed, runs: result.runs },
-        );
+        ).catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
   const saved = saveCounterexamples(result.findings, plan, request.out);
   const splitVote = assessed && saveSplitVote(assessed, plan, request.out);
   if (request.junit !== undefined)
@@ -130,9 +183,10 @@ export async function testCommand(
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab(findingInputs(saved, result.findings, plan), labFolder, output, interrupted);
   }
-  return result.interrupted
-    ? EXIT_INTERRUPTED
-    : exitStatusOf(verdictOfSearch(result, knownFailures), request);
+  return {
+    findings: result.findings,
+    verdict: result.interrupted ? null : verdictOfSearch(result, knownFailures),
+  };
 }
 
 interface TestOutcome {

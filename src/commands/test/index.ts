@@ -9,6 +9,7 @@ export const TEST: Command<TestRequest> = {
   isPrimary: true,
   takesUrl: true,
   stopsGracefully: () => true,
+  flagsNeedingFiles: ({ watch }) => (watch ? 'tests with --watch' : null),
   scenarioFolder: ({ out }) => ({ path: out, option: '--out' }),
   runCount: ({ time, runs = 0 }) => (time === undefined && runs <= 500 ? 'hundreds' : 'thousands'),
   workerTask: async () => (await import('../../../properties/evaluateProperties.ts')).createSearchTask,

@@ -22,7 +22,8 @@ const isHarmless = ({ promoted, downtimeMs, hasLostWrites }: CaseOutcome): boole
 
 /** A fault without an end, such as SENTINEL FAILOVER, is the same at any duration. */
 const isLong = ({ shortMs, fault }: SingleFaultCase): boolean => shortMs === null || fault.end.length === 0;
-const targetOf = ({ scope, name, master }: SingleFaultCase): string => `${scope} ${name} ${master}`;
+const targetOf = ({ scope, name, master, turn }: SingleFaultCase): string =>
+  turn?.target ?? `${scope} ${name} ${master}`;
 
 /** A decision depends only on earlier rounds, so the runs of one round can go to any number of workers. */
 export class CaseSampler {
@@ -44,6 +45,7 @@ export class CaseSampler {
     if (round === 0 || corner !== null) return true;
     const earlier = (this.#byTarget.get(targetOf(faultCase)) ?? []).filter((each) => each.round < round);
     if (earlier.some(({ isNearLimit }) => isNearLimit)) return true;
+    if (faultCase.turn?.isReserve) return false;
     if (!nodes.includes(master)) return !earlier.filter((each) => each.kind !== 'failover').every(isHarmless);
     // The end of a short fault races with the failover, and so does a container's script.
     if (!isLong(faultCase) || this.#deployment.containerSetup !== undefined) return true;
@@ -53,8 +55,9 @@ export class CaseSampler {
     );
   }
 
-  /** True if the runs ended alike, and each replica that can take over did so in one of them. */
-  #agree(runs: readonly CaseOutcome[], { kind, nodes, master }: SingleFaultCase): boolean {
+  /** True if the runs ended alike, and each replica that can take over, or one like it, did so in one of them. */
+  #agree(runs: readonly CaseOutcome[], { kind, nodes, master, turn }: SingleFaultCase): boolean {
+    const classOf = (server: string) => turn?.classes.get(server) ?? server;
     const downtimesMs = runs.map(({ downtimeMs }) => downtimeMs);
     const successors = masterGroupsOf(this.#deployment)
       .filter(({ servers }) => servers.includes(master))
@@ -64,7 +67,9 @@ export class CaseSampler {
       runs.length >= MIN_AGREEING_RUNS &&
       !outcomesDiffer(runs, ({ promoted, hasLostWrites }) => `${promoted.length} ${hasLostWrites}`) &&
       Math.max(...downtimesMs) - Math.min(...downtimesMs) <= USUAL_SPREAD_MS &&
-      successors.every(({ name }) => runs.some(({ promoted }) => promoted.includes(name)))
+      successors.every(({ name }) =>
+        runs.some(({ promoted }) => promoted.map(classOf).includes(classOf(name))),
+      )
     );
   }
 }

@@ -100,22 +100,32 @@ function attemptFailover(
   return { seed, timeline, promoted, recoveredUs: isStillMaster ? recoveredUs : null };
 }
 
+export const mastersAfter = (failovers: readonly FirstFailover[]): string[] =>
+  failovers.flatMap(({ promoted, recoveredUs }) => (recoveredUs === null ? [] : promoted!));
+
+interface FailoverSearch {
+  /** True if the replica needs no failover beside those to `reached`. */
+  isCovered(replica: string, reached: readonly string[]): boolean;
+  onAttempt(): void;
+}
+
 /** At most one successful failover to each replica, and the attempts that went wrong. */
 export function findFirstFailovers(
   scenario: Scenario,
   group: MasterGroup,
   firstSeed: number,
+  { isCovered, onAttempt }: FailoverSearch,
 ): FirstFailover[] {
   const replicas = promotableReplicas(scenario.deployment, group);
   const found: FirstFailover[] = [];
-  const reached = () =>
-    found.flatMap(({ promoted, recoveredUs }) => (recoveredUs === null ? [] : [promoted]));
+  const covered = () => group.servers.filter((name) => isCovered(name, mastersAfter(found)));
   let seed = firstSeed;
   const tryToPromote = (wanted: readonly RedisNode[], priorities: readonly Fault[]) => {
     const endSeed = seed + SEEDS_PER_REPLICA * wanted.length;
     for (let failures = 0; seed < endSeed && failures < MAX_FAILED_ATTEMPTS; seed++) {
-      if (wanted.every(({ name }) => reached().includes(name))) return;
-      const failover = attemptFailover(scenario, group, seed, priorities, reached());
+      if (wanted.every(({ name }) => covered().includes(name))) return;
+      onAttempt();
+      const failover = attemptFailover(scenario, group, seed, priorities, covered());
       if (failover !== null) found.push(failover);
       if (failover?.recoveredUs === null) failures++;
     }

@@ -1,12 +1,11 @@
 /**
- * Recognises faults that are mirror images: one becomes the other if nodes with the same role, settings and placement
- * swap their names.
+ * Recognises faults that are mirror images: one becomes the other if nodes, or whole groups of a master and its
+ * replicas, swap their names, addresses and ports.
  */
-import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import { placementOf } from '../../domain/deployment/placement.ts';
+import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
-import { groupBy } from '../../util/sorted.ts';
+import { createRefiner, type Relation } from './colourRefinement.ts';
 
 /** What a fault does to some nodes. A double fault has two parts. */
 export interface FaultPart {
@@ -14,82 +13,102 @@ export interface FaultPart {
   readonly nodes: readonly string[];
 }
 
-type Node = RedisNode | SentinelNode;
+/** What else can tell nodes apart, such as clients. */
+export interface MirrorContext {
+  /** Plain data, in any order. */
+  readonly facts: readonly unknown[];
+  /** Further names in the facts that can be swapped. */
+  readonly names: readonly string[];
+}
 
-/** Source positions, and what only tells a node from its peers. */
-const IGNORED_FIELDS: ReadonlySet<string> = new Set(['at', 'lines', 'myId', 'firstStart', 'volume']);
-/** An IPv4 address or a hostname label. An escape of JSON is matched apart, so that it joins neither. */
-const NAME = /\\.|\d+(?:\.\d+){3}|[\w-]+/g;
+/** An IPv4 address, a hostname label or a port. An escape of JSON is matched apart, so that it joins none. */
+const WORD = /\\.|\d+(?:\.\d+){3}|[\w-]+/g;
+const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
+/** These mean something, so they cannot be swapped. */
+const RESERVED = /^(?:\d{1,3}|127\..*|0\.0\.0\.0|localhost)$/;
 
-/** Everything that decides how a node behaves, as JSON. */
-function settingsOf(deployment: Deployment, node: Node): string {
-  const { containerSetup, wiring, addresses, proxies = [] } = deployment;
-  const container = containerSetup?.containers.find(({ nodes }) => nodes.includes(node.name));
-  const volumeKinds = container?.mounts.map(
-    ({ volume }) => containerSetup!.volumes.find(({ name }) => name === volume)?.kind,
-  );
-  const placed = podOfNode(deployment, node.name);
-  const services = deployment.kubernetes?.services.map(({ pods }) => pods.includes(placed?.pod.name ?? ''));
-  const names = namesOf(deployment, node);
-  const backends = proxies.map(({ config }) =>
-    config.backends[0]!.servers.flatMap(({ host, isBackup }) => (mentions(host, names) ? isBackup : [])),
-  );
-  const network = [wiring.networks.get(node.name), addresses.has(node.name), services, backends];
-  return JSON.stringify([node, container, volumeKinds, placed?.workload.name, network], (key, value) => {
-    if (IGNORED_FIELDS.has(key)) return undefined;
+/** Without source positions. */
+const jsonOf = (fact: unknown, ignored: readonly string[] = []): string =>
+  JSON.stringify(fact, (key, value) => {
+    if (key === 'lines' || (key === 'at' && typeof value === 'object') || ignored.includes(key))
+      return undefined;
     return value instanceof Map || value instanceof Set ? [...value] : value;
   });
-}
 
-function namesOf({ aliases, addresses, wiring }: Deployment, { name }: Node): ReadonlySet<string> {
-  const own = [name, machineOf(name, wiring)];
-  const further = [...aliases].flatMap(([alias, node]) => (own.includes(node) ? alias : []));
-  return new Set([...own, ...further, ...own.flatMap((each) => addresses.get(each) ?? [])]);
-}
+const members = (kind: string, groups: Iterable<readonly [unknown, readonly unknown[]]>): unknown[] =>
+  [...groups].flatMap(([group, items]) => items.map((item) => [kind, group, item]));
 
-const mentions = (text: string, names: ReadonlySet<string>): boolean =>
-  names.has(text) || (text.match(NAME) ?? []).some((word) => names.has(word));
-
-const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
-
-/** Maps each node to a number that it shares with the nodes of the same role and settings. */
-function kindsOf(deployment: Deployment): ReadonlyMap<string, number> {
-  const nodes = [...deployment.redis, ...deployment.sentinels].map((node) => ({
-    name: node.name,
-    machine: machineOf(node.name, deployment.wiring),
-    names: namesOf(deployment, node),
-    settings: settingsOf(deployment, node),
-  }));
-  const keys = nodes.map(({ machine, names, settings }) => {
-    const others = nodes.filter((other) => other.machine !== machine);
-    // A text that others have too, such as a script with a list of all nodes, does not describe this node.
-    const anonymous = settings.replace(JSON_STRING, (text) =>
-      !mentions(text, names) || others.some((other) => other.settings.includes(text))
-        ? text
-        : text.replace(NAME, (word) => (names.has(word) ? '<self>' : word)),
-    );
-    // A replica from which another one replicates differs from its peers only in that it is named.
-    return `${others.filter((other) => mentions(other.settings, names)).length} ${anonymous}`;
-  });
-  return new Map(nodes.map(({ name }, index) => [name, keys.indexOf(keys[index]!)]));
-}
-
-/** A node, or a group of nodes or groups. */
-type Tree = string | readonly Tree[];
-
-/** Sites contain hosts, hosts contain pods or containers, and these contain nodes. */
-function placementTreeOf(deployment: Deployment): Tree {
-  const byMachine = (nodes: readonly string[]): Tree => [
-    ...groupBy(nodes, (node) => machineOf(node, deployment.wiring)).values(),
+function sentinelFacts({ config: { masters, ...config }, ...node }: SentinelNode): unknown[] {
+  return [
+    [node, config],
+    ...masters.flatMap(({ knownReplicas, knownSentinels, ...master }) => [
+      [node.name, master],
+      ...[...knownReplicas, ...knownSentinels].map((known) => [node.name, master.name, known]),
+    ]),
   ];
-  const sites = groupBy(placementOf(deployment).hosts, ({ site }) => site);
-  return [...sites.values()].map((hosts) => hosts.map(({ nodes }) => byMachine(nodes)));
 }
 
-/** The same text for all trees that differ only in the order of their branches. */
-function canonicalForm(tree: Tree, labelOf: (node: string) => string): string {
-  if (typeof tree === 'string') return labelOf(tree);
-  return `(${tree.map((branch) => canonicalForm(branch, labelOf)).sort()})`;
+/** Scripts are compared as text, so this misses one that acts on a part of its hostname. */
+function containerFacts(deployment: Deployment, nodes: readonly (RedisNode | SentinelNode)[]): unknown[] {
+  const { containerSetup, kubernetes } = deployment;
+  if (containerSetup === undefined) return [];
+  const texts = nodes.map(({ name }) => {
+    const container = containerSetup.containers.find((each) => each.nodes.includes(name));
+    const volumeKinds = container?.mounts.map(
+      ({ volume }) => containerSetup.volumes.find((each) => each.name === volume)?.kind,
+    );
+    const placed = podOfNode(deployment, name);
+    const services = kubernetes?.services.map(({ pods }) => pods.includes(placed?.pod.name ?? ''));
+    const text = jsonOf([container, volumeKinds, placed?.workload.name, services], ['firstStart', 'volume']);
+    return { name, owner: placed?.pod ?? container, text };
+  });
+  // A text that others have too, such as a script with a list of all nodes, describes none of those nodes.
+  return texts.map(({ name, owner, text }) => [
+    name,
+    JSON.parse(
+      text.replace(JSON_STRING, (string) =>
+        texts.some((other) => other.owner !== owner && other.text.includes(string))
+          ? string.replace(WORD, (word) => (word.startsWith('\\') ? '_' : `_${word.replaceAll('.', '_')}`))
+          : string,
+      ),
+    ),
+  ]);
+}
+
+/** A list whose order has no effect gives one fact for each item. Any other field counts with its order. */
+function factsOf(deployment: Deployment): unknown[] {
+  const { redis, sentinels, boxes, sites = [], aliases, addresses, wiring, ...others } = deployment;
+  const { shared, published, networks, dynamicAddresses = [], ...otherWiring } = wiring;
+  return [
+    ...redis,
+    ...sentinels.flatMap(sentinelFacts),
+    ...containerFacts(deployment, [...redis, ...sentinels]),
+    ...Object.entries({ boxes, sites, shared }).flatMap(([kind, groups]) => members(kind, groups)),
+    ...Object.entries({ aliases, addresses, published, networks }).flatMap(([kind, entries]) =>
+      [...entries].map((entry) => [kind, entry]),
+    ),
+    ...[...dynamicAddresses].flatMap(([network, starts]) => members(`start ${network}`, starts.entries())),
+    { ...otherWiring, localhostPorts: null },
+    { ...others, name: null, notes: null, containerSetup: null, kubernetes: null },
+  ];
+}
+
+function namesOf(deployment: Deployment): string[] {
+  const { redis, sentinels, aliases, addresses, wiring } = deployment;
+  return [
+    ...[...redis, ...sentinels].flatMap(({ name, config }) => [name, String(config.port)]),
+    ...sentinels.flatMap(({ config }) => [config.myId, ...config.masters.map(({ name }) => name)]),
+    ...[aliases, wiring.shared, wiring.published, groupsOf(deployment)].flatMap((each) => [...each.keys()]),
+    ...addresses.values(),
+    ...(deployment.containerSetup?.containers ?? []).map(({ hostname }) => hostname),
+  ];
+}
+
+/** The hosts, including the assumed ones. Those change no run, but decide which nodes fail together. */
+export function hostContextOf(deployment: Deployment): MirrorContext {
+  const { hosts } = placementOf(deployment);
+  const facts = hosts.flatMap(({ name, nodes }) => nodes.map((node) => ['host', name, node]));
+  return { facts, names: hosts.map(({ name }) => name) };
 }
 
 /**
@@ -99,13 +118,32 @@ function canonicalForm(tree: Tree, labelOf: (node: string) => string): string {
 export function createMirrorKey(
   deployment: Deployment,
   distinct: readonly string[] = [],
-): (parts: readonly FaultPart[]) => string {
-  const kinds = kindsOf(deployment);
-  const tree = placementTreeOf(deployment);
-  const keyOf = (parts: readonly FaultPart[]): string =>
-    canonicalForm(tree, (node) => {
-      const effects = parts.map(({ effect, nodes }) => (nodes.includes(node) ? effect : ''));
-      return [distinct.includes(node) ? `"${node}"` : kinds.get(node), ...effects].join('/');
+  contexts: readonly MirrorContext[] = [hostContextOf(deployment)],
+): (parts: readonly FaultPart[]) => number {
+  const swappable = new Set(
+    [...namesOf(deployment), ...contexts.flatMap(({ names }) => names)]
+      .flatMap((name) => name.toLowerCase().match(WORD) ?? [])
+      .filter((word) => !RESERVED.test(word)),
+  );
+  const relationOf = (fact: unknown, subjects: readonly string[] = []): Relation => {
+    const names = [...subjects];
+    const text = jsonOf(fact).replace(WORD, (word) => {
+      const name = word.toLowerCase();
+      if (!swappable.has(name)) return word;
+      names.push(`word ${name}`);
+      // Sentinel treats addresses and hostnames differently, and only some names are case-sensitive.
+      return /^[\d.]+$/.test(word) ? '<number>' : `<${word.replace(/[^A-Z]/g, '')}>`;
     });
-  return (parts) => [keyOf(parts), keyOf(parts.toReversed())].sort()[0]!;
+    return { text, names };
+  };
+  const refine = createRefiner([
+    ...[...deployment.redis, ...deployment.sentinels].map(({ name }) => relationOf(name, [name])),
+    ...[...factsOf(deployment), ...contexts.flatMap(({ facts }) => facts)].map((fact) => relationOf(fact)),
+  ]);
+  const keyOf = (parts: readonly FaultPart[]): number =>
+    refine(
+      (name) =>
+        `${distinct.indexOf(name)} ${parts.map(({ effect, nodes }) => (nodes.includes(name) ? effect : ''))}`,
+    );
+  return (parts) => (parts.length === 1 ? keyOf(parts) : Math.min(keyOf(parts), keyOf(parts.toReversed())));
 }

@@ -4,7 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
 import { longFaultMs, shortFaultMs } from '../../domain/scenario/timeSpans.ts';
 import {
@@ -13,12 +13,19 @@ import {
   type MasterGroup,
   masterGroupsOf,
 } from '../../simulation/run/masterGroups.ts';
+import { groupBy } from '../../util/sorted.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { RESTART_MS } from '../faults/catalogue.ts';
 import { listSingleFaults, type SingleFault } from '../faults/faultList.ts';
 import { faultRunMs } from '../faults/podFaults.ts';
 import { during } from '../faults/schedule.ts';
-import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
+import {
+  type FirstFailover,
+  findFirstFailovers,
+  mastersAfter,
+  promotableReplicas,
+} from './firstFailovers.ts';
+import { hasHadTurn, type Symmetry, symmetryOf, type Turn } from './takingTurns.ts';
 
 export interface SingleFaultCase extends SingleFault {
   /** The master when the fault begins. */
@@ -36,6 +43,7 @@ export interface SingleFaultCase extends SingleFault {
   readonly seed: number;
   /** When the fault begins. */
   readonly atUs: number;
+  readonly turn?: Turn;
 }
 
 export interface SingleFaultPlan {
@@ -127,6 +135,7 @@ function casesOfFailovers(
   { master, servers, sentinels }: MasterGroup,
   failovers: readonly FirstFailover[],
 ): SingleFaultCase[] {
+  if (failovers.length === 0) return [];
   const isInGroup = ({ nodes }: SingleFault) =>
     [...servers, ...sentinels].some((name) => nodes.includes(name));
   const crash = casesWith(deployment, [master], null, 0).find(
@@ -139,19 +148,66 @@ function casesOfFailovers(
   );
 }
 
+/** Keeps two of the cases that are mirror images, one of them as a reserve. The next fault goes to the next image. */
+function takeTurns(cases: SingleFaultCase[], symmetry: Symmetry | null): SingleFaultCase[] {
+  if (symmetry === null) return cases;
+  const { classes, keyOf } = symmetry;
+  const reserveRound = 1 + cases.reduce((last, { round }) => Math.max(last, round), 0);
+  const targetOf = ({ scope, kind, name, nodes, master, isAfterFailover, failover }: SingleFaultCase) =>
+    failover !== null && !isAfterFailover
+      ? `failed attempt ${master} ${failover.seed}`
+      : `${scope} ${keyOf(kind === 'failover' ? [name, ...nodes] : nodes, isAfterFailover ? master : null)}`;
+  const turns = new Map<string, number>();
+  const groups = groupBy(cases, (each) => `${each.kind} ${each.round} ${each.shortMs} ${targetOf(each)}`);
+  return [...groups.values()].flatMap((images) => {
+    const target = targetOf(images[0]!);
+    const turn = turns.get(target) ?? 0;
+    turns.set(target, turn + 1);
+    return images.slice(0, 2).map((_, rank) => ({
+      ...images[(turn + rank) % images.length]!,
+      ...(rank > 0 && { round: reserveRound }),
+      turn: { target, classes, isReserve: rank > 0 },
+    }));
+  });
+}
+
+const inOrder = (cases: SingleFaultCase[]): SingleFaultCase[] =>
+  cases.sort((a, b) => a.round - b.round || dangerRank(a) - dangerRank(b));
+
+export interface PlanningOptions {
+  /** If set, nodes take turns that neither their settings nor these thresholds tell apart. */
+  readonly turnsUnder?: readonly Expectation[] | undefined;
+  /** Called before each simulation, with a rough number of cases. */
+  readonly onPlanning?: ((expectedCases: number) => void) | undefined;
+}
+
 /** Simulates a failover to each replica, with seeds from `seed` on. */
-export function singleFaultCases(base: PreparedRun, seed: number): SingleFaultPlan {
+export function singleFaultCases(
+  base: PreparedRun,
+  seed: number,
+  { turnsUnder, onPlanning }: PlanningOptions = {},
+): SingleFaultPlan {
   const { failoverTest: _, ...scenario } = base.scenario;
   const { deployment } = scenario;
   const groups = masterGroupsOf(deployment);
-  const cases = [
-    ...casesWith(deployment, configuredMastersOf(deployment), null, seed),
-    ...groups.flatMap((group) =>
-      casesOfFailovers(deployment, group, findFirstFailovers(scenario, group, seed)),
-    ),
-  ].sort((a, b) => a.round - b.round || dangerRank(a) - dangerRank(b));
+  const symmetry = turnsUnder === undefined ? null : symmetryOf(scenario, turnsUnder);
+  const first = casesWith(deployment, configuredMastersOf(deployment), null, seed);
+  const expectedCases = 2 * takeTurns(first, symmetry).filter(({ turn }) => !turn?.isReserve).length;
+  const masters: string[] = [];
+  const later = groups.flatMap((group) => {
+    const failovers = findFirstFailovers(scenario, group, seed, {
+      isCovered: (replica, reached) => hasHadTurn(replica, [...masters, ...reached], symmetry),
+      onAttempt: () => onPlanning?.(expectedCases),
+    });
+    masters.push(...mastersAfter(failovers));
+    return casesOfFailovers(deployment, group, failovers);
+  });
+  const tried = [...new Set([...first.map(({ master }) => master), ...masters])];
   const replicas = groups.flatMap((group) => promotableReplicas(deployment, group)).map(({ name }) => name);
-  return { cases, untriedMasters: replicas.filter((name) => !cases.some(({ master }) => master === name)) };
+  return {
+    cases: inOrder(takeTurns(inOrder([...first, ...later]), symmetry)),
+    untriedMasters: replicas.filter((name) => !hasHadTurn(name, tried, symmetry)),
+  };
 }
 
 /** The case of a run. Those beyond the plan repeat its faults, with the timing that `seed` gives them. */

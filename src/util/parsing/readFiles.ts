@@ -94,6 +94,16 @@ export function withFileOverrides<Result>(
   }
 }
 
+/** How much of a path a reader looks at. */
+export type PathAccess = 'content' | 'entries' | 'kind';
+
+let onAccess: ((path: string, access: PathAccess) => void) | null = null;
+
+/** The listener is called before each access to the disk. */
+export function observeReads(listener: typeof onAccess): void {
+  onAccess = listener;
+}
+
 /** Whether the path is world-writable. */
 export function isWorldWritable(path: string): boolean {
   try {
@@ -115,6 +125,7 @@ export function isExecutable(path: string): boolean {
 
 /** Returns the sorted entry names of a folder, or an empty list if it cannot be read. */
 export function listFolder(folder: string): readonly string[] {
+  onAccess?.(folder, 'entries');
   try {
     return readdirSync(folder).sort();
   } catch {
@@ -130,6 +141,7 @@ export function pathFrom(folder: string, path: string): string {
 /** Returns the type of file system entry at a path. */
 export function pathKind(path: string): 'file' | 'folder' | 'other' | 'missing' {
   if (overrideOf(path) !== undefined) return 'file';
+  onAccess?.(path, 'kind');
   try {
     const stat = statSync(path);
     if (stat.isDirectory()) return 'folder';
@@ -189,6 +201,7 @@ export function readBytes(file: string, maxBytes: number): BytesReadResult {
   if (text !== undefined) return { bytes: encodeVerbatim(text) };
   const bytes = firstReadOf(file);
   if (bytes !== undefined && bytes.length <= maxBytes) return { bytes };
+  onAccess?.(file, 'content');
   try {
     const stat = statSync(file);
     if (stat.isDirectory()) return { error: `cannot read the file: Is a directory`, hint: 'pass a file' };

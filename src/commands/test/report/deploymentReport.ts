@@ -38,7 +38,7 @@ const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
   'second-master': { label: 'Split brain', show: durationCell, warnsAboveZero: true },
 };
 
-function displayOf({ name, requirement }: Check): CheckDisplay {
+export function displayOf({ name, requirement }: Check): CheckDisplay {
   if (requirement === null) return CHECK_DISPLAYS[name] ?? { label: name, show: null, warnsAboveZero: false };
   return {
     label: name,
