@@ -12,7 +12,7 @@ import {
   toInputError,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
-import { readText } from '../../util/parsing/readFiles.ts';
+import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import {
   child,
   childText,
@@ -74,16 +74,23 @@ export interface DeclaredChart {
   readonly version: YamlNode | undefined;
 }
 
-/** Whether a file such as redis-values.yaml only lies in the folder of a chart that has nothing to do with Redis. */
+/** Whether a values file only lies in the folder of a chart that reads none of its Sentinel values. */
 export function isBesideOtherChart(file: string): boolean {
-  const lacks = (name: string, mention: RegExp) => {
-    const opened = readText(join(dirname(file), name));
-    return 'text' in opened && !mention.test(opened.text);
+  const has = (name: string, mention: RegExp): boolean => {
+    const path = join(dirname(file), name);
+    if (pathKind(path) === 'folder') return listFolder(path).some((each) => has(join(name, each), mention));
+    const opened = readText(path);
+    return 'text' in opened && mention.test(opened.text);
   };
+  // The values of a subchart are under its key, never at the top level.
+  const isForRedis =
+    has(basename(file), /^sentinel:/m) ||
+    (/redis|valkey/i.test(basename(file)) && !has('Chart.yaml', /redis|valkey|sentinel/i));
   return (
-    /redis|valkey/i.test(basename(file)) &&
-    lacks('Chart.yaml', /redis|valkey|sentinel/i) &&
-    lacks('values.yaml', /^sentinel:/m)
+    isForRedis &&
+    !has('Chart.yaml', /^name:.*(?:redis|valkey|sentinel)/im) &&
+    !has('values.yaml', /^sentinel:/m) &&
+    !has('templates', /\.Values\.sentinel\b/)
   );
 }
 

@@ -1,6 +1,7 @@
 /** Keeps a manifest that has nothing to do with Redis from deciding how its folder is read. */
 import { basename } from 'node:path';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { hasSentinelResource } from './customResources.ts';
 import { isKustomization, type ManifestFile } from './manifestFiles.ts';
 import { parseManifests } from './objects.ts';
 import { reportUnrendered } from './unrendered.ts';
@@ -12,8 +13,8 @@ const DEFINES_REDIS =
 const SELECTS_PODS = /^kind: *["']?(?:\w*NetworkPolicy|PodDisruptionBudget)/m;
 const IS_USED_BY_NAME = /^kind: *["']?(?:ConfigMap|Secret|Service)\b/m;
 
-export const definesRedis = ({ text }: ManifestFile): boolean =>
-  DEFINES_REDIS.test(text.replace(/^ *#.*/gm, ''));
+export const definesRedis = (file: ManifestFile): boolean =>
+  DEFINES_REDIS.test(file.text.replace(/^ *#.*/gm, '')) || hasSentinelResource(file);
 
 function isReadable(file: ManifestFile): boolean {
   const problems: Problems = [];

@@ -6,6 +6,7 @@ import {
   type Problems,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
+import { isSentinelResource } from './customResources.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
 
@@ -77,7 +78,9 @@ function describe(object: KubernetesObject): readonly [message: string, hint: st
     ];
   if (
     apiVersion.includes('.') &&
-    (/redis|valkey|sentinel/i.test(kind) || (/kubeblocks/.test(apiVersion) && mentionsRedis('spec')))
+    (/redis|valkey|sentinel/i.test(kind) ||
+      isSentinelResource(object) ||
+      (/kubeblocks/.test(apiVersion) && mentionsRedis('spec')))
   )
     return [
       `the ${kind} ${name} is a custom resource of ${operatorOf(apiVersion)}, which is not modelled`,

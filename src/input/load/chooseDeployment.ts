@@ -32,6 +32,7 @@ const NAMED_MAX = 3;
 interface ReadFiles {
   readonly draft: DeploymentDraft;
   readonly containers: boolean;
+  readonly dockerfile?: string | undefined;
   readonly compose?: ComposeDeployment;
 }
 
@@ -141,7 +142,8 @@ export function readFolder<Source extends ReadFiles>(
 ): Source {
   const own = readOrError(() => read(folder, options));
   const isRejected = own instanceof InputError;
-  if (!isRejected && hasOwnSentinels(own)) return options.isStored ? own : withOthersNamed(own, folder);
+  if (!isRejected && hasOwnSentinels(own) && (options.isStored || own.dockerfile === undefined))
+    return options.isStored ? own : withOthersNamed(own, folder);
   if (!isRejected && options.isStored && options.sentinelsOptional && isLoadable(own)) return own;
   const { deployments, charts } = findDeployments(folder);
   const ownPaths = [folder, findDefaultComposeFile(folder) ?? folder].map((path) => resolve(path));

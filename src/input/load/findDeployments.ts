@@ -13,6 +13,7 @@ import { scalarsBelow } from '../kubernetes/fields.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
 import { CONF_FOLDER, describeNodes, type FoundDeployment } from './foundDeployment.ts';
+import { dockerfileOf } from './imageFiles.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
 export interface SearchResult {
@@ -91,7 +92,7 @@ function confFoldersIn(folders: readonly RepositoryFolder[]): readonly FoundDepl
       node.config.masters.some((master) => findRedisDraft(draft, master, node.name) !== undefined),
     );
     // A lone redis.conf and sentinel.conf are usually the templates of an image or a package.
-    const isPartial = !hasReplica || !isMonitored;
+    const isPartial = !hasReplica || !isMonitored || dockerfileOf(draft) !== undefined;
     return [{ path, overrides: [], summary: `${CONF_FOLDER} of ${describeNodes(draft)}`, parts, isPartial }];
   });
   // A parent folder counts only if its subfolders are the hosts of one deployment, not deployments themselves.

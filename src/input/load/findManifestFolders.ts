@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
+import { hasSentinelResource } from '../kubernetes/customResources.ts';
 import { findManifests, isKustomization, isManifestText } from '../kubernetes/manifestFiles.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
 import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
@@ -11,18 +12,16 @@ import type { RepositoryFolder } from './repositoryFiles.ts';
 /** Each folder costs up to four emulated starts. */
 const FOLDERS_MAX = 12;
 
-const STARTS_SENTINEL =
-  /(?:redis|valkey|-)-sentinel|sentinel\S*\.conf|sentinel monitor|26379|kind: *Redis(?:Failover|Sentinel)/;
-const WORKLOAD = /^kind: *["']?(?:StatefulSet|Deployment|Redis\w+)/m;
+const STARTS_SENTINEL = /(?:redis|valkey|-)-sentinel|sentinel\S*\.conf|sentinel monitor|26379/;
+const WORKLOAD = /^kind: *["']?(?:StatefulSet|Deployment)/m;
 
 const manifestsOf = ({ yamlFiles }: RepositoryFolder) => yamlFiles.filter(({ text }) => isManifestText(text));
 
 function definesSentinels(folder: RepositoryFolder): boolean {
   return manifestsOf(folder).some(
-    ({ text }) =>
-      WORKLOAD.test(text) &&
-      STARTS_SENTINEL.test(text) &&
-      /image: .*(?:redis|valkey|sentinel)|kind: *Redis/i.test(text),
+    ({ path, text }) =>
+      hasSentinelResource({ file: path, text }) ||
+      (WORKLOAD.test(text) && STARTS_SENTINEL.test(text) && /image: .*(?:redis|valkey|sentinel)/i.test(text)),
   );
 }
 

@@ -31,6 +31,7 @@ import {
   type Problems,
   throwIfErrors,
   toInputError,
+  UNSUPPORTED_RULE,
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
@@ -75,6 +76,7 @@ import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { readHelm, readRelease } from './helmSources.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
+import { dockerfileOf } from './imageFiles.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
@@ -86,6 +88,8 @@ export interface DeploymentSource {
   /** True if each node runs in its own container. */
   readonly containers: boolean;
   readonly keepsNames?: true;
+  /** Set for config files that this Dockerfile copies into an image. */
+  readonly dockerfile?: string | undefined;
   /** The mapping that has the keys `hosts` and `sites`. */
   readonly placement?: YamlNode | undefined;
   readonly libraries?: readonly UsedLibrary[];
@@ -136,7 +140,23 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
     ['bad-directive', 'hostname-not-resolved'].includes(rule);
   if (!collectsAllErrors || hasErrors(problems.filter((each) => !isRejectedLine(each))))
     throwIfErrors(problems);
-  return { name: basename(resolve(folder)), draft, containers: false };
+  const dockerfile = dockerfileOf(draft);
+  if (dockerfile !== undefined) {
+    const text =
+      'the config files go into this image, and nothing that was read says how its containers start';
+    const hint = 'pass the Compose file or the manifests that run the image';
+    const isComplete =
+      draft.redis.some(({ node }) => node.config.replicaof !== null) &&
+      draft.sentinels.every(({ node }) => node.config.masters.length > 0);
+    // A start script probably adds what the files lack, so findings about that would be false.
+    if (!isComplete && !hasOwnConf) {
+      const errors: Problems = [];
+      addError(errors, fileStart(dockerfile), text, { hint, rule: UNSUPPORTED_RULE });
+      throw toInputError(errors);
+    }
+    addNote(draft.problems, fileStart(dockerfile), text, { hint, rule: CHOICE_RULE });
+  }
+  return { name: basename(resolve(folder)), draft, containers: false, dockerfile };
 }
 
 function composeSource(compose: ComposeDeployment, containers: boolean): DeploymentSource {
@@ -174,7 +194,8 @@ function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: bo
   if (manifests.length === 0 || (isFolder && !manifests.some(definesRedis) && hasPlainFiles(path)))
     return readOther();
   const other = isFolder ? unlessInputError(readOther) : null;
-  if (other !== null && other.draft.sentinels.length > 0 && !hasErrors(other.draft.problems)) return other;
+  const isWhole = other !== null && other.draft.sentinels.length > 0 && !hasErrors(other.draft.problems);
+  if (isWhole && !(other.dockerfile && manifests.some(definesRedis))) return other;
   const release = options.file?.length ? null : readRelease(manifests);
   if (release !== null) return release;
   const draft = readManifests(path, manifests, options);

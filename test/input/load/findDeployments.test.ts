@@ -189,3 +189,53 @@ test('a later overlay counts if every documented command has it', () => {
   expect(found({ ...files, README: long })).toEqual(['a.yaml + b.yaml + c.yaml']);
   expect(found({ ...files, README: long + short })).toEqual(['a.yaml + b.yaml']);
 });
+
+describe('files that are not what their folder suggests', () => {
+  const refusalOf = (files) => diagnosticsOf(() => load(files))[0].message;
+  const DOCKERFILE = 'FROM redis:7.2\nCOPY *.conf /etc/\n';
+
+  test('build folders yield to the project that runs their images', () => {
+    const files = { ...hostFiles('.'), 'a/Dockerfile': DOCKERFILE, 'run/prod/compose.yaml': WHOLE };
+    expect(load(files).nodes).toEqual(['one', 'two', 'watch']);
+  });
+
+  test('build folders alone load only if their files are complete', () => {
+    const files = { ...hostFiles('.'), 'a/Dockerfile': DOCKERFILE };
+    expect(load(files).notes.join()).toContain('go into this image');
+    expect(refusalOf({ ...files, './b/redis.conf': 'port 6379\n' })).toContain('go into this image');
+  });
+
+  const resource = (apiVersion, kind, spec) => ({
+    'a/compose.yaml': PLAIN,
+    'b/compose.yaml': PLAIN,
+    'k/r.yaml': `apiVersion: ${apiVersion}/v1\nkind: ${kind}\nmetadata: { name: q }\nspec: ${spec}\n`,
+  });
+
+  test.each([
+    ['apps.kubeblocks.io', 'Cluster', '{ componentSpecs: [{ name: redis-sentinel, replicas: 3 }] }'],
+    ['kubedb.com', 'Redis', '{ mode: Sentinel }'],
+    ['cache.example.com', 'Valkey', '{ sentinel: { enabled: true } }'],
+    ['db.example.com', 'Store', '{ sentinel: { size: 3 } }'],
+    ['databases.spotahome.com', 'RedisFailover', '{}'],
+  ])('the resource of %s is named', (...parts) => {
+    expect(refusalOf(resource(...parts))).toContain(`the ${parts[1]} q is a custom resource`);
+  });
+
+  test.each([
+    ['cache.example.com', 'Valkey', '{ sentinel: { enabled: false } }'],
+    ['app.example.com', 'Shop', '{ sentinel: { host: s, port: 26379 } }'],
+    ['monitoring.coreos.com', 'ServiceMonitor', '{ endpoints: [{ port: sentinel }] }'],
+  ])('the resource of %s runs no Sentinel', (...parts) => {
+    expect(found(resource(...parts))).toEqual([]);
+  });
+
+  test('values belong to the chart beside them only if it reads them', () => {
+    const files = (value) => ({
+      'Chart.yaml': 'name: shop\ndescription: Needs Redis\n',
+      'templates/a.yaml': `x: {{ .Values.${value} }}\n`,
+      'store.yaml': 'architecture: replication\nsentinel: { enabled: true }\n',
+    });
+    expect(load(files('greeting'), 'store.yaml').nodes).toHaveLength(6);
+    expect(() => load(files('sentinel.enabled'), 'store.yaml')).toThrow("not Bitnami's");
+  });
+});
