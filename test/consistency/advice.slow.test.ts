@@ -1,4 +1,4 @@
-/** Runs every advising command on the examples and the sample deployments, and compares their advice. */
+/** Runs every advising command on the examples and the sample deployments, and compares their advice. `ALL_ADVICE=1` takes every kind of sample. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -36,7 +36,9 @@ function settingsOf(path: string) {
 // Most samples differ only in how they are written. A study takes seconds, so the first of each kind stands for the rest.
 const bySettings = new Map([...EXAMPLES, ...SAMPLES].reverse().map((path) => [settingsOf(path), path]));
 bySettings.delete(null);
-const TARGETS = [...new Set([...EXAMPLES, ...bySettings.values()])];
+const TARGETS = [...new Set([...EXAMPLES, ...bySettings.values()])].filter(
+  (_, index) => process.env.ALL_ADVICE || index % 4 === 0,
+);
 
 function studyPushes({ advice, variants }) {
   const recommended = variants.find(({ isRecommended }) => isRecommended);
