@@ -125,6 +125,11 @@ export interface Finding<Point = string> {
   readonly causes?: readonly string[];
   /** Set if several known causes produce what the finding shows. */
   readonly diagnosis?: Diagnosis;
+  /**
+   * Only set for an outage in imported logs: the time from SDOWN to a new master, and the length of the period whose writes
+   * are lost. `lostMs` is absent if the logs show no loss, and zero if they do not show its length.
+   */
+  readonly harm?: { readonly downMs: number; readonly lostMs?: number };
   /** Set for a known cause that was over or rarely explains an outage. */
   readonly isMinor?: true;
   /** Only set for imported logs, whose `steps` are what the input shows: what follows from those steps. */

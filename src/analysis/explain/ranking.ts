@@ -1,12 +1,13 @@
 /** Ranks findings and steps, so that a short report can show the ones that matter most. */
 import type { Finding, FindingKind, Step } from './explanation.ts';
 
-type Category = FindingKind | `ended:${FindingKind}` | 'settled:state' | 'open:symptom' | 'minor';
+type Category = FindingKind | `ended:${FindingKind}` | 'settled:state' | 'open:symptom' | 'loss' | 'minor';
 
 /** The most important first. A finding that has ended ranks with its kind, unless it is listed. */
 const ORDER: readonly (readonly Category[])[] = [
   ['cause'],
   ['settled:state'],
+  ['loss'],
   ['ended:period'],
   ['open:symptom'],
   ['state'],
@@ -25,13 +26,23 @@ const ORDER: readonly (readonly Category[])[] = [
 ];
 const RANKS = new Map(ORDER.flatMap((row, rank) => row.map((category) => [category, rank])));
 
+/** Outages of about the same length stay in order of time. */
+const SIMILAR_OUTAGE_MS = 5000;
+
 const writesOf = ({ numbers }: Step) => numbers.writes ?? 0;
 
-/** Returns the findings, most important first. Failovers stay in order of time; outages go longest first. */
+/** Returns the findings, most important first. Simulated failovers stay in order of time; outages go longest first. */
 export function rankFindings(findings: readonly Finding[], durationMs: number): Finding[] {
   const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
-  const rankOf = ({ kind, subject, until, isMinor, causes = [], diagnosis, unknown }: Finding) => {
+  // A loss matters more than the reason for the failover that led to it.
+  const reasonsOfLosses = findings.flatMap(({ harm, diagnosis }) =>
+    harm?.lostMs !== undefined && diagnosis?.candidates.length === 1 ? diagnosis.candidates : [],
+  );
+  const rankOf = ({ kind, subject, until, isMinor, causes = [], diagnosis, unknown, harm }: Finding) => {
     if (isMinor) return RANKS.get('minor')!;
+    if (harm?.lostMs !== undefined) return RANKS.get('loss')!;
+    if (harm && kind !== 'failover') return RANKS.get(kind === 'replication' ? kind : 'period')!;
+    if (kind === 'cause' && reasonsOfLosses.includes(causes.join())) return RANKS.get('ended:period')!;
     // A reply that names its cause says more than a symptom in a log that leaves several.
     if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return RANKS.get('open:symptom')!;
     if (kind === 'state' && causes.length === 1 && unknown.length === 0) return RANKS.get('settled:state')!;
@@ -39,7 +50,8 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     const isOpen = until === null || (kind === 'no-failover' && !replaced.has(subject));
     return RANKS.get(isOpen ? kind : `ended:${kind}`) ?? RANKS.get(kind)!;
   };
-  const sizeOf = ({ kind, at, until, steps }: Finding) => {
+  const sizeOf = ({ kind, at, until, steps, harm }: Finding) => {
+    if (harm) return harm.lostMs ?? Math.floor(harm.downMs / SIMILAR_OUTAGE_MS) * SIMILAR_OUTAGE_MS;
     if (kind === 'lost-writes') return steps.reduce((sum, each) => sum + writesOf(each), 0);
     return ['failover', 'cause', 'period'].includes(kind) ? 0 : (until ?? durationMs) - at;
   };

@@ -18,8 +18,8 @@ import { replyFacts } from './diagnosis/replyFacts.ts';
 import { type DraftFinding, isSupplied, type OpenPoint, pointText } from './diagnosis/requests.ts';
 import { inTermsOfVersion } from './diagnosis/versions.ts';
 import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
-import { logFindings } from './logs/logFindings.ts';
 import { coverageOf, isImported, logViewOf } from './logs/logView.ts';
+import { logFindings } from './outages/logFindings.ts';
 import { rolePeriodFindings } from './periods/rolePeriods.ts';
 import { sentinelPeriodFindings } from './periods/sentinelPeriods.ts';
 
@@ -52,8 +52,9 @@ function withoutRepeatedCauses(findings: readonly Finding[], durationMs: number)
   const named = new Set<string>();
   const repeats = new Set<Finding>();
   for (const finding of rankFindings(findings, durationMs)) {
-    const { causes = [], diagnosis, isMinor, unknown } = finding;
-    const isSymptom = diagnosis !== undefined || (finding.kind === 'cause' && unknown.length > 0);
+    const { kind, causes = [], diagnosis, isMinor, unknown } = finding;
+    const isSymptom =
+      (diagnosis !== undefined && kind !== 'failover') || (kind === 'cause' && unknown.length > 0);
     if (isSymptom && causes.some((id) => named.has(id))) repeats.add(finding);
     else if (causes.length === 1 && !isMinor && unknown.length === 0) named.add(causes[0]!);
   }
@@ -135,10 +136,7 @@ function diagnoseWith(
   const periods = view?.isTimed ? [...sentinelPeriodFindings(logs), ...rolePeriodFindings(logs)] : [];
   const causes = [...invariants.findings, ...periods, ...causeFindings(matches, allFacts)];
   const evidence = view && evidenceOfDocument(view.run);
-  const ofLogs = [
-    ...causes,
-    ...(view && evidence ? logFindings(view, evidence, allFacts, causes.length > 0) : []),
-  ];
+  const ofLogs = view && evidence ? logFindings(view, logs, evidence, allFacts, causes) : causes;
   const used = ofLogs.flatMap(({ diagnosis }) => diagnosis?.facts ?? []);
   const ofNodes = [
     ...ofLogs,

@@ -137,7 +137,7 @@ export const FACTS = {
   'master-is-up': group('the master has no flag s_down', 'SENTINEL MASTER', FOR_CLIENT),
   'master-is-down': group('the master has the flag s_down', 'SENTINEL MASTER', FOR_CLIENT),
   'never-failed-over': group('config-epoch is 0', 'SENTINEL MASTER'),
-  'is-named-master': link('Sentinel names that address as the master', 'SENTINEL MASTER'),
+  'is-named-master': link('Sentinel still names that address as the master', 'SENTINEL MASTER'),
   'is-other-than-master': link('Sentinel names another address as the master', 'SENTINEL MASTER'),
 
   'is-master': node('it is a master', 'ROLE'),

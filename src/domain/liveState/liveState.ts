@@ -97,6 +97,8 @@ export interface ClientError extends SourceLine {
   readonly name: string | undefined;
   readonly address: string | undefined;
   readonly isFromSentinel: boolean;
+  /** The earlier line of the file in which the client got `address` from Sentinel. */
+  readonly givenAt?: number;
   readonly text: string;
 }
 

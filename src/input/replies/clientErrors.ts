@@ -1,5 +1,5 @@
 /** Finds the errors of client libraries in an application's log or stack trace. Frameworks pass their text on. */
-import type { ClientError, LiveState } from '../../domain/liveState/liveState.ts';
+import type { ClientError, LiveState, SourceLine } from '../../domain/liveState/liveState.ts';
 import { maskPasswords } from '../../util/text/knownPasswords.ts';
 import { isSourceCode } from './sourceCode.ts';
 
@@ -109,7 +109,7 @@ const GENERAL_FORMS: readonly Form[] = [
   ],
   [
     'no-connection',
-    /\b(?:ECONNREFUSED|EHOSTUNREACH)\b|connect ETIMEDOUT|Error \d+ connecting to|Timeout connecting to server|Connection refused|No route to host|connect(?:ion)? timed out|\bdial tcp |(?:Unable|Failed) to connect to \S+:\d|Failed connecting to host|CannotConnectError|Error connecting to Redis on|Unable to connect to Redis server:|Failed to connect to any host/i,
+    /\b(?:ECONNREFUSED|EHOSTUNREACH|ENETUNREACH)\b|connect ETIMEDOUT|ConnectionTimeoutError|Error \d+ connecting to|Timeout connecting to server|Connection refused|No route to host|connect(?:ion)? timed out|\bdial tcp |(?:Unable|Failed) to connect to \S+:\d|Failed connecting to host|CannotConnectError|Error connecting to Redis on|Unable to connect to Redis server:|Failed to connect to any host/i,
   ],
   [
     'timeout',
@@ -122,13 +122,17 @@ const GENERAL_FORMS: readonly Form[] = [
 ];
 
 const OF_REDIS = /redis|valkey|jedis|lettuce|sentinel|kombu|sidekiq|bullmq|:2?63[78]\d\b/i;
-const IS_ERROR = /error|exception|fail|\berr\b|fatal|panic|warn|cannot|unable/i;
+const IS_ERROR =
+  /error|exception|fail|\berr\b|fatal|panic|warn|cannot|unable|\bdial tcp |refused|time(?:d ?)?out|unreach/i;
 /** Frames of Jedis, Lettuce and redis-py that show that an error arose while they asked a Sentinel. */
 const LOOKUP_FRAME =
   /^at .*(?:\.initSentinels|\.sentinelGetMasterAddrByName|connectSentinel)|^File .* in sentinel_masters$/;
 /** Frames and settings of a client that asks Sentinel. */
 const SENTINEL_CLIENT =
-  /sentinel\.py|sentinel_config\.rb|sentinel:\/\/|\bsentinels["']? ?[:=]|useSentinelServers|\.master_for\(|redis\.sentinel\.|\bSentinel\(\[|JedisSentinelPool|RedisSentinelConfiguration|NewFailoverClient|FailoverError|The previous master is now/;
+  /sentinel\.py|sentinel_config\.rb|sentinel:\/\/|\bsentinels["']? ?[:=]|useSentinelServers|\.master_for\(|redis\.sentinel\.|\bSentinel\(\[|JedisSentinelPool|RedisSentinelConfiguration|NewFailoverClient|FailoverError|sentinel\.go|SentinelConnector|The previous master is now/;
+/** How go-redis, ioredis, Jedis, Redisson, node-redis and applications log the address that Sentinel gave. */
+const MASTER_GIVEN =
+  /new master|resolved:? \S+:\d|master (?:running |is )?at\b|master:? \S+ added|master[_ ]?(?:change|addr)|(?:discovered|found|current) (?:redis )?master|sentinel (?:return|gave|report|says)/i;
 /** Settings with one address. With Sentinel, redis-py turns its ReadOnlyError into another error. */
 const DIRECT_CLIENT =
   /\brediss?:\/\/|\bRedis\((?:host|['"\d]|\{ ?host)|redis[._]host\b|new JedisPool\(|redis\.NewClient\(|^redis\.exceptions\.ReadOnlyError/i;
@@ -145,7 +149,7 @@ const MAX_LINE_LENGTH = 2000;
 function addressIn(whole: string): string | undefined {
   // Celery names its first Sentinel, whichever node has failed.
   const text = whole.replace(/sentinel:\/\/\S+/g, '');
-  const named = /host='?([\w.-]+)'?, ?port=(\d+)/.exec(text);
+  const named = /(?:host\W{1,4}|\(')([\w.-]+)['"]?, ?(?:\W?port\W{1,4})?(\d{4,5})\b/.exec(text);
   const [, host, port] =
     named ?? [...text.matchAll(ADDRESS)].findLast(([, name]) => !SOURCE_FILE.test(name!)) ?? [];
   return host && `${host}:${port}`;
@@ -157,6 +161,7 @@ export class ClientErrorReader {
   shortTimeout: LiveState['shortTimeout'];
   /** The last file that showed how the client connects. */
   settingsFile: string | undefined;
+  private givenMaster: (SourceLine & { readonly address: string }) | undefined;
   private readonly seen = new Set<string>();
   private lastOfRedis: { readonly file: string; readonly line: number } | null = null;
 
@@ -166,7 +171,8 @@ export class ClientErrorReader {
     const { lastOfRedis } = this;
     const isCause =
       /^Caused by: /.test(text) && lastOfRedis?.file === file && line - lastOfRedis.line < TRACE_LINES;
-    const isOfRedis = OF_REDIS.test(text) || isCause;
+    const given = this.givenMaster?.file === file ? this.givenMaster : undefined;
+    const isOfRedis = OF_REDIS.test(text) || isCause || (given !== undefined && text.includes(given.address));
     if (SENTINEL_CLIENT.test(text)) this.mode = 'sentinel';
     else if (DIRECT_CLIENT.test(text)) this.mode ??= 'address';
     const setting = SHORT_TIMEOUT.exec(text)?.[0];
@@ -190,14 +196,32 @@ export class ClientErrorReader {
         return match === null ? [] : [{ kind, reply: '', name: match.groups?.name }];
       }),
     ];
-    const address = addressIn(text);
+    const announced =
+      found.length === 0 &&
+      isOfRedis &&
+      MASTER_GIVEN.test(text) &&
+      addressIn(text.replace(/ from sentinel .*/i, ''));
+    if (announced) this.givenMaster = { address: announced, file, line };
+    // Node.js names no address when a connection times out.
+    const address =
+      addressIn(text) ?? (/connect ETIMEDOUT|ConnectionTimeoutError/.test(text) ? given?.address : undefined);
+    const givenAt = given !== undefined && given.address === address ? given.line : undefined;
     const isFromSentinel =
+      givenAt === undefined &&
       /sentinel(?!:\/\/|ManagedConnection|ConnectionPool)|GetMasterAddr|No master found/i.test(text);
     for (const each of found) {
       const key = `${file} ${each.kind} ${each.reply} ${address} ${each.name}`;
       if (this.seen.has(key) || this.errors.length === MAX_ERRORS) continue;
       this.seen.add(key);
-      this.errors.push({ ...each, address, isFromSentinel, text: maskPasswords(text), file, line });
+      this.errors.push({
+        ...each,
+        address,
+        isFromSentinel,
+        ...(givenAt && { givenAt }),
+        text: maskPasswords(text),
+        file,
+        line,
+      });
     }
     return found.length > 0;
   }

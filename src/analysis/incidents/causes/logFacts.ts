@@ -11,6 +11,7 @@ import { combined, type Fact, type Facts, type Subject } from '../diagnosis/fact
 import { factsIf } from '../diagnosis/sentinelFacts.ts';
 import { versionFacts } from '../diagnosis/versions.ts';
 import { isSinceStart, MASTER_NAMED, type SentinelEvent, STARTING, spansOf } from '../history/history.ts';
+import { downAfterFacts } from './downAfterFacts.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import {
   addressOf,
@@ -283,7 +284,12 @@ export function logFacts(
       const subject = subjects.get(log.node)!;
       if (log.isSentinel)
         return {
-          facts: [...rebootFacts(log), ...failoverFacts(log), ...peerFacts(log)],
+          facts: [
+            ...rebootFacts(log),
+            ...failoverFacts(log),
+            ...peerFacts(log),
+            ...downAfterFacts(log, logs),
+          ],
           answers: [],
           memberEntries: memberEntriesOf(log),
           ids: idsOf(log),

@@ -3,7 +3,15 @@ import { type InstancePayload, parseInstance, parseSwitch } from '../../../domai
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
 import { EventCompleter } from '../../../input/logs/cutEvents.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { historyOf, type LoggedSpan, PROMOTED, type SentinelEvent, spansOf } from '../history/history.ts';
+import {
+  historyOf,
+  type LoggedSpan,
+  PROMOTED,
+  type SentinelEvent,
+  SYNCED,
+  spansOf,
+} from '../history/history.ts';
+import { type LoggedResync, receivedResyncsOf, servedResyncsOf } from '../history/resyncs.ts';
 
 export interface NodeLog {
   /** Empty for lines that belong to no node for certain. */
@@ -13,6 +21,9 @@ export interface NodeLog {
   readonly addresses: readonly string[];
   readonly ids: readonly string[];
   readonly history: readonly LoggedSpan[];
+  /** Its full resyncs as a replica and as a master. */
+  readonly received: readonly LoggedResync[];
+  readonly served: readonly LoggedResync[];
   readonly lines: readonly ImportedLine[];
   /** A Sentinel's events by name, in order. */
   readonly events: ReadonlyMap<string, readonly SentinelEvent[]>;
@@ -33,6 +44,8 @@ export function nodeLogsOf({ nodes, lines }: ImportedLogs): NodeLog[] {
       addresses: info?.addresses ?? [],
       ids: info?.ids ?? [],
       history: historyOf(own, events, gaps),
+      received: receivedResyncsOf(own),
+      served: servedResyncsOf(own),
       lines: own,
       events: groupBy(events, ({ event }) => event),
       gaps,
@@ -122,8 +135,6 @@ export function addressOf({ host, port }: InstancePayload): string {
 export function masterBefore({ history }: NodeLog, { t }: ImportedLine): string | undefined {
   return history.findLast(({ aspect, event, line }) => aspect === 'master' && !event && line.t <= t)?.value;
 }
-
-export const SYNCED = /sync: Finished with success|^Successful partial resynchronization/;
 
 /** The line that shows that a replica's trouble was over after the last of these lines. */
 export function recoveryAfter(log: NodeLog, lines: readonly ImportedLine[]): ImportedLine | undefined {

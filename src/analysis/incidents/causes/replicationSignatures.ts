@@ -12,17 +12,9 @@ import {
 import { masterLoading } from '../../../domain/causes/replicationCauses.ts';
 import { nameNotResolved, wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
 import { splitAddress } from '../diagnosis/notes.ts';
-import { PROMOTED, spansOf } from '../history/history.ts';
+import { PROMOTED, SYNCED, spansOf } from '../history/history.ts';
 import { loopbackNoteOf } from './masterAddresses.ts';
-import {
-  countOf,
-  lastTimeOf,
-  linesMatching,
-  type NodeLog,
-  RETRY_MS,
-  SYNCED,
-  showsFailover,
-} from './nodeLogs.ts';
+import { countOf, lastTimeOf, linesMatching, type NodeLog, RETRY_MS, showsFailover } from './nodeLogs.ts';
 import { anyLine, type Match, replicaLine, type Signature } from './signature.ts';
 
 /** The lines in which a replica quotes an error reply of its master. */

@@ -6,6 +6,7 @@ import {
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { STARTING } from '../history/history.ts';
+import { BUFFER_FULL } from '../history/resyncs.ts';
 import { countOf, lastTimeOf, linesMatching, masterBefore, type NodeLog } from './nodeLogs.ts';
 import { anyLine, type Match, replicaLine, type Signature } from './signature.ts';
 
@@ -37,14 +38,13 @@ function findResyncLoop(log: NodeLog): Match[] {
     .map((lines) => ({ lines }));
 }
 
-const BUFFER_FULL = /^Client .*(?:flags=\w*S|cmd=p?sync).* for overcoming of output buffer limits/;
-
 /** Each replica may need one full resync after a failover or a restart. */
 function findBacklogMisses(log: NodeLog): Match[] {
   // A replica that the master drops misses the backlog as an effect.
   if (log.lines.some(({ text }) => BUFFER_FULL.test(text))) return [];
-  const misses = linesMatching(log, /^Unable to partial resync with .* for lack of backlog/);
-  return [...groupBy(misses, ({ text }) => text.split(' for lack')[0]!).values()]
+  const misses = log.served.filter(({ cause }) => cause === 'outside-backlog');
+  return [...groupBy(misses, ({ peer }) => peer).values()]
+    .map((same) => same.map(({ line }) => line))
     .filter((lines) => countOf(lines) > 1)
     .map((lines) => ({ lines }));
 }

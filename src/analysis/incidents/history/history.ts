@@ -15,17 +15,28 @@ export const MASTER_NAMED =
   /^(?:(?:Connecting|Reconnecting) to (?:MASTER|PRIMARY)|REPLICAOF|SLAVE OF) (\S+:\d+)/;
 export const PROMOTED = /^(?:MASTER|PRIMARY) MODE enabled/;
 export const STARTING = /^oO0OoO0OoO0Oo |^Server started, Redis version/;
+export const SYNCED = /sync: Finished with success|^Successful partial resynchronization/;
+export const LOADED = /^DB loaded from/;
 /** A replica writes these with the mark of a master while it changes its master. */
 const DROPS_LINK = /^Connection with |^Caching the disconnected/;
-const SETTINGS = ['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const;
+export const SETTINGS = ['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const;
 
 /** A state of the node that wrote `line`. */
 export interface LoggedSpan {
   /**
    * `process` is running or stopped, `role` master or replica, and Sentinel's `mark` of an instance down or up.
    * `master` is the address that a node follows or monitors, and `refused-by` one that refuses a replica's connections.
+   * A replica's `link` is up while it is in sync. `data` is none until a server has loaded a file or synced.
    */
-  readonly aspect: 'process' | 'role' | 'master' | 'refused-by' | 'mark' | (typeof SETTINGS)[number];
+  readonly aspect:
+    | 'process'
+    | 'role'
+    | 'master'
+    | 'refused-by'
+    | 'link'
+    | 'data'
+    | 'mark'
+    | (typeof SETTINGS)[number];
   readonly value: string;
   /** Set on a Sentinel. It names the master, and the instance of a mark. */
   readonly event: SentinelEvent | undefined;
@@ -72,7 +83,17 @@ function readServerLine(fold: Fold, line: ImportedLine): void {
     for (const key of ['master', 'refused-by']) fold.end(key, line);
   } else if (role === 'S' || named) fold.set('role', 'replica', line);
   else if (role === 'M' && text.startsWith('Setting secondary'))
-    fold.endAll(line, ({ aspect }) => aspect !== 'process');
+    fold.endAll(line, ({ aspect }) => aspect !== 'process' && aspect !== 'data');
+  if (SYNCED.test(text)) fold.set('link', 'up', line);
+  else if (named || PROMOTED.test(text) || /^Connection with (?:master|primary) lost/.test(text))
+    fold.end('link', line);
+  if (LOADED.test(text) || SYNCED.test(text)) fold.set('data', 'loaded', line);
+  else if (
+    /[Rr]eady to accept/.test(text) &&
+    !fold.open.has('data') &&
+    STARTING.test(fold.open.get('process')!.line.text)
+  )
+    fold.set('data', 'none', line);
   if (named) fold.set('master', named, line);
   if (followed && text.includes('for SYNC: Connection refused')) fold.set('refused-by', followed, line);
   else if ((named ?? followed) !== followed || /^(?:Non blocking|Timeout|Error condition)/.test(text))

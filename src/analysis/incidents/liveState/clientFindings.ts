@@ -119,6 +119,12 @@ function meaningOf(
       title: 'Commands of the application time out',
       ...symptom('client-times-out'),
     };
+  if (error.givenAt !== undefined)
+    return {
+      title: `The application cannot reach ${address}, which Sentinel gave it as the master`,
+      follows: [`Line ${error.givenAt} shows that Sentinel answered, and announced this address`],
+      ...symptom('client-cannot-connect', ['client-uses-sentinel', 'is-named-master']),
+    };
   return {
     title: `The application cannot ${kind === 'unresolved' ? 'resolve the name of' : 'connect to'} ${address ?? 'a server'}`,
     follows: leadsBack(host)

@@ -54,7 +54,7 @@ export function withReasonForSdown(
       // Why no failover followed matters more.
       ...(finding.kind !== 'failover' && finding.until === null && { isMinor: true }),
     };
-    return [cause, finding];
+    return [cause, finding.kind === 'failover' ? { diagnosis, ...finding } : finding];
   }
   const remaining =
     candidateTitles.length === 0 || (candidateTitles.length > MAX_LISTED && diagnosis.question !== null)

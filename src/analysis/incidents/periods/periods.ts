@@ -83,7 +83,7 @@ export function periodFinding(
   );
   return {
     kind: 'period',
-    subject: spans[0]!.line.node,
+    subject: spans[0]!.event?.master ?? spans[0]!.line.node,
     at: fromT,
     until: endedBy ? toT : null,
     steps: sortSteps(steps),

@@ -4,9 +4,9 @@ import { replicationCycle } from '../../../domain/causes/replicationCauses.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { Finding } from '../../explain/explanation.ts';
-import { addressOf, logAt, type NodeLog, SYNCED } from '../causes/nodeLogs.ts';
+import { addressOf, logAt, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
-import { holdsAt, isSinceStart, type LoggedSpan, PROMOTED, spansOf } from '../history/history.ts';
+import { isSinceStart, type LoggedSpan, PROMOTED, spansOf } from '../history/history.ts';
 import { lengthOf, MIN_PERIOD_MS, nodesOf, periodFinding, periodsOf, withSlack } from './periods.ts';
 
 /** Says which of the servers had been a master before the restart with which its span began. */
@@ -81,12 +81,8 @@ function withoutMaster(
     );
     return periodFinding(period, {
       title: `${name} had no running master${lengthOf(period)}`,
-      follows: [
-        ...restartNotes(logs, period.spans),
-        ...(successor
-          ? [`Writes that had not reached ${successor.line.node} before may have been lost`]
-          : []),
-      ],
+      subject: name,
+      follows: restartNotes(logs, period.spans),
       // Every failover after a crash has such a period.
       ...(successor && period.spans.some(({ value }) => value !== 'replica') && { isMinor: true }),
     });
@@ -94,24 +90,19 @@ function withoutMaster(
 }
 
 /** `sinceT` is when the two servers were first known to belong together. Each is a master before it is set up. */
-function twoMasters(pair: readonly NodeLog[], history: readonly LoggedSpan[], sinceT: number): Finding[] {
+function twoMasters(pair: readonly NodeLog[], sinceT: number): Finding[] {
   const roles = pair.flatMap((log) => spansOf(log.history, 'role', 'master'));
   return periodsOf(roles, (now) => (now.length > 1 ? now : []))
     .filter(({ fromT, toT }) => toT - Math.max(fromT, sinceT) >= MIN_PERIOD_MS)
     .map((period) => {
-      const [older, newer] = period.spans as [LoggedSpan, LoggedSpan];
       const demoted = pair.find((log) =>
         spansOf(log.history, 'role', 'replica').some(
           ({ line }) => Math.abs(line.t - period.toT) < MIN_PERIOD_MS,
         ),
       );
-      const sync = demoted?.lines.find(({ t, text }) => t >= period.toT && SYNCED.test(text));
+      const sync = spansOf(demoted?.history ?? [], 'link').find(({ line }) => line.t >= period.toT)?.line;
       const isKept = sync?.text.includes('partial') ?? false;
-      const { addresses } = pair.find(({ node }) => node === older.line.node)!;
-      const wasDown = spansOf(history, 'mark', 'down').some(
-        (mark) => holdsAt(mark, period.fromT) && addresses.includes(addressOf(mark.event!)),
-      );
-      const isPromotion = PROMOTED.test(newer.line.text);
+      const isPromotion = PROMOTED.test(period.spans[1]!.line.text);
       const loss = sync
         ? `Any writes that only ${sync.node} had accepted were lost in its full resync`
         : 'Writes to the one that becomes a replica may be lost';
@@ -119,9 +110,6 @@ function twoMasters(pair: readonly NodeLog[], history: readonly LoggedSpan[], si
         title: `Two masters: ${formatList(nodesOf(period.spans))} both had that role${lengthOf(period)}`,
         follows: [
           isKept ? `${sync!.node} then needed only a partial resync, so it discarded no writes` : loss,
-          ...(wasDown
-            ? [`${older.line.node} was marked as down but did not restart, as when it is cut off or stalls`]
-            : []),
         ],
         ...((isKept || !isPromotion) && period.endedBy && { isMinor: true }),
       });
@@ -156,7 +144,7 @@ export function rolePeriodFindings(logs: readonly NodeLog[]): Finding[] {
   return [
     ...cycles(logs, history),
     ...servers.flatMap((a, index) =>
-      servers.slice(index + 1).flatMap((b) => twoMasters([a, b], history, togetherAt(a, b))),
+      servers.slice(index + 1).flatMap((b) => twoMasters([a, b], togetherAt(a, b))),
     ),
     ...groups.flatMap(({ name, firstSeen }) => withoutMaster(logs, history, name, [...firstSeen.keys()])),
   ];

@@ -80,6 +80,13 @@ const aborted =
 /** True of the input, whatever else happened. */
 const isAboutInput: Check = () => true;
 
+const syncsOf = (truth, node, fromT, toT = Infinity) =>
+  truth
+    .events(node, '')
+    .filter(({ event, t }) => /^(partial-resync|full-resync-done)$/.test(event) && t > fromT && t < toT);
+const needsFullResync = (truth, node, t) =>
+  syncsOf(truth, node, t - TOLERANCE_MS, t + 1000)[0]?.event !== 'partial-resync';
+
 /** Titles, and what is said to follow. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [
@@ -217,7 +224,10 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [
     / had no running master/,
     (truth) =>
-      ['partial-resync', 'full-resync-started'].every((event) => inPeriod(truth, null, event).length === 0),
+      // A replica still serves a resync at the instant at which its master is demoted.
+      ['partial-resync', 'full-resync-started'].every((event) =>
+        inPeriod(truth, null, event).every(({ t }) => t < truth.finding.at + 1000),
+      ),
   ],
   [
     /^(\S+) could not reach (?:its quorum|a majority)/,
@@ -237,12 +247,28 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     (truth, node) => truth.events(node!, 'partial-resync').some(({ t }) => t > truth.finding.at),
   ],
   [
-    /^(\S+) was marked as down but did not restart/,
-    (truth, node) => inPeriod(truth, node!, 'ready').length === 0,
+    /^Any writes that (\S+) accepted during .+ are (?:probably )?(lost|missing)/,
+    (truth, node, fate) =>
+      wasMaster(truth, node) &&
+      (fate === 'missing' || during(truth, truth.events(node, 'replica-connecting')).length > 0),
   ],
+  [/^(\S+) had no data, so/, (truth, node) => truth.events(node, 'ready').length > 1],
+  [
+    /^(\S+) had no replica for (.+)\. If/,
+    (truth, node) =>
+      truth.events(null, 'full-resync-done').some(({ t }) => t > promotionsOf(truth, node)[0].t),
+  ],
+  [
+    /^(\S+) needed a full resync/,
+    (truth, node) => node === 'another' || needsFullResync(truth, node, truth.finding.steps.at(-1).at),
+  ],
+  [/^SENTINEL FAILOVER does not stop/, (truth) => truth.events(null, 'user-failover').length > 0],
   [/^(\S+) had been the master, and restarted/, (truth, node) => truth.events(node!, 'ready').length > 1],
   // These state a condition or a possibility.
-  [/^The logs name \d+ Sentinels|^Writes (?:to|that had not) |^They were running, so/, isAboutInput],
+  [
+    /^The logs name \d+ Sentinels|^Writes to |^Sentinel chooses among|^Clients that still|^They were running, so/,
+    isAboutInput,
+  ],
 ];
 
 function parseMs(text: string): number {
@@ -283,6 +309,7 @@ const STEPS: readonly (readonly [RegExp, string])[] = [
   [/^switches from (\S+) to (\S+)/, '+switch-master'],
   [/^tells ([^\s,]+), which reports as a master/, '+convert-to-slave'],
   [/^tells (\S+) to replicate from ([^\s,]+)/, '+fix-slave-config'],
+  [/^gets REPLICAOF/, 'role-changed'],
   [/^has started/, 'ready'],
   [/^begins to shut down/, 'shutdown-requested'],
   [/^exits/, 'exited'],
@@ -299,7 +326,19 @@ const STEPS: readonly (readonly [RegExp, string])[] = [
   [/^completes a full resync/, 'full-resync-done'],
 ];
 
-function isTrueStep(truth: Truth, { at, node, what }: Finding['steps'][number]): boolean {
+function isTrueClaim(truth, sentence, checked = new Set()) {
+  const [pattern, check] = CLAIMS.find(([each]) => each.test(sentence)) ?? [];
+  if (pattern !== undefined) checked.add(pattern);
+  return check?.(truth, ...pattern.exec(sentence).slice(1)) === true;
+}
+
+function isTrueStep(truth: Truth, { at, node, what, numbers }: Finding['steps'][number]): boolean {
+  if (numbers.lengthMs !== undefined)
+    return isTrueClaim({ ...truth, finding: { ...truth.finding, at, until: at + numbers.lengthMs } }, what);
+  if (what.startsWith('needs a full resync')) return needsFullResync(truth, node, at);
+  if (what === 'is no longer in sync')
+    return syncsOf(truth, node, at + TOLERANCE_MS, at + numbers.beforePromotionMs).length === 0;
+  if (what === 'is probably no longer in sync') return truth.events(null, '+sdown', node).some(isAt(at));
   if (at === null || node === null) return true;
   // These are states of the history, which history.slow.test.ts compares with the run.
   if (truth.finding.kind === 'period' || /^(?:follows|has quorum) /.test(what)) return true;
@@ -347,11 +386,10 @@ export function contradictions(
       const isImpossible = finding.causes?.every((id) => IMPOSSIBLE_CAUSES.has(id));
       return [...(isImpossible ? [finding.title] : []), ...falseSteps];
     }
-    const falseClaims = [finding.title, ...(finding.follows ?? [])].filter((sentence) => {
-      const [pattern, check] = CLAIMS.find(([each]) => each.test(sentence)) ?? [];
-      if (pattern !== undefined) checked.add(pattern);
-      return check?.(truth, ...pattern!.exec(sentence)!.slice(1)) !== true;
-    });
+    const titles = finding.kind === 'failover' ? finding.title.split('. ') : [finding.title];
+    const falseClaims = [...titles, ...(finding.follows ?? [])].filter(
+      (each) => !isTrueClaim(truth, each, checked),
+    );
     const blamesTheEnd = JSON.stringify(finding).match(/(?:run|log|excerpt) ends/) ?? [];
     return [...falseClaims, ...falseSteps, ...blamesTheEnd];
   });

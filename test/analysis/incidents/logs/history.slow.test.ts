@@ -24,8 +24,8 @@ function stateOf({ cluster }, { name, kind }): Record<string, string[]> {
   const { status, state } = processOf(cluster, name);
   if (status === 'down' || status === 'booting') return { process: ['stopped'] };
   if (kind === 'redis') {
-    const { role, masterHost, masterPort } = redisView(state as RedisState);
-    return { process: ['running'], role: [role], master: [`${masterHost}:${masterPort}`] };
+    const { role, link, masterHost, masterPort } = redisView(state as RedisState);
+    return { process: ['running'], role: [role], link: [link], master: [`${masterHost}:${masterPort}`] };
   }
   const { instances, masterIds } = state as SentinelState;
   const master = instances[masterIds[0]!];
@@ -64,6 +64,8 @@ test('whole, missing and cut logs of random faults', { timeout: 30_000 * RUNS },
         for (const { aspect, value, event, line, toT } of nodeLogsOf(logs).flatMap(
           ({ history }) => history,
         )) {
+          // The model does not record whether a server has loaded data.
+          if (aspect === 'data') continue;
           const isRefusal = aspect === 'refused-by';
           const node = run.nodeOf(line.node);
           // Logs have whole milliseconds.
@@ -85,5 +87,7 @@ test('whole, missing and cut logs of random faults', { timeout: 30_000 * RUNS },
     }),
     { numRuns: RUNS, endOnFailure: true },
   );
-  expect([...checked]).toEqual(expect.arrayContaining(['process', 'role', 'master', 'quorum', 'mark']));
+  expect([...checked]).toEqual(
+    expect.arrayContaining(['process', 'role', 'link', 'master', 'quorum', 'mark']),
+  );
 });

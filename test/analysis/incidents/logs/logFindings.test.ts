@@ -129,8 +129,8 @@ test('the logs of all Sentinels keep the detailed story', () => {
   );
   const failovers = ownFindings(files).filter(({ kind }) => kind === 'failover');
   expect(failovers.map(({ title }) => title)).toEqual([
+    'Failover of mymaster 1.1 s after a manual command: redis-1 replaced redis-2. Any writes that redis-2 accepted during 11.0 s are lost',
     'Failover of mymaster 1.1 s after the first SDOWN: redis-2 replaced redis-1',
-    'Failover of mymaster 1.1 s after a manual command: redis-1 replaced redis-2',
   ]);
 });
 

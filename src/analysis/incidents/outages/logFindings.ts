@@ -11,16 +11,18 @@ import { formatList, formatMs, formatNumber } from '../../../util/text/format.ts
 import type { Evidence } from '../../explain/evidence.ts';
 import type { Finding } from '../../explain/explanation.ts';
 import { failoverFinding } from '../../explain/failoverFinding.ts';
+import type { NodeLog } from '../causes/nodeLogs.ts';
 import type { Facts } from '../diagnosis/fact.ts';
 import { ask, type DraftFinding } from '../diagnosis/requests.ts';
-import { type LogIncident, logIncidentsOf } from './episodes.ts';
-import { eventStep, eventSteps, hostOf, timesText } from './eventSteps.ts';
-import { pingAdvice } from './incidentContext.ts';
-import { covers, isKnownCoordinated, type LogView } from './logView.ts';
-import { leaderOf, observedFailoverFinding } from './observedFailover.ts';
-import { withReasonForSdown } from './sdownReason.ts';
-import { serverFindings } from './serverFindings.ts';
-import { unresolvedIncidentFindings } from './unresolvedIncident.ts';
+import { type LogIncident, logIncidentsOf } from '../logs/episodes.ts';
+import { eventStep, eventSteps, hostOf, timesText } from '../logs/eventSteps.ts';
+import { pingAdvice } from '../logs/incidentContext.ts';
+import { covers, isKnownCoordinated, type LogView } from '../logs/logView.ts';
+import { leaderOf, observedFailoverFinding } from '../logs/observedFailover.ts';
+import { withReasonForSdown } from '../logs/sdownReason.ts';
+import { serverFindings } from '../logs/serverFindings.ts';
+import { unresolvedIncidentFindings } from '../logs/unresolvedIncident.ts';
+import { OutageAccounts } from './accounts.ts';
 
 /** If a log has more incidents, the first and the last are explained. */
 const MAX_INCIDENTS = 200;
@@ -181,14 +183,16 @@ function repeatedFailoverFindings(view: LogView, incidents: readonly LogIncident
   });
 }
 
-/** `hasCause` says that a known cause was found, so that the absence of a failover is no news. */
+/** `known` are the findings of known causes and periods. They come first, unless an account tells them. */
 export function logFindings(
   view: LogView,
+  logs: readonly NodeLog[],
   evidence: Evidence,
   allFacts: Facts,
-  hasCause: boolean,
+  known: readonly Finding[],
 ): DraftFinding[] {
   const all = logIncidentsOf(view);
+  const accounts = new OutageAccounts(view, logs, all, known);
   const half = MAX_INCIDENTS / 2;
   const incidents = all.length > MAX_INCIDENTS ? [...all.slice(0, half), ...all.slice(-half)] : all;
   const findings = incidents.flatMap((incident) => {
@@ -199,16 +203,21 @@ export function logFindings(
       incident.to === null
         ? unresolvedIncidentFindings(view, incident, allFacts)
         : [failoverFindingOf(view, evidence, incident, next?.startT ?? view.run.durationMs)];
-    return finding === undefined ? [] : [...causes, ...withReasonForSdown(finding, view, incident, allFacts)];
+    if (finding === undefined) return [];
+    const account = accounts.accountOf(finding, incident, next?.startT ?? Infinity);
+    return [...causes, ...withReasonForSdown(account, view, incident, allFacts)];
   });
   const omitted = `what happened in ${formatNumber(all.length - MAX_INCIDENTS)} incidents in the middle of the logs. --from and --to select them`;
   if (all.length > MAX_INCIDENTS && findings[0] !== undefined)
     findings[0] = { ...findings[0], unknown: [...findings[0].unknown, omitted] };
   const other = otherEventsFinding(view, findings.length > 0);
+  const { periods, resyncs } = accounts.rest();
   return [
+    ...periods,
     ...repeatedFailoverFindings(view, all),
     ...findings,
+    ...resyncs,
     ...serverFindings(view, findings),
-    ...(other === null || (hasCause && other.steps.length === 0) ? [] : [other]),
+    ...(other === null || (known.length > 0 && other.steps.length === 0) ? [] : [other]),
   ];
 }

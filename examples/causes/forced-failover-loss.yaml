@@ -1,0 +1,26 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: forced-failover-loss
+about: >-
+  A client goes on writing to the old master during SENTINEL FAILOVER.
+topology:
+  redis:
+    r1: []
+    r2: &replica [replicaof 10.0.0.11 6379]
+    r3: *replica
+  sentinels:
+    s1: &sentinel
+      - sentinel monitor mymaster 10.0.0.11 6379 2
+      - sentinel down-after-milliseconds mymaster 5000
+      - sentinel failover-timeout mymaster 10000
+    s2: *sentinel
+    s3: *sentinel
+  wiring:
+    addresses: { r1: 10.0.0.11, r2: 10.0.0.12, r3: 10.0.0.13 }
+duration: 40s
+clients:
+  - { name: app, write: 100ms }
+timeline:
+  - { at: 0s, command: [s1, SENTINEL, FAILOVER, mymaster] }
+expect:
+  - { failover: true }
+  - { lostWrites: { atLeast: 1 } }

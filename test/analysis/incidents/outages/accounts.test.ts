@@ -1,0 +1,105 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { stepSentence } from '../../../../src/analysis/explain/explanation.ts';
+import { prepare } from '../../../../src/input/load/prepare.ts';
+import { writeFiles } from '../../../support/inputFiles.ts';
+import { simulateWithLogs } from '../causes/diagnoseLogs.ts';
+import { explainPastes } from '../diagnosis/explainPastes.ts';
+
+const WRITE_PERIOD_MS = 100;
+const textOf = ({ title, steps, follows = [], toChange }) =>
+  [title, ...steps.map((each) => `${stepSentence(each)}: ${each.because}`), ...follows, ...toChange].join(
+    '\n',
+  );
+
+function explained(path, nodes = /./) {
+  const { document, logs } = simulateWithLogs(prepare(path), 1);
+  const { findings } = explainPastes(
+    Object.fromEntries(Object.entries(logs).filter(([node]) => nodes.test(node))),
+  );
+  return { document, findings, text: textOf(findings[0]) };
+}
+
+const explainedTimeline = (...actions) => explained(scenarioWith(...actions));
+
+function scenarioWith(...actions) {
+  const [cluster] = readFileSync('examples/causes/stale-server-promoted.yaml', 'utf8').split('duration:');
+  const timeline = actions.map((action) => `{ at: ${action} }`);
+  const text = `${cluster}duration: 120s\nclients: [{ name: app, write: 100ms }]\ntimeline: [${timeline}]\n`;
+  return `${writeFiles({ 's.yaml': text })}/s.yaml`;
+}
+
+test.each(['stale-server-promoted', 'old-master-kept-running', 'forced-failover-loss'])(
+  '%s comes first, and its length is that of the lost writes, less at most the detection',
+  (id) => {
+    const { document, findings } = explained(`examples/causes/${id}.yaml`);
+    expect(findings[0].causes).toEqual([id]);
+    const untoldMs = document.clients[0].lost.count * WRITE_PERIOD_MS - findings[0].harm.lostMs;
+    expect(untoldMs).toBeGreaterThan(-2 * WRITE_PERIOD_MS);
+    expect(untoldMs).toBeLessThan(6500);
+    expect(findings.filter(({ kind }) => kind === 'period')).toEqual([]);
+  },
+);
+
+test('the Sentinels alone suggest a stale promotion', () => {
+  expect(
+    explained(scenarioWith('0s, crash: [r2, r3]', '20s, crash: r1', '30s, start: r2'), /^s/).text,
+  ).toContain('probably missing on');
+});
+
+test('a replica that was ahead of the new master is told', () => {
+  expect(explained('examples/causes/forced-failover-loss.yaml').text).toMatch(
+    /r[23] needs a full resync .*ahead of the new master.*had no replica for/s,
+  );
+});
+
+test.each([
+  [['0s, crash: r1', '30s, start: r1']],
+  [['0s, shutdown: [r2, r3]', '10s, start: [r2, r3]', '30s, crash: r1']],
+  [['0s, shutdown: r1', '1s, shutdown: [r2, r3]', '20s, start: [r2, r3]']],
+])('no loss is claimed after %s', (actions) => {
+  const { findings } = explainedTimeline(...actions);
+  expect(findings.filter(({ harm }) => harm?.lostMs !== undefined)).toEqual([]);
+  expect(findings.some(({ kind }) => kind === 'failover')).toBe(true);
+});
+
+test('a former master that is promoted again, after an attempt without a replica', () => {
+  const { text, findings } = explainedTimeline(
+    ...['0s, shutdown: r3', '0s, shutdown: r1', '30s, shutdown: r2', '45s, start: r1', '70s, start: r2'],
+  );
+  expect(text).toMatch(/^.*r1 replaced r2\. Any writes that r2 accepted during 2\d\.\d s are lost/);
+  expect(text).toMatch(/no replica is eligible: it had marked .*r1.* 2 × failover-timeout/);
+  expect(findings.flatMap(({ causes }) => causes)).not.toContain('master-restarted');
+});
+
+test('a changed down-after explains a missing quorum, and a password stays hidden', () => {
+  const { findings } = explainedTimeline(
+    ...['s2', 's3'].map(
+      (node) => `0s, command: [${node}, SENTINEL, SET, mymaster, down-after-milliseconds, "900000"]`,
+    ),
+    '0s, command: [s3, SENTINEL, SET, mymaster, auth-pass, "48213977"]',
+    '5s, crash: r1',
+  );
+  expect(findings[0].causes).toEqual(['down-after-differs']);
+  expect(findings.map(textOf).join()).toMatch(/sets down-after-milliseconds to 900000 on s2 and s3/);
+  expect(JSON.stringify(findings)).not.toContain('48213977');
+});
+
+test.each([
+  [
+    'redis: sentinel.go:700: sentinel: new master="m" addr="10.5.0.9:7000"',
+    'get: dial tcp 10.5.0.9:7000: i/o timeout',
+  ],
+  [
+    'ioredis:SentinelConnector resolved: 10.5.0.9:7000 from sentinel 127.0.0.1:26379',
+    '[ioredis] Unhandled error event: Error: connect ETIMEDOUT',
+  ],
+  [
+    'INFO JedisSentinelPool - Redis master running at 10.5.0.9:7000',
+    'JedisConnectionException: Failed to connect to 10.5.0.9:7000.',
+  ],
+])('an unreachable address from Sentinel: %s', (...lines) => {
+  const [finding] = explainPastes({ 'app.log': lines.join('\n') }).findings;
+  expect(finding.title).toContain('10.5.0.9:7000, which Sentinel gave');
+  expect(finding.causes[0]).toBe('master-address-private');
+});
