@@ -335,6 +335,8 @@ function isTrueClaim(truth, sentence, checked = new Set()) {
 function isTrueStep(truth: Truth, { at, node, what, numbers }: Finding['steps'][number]): boolean {
   if (numbers.lengthMs !== undefined)
     return isTrueClaim({ ...truth, finding: { ...truth.finding, at, until: at + numbers.lengthMs } }, what);
+  if (what.startsWith('starts again'))
+    return truth.events(node, 'ready').some(({ t }) => t > at && t < at + 1000);
   if (what.startsWith('needs a full resync')) return needsFullResync(truth, node, at);
   if (what === 'is no longer in sync')
     return syncsOf(truth, node, at + TOLERANCE_MS, at + numbers.beforePromotionMs).length === 0;
