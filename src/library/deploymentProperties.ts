@@ -9,6 +9,8 @@ import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
 import { isAsLoaded } from '../input/load/prepare.ts';
+import { simulate } from '../simulation/run/simulate.ts';
+import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 
@@ -37,6 +39,8 @@ interface Suite {
   readonly allRuns: readonly SharedRuns[];
   /** The checks that become properties. */
   readonly listed: readonly Check[];
+  /** Set if the scenario's duration cuts its timeline short. Completes "the run ends …". */
+  readonly unfinishedPart: () => string | null;
   readonly knownFailures: () => readonly KnownFailure[];
 }
 
@@ -78,6 +82,9 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
     if (!generated.has(run)) return;
     if (!outcome().isExercised)
       throw new Error(`${check.name}: INCONCLUSIVE: no fault exercised it. ${howToExercise(check)}`);
+    const unfinished = suite.unfinishedPart();
+    if (unfinished !== null && check.requirement && canBreakLater(check.requirement.expectation))
+      throw new Error(`${check.name}: INCONCLUSIVE: the run ends ${unfinished}. Set a longer duration.`);
     warnOfKnownFailures(suite.knownFailures());
   });
   let unnumberedRuns = 0;
@@ -121,12 +128,15 @@ export function deploymentPropertiesOf(
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),
     });
   });
+  const unfinishedPart = lazy(() =>
+    hasTimeline ? unfinishedPartOf(simulate(target, 1).document, target.scenario) : null,
+  );
   const listed = singleFaults.checks.filter(({ property }) => property === null);
   return listed.map((check) => ({
     name: check.name,
     statement: check.statement,
     title: titleOf(check),
-    property: propertyOf({ target, singleFaults, allRuns, listed, knownFailures }, check),
+    property: propertyOf({ target, singleFaults, allRuns, listed, unfinishedPart, knownFailures }, check),
     get knownFailures() {
       return knownFailures();
     },

@@ -24,6 +24,14 @@ test('the timeline of a scenario is checked too', () => {
   expect(checkOnce(propertiesOf(target).find(({ name }) => name === 'takes-over')).failed).toBe(true);
 });
 
+test('a threshold does not pass on a timeline that is cut short', () => {
+  const target = parseScenario(
+    'deployment: example:basic\nduration: 2s\ntimeline: [{ at: 1s, crash: redis-1 }]',
+  );
+  const { errorInstance } = checkOnce(propertiesOf(target, ['downtime within 60s']).at(-1));
+  expect(errorInstance.message).toContain('INCONCLUSIVE: the run ends before');
+});
+
 test('tests of applications learn what is not checked', async () => {
   expect(await withCluster(cluster, (each) => each.result().knownFailures)).toEqual(notChecked);
   expect((await forAllFaults(cluster, { runs: 1, kinds: ['crash'] }, () => {})).knownFailures).toEqual(

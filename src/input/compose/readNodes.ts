@@ -29,7 +29,7 @@ import {
   warnOfShadowedHostnames,
 } from './extraHosts.ts';
 import { withIntendedAddresses } from './intendedAddresses.ts';
-import { intendedServers } from './mendedStarts.ts';
+import { intendedServers } from './intendedServers.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';
 import { findGlobalMode } from './parser/countAndStopGrace.ts';
 import { reportPortConflicts } from './portConflicts.ts';
@@ -219,7 +219,7 @@ export function readNodes(
   );
   const containers = candidates.map(({ container }) => container);
   const starts = startContainers(containers);
-  const mended = collectsAllErrors ? intendedServers(containers, starts) : [];
+  const intended = collectsAllErrors ? intendedServers(containers, starts) : [];
   const collected: CollectedNodes = {
     redis: [],
     sentinels: [],
@@ -230,7 +230,7 @@ export function readNodes(
     reports: failedEarly,
   };
   for (const [index, candidate] of candidates.entries()) {
-    collect(candidate, starts[index]!, mended[index] ?? [], project, collected);
+    collect(candidate, starts[index]!, intended[index] ?? [], project, collected);
   }
   const { sentinels, origins } = collected;
   const redis = collected.redis.map((each) => redisAsMonitored(each, sentinels));
