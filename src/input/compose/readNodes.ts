@@ -219,7 +219,7 @@ export function readNodes(
   );
   const containers = candidates.map(({ container }) => container);
   const starts = startContainers(containers);
-  const intended = collectsAllErrors ? intendedServers(containers, starts) : [];
+  const servers = collectsAllErrors ? intendedServers(containers, starts) : [];
   const collected: CollectedNodes = {
     redis: [],
     sentinels: [],
@@ -230,7 +230,7 @@ export function readNodes(
     reports: failedEarly,
   };
   for (const [index, candidate] of candidates.entries()) {
-    collect(candidate, starts[index]!, intended[index] ?? [], project, collected);
+    collect(candidate, starts[index]!, servers[index] ?? [], project, collected);
   }
   const { sentinels, origins } = collected;
   const redis = collected.redis.map((each) => redisAsMonitored(each, sentinels));
