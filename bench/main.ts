@@ -108,7 +108,7 @@ function compareInstructions(against: string): void {
 
 new Command('npm run bench --')
   .argument('[file]', 'also write the figures of every round to this file, as JSON')
-  .option('--against <commit>', 'the commit to compare with; it is built once, in ~/.cache', '7a4169c9')
+  .option('--against <commit>', 'the commit to compare with; it is built once, in ~/.cache', '9d72ddfb')
   .option('--rounds <n>', 'measurements of each figure', integerParser(1, 100), 3)
   .option('--quick', 'check that the benchmark works: single runs, without analyses or another commit')
   .option('--counts', 'only count runs and events, and fail if bench/counts.md has other figures')

@@ -1,13 +1,26 @@
-/** Lists what the shortcuts of an analysis change: `npx tsx scripts/shortcuts.ts test|survive|alerts <deployment>...` */
+/** Lists what the shortcuts of an analysis change: `npx tsx scripts/shortcuts.ts test|turns|survive|waits|alerts <deployment>...` */
 
 import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { InputError } from '../src/util/parsing/diagnostic.ts';
-import { compareAlerts, compareSurvive, compareTest } from './shortcuts/differences.ts';
+import {
+  compareAlerts,
+  compareSurvive,
+  compareTest,
+  compareTurns,
+  compareWaits,
+} from './shortcuts/differences.ts';
 
 const [analysis = '', ...paths] = process.argv.slice(2);
-const compare = { test: compareTest, survive: compareSurvive, alerts: compareAlerts }[analysis];
-if (compare === undefined) throw new Error('expected test, survive or alerts, and then deployments');
+const compare = {
+  test: compareTest,
+  turns: compareTurns,
+  waits: compareWaits,
+  survive: compareSurvive,
+  alerts: compareAlerts,
+}[analysis];
+if (compare === undefined)
+  throw new Error('expected test, turns, survive, waits or alerts, and then deployments');
 
 tuneV8ForManyRuns();
 for (const path of paths) {

@@ -1,10 +1,12 @@
 /**
  * The library entry point `sentinelsim/study`. A study compares variants of a configuration by their yearly
- * downtime and lost writes, as `sentinelsim explore` does.
+ * downtime and lost writes or under named faults, as `sentinelsim explore` does.
  */
 
-export { type StudyOptions, studyOf } from './commands/explore/defineStudy.ts';
+export { type FaultStudyOptions, type StudyOptions, studyOf } from './commands/explore/defineStudy.ts';
 export { type ExploreOptions, explore } from './commands/explore/explore.ts';
+export type * from './commands/explore/faults/faultAnswer.ts';
+export type { FaultStudy } from './commands/explore/faults/faultStudy.ts';
 export type { Job, JobExecutor, JobResult } from './commands/explore/jobs.ts';
 export { createLocalExecutor } from './commands/explore/localExecutor.ts';
 export { runJob } from './commands/explore/runJob.ts';

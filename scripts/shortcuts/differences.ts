@@ -1,7 +1,7 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
 
 import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
-import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
+import { judgeCase, judgeRun, judgeSingleFault } from '../../src/analysis/search/judgeRun.ts';
 import { checksOf } from '../../src/analysis/search/searchPlan.ts';
 import { type AlertRunResult, createAlertWorker } from '../../src/commands/alerts/alertWorker.ts';
 import { buildFaultRuns } from '../../src/commands/alerts/faultRuns.ts';
@@ -12,14 +12,21 @@ import { sampleFaults } from '../../src/commands/alerts/sampleFaults.ts';
 import { assessAlerts } from '../../src/commands/alerts/verdicts.ts';
 import { DEFAULT_POD_RUNS } from '../../src/commands/survive/arguments.ts';
 import { FailureRunner } from '../../src/commands/survive/failureRunner.ts';
-import { enumerateFailures, topologiesOf } from '../../src/commands/survive/failures.ts';
-import { createSurviveTaskHandler, type FailureTask } from '../../src/commands/survive/failureTask.ts';
-import { isSurvived } from '../../src/commands/survive/survivalSummary.ts';
-import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
+import { enumerateFailures, failureInjectionOf, topologiesOf } from '../../src/commands/survive/failures.ts';
+import {
+  createSurviveTaskHandler,
+  type FailureTask,
+  survivalScenarioOf,
+} from '../../src/commands/survive/failureTask.ts';
+import { isRunSurvived, isSurvived, WRITE_INTERVAL_MS } from '../../src/commands/survive/survivalSummary.ts';
+import { type PreparedRun, prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Workers } from '../../src/experiment/pool/workers.ts';
 import { CaseSampler } from '../../src/experiment/runner/caseSampler.ts';
-import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
+import { Experiment } from '../../src/experiment/runner/experiment.ts';
+import { DAY_US, FaultMeasurement } from '../../src/experiment/runner/faultMeasurement.ts';
+import { type SingleFaultCase, singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 import { builtInChecksFor } from '../../src/simulation/run/builtInChecks.ts';
 import { distFile } from '../../src/util/distFile.ts';
 import { SECOND_US } from '../../src/util/time.ts';
@@ -78,6 +85,67 @@ export function compareTest(prepared: PreparedRun, step = 1): Comparison {
     });
   });
   return { differences, share: simulatedMs.short / simulatedMs.whole };
+}
+
+/** If `test` passes while identical nodes take turns, tries every other fault and repetition on every node. */
+export function compareTurns(prepared: PreparedRun): Comparison {
+  const base = withTestClients(prepared);
+  const { cases, untriedMasters } = singleFaultCases(base, 1, { turnsUnder: [] });
+  if (cases.every(({ turn }) => turn === undefined)) return { differences: [], share: 1 };
+  const sampler = new CaseSampler(base.scenario.deployment);
+  const labelOf = ({ kind, name, master, shortMs, seed, atUs }: SingleFaultCase) =>
+    `${kind} of ${name} at ${atUs} us for ${shortMs} ms, master ${master}, seed ${seed}`;
+  const passed = new Set<string>();
+  for (const each of cases) {
+    if (!sampler.isNeeded(each)) continue;
+    const { violation, outcome } = judgeSingleFault(base, each);
+    if (violation !== null) return { differences: [], share: 0 };
+    sampler.add(each, outcome);
+    passed.add(labelOf(each));
+  }
+  const full = singleFaultCases(base, 1);
+  const differences = full.cases.flatMap((each) => {
+    const violation = passed.has(labelOf(each)) ? null : judgeSingleFault(base, each).violation;
+    return violation === null ? [] : `${labelOf(each)}: ${violation}`;
+  });
+  if (full.untriedMasters.length > 0 !== untriedMasters.length > 0)
+    differences.push('the untried masters differ');
+  return { differences, share: passed.size / full.cases.length };
+}
+
+/** Detection, the election and a client's retry each have a period of a second, whose phase a skip changes. */
+const PHASES_MS = 3000;
+
+/** Measures every `step`th failure of `survive` with a down-after of five minutes, with and without skipping the wait. */
+export function compareWaits({ path }: PreparedRun, step = 1): Comparison {
+  const { scenario } = prepare(path, { change: [{ name: 'down-after-milliseconds', value: '5m' }] });
+  const topology = topologiesOf(scenario.deployment)[0]!;
+  const prepared = prepareScenario({ ...survivalScenarioOf(topology, scenario), durationUs: DAY_US });
+  const simulatedUs = [0, 0];
+  const differences = enumerateFailures(topology).flatMap((failure, index) => {
+    if (index % step !== 0) return [];
+    const figuresOf = (simulatesWaits: boolean, seed: number): number[] => {
+      const experiment = new Experiment(prepared, seed);
+      const outcome = new FaultMeasurement(experiment, { simulatesWaits }).outcome([
+        failureInjectionOf(failure, topology.deployment),
+      ]);
+      if (seed === 1) simulatedUs[Number(simulatesWaits)]! += experiment.simulation.nowUs;
+      const { withoutWrites, lost, failover } = outcome;
+      return isRunSurvived(outcome, topology.deployment)
+        ? [withoutWrites, lost * WRITE_INTERVAL_MS, failover ?? 0]
+        : [];
+    };
+    const agree = (one: number[], other: number[]) =>
+      one.length === other.length && one.every((ms, at) => Math.abs(ms - other[at]!) <= PHASES_MS);
+    // The phase also decides who leads, so an outcome that depends on that need only occur with some seed of `survive`.
+    const occurs = (figures: number[], simulatesWaits: boolean) =>
+      Array.from({ length: RUNS - 1 }).some((_, at) => agree(figures, figuresOf(simulatesWaits, at + 2)));
+    const [short, whole] = [figuresOf(false, 1), figuresOf(true, 1)];
+    if (agree(short, whole) || (occurs(short, true) && occurs(whole, false))) return [];
+    const name = `${failure.parts.map((part) => part.name).join(' + ')} (${failure.form})`;
+    return `${name}: downtime, loss and failover in ms are ${short.join() || 'fatal'}, but ${whole.join() || 'fatal'}`;
+  });
+  return { differences, share: simulatedUs[0]! / simulatedUs[1]! };
 }
 
 /** For the first master. */

@@ -122,7 +122,7 @@ function changesOf({ from: _, settings, ...options }: ClusterDefinition): Change
   return changes.sort((a, b) => isLayout(b) - isLayout(a));
 }
 
-function withChanges(from: ClusterTarget, change: readonly Change[]): PreparedRun {
+export function withChanges(from: ClusterTarget, change: readonly Change[]): PreparedRun {
   if (isPath(from)) return prepare(pathOf(from, 'defineCluster'), { change, sentinelsOptional: true });
   const base = loadTarget(from, 'defineCluster');
   const deployment = applyChanges(base.scenario.deployment, { change });

@@ -4,7 +4,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
-import { compareSurvive, compareTest } from '../../scripts/shortcuts/differences.ts';
+import {
+  compareSurvive,
+  compareTest,
+  compareTurns,
+  compareWaits,
+} from '../../scripts/shortcuts/differences.ts';
+import { compareLimits, QUESTIONS } from '../../scripts/shortcuts/limitSweep.ts';
 import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
@@ -16,6 +22,24 @@ test('survive finds the double failures that only some seeds make fatal, with un
   const { differences, share } = await compareSurvive(prepare('examples/basic'));
   expect(differences).toEqual([]);
   expect(share).toBeLessThan(0.5);
+});
+
+test('what passes while identical nodes take turns passes on every node', () => {
+  const { differences, share } = compareTurns(prepare('examples/basic'));
+  expect(differences).toEqual([]);
+  expect(share).toBeGreaterThan(0);
+  expect(share).toBeLessThan(0.5);
+});
+
+test('a skipped wait gives the verdicts and figures of a simulated one', () => {
+  const { differences, share } = compareWaits(prepare('examples/basic'), 9);
+  expect(differences).toEqual([]);
+  expect(share).toBeLessThan(0.5);
+});
+
+test.for(QUESTIONS.slice(0, 2))('the limit of %s under %s agrees with a sweep', async (question) => {
+  const { ranges, differences } = await compareLimits(question, 8, 4);
+  expect([ranges.length, differences]).toEqual([1, []]);
 });
 
 test('runs with pods stop early, with the verdicts and figures of whole runs', () => {

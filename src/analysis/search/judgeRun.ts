@@ -145,6 +145,10 @@ function withOutcome(judged: JudgedRun, { requirements }: RunChecks, hasFailedOn
 export const allowsSampling = (requirements: readonly Requirement[]): boolean =>
   requirements.every(({ percentile, expectation }) => percentile === null && limitOf(expectation) !== null);
 
+/** Requirements on events or keys need the whole run. */
+export const allowsEarlyStop = ({ requirements }: RunChecks): boolean =>
+  requirements.every(({ expectation }) => limitOf(expectation) !== null);
+
 /** Identical nodes take turns wherever repetitions may be left out. */
 export const turnsFor = (requirements: readonly Requirement[]): PlanningOptions =>
   allowsSampling(requirements) ? { turnsUnder: requirements.map(({ expectation }) => expectation) } : {};
@@ -154,8 +158,7 @@ export const turnsFor = (requirements: readonly Requirement[]): PlanningOptions 
  * that result counts. Calls with the same `base` and `checks` objects share their start-ups.
  */
 export function judgeCase(base: PreparedRun, faultCase: SingleFaultCase, checks: RunChecks): JudgedCase {
-  // Requirements on events or keys need the whole run.
-  const stopsEarly = checks.requirements.every(({ expectation }) => limitOf(expectation) !== null);
+  const stopsEarly = allowsEarlyStop(checks);
   const judge = (isExtended: boolean) => {
     const run = singleFaultRun(base, faultCase, faultCase.seed, isExtended);
     const resumed = stopsEarly ? resume(base, faultCase, run, checks) : undefined;

@@ -79,8 +79,10 @@ export interface SearchOptions {
   /** Module of the worker processes (see {@link Workers}). */
   readonly worker: URL;
   readonly evaluateProperties: PropertyEvaluator;
-  /** Stop at the first run that fails a check. */
-  readonly stopsAtFirstFailure?: boolean;
+  /** Stop at the first run that fails a check, or one of the checks that the function selects. */
+  readonly stopsAtFirstFailure?: boolean | ((check: Check) => boolean);
+  /** Only failed checks get a counterexample. */
+  readonly omitsWorstRuns?: boolean;
   readonly skipsShrinking?: boolean;
   /** Called once, for the first run that fails a check, while the search goes on. */
   readonly onFailure?: (finding: SearchFinding) => void;
@@ -206,6 +208,8 @@ export async function search(
     const tallies = new Tallies(checks.length);
     const corners = new CornerTally(plan);
     const startedAt = performance.now();
+    const { stopsAtFirstFailure: stops = false } = options;
+    const stopsAt = typeof stops === 'function' ? stops : () => stops;
     let coveredRuns = 0;
     for await (const outcome of outcomesOf(plan, options, workers, stop)) {
       const checkIndex =
@@ -228,12 +232,14 @@ export async function search(
           });
       }
       progress(++coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
-      if (options.stopsAtFirstFailure && tallies.violatedChecks > 0) break;
+      if (checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0)) break;
     }
     const runsEndedAt = performance.now();
     const verdicts = checks.map((check, checkIndex) => checkResultOf(check, tallies, checkIndex));
     const tasks = verdicts.flatMap((verdict, checkIndex) =>
-      shrinkTasks(verdict, checkIndex, tallies, plan.space.kind === 'single'),
+      options.omitsWorstRuns && verdict.verdict !== 'falsified'
+        ? []
+        : shrinkTasks(verdict, checkIndex, tallies, plan.space.kind === 'single'),
     );
     const counterexamples = new Map<number, Counterexample>();
     for await (const result of workers.results(options.skipsShrinking ? [] : tasks, stop)) {

@@ -22,6 +22,8 @@ export interface RandomFaultSpace {
   readonly maxFaults: number;
   /** True if `base` has the clients of the user's file, so that the file itself can replay a run. */
   readonly hasOwnClients: boolean;
+  /** Ends a run once the cluster has fully recovered, unless a requirement needs all of it. */
+  readonly stopsEarly?: true;
 }
 
 /** The description of a protocol property. The {@link PropertyEvaluator} holds the logic that checks it. */

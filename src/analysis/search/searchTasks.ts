@@ -8,6 +8,7 @@ import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import {
+  allowsEarlyStop,
   type JudgedCase,
   type JudgedRun,
   judgeCase,
@@ -61,12 +62,16 @@ function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<Jud
   const { space, seed } = plan;
   return space.kind === 'single'
     ? judgeCase(space.base, caseAt(space, index, seed + index), plan)
-    : judgeRun(generateRun(plan, index), plan);
+    : judgeRun(generateRun(plan, index), plan, 'stopsEarly' in space && allowsEarlyStop(plan));
 }
+
+/** A failure that is shown at once, or that ends the search, then needs no second simulation. */
+const latestRuns = new WeakMap<EvaluablePlan, Pick<JudgedRun, 'run' | 'verdicts'> & { index: number }>();
 
 function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
   try {
     const { run, outcome, verdicts, document, simulatedMs, scriptAssumptions } = judgeRunAt(plan, index);
+    latestRuns.set(plan, { index, run, verdicts });
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
     const figures = plan.questions.length > 0 && {
       figures: subjectFiguresOf(document, run.prepared.scenario),
@@ -119,7 +124,8 @@ function shrink(
     return minValue === null ? violation !== null : value !== undefined && value >= minValue;
   };
   if (tries === 0 || plan.space.kind === 'single') {
-    const { run, verdicts } = judgeRunAt(fullPlan, index);
+    const latest = latestRuns.get(fullPlan);
+    const { run, verdicts } = latest?.index === index ? latest : judgeRunAt(fullPlan, index);
     const shrinks = plan.space.kind === 'single' ? 0 : null;
     const { prepared, seed } = run;
     const { violation, violatedAtMs } = verdicts[checkIndex]!;

@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
   addClientOption,
   addDeploymentOptions,
+  addFaultOption,
   addVerboseOption,
   type ClientOption,
   collectRepeated,
@@ -34,6 +35,7 @@ export interface ExploreRequest extends LoadOptions, ClientOption, VerboseOption
   readonly faults?: string;
   /** Maximum number of runs per variant. */
   readonly runs: number;
+  readonly hasOwnRuns?: true;
   /** Time limit in ms, after which no new round of runs starts. */
   readonly time?: number;
   /** The same as `time`. */
@@ -60,7 +62,7 @@ export interface ExploreRequest extends LoadOptions, ClientOption, VerboseOption
 }
 
 export const parseWorkers = integerParser(1, LIMITS.workers);
-export const DEFAULT_RUNS = 1000;
+const DEFAULT_RUNS = 1000;
 
 function parseShard(text: string): Shard {
   const [part = 0, of = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : [];
@@ -91,12 +93,16 @@ Measures one crash, pause and partition of the master for the current configurat
 variant, then a year of faults at assumed rates. Without --require, it recommends a variant only if
 yearly write downtime, lost writes and false failovers are no worse. Otherwise it shows trade-offs.
 
+--fault, written as for run, replaces the year. A range in --vary finds the values that meet the
+thresholds, under --fault or else under the single faults of test. Both take the thresholds of test,
+and --runs is then the number of seeds for a variant or limit (default: 40, or 3 whole tests).
+
 ${TARGETS_HELP}
 
 ${settingsHelp('--vary and --change')}
 Several --client options are compared like --vary client=A,B.
 
---require sets a threshold for one master crash, or for a year:
+With a year, --require sets a threshold for one master crash, or for the year:
   p99 downtime within 10s           lostWrites atMost 0
   downtime within 10m a year        false failovers atMost 2 a year
 
@@ -108,25 +114,31 @@ Examples:
   sentinelsim explore .                          vary the settings most likely to matter
   sentinelsim explore . --vary down-after-milliseconds=1s,5s --require "p99 downtime within 10s"
   sentinelsim explore example:basic --vary sentinels=3,5 --vary sites=2,3 --client ioredis
+  sentinelsim explore . --vary min-replicas-max-lag=1..30 --require "lostWrites atMost 100"
+  sentinelsim explore . --vary quorum=2,3 --fault "down host-1"
   sentinelsim explore before/ after/ --md        compare two deployments for a pull request
   sentinelsim explore study.yaml                 read the options from a study file
 
-To resume an interrupted study, repeat the command.
+To resume an interrupted year, repeat the command.
 
 Exit status: 0 a result, including a trade-off; 1 no variant meets the requirements; 2 bad input;
 130 interrupted.`;
 
 export function registerExplore(program: Command, accept: (request: ExploreRequest) => void): void {
   addVerboseOption(
-    addClientOption(addDeploymentOptions(program.command('explore'))),
+    addClientOption(addFaultOption(addDeploymentOptions(program.command('explore')))),
     'all variants, margins, sensitivity and worst runs',
   )
-    .description('Compare configurations over a simulated year')
+    .description('Compare configurations, or find the limit of a setting')
     .argument(
       '[targets...]',
       'a deployment or redis:// URL, several to compare with the first, or a study file',
     )
-    .option('--vary <name=values>', 'values to compare, such as quorum=1,2 (repeatable)', collectRepeated)
+    .option(
+      '--vary <name=values>',
+      'a list such as quorum=1,2, or a range such as quorum=1..5 (repeatable)',
+      collectRepeated,
+    )
     .option(
       '--require <text>',
       'a threshold, such as "p99 downtime within 10s" (repeatable)',
@@ -169,12 +181,20 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .option('--quiet', 'omit configuration warnings')
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action((positionals: readonly string[], options: Partial<ExploreRequest>) => {
+    .action((positionals: readonly string[], options: Partial<ExploreRequest>, command: Command) => {
       const { vary = [], require = [] } = options;
       const conflict = labOptionConflict(options);
       if (conflict !== null) throw new UsageError(`error: ${conflict}`);
       const { target, ...otherOptions } = withTarget(positionals[0], options, 'sentinelsim explore --help');
       const targets = [target, ...positionals.slice(1)];
-      accept({ ...otherOptions, command: 'explore', targets, vary, require } as ExploreRequest);
+      const hasOwnRuns = command.getOptionValueSource('runs') !== 'default';
+      accept({
+        ...otherOptions,
+        ...(hasOwnRuns && { hasOwnRuns }),
+        command: 'explore',
+        targets,
+        vary,
+        require,
+      } as ExploreRequest);
     });
 }

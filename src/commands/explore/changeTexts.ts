@@ -23,6 +23,13 @@ function changeText({ figure, verdict, by }: FigureChange): string {
   return `${verdict === 'unclear' ? 'possibly ' : ''}${amount} ${direction} ${FIGURE_NOUNS[figure]}`;
 }
 
+export const lossesOf = (changes: readonly FigureChange[]): FigureChange[] =>
+  changes.filter(({ verdict }) => verdict === 'worse');
+
+/** Names the figures that are worse beyond their margins. */
+export const worseFiguresText = (changes: readonly FigureChange[]): string =>
+  formatList([...new Set(lossesOf(changes).map(({ figure }) => FIGURE_NOUNS[figure]))]);
+
 /** Gains first, e.g. `70 s less write downtime, but 680 more lost writes per year`. */
 export function changesText(changes: readonly FigureChange[]): string {
   const [gains, losses, unclear] = (['better', 'worse', 'unclear'] as const).map((verdict) =>

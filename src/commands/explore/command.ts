@@ -33,9 +33,10 @@ import { pluralize } from '../../util/text/format.ts';
 import { maskPasswords } from '../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
-import { DEFAULT_RUNS, type ExploreRequest } from './arguments.ts';
+import type { ExploreRequest } from './arguments.ts';
 import { CLIENT, parseDimension } from './dimensions.ts';
 import { explore, maxRunsOf } from './explore.ts';
+import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
 import { planStudy, type StudyRunOptions } from './planStudy.ts';
 import type { RequestedFaults } from './readFaults.ts';
 import { studyCsv } from './report/csv.ts';
@@ -110,7 +111,7 @@ function reproduceCommand(request: ExploreRequest): string {
     ...vary.flatMap((text) => ['--vary', maskPasswordsIn(maskPasswords(text))]),
     ...require.flatMap((text) => ['--require', text]),
     ...(faults === undefined ? [] : ['--faults', faults]),
-    ...(runs === DEFAULT_RUNS ? [] : ['--runs', String(runs)]),
+    ...(request.hasOwnRuns ? ['--runs', String(runs)] : []),
     ...(seed === 1 ? [] : ['--seed', String(seed)]),
     ...(isSharded(request) ? ['--shard', '1/1'] : []),
   ]);
@@ -239,12 +240,9 @@ async function writeHtmlReport(
  * Runs the command and returns the exit status. `interrupted` stops the study early and prints the partial
  * result.
  */
-export async function exploreCommand(
-  request: ExploreRequest,
-  { worker, labFolder, output, interrupted }: CommandHost,
-): Promise<number> {
-  assertWritableFolder(request.out, '--out');
-  const { seed, runs } = request;
+export async function exploreCommand(request: ExploreRequest, host: CommandHost): Promise<number> {
+  const { worker, labFolder, output, interrupted } = host;
+  const { seed, runs, fault = [] } = request;
   const timeMs = request.time ?? request.for ?? null;
   const build = buildIdOf(worker);
   const extent = {
@@ -257,6 +255,11 @@ export async function exploreCommand(
   };
   const question = questionOf(request);
   if (request.shard === undefined || request.shard.of === 1) assertWritableFile(request.html, '--html');
+  if (isFaultStudy(question, fault)) {
+    const plan = () => planFaultStudy(question, { ...extent, fault, runs: request.hasOwnRuns ? runs : null });
+    return (await import('./faults/command.ts')).faultStudyCommand(interruptibly(plan), request, host);
+  }
+  assertWritableFolder(request.out, '--out');
   const isAnnounced = announceManyVariants(question, extent, output);
   const study = interruptibly(() => planStudy(question, extent));
   if (!isAnnounced) announceLongStudy(study, request, output);

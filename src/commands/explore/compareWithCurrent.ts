@@ -12,6 +12,8 @@ export interface PairedFigure {
   readonly figure: ComparedFigure;
   readonly value: number;
   readonly currentValue: number;
+  /** True if the variant's confidence interval lies wholly above that of the current configuration. */
+  readonly isAboveMargins: boolean;
   /** The variant minus the current configuration, from the runs that both have. The default level is 5 %. */
   difference(alpha?: number): Estimate;
 }
@@ -30,8 +32,9 @@ function changeOf(paired: PairedFigure): FigureChange[] {
   // Reports show the yearly figures. They differ from the paired runs if one of the two has more runs.
   const shown = paired.value - paired.currentValue;
   const increase = shown > 0 ? shown : value;
-  if (low > 0) return [{ figure, verdict: 'worse', by: increase }];
-  if (Math.max(value, shown) > negligible) return [{ figure, verdict: 'unclear', by: increase }];
+  if (low > 0 && paired.isAboveMargins && shown > negligible)
+    return [{ figure, verdict: 'worse', by: increase }];
+  if (low > 0 || Math.max(value, shown) > negligible) return [{ figure, verdict: 'unclear', by: increase }];
   return high! < 0 && Math.max(value, shown) < -negligible ? [{ figure, verdict: 'better', by: shown }] : [];
 }
 

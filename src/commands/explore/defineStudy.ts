@@ -14,6 +14,7 @@ import {
 } from '../../util/parsing/options.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { parseDimension } from './dimensions.ts';
+import { type FaultStudy, isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
 import { planStudy } from './planStudy.ts';
 import type { Study } from './studyDefinition.ts';
 import { type DeploymentSource, readStudyFile } from './studyFile.ts';
@@ -36,8 +37,20 @@ export interface StudyOptions {
   readonly timeMs?: number;
 }
 
-const OPTIONS: OptionChecks<StudyOptions> = {
-  vary: recordOf(listOf(aScalar, false)),
+/** With `fault` or a range, no year is simulated. `require` takes the thresholds of `test`, and `runs` counts seeds. */
+export interface FaultStudyOptions extends Omit<StudyOptions, 'vary' | 'faults'> {
+  /** Maps a setting to its values, or to a range such as `'1s..30s'`. */
+  readonly vary?: Readonly<Record<string, string | readonly (string | number)[]>>;
+  /** Such as `pause @master for 3s`. Without any, a range is judged by the single faults of `test`. */
+  readonly fault?: string | readonly string[];
+}
+
+type AnyOptions = FaultStudyOptions & Pick<StudyOptions, 'faults'>;
+type Targets = ClusterTarget | readonly ClusterTarget[];
+
+const OPTIONS: OptionChecks<AnyOptions> = {
+  vary: recordOf((values, what) => listOf(aScalar, false)(listed(values), what)),
+  fault: (texts, what) => listOf(aString, false)([texts].flat(), what),
   require: listOf(aString),
   faults: listOf(anObject, false),
   client: aString,
@@ -48,11 +61,19 @@ const OPTIONS: OptionChecks<StudyOptions> = {
 
 const DEFAULT_RUNS = 1000;
 
+/** Only a range needs no list around it. */
+const listed = (values: unknown) =>
+  (typeof values === 'string' && values.includes('..') ? [values] : values) as unknown[];
+
 /**
  * Creates a study from one deployment, from several deployments to compare, or from a study file.
  * @throws InputError if a setting, fault or requirement is invalid.
  */
-export function studyOf(target: ClusterTarget | readonly ClusterTarget[], options: StudyOptions = {}): Study {
+export function studyOf(target: Targets, options?: StudyOptions & { readonly fault?: never }): Study;
+export function studyOf(target: Targets, options: FaultStudyOptions): FaultStudy;
+/** `Parameters` and `ReturnType` see only the last signature. */
+export function studyOf(target: Targets, options?: StudyOptions): Study;
+export function studyOf(target: Targets, options: AnyOptions = {}): Study | FaultStudy {
   const sources = [target].flat().map(sourceOf);
   if (sources.length === 0) throw new TypeError('studyOf: the list of targets is empty.');
   return withLenientOptions('studyOf', options, OPTIONS, () => defineStudy(sources, options));
@@ -64,7 +85,7 @@ function sourceOf(target: ClusterTarget): DeploymentSource {
   return { path: prepared.path, reading: prepared.reading ?? {}, prepared };
 }
 
-function defineStudy(sources: readonly DeploymentSource[], options: StudyOptions): Study {
+function defineStudy(sources: readonly DeploymentSource[], options: AnyOptions): Study | FaultStudy {
   const {
     vary = {},
     require = [],
@@ -76,21 +97,26 @@ function defineStudy(sources: readonly DeploymentSource[], options: StudyOptions
   } = options;
   const problems: Problems = [];
   const dimensions = Object.entries(vary)
-    .map(([name, values]) => parseDimension(`${name}=${values.join(',')}`, problems))
+    .map(([name, values]) => parseDimension(`${name}=${listed(values).join(',')}`, problems))
     .filter((dimension) => dimension !== null);
   throwIfErrors(problems);
   const fromFile =
     sources.length === 1 && sources[0]!.prepared === undefined ? readStudyFile(sources[0]!.path) : null;
-  return planStudy(
-    {
-      question: fromFile?.question ?? null,
-      sources: fromFile?.sources ?? sources,
-      dimensions: [...(fromFile?.dimensions ?? []), ...dimensions],
-      namedVariants: fromFile?.namedVariants ?? [],
-      faults: faults ?? fromFile?.faults ?? null,
-      require: [...(fromFile?.require ?? []), ...require],
-      application: client === undefined ? (fromFile?.application ?? null) : { text: client, isStored: false },
-    },
-    { seed, runs, timeMs, build: '', command: '' },
-  );
+  const request = {
+    question: fromFile?.question ?? null,
+    sources: fromFile?.sources ?? sources,
+    dimensions: [...(fromFile?.dimensions ?? []), ...dimensions],
+    namedVariants: fromFile?.namedVariants ?? [],
+    faults: faults ?? fromFile?.faults ?? null,
+    require: [...(fromFile?.require ?? []), ...require],
+    application: client === undefined ? (fromFile?.application ?? null) : { text: client, isStored: false },
+  };
+  const fault = [options.fault ?? []].flat();
+  if (!isFaultStudy(request, fault))
+    return planStudy(request, { seed, runs, timeMs, build: '', command: '' });
+  if (faults !== null)
+    throw new TypeError(
+      'studyOf: faults sets the rates of a year, which fault or a range replaces. Name a single fault with fault.',
+    );
+  return planFaultStudy(request, { fault, seed, runs: options.runs ?? null, timeMs, command: '' });
 }

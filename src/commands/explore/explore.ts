@@ -16,6 +16,8 @@ import {
 } from '../../util/parsing/options.ts';
 import { AdaptiveSampler } from './adaptiveSampler.ts';
 import { buildStudyResult } from './buildStudyResult.ts';
+import type { FaultAnswer } from './faults/faultAnswer.ts';
+import type { FaultStudy } from './faults/faultStudy.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
 import { createLocalExecutor } from './localExecutor.ts';
 import { withoutPasswords } from './runJob.ts';
@@ -55,21 +57,36 @@ export function minRunsOf(study: Study): number {
   return new AdaptiveSampler(study).next().reduce((sum, { job }) => sum + job.count, 0);
 }
 
+/** A study with named faults or a range has one result, and uses only `stop` and `progress`. */
+export function explore(study: FaultStudy, options?: ExploreOptions): AsyncGenerator<FaultAnswer>;
 /** Yields an interim result after each batch of jobs, and the final result last. */
-export async function* explore(study: Study, options: ExploreOptions = {}): AsyncGenerator<Answer> {
-  expecting('the result of studyOf', (value) => isRecord(value) && 'variants' in value)(
-    study,
-    'explore: the study',
-  );
+export function explore(study: Study, options?: ExploreOptions): AsyncGenerator<Answer>;
+export async function* explore(
+  study: Study | FaultStudy,
+  options: ExploreOptions = {},
+): AsyncGenerator<Answer | FaultAnswer> {
+  expecting(
+    'the result of studyOf',
+    (value) => isRecord(value) && ('variants' in value || 'configurations' in value),
+  )(study, 'explore: the study');
   const {
     stop = NEVER_ABORTED,
     progress,
     folder = null,
   } = withLenientOptions('explore', options, OPTIONS, () => ({ ...options }));
+  let runs = 0;
+  if ('configurations' in study) {
+    const { runFaultStudy } = await import('./faults/runFaultStudy.ts');
+    yield await runFaultStudy(study, {
+      worker: distFile('worker.js'),
+      stop,
+      onRun: () => progress?.(++runs),
+    });
+    return;
+  }
   const executor = options.player ?? createLocalExecutor(distFile('worker.js'));
   const sampler = new AdaptiveSampler(study);
   const deadline = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
-  let runs = 0;
   try {
     for (let planned = sampler.next(); planned.length > 0; planned = sampler.next()) {
       const results = new Map<string, JobResult>();

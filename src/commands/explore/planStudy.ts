@@ -78,7 +78,7 @@ function withLatencyAfterSites(request: StudyRequest): StudyRequest {
   };
 }
 
-function withNumberedPasswords(request: StudyRequest): StudyRequest {
+export function withNumberedPasswords(request: StudyRequest): StudyRequest {
   const numbered = passwordNumbering();
   return {
     ...request,
@@ -88,7 +88,7 @@ function withNumberedPasswords(request: StudyRequest): StudyRequest {
 }
 
 /** Adds suggested settings to vary if the request has a single deployment and varies nothing. */
-function withSuggestions(request: StudyRequest): {
+export function withSuggestions(request: StudyRequest): {
   readonly request: StudyRequest;
   readonly because: readonly string[];
 } {
@@ -140,7 +140,7 @@ export function planStudy(original: StudyRequest, options: StudyRunOptions): Stu
     question: questionOf(request, variants),
     deployment: `${scenario.deployment.name}: ${nodeCountsText(scenario.deployment)}`,
     variants,
-    varied: variedSettingsOf(variants),
+    varied: variedSettingsOf(variants, bases.length > 1),
     isComparison: request.sources.length > 1,
     faults,
     requirements: requirementsOf(request.require, scenario),

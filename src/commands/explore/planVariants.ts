@@ -69,7 +69,7 @@ function baseOf(source: DeploymentSource, request: StudyRequest): VariantBase {
 }
 
 /** Names each deployment after the last path segment that is unique to it, e.g. `before` and `after`. */
-function deploymentNames(sources: readonly DeploymentSource[]): (string | null)[] {
+export function deploymentNames(sources: readonly DeploymentSource[]): (string | null)[] {
   if (sources.length === 1) return [null];
   const parts = sources.map(({ path }) => path.split('/').filter((part) => part !== '' && part !== '.'));
   const lastUniqueSegment = (segments: readonly string[]) =>

@@ -2,6 +2,7 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import { canonicalDirective, getDirectives } from '../../../models/redis/directives.ts';
+import { MODELLED } from '../../../models/redis/directiveTable.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { TIMING_NAMES, timingValuesOf } from '../../domain/deployment/kubernetesTiming.ts';
 import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
@@ -92,10 +93,23 @@ export function settingNamesOf(variants: readonly Variant[]): string[] {
   return [...new Set(variants.flatMap(({ settings }) => settings.map(({ name }) => standardName(name))))];
 }
 
-/** The settings whose values are not the same in all variants. */
-export function variedSettingsOf(variants: readonly Variant[]): string[] {
-  return settingNamesOf(variants).filter(
-    (name) => new Set(variants.map((variant) => cellOf(variant, name))).size > 1,
+/** These tell nodes apart, and say nothing about how a deployment is tuned. */
+const IDENTITY = /^(?:replicaof|bind|dir|masteruser|user)$|announce-|port$|(?:file|dir)name$/;
+
+/** The settings that the files of two deployments can state differently. */
+function fileSettingNames(): string[] {
+  const directives = MODELLED.map(({ name }) => name).filter((name) => !IDENTITY.test(name));
+  return [...TUNING_SETTINGS, 'sites', SERVER, DATA, 'load', ...directives];
+}
+
+/** The settings whose values are not the same in all variants, whether they are varied or the files differ. */
+export function variedSettingsOf(variants: readonly Variant[], hasSeveralSources: boolean): string[] {
+  const varied = settingNamesOf(variants);
+  const inFiles = hasSeveralSources ? fileSettingNames() : [];
+  const stateOf = (variant: Variant, name: string) =>
+    varied.includes(name) ? cellOf(variant, name) : String(valuesOf(variant.scenario, name).sort());
+  return [...new Set([...varied, ...inFiles])].filter(
+    (name) => new Set(variants.map((variant) => stateOf(variant, name))).size > 1,
   );
 }
 

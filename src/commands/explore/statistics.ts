@@ -106,6 +106,7 @@ export class StudyStatistics {
       figure,
       value: this.yearly(candidate, figure).value,
       currentValue: this.yearly(current, figure).value,
+      isAboveMargins: this.yearly(candidate, figure).low > (this.yearly(current, figure).high ?? Infinity),
       difference: (alpha) => this.difference(candidate, current, figure, alpha),
     }));
   }

@@ -118,7 +118,7 @@ export function assumptionTexts(
 function mixedSettingsText(variants: readonly Variant[]): string[] {
   const current = variants.find(({ isCurrent }) => isCurrent);
   if (current === undefined) return [];
-  const mixed = variedSettingsOf(variants).flatMap((name) => {
+  const mixed = variedSettingsOf(variants, false).flatMap((name) => {
     const values = valuesOf(current.scenario, name)
       .sort((a, b) => Number(a) - Number(b) || 0)
       .map((value) => valueText(name, value));

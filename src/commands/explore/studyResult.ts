@@ -103,7 +103,7 @@ export type ComparedFigure = Exclude<YearFigure, 'twoMasters'> | 'emptied';
 
 export interface FigureChange {
   readonly figure: ComparedFigure;
-  /** `unclear`: the estimate is over 3 % worse, but within sampling error. */
+  /** `unclear`: higher, but within the margins of the two figures, or by at most 3 %. */
   readonly verdict: 'better' | 'worse' | 'unclear';
   /** The variant minus the current configuration, per year, in ms or as a count. */
   readonly by: number;

@@ -3,7 +3,7 @@
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../util/text/format.ts';
 import { formatYearlyCount, formatYearlyDuration } from '../../util/text/formatEstimates.ts';
-import { changesText, downtimeText } from './changeTexts.ts';
+import { changesText, downtimeText, worseFiguresText } from './changeTexts.ts';
 import { standardName } from './dimensions.ts';
 import { quantileEstimate } from './evaluateRequirement.ts';
 import { sensitivityText } from './sensitivity.ts';
@@ -120,7 +120,7 @@ function decisionText(stats: StudyStatistics, best: SampledVariant, decision: De
   }
   if (others.length > 0 && others.every((each) => stats.comparison(each)?.standing === 'worse'))
     return [
-      `keep the current configuration: ${others.length === 1 ? 'the alternative is' : `${others.length === 2 ? 'both' : `all ${others.length}`} alternatives are`} worse over a year.`,
+      `keep the current configuration: ${others.length === 1 ? 'the alternative is' : `${others.length === 2 ? 'both' : `all ${others.length}`} alternatives are`} worse over a year, in ${worseFiguresText(others.flatMap((each) => stats.comparison(each)!.changes))}.`,
     ];
   const subject =
     others.length === 1 ? 'the alternative is not' : `none of the ${others.length} alternatives is`;

@@ -41,6 +41,7 @@ import {
   lostWriteTimesUs,
 } from './clientProbes.ts';
 import type { Experiment } from './experiment.ts';
+import { otherTimersUs, skipWait } from './longWaits.ts';
 import type { Outcome } from './outcome.ts';
 import { rdbOnlyServers, snapshotIntervalMs } from './rdbSnapshots.ts';
 import { isReplicaReadable } from './replicaReads.ts';
@@ -75,6 +76,8 @@ export const MANUAL_RECOVERY_MS = 30 * 60_000;
 export interface MeasureOptions {
   /** Simulate a long fault in full instead of extrapolating. The results barely differ. */
   readonly simulatesInFull?: boolean;
+  /** Extrapolate only after down-after-milliseconds has passed, however long that is. */
+  readonly simulatesWaits?: boolean;
 }
 
 export class FaultMeasurement {
@@ -84,6 +87,8 @@ export class FaultMeasurement {
   readonly #options: MeasureOptions;
   readonly #settledAfterUs: number;
   readonly #retriedAfterUs: number;
+  readonly #downAfterUs: number;
+  readonly #otherTimersUs: number;
   readonly #skipped = new SkippedTime();
   /** The intervals without a readable replica, in ms. */
   readonly #readOutages: Gap[] = [];
@@ -103,6 +108,11 @@ export class FaultMeasurement {
       ),
     );
     const downAfterMs = maxMasterSetting(deployment, 'downAfterMs');
+    this.#downAfterUs = 1000 * downAfterMs;
+    this.#otherTimersUs =
+      options.simulatesInFull || options.simulatesWaits
+        ? Infinity
+        : otherTimersUs(this.#simulation.cluster.scenario);
     this.#settledAfterUs = 1000 * (Math.max(1000 * lagSec, downAfterMs) + SETTLING_MS);
     this.#retriedAfterUs = this.#settledAfterUs + 2000 * maxMasterSetting(deployment, 'failoverTimeoutMs');
   }
@@ -119,7 +129,12 @@ export class FaultMeasurement {
   }
 
   get timeline(): Pick<Scenario, 'timeline' | 'durationUs'> {
-    return { timeline: this.#simulation.timeline.entries, durationUs: this.#simulation.nowUs };
+    const { timeline, nowUs } = this.#simulation;
+    const withWaits = (us: number) => us + this.#skipped.waitedUs(0, us);
+    return {
+      timeline: timeline.entries.map((entry) => ({ ...entry, atUs: withWaits(entry.atUs) })),
+      durationUs: withWaits(nowUs),
+    };
   }
 
   /**
@@ -143,7 +158,7 @@ export class FaultMeasurement {
   }
 
   /** Runs at least one step, and notes the steps after which no replica is readable. */
-  #runUntil(isDone: () => boolean, untilUs = Number.POSITIVE_INFINITY): void {
+  #runUntil(isDone: () => boolean, untilUs = () => Number.POSITIVE_INFINITY): void {
     const simulation = this.#simulation;
     let fromUs = simulation.nowUs;
     const stopWhen = (): boolean => {
@@ -153,13 +168,34 @@ export class FaultMeasurement {
       fromUs = toUs;
       return isDone();
     };
-    this.#experiment.runUntil({ untilUs, stepUs: STEP_US, stopWhen });
+    while (simulation.nowUs < Math.min(untilUs(), simulation.endUs)) {
+      simulation.runTo(Math.min(untilUs(), simulation.endUs, simulation.nowUs + STEP_US));
+      if (stopWhen()) return;
+    }
+  }
+
+  /** Skips what is left of down-after-milliseconds since `changedAtUs`, if nothing else goes on. Returns the skipped time. */
+  #skipWait(changedAtUs: number, endUs: number): number {
+    const { nowUs, cluster } = this.#simulation;
+    if (nowUs - changedAtUs < this.#otherTimersUs) return 0;
+    // A library may be waiting for the kernel to drop its connection.
+    const mayChange = this.#isWriting()
+      ? this.#hasGapWithin(WINDOW_US)
+      : cluster.scenario.clients[0]!.library !== undefined && this.#blockedForUs() > 0;
+    const leftUs = Math.min(endUs - nowUs, this.#downAfterUs - this.#elapsedUs(changedAtUs));
+    const byUs = mayChange ? 0 : skipWait(this.#simulation, this.#otherTimersUs, leftUs);
+    if (byUs > 0) this.#skipped.add({ fromUs: nowUs - WINDOW_US, toUs: nowUs, byUs, isWait: true });
+    return byUs;
+  }
+
+  #elapsedUs(sinceUs: number): number {
+    return this.#simulation.nowUs - sinceUs + this.#skipped.waitedUs(sinceUs);
   }
 
   #inject({ begin, end, forMs, isFinal, timeline }: FaultInjection): void {
     const simulation = this.#simulation;
     const startUs = simulation.nowUs;
-    const endUs = startUs + 1000 * forMs;
+    let endUs = startUs + 1000 * forMs;
     for (const { atUs, verb } of timeline ?? []) simulation.add({ atUs: startUs + 1 + atUs, verb });
     this.#experiment.inject(begin);
     this.#requireRunningClient();
@@ -167,20 +203,24 @@ export class FaultMeasurement {
     const maySkip = !this.#options.simulatesInFull && timeline === undefined;
     this.#firstFaultUs ??= startUs;
     let changedAtUs = startUs + 1000 * podReactionMs({ begin }, simulation.cluster.scenario.deployment);
-    this.#runUntil(() => {
-      if (isFinal && this.#isReplaced()) return true;
-      if (!maySkip || simulation.nowUs + STEP_US >= endUs) return false;
-      // A failed keepalive probe can unblock the client, so the steady state begins only after it.
-      if (this.#isBlocked() && awaitsKeepAliveFailure(simulation.cluster, APP_CLIENT_NAME))
-        changedAtUs = Math.max(changedAtUs, simulation.nowUs);
-      if (!this.#isSettled(simulation.nowUs - changedAtUs, windowUs)) return false;
-      const skippedUs = Math.min(
-        endUs - simulation.nowUs,
-        this.#isBlocked() && this.#hasWritableReplacement() ? this.#blockedForUs() : DAY_US * 365,
-      );
-      this.#skipped.add({ fromUs: simulation.nowUs - windowUs, toUs: simulation.nowUs, byUs: skippedUs });
-      return true;
-    }, endUs);
+    this.#runUntil(
+      () => {
+        if (isFinal && this.#isReplaced()) return true;
+        if (!maySkip || simulation.nowUs + STEP_US >= endUs) return false;
+        // A failed keepalive probe can unblock the client, so the steady state begins only after it.
+        if (this.#isBlocked() && awaitsKeepAliveFailure(simulation.cluster, APP_CLIENT_NAME))
+          changedAtUs = Math.max(changedAtUs, simulation.nowUs);
+        if (windowUs === WINDOW_US) endUs -= this.#skipWait(changedAtUs, endUs);
+        if (!this.#isSettled(this.#elapsedUs(changedAtUs), windowUs)) return false;
+        const skippedUs = Math.min(
+          endUs - simulation.nowUs,
+          this.#isBlocked() && this.#hasWritableReplacement() ? this.#blockedForUs() : DAY_US * 365,
+        );
+        this.#skipped.add({ fromUs: simulation.nowUs - windowUs, toUs: simulation.nowUs, byUs: skippedUs });
+        return true;
+      },
+      () => endUs,
+    );
     this.#experiment.inject(end);
   }
 
@@ -298,11 +338,14 @@ export class FaultMeasurement {
       1000 *
         (recoveryMs(simulation.cluster.scenario, 'resyncRequest') +
           podRepairMs(fault, simulation.cluster.scenario.deployment));
-    const latestUs = simulation.nowUs + MAX_RESYNC_US;
+    const startUs = simulation.nowUs;
+    const latestUs = startUs + MAX_RESYNC_US;
     let untilUs = simulation.nowUs + idleUs;
     this.#runUntil(() => {
       if (isLoadingOrSyncing(simulation.cluster)) untilUs = Math.min(latestUs, simulation.nowUs + idleUs);
-      return this.#isRecovered() || simulation.nowUs >= untilUs;
+      if (this.#isRecovered()) return true;
+      untilUs -= this.#skipWait(startUs, untilUs);
+      return simulation.nowUs >= untilUs;
     });
     return this.#isRecovered();
   }
@@ -344,7 +387,8 @@ export class FaultMeasurement {
       ...figures,
       needless: countFalseFailovers(run),
       twoMasters: splitBrainMs(run),
-      failover: first === undefined ? null : failoverTimeMs(first, run),
+      failover:
+        first === undefined ? null : this.#skipped.withWaitsMs(failoverTimeMs(first, run), first.promotedAt!),
     };
   }
 

@@ -84,7 +84,7 @@ function cornerStepsOf({ kind }: SingleFault, hitsMaster: boolean, isAfterFailov
 }
 
 /** As many as a fault has rounds, so that each round meets other phases of the timers. */
-const START_UPS = 12;
+export const START_UPS = 12;
 const START_UPS_IN_CORNER = 2;
 
 /** Runs after a failover share its seed, so a delay of varying length shifts the fault against periodic timers. */

@@ -12,6 +12,8 @@ interface SampleWindow {
   readonly fromUs: number;
   readonly toUs: number;
   readonly byUs: number;
+  /** Set if the Sentinels count the skipped time, so that a replay must include it. */
+  readonly isWait?: true;
 }
 
 export class SkippedTime {
@@ -19,6 +21,19 @@ export class SkippedTime {
 
   add(window: SampleWindow): void {
     this.#windows.push(window);
+  }
+
+  /** The waits that were skipped between two instants of the run. */
+  waitedUs(fromUs: number, untilUs = Number.POSITIVE_INFINITY): number {
+    return this.#windows.reduce(
+      (sum, { toUs, byUs, isWait }) => (isWait && toUs >= fromUs && toUs < untilUs ? sum + byUs : sum),
+      0,
+    );
+  }
+
+  /** Adds the skipped waits to a simulated duration that ends at `endMs`. */
+  withWaitsMs(durationMs: number, endMs: number): number {
+    return durationMs + this.waitedUs(1000 * (endMs - durationMs), 1000 * endMs) / 1000;
   }
 
   get skips(): Skip[] {

@@ -8,6 +8,7 @@ import { type Row, renderTable } from '../../../util/html/table.ts';
 import { formatYearlyCount } from '../../../util/text/formatEstimates.ts';
 import type { Answer, FaultShare, StudyFault } from '../studyResult.ts';
 import { estimateText } from './figureTexts.ts';
+import { excludedFaultsText } from './textDetails.ts';
 import { featuredVariantOf } from './variantRows.ts';
 
 export const ASSUMPTIONS_ANCHOR = 'assumptions';
@@ -70,7 +71,6 @@ export function assumptionsSection(answer: Answer): Markup {
   const featured = featuredVariantOf(answer);
   const faultRows = faultRowsOf(answer);
   const compared = faultRows.filter(({ fault }) => !fault.isApart);
-  const excluded = faultRows.filter(({ fault }) => fault.isApart);
   return renderSection(
     {
       title: 'Assumptions',
@@ -78,9 +78,7 @@ export function assumptionsSection(answer: Answer): Markup {
       about: `The faults of one year, ordered by the write downtime that they cause in the variant “${featured.title}”. Use --faults to set your own rates.`,
     },
     faultTable('The faults of a year', compared),
-    excluded.length === 0
-      ? null
-      : html`<p style="margin-top:24px">These faults usually affect all variants alike, so the figures above exclude them:</p>${faultTable('Excluded faults', excluded)}`,
+    excludedFaultsText(answer).map((text) => html`<p style="margin-top:24px">${prose(text)}</p>`),
     html`<ul class="columns" style="margin-top:28px">${answer.assumptions.map((text) => html`<li>${prose(text)}</li>`)}</ul>`,
   );
 }

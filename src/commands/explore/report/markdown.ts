@@ -8,7 +8,7 @@ import { estimateText, observedText, orderedFigures, VERDICT_MARKS } from './fig
 import { singleFaultColumns, singleFaultLegend } from './singleFaultColumns.ts';
 import { assumptionsLine, GOAL_LEAD, goalOption } from './studyFooter.ts';
 import { excludedFaultsText } from './textDetails.ts';
-import { identityColumns, inTableOrder, statusOf } from './variantRows.ts';
+import { identityColumns, inTableOrder, statusOf, worseVariantTexts } from './variantRows.ts';
 
 const tableRow = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
 
@@ -67,6 +67,7 @@ export function studyMarkdown(answer: Answer): string {
     `${pluralize(runs, 'run')}. Margins (±) are 95 % confidence intervals.${differences}`,
     ...(goal === null ? [] : [`${GOAL_LEAD} ${markdownCode(goalOption(goal))}`]),
     [
+      ...worseVariantTexts(answer),
       ...singleFaultLegend(answer),
       ...(turns === null ? [] : [turns]),
       ...caveats,

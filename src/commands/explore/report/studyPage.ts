@@ -12,6 +12,7 @@ import { outageSection } from './outageChart.ts';
 import { assumptionsLine, decidesText, GOAL_LEAD, goalOption } from './studyFooter.ts';
 import { downtimeByFault } from './textDetails.ts';
 import { tradeOffSection } from './tradeOffChart.ts';
+import { worseVariantTexts } from './variantRows.ts';
 import { worstRunsSection } from './worstRunsSection.ts';
 
 const END_TEXTS: Readonly<Record<Answer['end'], string>> = {
@@ -34,6 +35,7 @@ function caveatMarkup(answer: Answer): Markup {
     .slice(0, MAX_LISTED_FAULTS)
     .map(({ fault }) => `${formatYearlyCount(fault.inAll)} × ${fault.label}`);
   const notes = [
+    ...worseVariantTexts(answer),
     ...(listed.length === 0 ? [] : [`The assumed year includes ${formatList(listed)}.`]),
     ...(turns === null ? [] : [turns]),
     ...(decides === null ? [] : [decidesText(decides)]),

@@ -20,6 +20,7 @@ import {
   essentialCount,
   featuredVariantOf,
   inTableOrder,
+  worseVariantTexts,
 } from './variantRows.ts';
 
 const MAX_ROWS = 10;
@@ -114,7 +115,10 @@ function reportLines(
       ...studyTableLines(answer, rows, paint, isVerbose),
       ...paragraphs([...singleFaultLegend(answer), tableNotes.join(' · ')]).map((line) => paint.dim(line)),
     ]),
-    ...spaced([...paragraphs(notes), ...(goal === null ? [] : [`${GOAL_LEAD} ${goalOption(goal)}`])]),
+    ...spaced([
+      ...paragraphs([...worseVariantTexts(answer, rows), ...notes]),
+      ...(goal === null ? [] : [`${GOAL_LEAD} ${goalOption(goal)}`]),
+    ]),
     ...(isVerbose ? detailLines(answer, paint) : []),
     ...footerLines({
       assumptions: answer.setup,

@@ -24,27 +24,17 @@ function faultLines(answer: Answer, isApart: boolean): string[] {
     .filter(({ fault }) => fault.isApart === isApart)
     .flatMap(({ fault: { label, inAll, about }, ms }) =>
       item(
-        `${formatYearlyDuration(ms)} from ${formatYearlyCount(inAll)} × ${label}${about === label ? '' : `: ${about}`}`,
+        `${isApart ? '' : `${formatYearlyDuration(ms)} from `}${formatYearlyCount(inAll)} × ${label}${about === label ? '' : `: ${about}`}`,
       ),
     );
 }
 
-/** The variants count as equally affected if their downtimes differ by at most this factor. */
-const EQUAL_FACTOR = 1.25;
-
-/** States the downtime from faults that are left out of the yearly figures, unless it is under a second. */
-export function excludedFaultsText({ variants, faults }: Answer): string[] {
-  const totalsMs = variants.map(({ shares }) =>
-    shares.reduce((sum, { year }, index) => sum + (faults[index]!.isApart ? year.withoutWrites.value : 0), 0),
-  );
-  const [lowMs, highMs] = [Math.min(...totalsMs), Math.max(...totalsMs)];
-  if (highMs < 1000) return [];
-  const [low, high] = [lowMs, highMs].map(formatYearlyDuration);
-  const isEqual = highMs <= EQUAL_FACTOR * lowMs;
-  const labels = formatList(faults.filter(({ isApart }) => isApart).map(({ label }) => label));
-  return [
-    `Not included: ${isEqual ? `about ${high}` : `${low} to ${high}`} of write downtime per year in each variant, from ${labels} faults.`,
-  ];
+/** Names the faults that the totals leave out. Their cost is mostly their assumed length, so it is not stated. */
+export function excludedFaultsText({ faults }: Answer): string[] {
+  const labels = faults.filter(({ isApart, inAll }) => isApart && inAll > 0).map(({ label }) => label);
+  return labels.length === 0
+    ? []
+    : [`Not included: ${formatList(labels)} faults, which usually affect all variants alike.`];
 }
 
 /** For each worst run: a description, and the replay command, unwrapped so that it can be copied. */

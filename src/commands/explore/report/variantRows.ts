@@ -1,4 +1,6 @@
 /** What identifies a variant in the tables of a study, and which variants matter most. */
+
+import { changesText, lossesOf } from '../changeTexts.ts';
 import { NEGLIGIBLE_FRACTION } from '../compareWithCurrent.ts';
 import type { Answer, ComparedFigure, VariantAnswer } from '../studyResult.ts';
 
@@ -57,6 +59,15 @@ export function statusOf(answer: Answer, variant: VariantAnswer): string {
   const standing = variant.versusCurrent?.standing ?? '';
   // The standing compares yearly figures. In a single fault the variant may well do better.
   return bestTradeOffs(answer).get(variant) ?? (standing === 'worse' ? 'worse per year' : standing);
+}
+
+/** Says in what each variant is worse, if its status calls it so and the summary does not. */
+export function worseVariantTexts(answer: Answer, shown = answer.variants): string[] {
+  return shown.flatMap(({ title, versusCurrent }) => {
+    if (versusCurrent?.standing !== 'worse' || answer.requirements.length > 0) return [];
+    const isInSummary = answer.sentences.some((text) => text.includes(changesText(versusCurrent.changes)));
+    return isInSummary ? [] : `“${title}” is worse: ${changesText(lossesOf(versusCurrent.changes))}.`;
+  });
 }
 
 const STANDINGS = ['better', 'trade-off', 'similar', 'worse'];

@@ -1,0 +1,68 @@
+/** `sentinelsim explore` with `--fault` or a range. */
+import type { CommandHost } from '../../../cli/command.ts';
+import { EXIT_INTERRUPTED, exitStatusOf } from '../../../cli/exitStatus.ts';
+import { announceLongWork } from '../../../cli/longWork.ts';
+import { printConfigWarnings, printCsv, printText, startProgress } from '../../../cli/printing.ts';
+import { linesLeftAfter } from '../../../cli/reportLength.ts';
+import { typicalScenarioOf } from '../../../cli/testSetup.ts';
+import { UsageError } from '../../../cli/usageError.ts';
+import { writeReportPage } from '../../../cli/writeReportPage.ts';
+import { SERVER_DIRECTIVE_COVERAGE } from '../../../domain/deployment/directiveCoverage.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
+import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import type { ExploreRequest } from '../arguments.ts';
+import { type FaultStudy, withValue } from './faultStudy.ts';
+import { faultStudyPage } from './report/page.ts';
+import { faultStudyCsv, faultStudyMarkdown, faultStudyText } from './report/text.ts';
+import { runFaultStudy, typicalRunOf } from './runFaultStudy.ts';
+import { hasTimeline, seedCountOf } from './trial.ts';
+
+/** Rough sizes of a search, for the progress bar and the note on long work. */
+const TYPICAL = { values: 16, confirmations: 3, runsOfTest: 250 };
+
+function checkFlags(request: ExploreRequest, { range }: FaultStudy): void {
+  const yearly = (['faults', 'on', 'shard', 'from'] as const).find((key) => request[key] !== undefined);
+  if (yearly !== undefined)
+    throw new UsageError(
+      `error: --${yearly} is for a simulated year, which --fault or a range replaces\nFix: Leave out --${yearly}, or give --vary a list of values and leave out --fault.`,
+    );
+  reportIgnoredFlags(
+    [request.lab ? '--lab' : [], request.labSite ? '--lab-site' : []].flat(),
+    'with --fault or a range',
+    'sentinelsim lab takes --change and --fault',
+  );
+  if (range !== null && SERVER_DIRECTIVE_COVERAGE.get(range.name)?.class === 'irrelevant')
+    reportIgnoredFlags([`--vary ${range.name}`], 'in the simulation');
+}
+
+export async function faultStudyCommand(
+  study: FaultStudy,
+  request: ExploreRequest,
+  { worker, output, interrupted }: CommandHost,
+): Promise<number> {
+  checkFlags(request, study);
+  const { configurations, range, timeMs } = study;
+  const { workers, verbose } = request;
+  const first = configurations[0]!;
+  const typical = typicalRunOf(study, first);
+  const notes = request.quiet ? [] : loadNotesOf(typical.scenario.deployment);
+  const warnings = printConfigWarnings(output, notes, first.source.path, verbose, first.source.reading);
+  const [few, many] = [seedCountOf(study, typical, false), seedCountOf(study, typical, true)];
+  const seeds = range === null ? many : TYPICAL.values * few + TYPICAL.confirmations * many;
+  const runs = configurations.length * seeds * (hasTimeline(typical) ? 1 : TYPICAL.runsOfTest);
+  const largest = range === null ? typical : typicalRunOf(study, withValue(first, range, range.max));
+  if (timeMs === null)
+    announceLongWork(output, [typical, largest].map(typicalScenarioOf), runs, workers, 'up to ');
+  const progress = startProgress(output, runs, timeMs, 'up to ');
+  let done = 0;
+  const host = { worker, workers, stop: interrupted, onRun: () => progress.update(++done) };
+  const answer = await runFaultStudy(study, host).finally(progress.clear);
+  if (request.html !== undefined) writeReportPage(request.html, faultStudyPage(answer), request);
+  if (request.json) printText(output, JSON.stringify(answer));
+  else if (request.csv) printCsv(output, faultStudyCsv(answer));
+  else if (request.md) printText(output, faultStudyMarkdown(answer));
+  else
+    printText(output, faultStudyText(answer, createPaint(output.colour), linesLeftAfter(warnings, verbose)));
+  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(answer.verdict, {});
+}

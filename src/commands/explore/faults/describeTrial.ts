@@ -1,0 +1,123 @@
+/** Turns the runs of one configuration into its entry of the result. */
+import type { SearchFinding } from '../../../analysis/search/search.ts';
+import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
+import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
+import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import type { Expectation } from '../../../domain/scenario/scenario.ts';
+import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { settingOf } from '../dimensions.ts';
+import type { FaultVariant, JudgedThreshold, WorstFigure } from './faultAnswer.ts';
+import type { FaultStudy } from './faultStudy.ts';
+import type { Trial } from './trial.ts';
+
+/** A figure with a noun is a count, any other a time. */
+interface Metric {
+  readonly label: string;
+  readonly noun?: string;
+}
+
+const METRICS: Partial<Record<Expectation['kind'], Metric>> = {
+  downtime: { label: 'Write downtime' },
+  failover: { label: 'Failover time' },
+  inSync: { label: 'Time until in sync' },
+  lostWrites: { label: 'Lost writes', noun: 'lost write' },
+  failovers: { label: 'Failovers', noun: 'failover' },
+  fullResyncs: { label: 'Full resyncs', noun: 'full resync' },
+};
+
+const metricOf = ({ check }: SearchFinding): Metric =>
+  METRICS[check.requirement!.expectation.kind] ?? { label: check.name };
+
+/** `absent` is the value if no run measured one. */
+function figureOf(
+  { results, isCutShort }: Trial,
+  name: string,
+  { label, noun }: Metric,
+  absent: number | null,
+): WorstFigure {
+  const [worst] = results
+    .flatMap(({ summary }) => summary.findings.filter(({ check }) => check.name === name))
+    .flatMap((finding) => finding.atPercentile ?? finding.worst ?? [])
+    .sort((a, b) => b.value - a.value);
+  const value = worst === undefined ? absent : Number.isFinite(worst.value) ? worst.value : null;
+  return { label, unit: noun ? 'count' : 'ms', value, isLowerBound: isCutShort || worst?.isOpen === true };
+}
+
+function thresholdOf(trial: Trial, finding: SearchFinding): JudgedThreshold {
+  const { check, verdict } = finding;
+  const isMet = verdict === 'held' && !trial.unmetFindings.includes(finding) && !trial.isCutShort;
+  return {
+    text: check.name,
+    limit: limitOf(check.requirement!.expectation),
+    verdict: verdict === 'falsified' ? 'missed' : isMet ? 'met' : 'open',
+    ...figureOf(trial, check.name, metricOf(finding), null),
+  };
+}
+
+function failureOf({ results, unmetFindings: [finding] }: Trial): string | null {
+  if (finding === undefined) return null;
+  const { plan, summary } = results.at(-1)!;
+  const { check, counterexample, tally, atPercentile } = finding;
+  if (counterexample === null)
+    return summary.unfinishedPart === null
+      ? `"${check.name}" cannot be measured in ${summary.runs - tally.witnesses} of ${pluralize(summary.runs, 'run')}`
+      : `the run ends ${summary.unfinishedPart}`;
+  if (check.requirement === null || atPercentile !== null) return failureText(finding, plan);
+  const { noun } = metricOf(finding);
+  const splitVotes = plan.space.kind === 'single' ? 0 : summary.reached['split-vote'];
+  const note =
+    splitVotes === 0 ? '' : ` (a split vote in ${splitVotes} of ${pluralize(summary.runs, 'run')})`;
+  const observed = counterexample.violation!.replace(/^observed /, '');
+  const when =
+    plan.space.kind === 'single'
+      ? ` when ${counterexampleSummary(counterexample, plan)}`
+      : ` with seed ${counterexample.seed}`;
+  return `"${check.name}" is not met${when}: ${noun ? observed.replace(/^\d+/, (count) => pluralize(Number(count), noun)) : observed}${note}`;
+}
+
+export function describeTrial(trial: Trial, { fault, require }: FaultStudy): FaultVariant {
+  const {
+    configuration,
+    results,
+    seeds,
+    unmetFindings: [unmet],
+  } = trial;
+  const { name, source, isCurrent } = configuration;
+  const { plan, summary } = results.at(-1)!;
+  const settings = configuration.settings.map((each) => ({
+    ...each,
+    value: each.placeholder ?? maskPasswordsIn(each.value),
+  }));
+  const target = {
+    ...source.reading,
+    target: source.path,
+    fault,
+    change: [...(source.reading.change ?? []), ...settings],
+  };
+  const isTest = plan.space.kind === 'single';
+  const seed = isTest ? plan.seed : (unmet?.counterexample?.seed ?? plan.seed);
+  return {
+    name,
+    configuration: name,
+    settings: settings.map(settingOf),
+    value: null,
+    isCurrent,
+    verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',
+    failure: failureOf(trial),
+    command: suggestedCommand(isTest ? 'test' : 'run', target, [
+      ...(isTest ? require.flatMap((text) => ['--require', text]) : []),
+      ...(seed === 1 ? [] : ['--seed', String(seed)]),
+    ]),
+    seeds,
+    runs: results.reduce((sum, each) => sum + each.summary.runs, 0),
+    runsWithFailover: results.reduce((sum, each) => sum + each.summary.reached.failover, 0),
+    figures: [
+      figureOf(trial, 'takes-over', METRICS.downtime!, 0),
+      figureOf(trial, 'lost-writes', METRICS.lostWrites!, null),
+    ],
+    requirements: summary.findings.flatMap((each) =>
+      each.check.requirement === null ? [] : thresholdOf(trial, each),
+    ),
+  };
+}

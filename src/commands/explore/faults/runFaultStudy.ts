@@ -1,0 +1,164 @@
+/** Runs a study with named faults or a range. */
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { checkStatusOf, decideVerdict, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
+import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { VERSION } from '../../../util/version.ts';
+import { valuesOf } from '../settingValues.ts';
+import { describeTrial } from './describeTrial.ts';
+import type { FaultAnswer, FaultVariant } from './faultAnswer.ts';
+import { type Configuration, type FaultStudy, prepareConfiguration, withValue } from './faultStudy.ts';
+import { gridOf, intervalsOf, nextProbe, type Probe } from './findLimits.ts';
+import { type Point, questionOf, rangeSentences, variantSentences } from './sentences.ts';
+import { hasTimeline, runTrial, type Trial, type TrialHost } from './trial.ts';
+import { type ValueRange, valueTextOf } from './valueRange.ts';
+
+const BEHAVIOURS = ['failover', 'full-resync', 'two-masters'] as const;
+
+interface Judged {
+  readonly trial: Trial;
+  readonly variant: FaultVariant;
+}
+
+/** Null once the study has been stopped. */
+type Judge = (configuration: Configuration, isConfirming: boolean) => Promise<Judged | null>;
+
+/** The configuration with its own value of the range's setting, if it can run the faults that way. */
+export function typicalRunOf({ range, fault }: FaultStudy, configuration: Configuration): PreparedRun {
+  return (
+    unlessInputError(() => prepareConfiguration(configuration, fault)) ??
+    prepareConfiguration(withValue(configuration, range!, range!.max), fault)
+  );
+}
+
+/** Empty if the nodes differ, or their value is outside the range. */
+function currentValuesOf(configuration: Configuration, { name, parse, min, max }: ValueRange): number[] {
+  const texts = unlessInputError(() => valuesOf(prepareConfiguration(configuration, []).scenario, name));
+  const value = texts?.length === 1 ? parse(texts[0]!) : null;
+  return value !== null && value >= min && value <= max ? [value] : [];
+}
+
+async function searchRange(
+  configuration: Configuration,
+  range: ValueRange,
+  judge: Judge,
+): Promise<(Point & Judged)[]> {
+  const current = currentValuesOf(configuration, range);
+  const grid = [...new Set([...gridOf(range), ...current])].map(
+    (value): Probe => ({ value, isConfirming: false }),
+  );
+  let points: (Point & Judged)[] = [];
+  for (;;) {
+    const probe = grid.shift() ?? nextProbe(range, points);
+    const judged = probe && (await judge(withValue(configuration, range, probe.value), probe.isConfirming));
+    if (probe === null || judged === null) return points;
+    const { value } = probe;
+    const point = {
+      ...probe,
+      trial: judged.trial,
+      behaviour: String(BEHAVIOURS.filter((name) => judged.trial.results[0]!.summary.reached[name] > 0)),
+      unmet: judged.trial.unmetFindings.map(({ check, verdict }) => `${check.name} ${verdict}`),
+      variant: {
+        ...judged.variant,
+        value,
+        name: valueTextOf(range, value),
+        isCurrent: current.includes(value),
+      },
+    };
+    points = [...points.filter((each) => each.value !== value), point].sort((a, b) => a.value - b.value);
+  }
+}
+
+/** A failure that only some of them have names the first of those. */
+async function knownFailuresIn(accepted: readonly Judged[], stop: AbortSignal): Promise<KnownFailure[]> {
+  const found: (KnownFailure & { name: string })[] = [];
+  for (const { trial, variant } of accepted)
+    if (!stop.aborted)
+      found.push(...(await trial.knownFailures()).map((each) => ({ ...each, name: variant.name })));
+  return [...groupBy(found, ({ code }) => code).values()].map((alike) => {
+    const { name, ...failure } = alike[0]!;
+    return alike.length >= accepted.length ? failure : { ...failure, text: `With ${name}: ${failure.text}` };
+  });
+}
+
+/** Leaves out the hosts and the workload if they are varied. */
+function commonAssumptions(runs: readonly PreparedRun[]): Assumptions {
+  const all = runs.map(({ scenario }) => assumptionsOf(scenario));
+  const distinct = <Item>(items: readonly Item[]) => firstOfEach(items, (item) => JSON.stringify(item));
+  const common = Object.entries(all[0]!).filter(
+    ([key]) => distinct(all.map((each) => each[key as keyof Assumptions])).length === 1,
+  );
+  return {
+    hosts: null,
+    ...Object.fromEntries(common),
+    servers: distinct(all.flatMap(({ servers }) => servers)),
+    clients: distinct(all.flatMap(({ clients }) => clients)),
+  };
+}
+
+/** @throws InputError if a threshold is invalid. */
+export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise<FaultAnswer> {
+  const { configurations, range, timeMs } = study;
+  const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
+  let [runs, isOutOfTime] = [0, false];
+  const judge: Judge = async (configuration, isConfirming) => {
+    isOutOfTime = runs > 0 && performance.now() >= deadline;
+    if (isOutOfTime || host.stop.aborted) return null;
+    const trial = await runTrial(study, configuration, isConfirming, host);
+    if (host.stop.aborted) return null;
+    const variant = describeTrial(trial, study);
+    runs += variant.runs;
+    return { trial, variant };
+  };
+  const searches: (Point & Judged)[][] = [];
+  const listed: Judged[] = [];
+  for (const configuration of configurations) {
+    if (range !== null) searches.push(await searchRange(configuration, range, judge));
+    else listed.push(...[(await judge(configuration, true)) ?? []].flat());
+  }
+  const judged = [...searches.flat(), ...listed];
+  const variants = judged.map(({ variant }) => variant);
+  const intervals = searches.flatMap(intervalsOf);
+  const accepted = [
+    ...new Set(intervals.flatMap(({ first, last }) => [first, last])),
+    ...listed.filter(({ variant }) => variant.verdict === 'PASS'),
+  ];
+  const knownFailures = await knownFailuresIn(isOutOfTime ? [] : accepted, host.stop);
+  const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
+  const isDecided =
+    end === 'firm' && (accepted.length > 0 || variants.every(({ verdict }) => verdict === 'FAIL'));
+  const typical = typicalRunOf(study, configurations[0]!);
+  const conclude = () =>
+    range === null
+      ? variantSentences(study, variants)
+      : rangeSentences(study, range, searches, !hasTimeline(typical));
+  const unfinished = `The study ${isOutOfTime ? 'reached its time limit' : 'was interrupted'} after ${pluralize(runs, 'run')}, before it had an answer.`;
+  return {
+    schema: 'sentinelsim/fault-study/1',
+    source: `sentinelsim ${VERSION}`,
+    question: questionOf(study),
+    deployment: typical.scenario.deployment.name,
+    sentences: end === 'firm' ? conclude() : [unfinished],
+    verdict: decideVerdict(
+      [{ status: checkStatusOf(isDecided ? accepted.length > 0 : null) }],
+      knownFailures,
+    ),
+    knownFailures,
+    ranges: (end === 'firm' ? intervals : []).map(({ first, last }) => ({
+      name: range!.name,
+      min: first.value,
+      max: last.value,
+      ...(configurations.length > 1 && { configuration: first.variant.configuration }),
+    })),
+    searched: range && { name: range.name, min: range.min, max: range.max, unit: range.unit },
+    variants,
+    faults: study.fault,
+    end,
+    setup: commonAssumptions(judged.length === 0 ? [typical] : judged.map(({ trial }) => trial.prepared)),
+    runs,
+    seed: study.seed,
+    command: study.command,
+  };
+}

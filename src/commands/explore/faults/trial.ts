@@ -1,0 +1,131 @@
+/** Judges one configuration with the search of `test`. */
+import type { TestResult } from '../../../analysis/repair/trials.ts';
+import { type SearchFinding, search } from '../../../analysis/search/search.ts';
+import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { failureText } from '../../../cli/faultSummary.ts';
+import { qualifyResult, testSetupOf } from '../../../cli/testSetup.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
+import { interruptibly } from '../../../util/interruptibly.ts';
+import { type Configuration, type FaultStudy, prepareConfiguration } from './faultStudy.ts';
+
+export interface TrialHost {
+  readonly worker: URL;
+  readonly workers?: number | undefined;
+  readonly stop: AbortSignal;
+  readonly onRun: () => void;
+}
+
+export interface Trial {
+  readonly configuration: Configuration;
+  readonly prepared: PreparedRun;
+  /** Under named faults, one search over all seeds. Otherwise one `test` for each seed, up to the first that fails. */
+  readonly results: readonly TestResult[];
+  readonly seeds: number;
+  /** The deciding checks that fail, or else the thresholds that lack evidence. */
+  readonly unmetFindings: readonly SearchFinding[];
+  readonly isCutShort: boolean;
+  /** What qualifies a pass. Takes further runs. */
+  knownFailures(): Promise<KnownFailure[]>;
+}
+
+/** For the search, and to confirm a limit. */
+const SEEDS = { ofTimeline: [4, 40], ofTest: [1, 3], ofPercentile: [100, 100] } as const;
+
+export const hasTimeline = ({ isDeployment, scenario }: PreparedRun): boolean =>
+  !isDeployment && scenario.timeline.length > 0;
+
+export function seedCountOf(
+  { runs, require }: FaultStudy,
+  prepared: PreparedRun,
+  isConfirming: boolean,
+): number {
+  // A few runs say nothing about a percentile, not even that it fails.
+  const hasPercentile = hasTimeline(prepared) && require.some((text) => /^\s*p\d/.test(text));
+  const [few, many] = SEEDS[hasPercentile ? 'ofPercentile' : hasTimeline(prepared) ? 'ofTimeline' : 'ofTest'];
+  return isConfirming || hasPercentile ? (runs ?? many) : Math.min(few, runs ?? few);
+}
+
+/** "no failover" becomes a count, which has a figure and lets a run end early. */
+function asMeasured({ space, requirements, ...plan }: SearchPlan): SearchPlan {
+  return {
+    ...plan,
+    space: space.kind === 'around' ? { ...space, stopsEarly: true } : space,
+    requirements: requirements.map((each) => {
+      const { expectation } = each;
+      return expectation.kind === 'failover' && !expectation.happens
+        ? { ...each, expectation: { ...expectation, kind: 'failovers', atLeast: null, atMost: 0 } }
+        : each;
+    }),
+  };
+}
+
+/** A named fault may be meant to stop writes, so only the thresholds decide, if there are any. */
+const decides = ({ space, requirements }: SearchPlan, check: Check): boolean =>
+  space.kind === 'single' || requirements.length === 0 || check.requirement !== null;
+
+function unmetFindingsOf({ plan, summary: { findings, runs, unfinishedPart } }: TestResult): SearchFinding[] {
+  const deciding = findings.filter(({ check }) => decides(plan, check));
+  const failed = deciding.filter(({ verdict }) => verdict === 'falsified');
+  if (failed.length > 0) return failed;
+  if (unfinishedPart !== null) return deciding;
+  return deciding.filter(({ check: { requirement }, tally }) => {
+    const needsEveryRun = plan.space.kind !== 'single' && requirement?.expectation.kind !== 'failover';
+    return requirement !== null && tally.witnesses < (needsEveryRun ? runs : 1);
+  });
+}
+
+export async function runTrial(
+  study: FaultStudy,
+  configuration: Configuration,
+  isConfirming: boolean,
+  { worker, workers, stop, onRun }: TrialHost,
+): Promise<Trial> {
+  const prepared = interruptibly(() => prepareConfiguration(configuration, study.fault));
+  const seeds = seedCountOf(study, prepared, isConfirming);
+  const isTimeline = hasTimeline(prepared);
+  const settings = {
+    property: [],
+    require: study.require,
+    ...(isTimeline && { runs: seeds }),
+    ...(workers && { workers }),
+  };
+  const setupOf = (seed: number) => testSetupOf({ ...settings, seed }, worker, onRun, stop);
+  const stopsAtFirstFailure = study.range !== null;
+  const results: TestResult[] = [];
+  let unmetFindings: SearchFinding[] = [];
+  do {
+    const { planOf, optionsOf } = setupOf(study.seed + START_UPS * results.length);
+    const plan = asMeasured(planOf(prepared));
+    const options = {
+      ...optionsOf(plan),
+      // Workers would have to start again for each value.
+      ...(isTimeline && !isConfirming && { processes: 1 }),
+      stopsAtFirstFailure: stopsAtFirstFailure && ((check: Check) => decides(plan, check)),
+      skipsShrinking: true,
+      omitsWorstRuns: true,
+    };
+    results.push({ plan, summary: await search(plan, options, stop) });
+    unmetFindings = unmetFindingsOf(results.at(-1)!);
+  } while (!isTimeline && results.length < seeds && unmetFindings.length === 0 && !stop.aborted);
+  const { plan, summary } = results[0]!;
+  const knownFailures = async (): Promise<KnownFailure[]> => {
+    const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
+    const held = { ...summary, findings: summary.findings.filter(({ verdict }) => verdict !== 'falsified') };
+    const others = (await qualifyResult(prepared, { plan, summary: held }, setupOf(study.seed)))
+      .knownFailures;
+    const text = failed && `Beside the thresholds, ${failureText(failed, plan)}.`;
+    return [...(failed ? [{ source: 'run', code: failed.check.name, text: text! } as const] : []), ...others];
+  };
+  const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);
+  return {
+    configuration,
+    prepared,
+    results,
+    seeds: isTimeline ? summary.runs : results.length,
+    unmetFindings,
+    isCutShort,
+    knownFailures,
+  };
+}

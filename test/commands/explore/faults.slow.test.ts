@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { defineCluster } from '../../../src/index.ts';
+import { explore, studyOf } from '../../../src/study.ts';
+import { runCli } from '../../support/cli.ts';
+
+const explored = (vary, fault, ...more) =>
+  runCli(['explore', 'example:basic', '--runs', '2', '--vary', vary, '--fault', fault, ...more]);
+
+test('variants are compared under the named fault', async () => {
+  const { status, out } = await explored('quorum=2,3', 'down host-1', '--json');
+  expect(status).toBe(0);
+  expect(JSON.parse(out).variants).toMatchObject([
+    { name: 'quorum 2', isCurrent: true, verdict: 'PASS', runsWithFailover: 2 },
+    { name: 'quorum 3', verdict: 'FAIL', runsWithFailover: 0 },
+  ]);
+});
+
+test('the first line has the limit, and the chart the figure', async () => {
+  const { out } = await explored('quorum=2..3', 'down host-1', '--require', 'downtime within 15s');
+  expect(out).toMatch(/^\w+ +quorum 2 meets "downtime within 15s"; 3 does not\./);
+  expect(out).toContain('Confirmed at 2 with 2 seeds');
+  expect(out).toMatch(/^✗ 3 +≥ [\d.]+ s █{20}/m);
+});
+
+test.each([
+  ['downtime within 1s', 'FAIL', 1, 0],
+  ['in sync within 1m', 'INCONCLUSIVE', 1, 0],
+  ['no failover', 'WARN', 0, 1],
+])('"%s" after the loss of a host is %s', async (threshold, verdict, status, intervals) => {
+  const result = await explored('quorum=2..3', 'down host-1', '--require', threshold, '--json');
+  const answer = JSON.parse(result.out);
+  expect([answer.verdict, result.status, answer.ranges.length]).toEqual([verdict, status, intervals]);
+});
+
+test('without a fault, studyOf judges a range by the single faults of test', async () => {
+  const { value } = await explore(studyOf(defineCluster(), { vary: { quorum: '2..3' }, runs: 1 })).next();
+  expect(value.ranges).toEqual([{ name: 'quorum', min: 2, max: 2 }]);
+  expect(value.sentences[1]).toMatch(/^At 3, no failover happens when/);
+});
+
+test('two targets are compared with the settings in which they differ', () => {
+  const other = defineCluster({ downAfter: '2s', settings: { appendfsync: 'always' } });
+  expect(studyOf([defineCluster(), other]).varied).toEqual(['down-after-milliseconds', 'appendfsync']);
+});

@@ -1,0 +1,53 @@
+/** What `test` shows and obeys before its report. These need a process of their own, for the signal. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { writeFleet } from '../../support/fleet.ts';
+
+function start(cwd, ...flags) {
+  const child = spawn(process.execPath, [resolve('dist/cli.js'), 'test', '.', '--workers', '1', ...flags], {
+    cwd,
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const seen = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr'])
+    child[name].on('data', (text) => {
+      seen[name] += text;
+    });
+  const closed = once(child, 'close');
+  return {
+    seen,
+    until: (name, pattern) =>
+      expect.poll(() => seen[name], { timeout: 120_000, interval: 10 }).toMatch(pattern),
+    interrupt: async () => child.kill('SIGINT') && (await closed)[0],
+  };
+}
+
+test('a long down-after gets its note before the first run, where Ctrl-C already works', async () => {
+  const { seen, until, interrupt } = start(writeFleet(20), '--change', 'down-after-milliseconds=1h');
+  await until('stderr', /this is long work/);
+  expect(await interrupt()).toBe(130);
+  expect(seen.stdout).toBe('');
+});
+
+test('a failure is shown while the search goes on', async () => {
+  const { seen, until } = start(writeFleet(1), '--change', 'quorum=3', '--runs', '100000');
+  await until('stderr', /^Found a failure: no failover happens when the host of redis-1-1 is down/m);
+  expect(seen.stdout).toBe('');
+});
+
+test('--watch outlasts bad input, and says how the figures moved', async () => {
+  const folder = writeFleet(1);
+  const { seen, until, interrupt } = start(folder, '--watch', '--runs', '1');
+  await until('stderr', /Watching/);
+  const files = [1, 2, 3].map((number) => join(folder, `sentinel-${number}.conf`));
+  const texts = files.map((file) => readFileSync(file, 'utf8'));
+  appendFileSync(files[0], 'sentinel nonsense m1\n');
+  await until('stderr', /sentinel-1\.conf:\d+.*Watching/s);
+  for (const [index, file] of files.entries()) writeFileSync(file, texts[index].replace('5000', '2000'));
+  await until('stdout', /^Changed +Write downtime: [56]\.\d s → [23]\.\d s/m);
+  expect(await interrupt()).toBe(130);
+  expect(seen.stdout.match(/^PASS/gm)).toHaveLength(2);
+});
