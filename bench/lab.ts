@@ -3,7 +3,7 @@
  * time of the page's threads, which a busy machine distorts less than wall-clock time. Load times are the
  * minimum of several loads.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
@@ -12,6 +12,7 @@ import { buildLab } from '../scripts/lab/build.ts';
 import { createLabInput } from '../src/commands/lab/createLabInput.ts';
 import { inputScript } from '../src/commands/lab/inputScripts.ts';
 import { prepare } from '../src/input/load/prepare.ts';
+import { pickMenuItem } from '../test/support/labPage.ts';
 import { findChromium } from '../test/support/programs.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../test/support/temporaryFolder.ts';
 
@@ -23,8 +24,8 @@ const PLAYBACK_MS = 4000;
 const PLAYBACK_SPEEDS = ['Auto', '0.01×', '0.1×', '1×', '10×'];
 const VIEWPORT = { width: 1280, height: 800 };
 
-/** Files needed for the first render. */
-const PAGE_FILES = ['index.html', 'start.js'];
+/** Files needed for the first diagram. */
+const PAGE_FILES = ['index.html', 'start.js', 'lessons.js', 'simulator.js'];
 
 const rounded = (value: number) => Number(value.toFixed(1));
 const roundedMin = (values: readonly number[]) => rounded(Math.min(...values));
@@ -149,7 +150,7 @@ async function measureEdits(browser: Browser, page: Page) {
   };
   const waitFor = (condition: string) =>
     page.waitForFunction(condition, null, { timeout: 300_000, polling: 50 });
-  await page.click('#build');
+  await pickMenuItem(page, '#menu', 'Build a cluster');
   await waitFor(milestones.verdict);
   const edits = [];
   for (const downAfterMs of [4000, 6000, 5000]) {
@@ -173,6 +174,7 @@ async function measureEdits(browser: Browser, page: Page) {
 if (chromiumPath === null) throw new Error('there is no Chromium: CHROMIUM=/path/to/it');
 const folder = temporaryFolder();
 await buildLab(folder);
+copyFileSync(join(folder, 'example.js'), join(folder, 'start.js'));
 const url = pathToFileURL(join(folder, 'index.html')).href;
 const files = PAGE_FILES.map((name) => readFileSync(join(folder, name)));
 const compressedSize = (compress: (file: Buffer) => Buffer) =>
@@ -195,6 +197,7 @@ removeTemporaryFolders();
 
 const result = {
   bytes: {
+    pageGzip: gzipSync(files[0]!, { level: 9 }).length,
     gzip: compressedSize((file) => gzipSync(file, { level: 9 })),
     brotli: compressedSize((file) => brotliCompressSync(file)),
   },

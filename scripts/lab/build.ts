@@ -90,13 +90,15 @@ const lazyModuleShims: Plugin = {
   },
 };
 
-/** The page uses a few functions of modules that also import the file readers. This lets esbuild drop what it does not use. */
-const unusedReaders: Plugin = {
-  name: 'unused-readers',
+/** The page uses a few functions of modules that also import the file readers or the simulator. This lets esbuild drop what it does not use. */
+const unusedModules: Plugin = {
+  name: 'unused-modules',
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
       const file = resolve(resolveDir, path);
-      return /^src.(analysis|domain|input|util)\b/.test(relative('.', file))
+      return /^(models|src.(analysis|cli|domain|engine|experiment|input|simulation|util))\b/.test(
+        relative('.', file),
+      )
         ? { path: file, sideEffects: false }
         : undefined;
     });
@@ -119,7 +121,7 @@ async function lazyModuleScript(entry: string, globalName: string): Promise<stri
   // Code evaluated in strict mode does not create globals, so assign the global explicitly.
   const footer = { js: `globalThis.${globalName} = ${globalName};` };
   return codeScript(
-    await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims, unusedReaders] }),
+    await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims, unusedModules] }),
   );
 }
 
@@ -153,7 +155,7 @@ async function writeEditor(folder: string): Promise<void> {
   const editor = await bundle({
     entryPoints: [`${PAGE_FOLDER}/editor/main.tsx`],
     globalName: 'sentinelsimEditor',
-    plugins: [nodeShims, unusedReaders],
+    plugins: [nodeShims, unusedModules],
   });
   writeFileSync(`${folder}/editor.js`, editor);
   const worker = await bundle({ entryPoints: [`${PAGE_FOLDER}/editor/worker.ts`], plugins: [nodeShims] });
@@ -167,13 +169,18 @@ const escapeInlineScript = (code: string) =>
 /** Returns the folders of the packages that the lab contains. */
 export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
   mkdirSync(folder, { recursive: true });
-  const script = await bundle({
-    entryPoints: [`${PAGE_FOLDER}/main.tsx`],
-    plugins: [lazyModuleShims, nodeShims, unusedReaders],
-  });
-  const sheets = ['style.css', 'lesson.css', 'data.css', 'editor/editor.css'].map((file) =>
-    readFileSync(`${PAGE_FOLDER}/${file}`, 'utf8'),
-  );
+  const plugins = [lazyModuleShims, nodeShims, unusedModules];
+  const script = await bundle({ entryPoints: [`${PAGE_FOLDER}/main.tsx`], plugins });
+  const simulator = await bundle({ entryPoints: [`${PAGE_FOLDER}/worker.ts`], plugins });
+  writeFileSync(`${folder}/simulator.js`, codeScript(simulator));
+  const sheets = [
+    'style.css',
+    'diagram/diagram.css',
+    'start.css',
+    'lesson.css',
+    'data.css',
+    'editor/editor.css',
+  ].map((file) => readFileSync(`${PAGE_FOLDER}/${file}`, 'utf8'));
   const style = await transform(sheets.join(''), {
     loader: 'css',
     minify: true,
@@ -205,7 +212,9 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
     plugins: [nodeShims],
   });
   writeFileSync(`${folder}/files.js`, files);
-  writeFileSync(`${folder}/start.js`, inputScript(createLabInput(prepare('examples/redis-ha'), 1)));
+  // Without an input in start.js, the lab opens on its start page.
+  writeFileSync(`${folder}/start.js`, '');
+  writeFileSync(`${folder}/example.js`, inputScript(createLabInput(prepare('examples/redis-ha'), 1)));
   writeFileSync(
     `${folder}/index.html`,
     page.replace('/*notices*/', () => escapeInlineScript(noticesText(labPackages))),

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
-import { showLesson } from '../../test/support/labPage.ts';
+import { showExample, showLesson } from '../../test/support/labPage.ts';
 import { buildLab } from './build.ts';
 import { palettePng } from './palettePng.ts';
 
@@ -16,9 +16,10 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-lcd-text'],
 });
 try {
-  const viewport = { width: 1280, height: 900 };
+  const viewport = { width: 1280, height: 680 };
   const page = await browser.newPage({ viewport, colorScheme: 'light', reducedMotion: 'reduce' });
   await page.goto(pathToFileURL(`${FOLDER}/index.html`).href);
+  await showExample(page);
   await showLesson(page, 7);
   for (const button of ['#skip', '#continue', '#continue']) await page.click(button);
   await page.mouse.move(0, 0);

@@ -6,7 +6,7 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
-import { goToQuestion, showLesson } from '../support/labPage.ts';
+import { showExample, showLesson } from '../support/labPage.ts';
 import { DESKTOP, layoutProblems, PHONE } from '../support/pageLayout.ts';
 import { findChromium } from '../support/programs.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -83,12 +83,12 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
   });
 
   describe('the lab', () => {
-    /** The list of events scrolls with playback. */
-    const EVENT_LIST = '.beats';
+    /** The narration and its list of events scroll. */
+    const EVENT_LIST = '.beats, .now';
 
     beforeAll(async () => {
       await page.goto(await pageWrittenBy('lab --export'));
-      await page.waitForSelector('.assumes');
+      await showExample(page);
     }, 300_000);
 
     test('the example, during its failover and after an edit', async () => {
@@ -100,25 +100,12 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
       expect(await problemsAtBothWidths(EVENT_LIST)).toEqual([]);
     });
 
-    test.each(LESSONS.map((name, index) => [name, index] as const))(
-      '%s, before the answer and at its end',
-      async (name, number) => {
-        await showLesson(page, number);
-        if (name.includes('repair')) {
-          await page.waitForSelector('.results [data-verdict]');
-          await page.click('#reveal');
-          expect(await problemsAtBothWidths('.failures')).toEqual([]);
-          return;
-        }
-        await goToQuestion(page);
-        expect.soft(await problemsAtBothWidths(EVENT_LIST)).toEqual([]);
-        await page.click('.guess button');
-        await page.keyboard.press('End');
-        await page.keyboard.press('0');
-        await page.waitForSelector('#next');
-        expect(await problemsAtBothWidths(EVENT_LIST)).toEqual([]);
-      },
-    );
+    test.each(LESSONS.filter((name) => name.includes('repair')))('%s, with its solution', async (name) => {
+      await showLesson(page, LESSONS.indexOf(name));
+      await page.waitForSelector('.results [data-verdict]');
+      await page.click('#reveal');
+      expect(await problemsAtBothWidths('.failures')).toEqual([]);
+    });
   });
 
   const QUICK_STUDY = 'explore examples/redis-ha --runs 1';

@@ -24,6 +24,7 @@ export const MESSAGE_KINDS = [
   'read',
   /** `SENTINEL get-master-addr-by-name`. */
   'lookup',
+  'psync',
   /** Part of a replication stream or of an RDB transfer. */
   'data',
   'ack',
@@ -85,11 +86,15 @@ export function messageKindOf(message: Message): MessageKind {
       return 'order';
     case 'SET':
     case 'DEL':
+    case 'RPUSH':
+    case 'WAIT':
       return 'write';
     case 'GET':
       return 'read';
     case 'SENTINEL':
       return /^get-master-addr/i.test(message.words[0] ?? '') ? 'lookup' : 'other';
+    case 'PSYNC':
+      return 'psync';
     case 'stream':
     case 'rdb-begin':
     case 'rdb-end':

@@ -38,13 +38,17 @@ export const NO_RECIPIENT = 255;
 
 const delayMs = (us: number, sentUs: number) => (us < 0 ? -1 : toMs(us - sentUs));
 
+/** The exchanges in the order of the table's rows. */
+export const rowsOf = (exchanges: readonly Exchange[]) =>
+  exchanges.filter(({ to }) => to < NO_RECIPIENT).sort((a, b) => a.sentUs - b.sentUs);
+
 export function buildMessageTable(
   exchanges: readonly Exchange[],
   names: readonly string[],
   zeroUs: number,
   nameOf: (host: string, port: number, from: string) => string,
 ): MessageTable {
-  const rows = exchanges.filter(({ to }) => to < NO_RECIPIENT).sort((a, b) => a.sentUs - b.sentUs);
+  const rows = rowsOf(exchanges);
   const notes = new Map<number, MessageNote>();
   const labelHello = createHelloLabeler();
   rows.forEach((exchange, row) => {

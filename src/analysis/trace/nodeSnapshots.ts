@@ -38,6 +38,8 @@ export interface ServerSnapshot {
   /** The node that this server replicates from. Null if there is none. */
   readonly master: string | null;
   readonly link: 'up' | 'down' | null;
+  /** Whether it is receiving or loading the snapshot of a full resync. */
+  readonly isResyncing?: boolean;
   /** Whether its master is running and has a network path to this server. */
   readonly isMasterReachable: boolean;
   /** Why the server refuses writes. Null if it accepts them. */
@@ -135,6 +137,7 @@ export function serverSnapshot(cluster: Cluster, name: string, process: Process)
     role,
     master,
     link,
+    isResyncing: state.link.phase === 'transfer',
     isMasterReachable: isReachedBy(cluster, master, process),
     refuses: whyWritesRefused(state)?.kind ?? null,
     minReplicas:

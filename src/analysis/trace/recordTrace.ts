@@ -21,6 +21,7 @@ import {
   sentinelSnapshots,
   serverSnapshot,
 } from './nodeSnapshots.ts';
+import { type ReplicationSnapshot, replicationSnapshot } from './replicationSnapshot.ts';
 import { type DataSnapshot, ServerData, WriteLog } from './serverData.ts';
 
 /** A time series of snapshots. Each one is valid from `t` until the next entry. */
@@ -34,6 +35,9 @@ export interface MonitorHistory {
 
 export interface Trace {
   readonly document: RunDocument;
+  readonly startMs: number;
+  /** A null snapshot means that the server is down. */
+  readonly replication: Readonly<Record<string, Track<ReplicationSnapshot | null>>>;
   readonly servers: Readonly<Record<string, Track<ServerSnapshot>>>;
   readonly data: Readonly<Record<string, Track<DataSnapshot>>>;
   /** State history by Sentinel name, then by master name. A null snapshot means that the Sentinel is down. */
@@ -42,10 +46,9 @@ export interface Trace {
   readonly messages: MessageTable;
 }
 
-/**
- * How long before time zero a trace starts, so that it shows the cluster before the scenario's actions begin.
- */
+/** A trace starts at least this long before time zero, so that it shows the cluster before the first fault. */
 export const TRACE_LEAD_MS = 2000;
+const FIRST_ACTION_LEAD_US = 1_000_000;
 /** Minimum sampling interval. State changes that emit no event are only detected by sampling. */
 const MIN_SAMPLE_INTERVAL_US = 200_000;
 const MAX_SAMPLES = 600;
@@ -67,19 +70,29 @@ function isSame(a: unknown, b: unknown): boolean {
   return Object.keys(one).length === Object.keys(other).length;
 }
 
+/** Logs the messages from shortly before time zero, or before the first action if that is earlier. */
+export function logMessages(simulation: Simulation): { readonly log: ExchangeLog; readonly startUs: number } {
+  const wantedUs = simulation.prepared.scenario.timeline.reduce(
+    (us, { atUs }) => Math.min(us, Math.max(simulation.nowUs, atUs - FIRST_ACTION_LEAD_US)),
+    0,
+  );
+  const startUs = Math.min(wantedUs, -TRACE_LEAD_MS * 1000);
+  const log = new ExchangeLog(simulation.zeroUs + startUs);
+  simulation.cluster.world.traffic = log;
+  return { log, startUs };
+}
+
 /** Runs a scenario exactly as `simulate` does, and records its trace. */
 export function recordTrace(prepared: PreparedRun, seed: number): Trace {
   assertFitsInLab(prepared);
   const simulation = new Simulation(prepared, seed);
   const recorder = new SnapshotRecorder(simulation);
-  const log = new ExchangeLog(simulation.zeroUs - TRACE_LEAD_MS * 1000);
-  simulation.cluster.world.traffic = log;
-  simulation.runTo(-TRACE_LEAD_MS * 1000);
+  const { log, startUs } = logMessages(simulation);
+  simulation.runTo(startUs);
   recorder.sample();
   const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(simulation.endUs / MAX_SAMPLES));
   const sample = () => recorder.sample();
-  for (let us = intervalUs - TRACE_LEAD_MS * 1000; us < simulation.endUs; us += intervalUs)
-    simulation.at(us, sample);
+  for (let us = startUs + intervalUs; us < simulation.endUs; us += intervalUs) simulation.at(us, sample);
   let hasNewEvent = false;
   const onEvent = () => {
     hasNewEvent = true;
@@ -96,13 +109,14 @@ export function recordTrace(prepared: PreparedRun, seed: number): Trace {
   const nameOf = (host: string, port: number, from: string) =>
     nodeAt(simulation.cluster, { host, port }, from) ?? host;
   const messages = buildMessageTable(log.exchanges, names, simulation.zeroUs, nameOf);
-  return { document: simulation.document(), ...tracks, messages };
+  return { document: simulation.document(), startMs: toMs(startUs), ...tracks, messages };
 }
 
 class SnapshotRecorder {
   readonly #simulation: Simulation;
   readonly #servers: Record<string, Track<ServerSnapshot>> = {};
   readonly #data: Record<string, Track<DataSnapshot>> = {};
+  readonly #replication: Record<string, Track<ReplicationSnapshot | null>> = {};
   readonly #serverData = new Map<string, ServerData>();
   readonly #writeLog = new WriteLog();
   readonly #sentinels: Record<string, Record<string, MonitorHistory>> = {};
@@ -118,6 +132,7 @@ class SnapshotRecorder {
     for (const { name } of deployment.redis) {
       this.#servers[name] = [];
       this.#data[name] = [];
+      this.#replication[name] = [];
       this.#serverData.set(name, new ServerData());
     }
     for (const { name, config } of deployment.sentinels)
@@ -137,6 +152,7 @@ class SnapshotRecorder {
       const { status, state } = processOf(cluster, name);
       const live = status === 'down' || status === 'booting' ? null : (state as RedisState | null);
       appendIfChanged(this.#data[name]!, t, data.sample(name, live, this.#writeLog));
+      appendIfChanged(this.#replication[name]!, t, live && replicationSnapshot(cluster, name, live));
     }
     for (const [name, track] of Object.entries(this.#clients))
       appendIfChanged(track, t, clientSnapshot(cluster, name, processOf(cluster, name), this.#serverOf));
@@ -160,11 +176,17 @@ class SnapshotRecorder {
     else this.#silenceStarts.set(history, since);
   }
 
-  finish(): Pick<Trace, 'servers' | 'data' | 'sentinels' | 'clients'> {
+  finish(): Omit<Trace, 'document' | 'startMs' | 'messages'> {
     const t = toMs(this.#simulation.nowUs);
     for (const histories of Object.values(this.#sentinels))
       for (const history of Object.values(histories)) this.#trackSilence(history, null, t);
-    return { servers: this.#servers, data: this.#data, sentinels: this.#sentinels, clients: this.#clients };
+    return {
+      servers: this.#servers,
+      data: this.#data,
+      replication: this.#replication,
+      sentinels: this.#sentinels,
+      clients: this.#clients,
+    };
   }
 }
 

@@ -8,16 +8,15 @@ import { nodeNamingOf } from '../../simulation/run/lazyRunResult.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatMs, formatTime } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';
-import { type Exchange, ExchangeLog } from './exchangeLog.ts';
+import type { Exchange } from './exchangeLog.ts';
 import { messageText } from './messageKinds.ts';
-import { TRACE_LEAD_MS } from './recordTrace.ts';
+import { logMessages } from './recordTrace.ts';
 
-const ADDRESS_OR_ID = /\b(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{40})\b/g;
+export const ADDRESS_OR_ID = /\b(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{40})\b/g;
 
 export function* traceLines(prepared: PreparedRun, seed: number): Generator<string> {
   const simulation = new Simulation(prepared, seed);
-  const log = new ExchangeLog(simulation.zeroUs - TRACE_LEAD_MS * 1000);
-  simulation.cluster.world.traffic = log;
+  const { log } = logMessages(simulation);
   simulation.runTo();
   const processes = simulation.cluster.world.state.processes.map(({ name }) => name);
   const { names } = nodeNamingOf(simulation.cluster);
@@ -32,7 +31,7 @@ export function* traceLines(prepared: PreparedRun, seed: number): Generator<stri
   }
 }
 
-const formatUs = (us: number) => (us < 1000 ? `${us} µs` : formatMs(us / 1000));
+export const formatUs = (us: number) => (us < 1000 ? `${us} µs` : formatMs(us / 1000));
 
 const formatLatency = ({ arrivedUs, sentUs }: Exchange) =>
   arrivedUs < 0 ? 'never arrives' : formatUs(arrivedUs - sentUs);

@@ -11,7 +11,7 @@ export interface LabRequest extends LoadOptions {
   readonly command: 'lab';
   /**
    * The path of a scenario, a deployment, a run result or a lesson (a Markdown file with a question about a
-   * scenario). If absent, the lab opens the built-in example and lessons.
+   * scenario). If absent, the lab opens on its start page.
    */
   readonly target?: string;
   readonly seed?: number;

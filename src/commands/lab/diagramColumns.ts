@@ -17,16 +17,20 @@ interface DomainSpan {
 }
 
 /** Outer domains precede inner ones. Of two that overlap in part, as `boxes` allows, the later is left out. */
-export function columnsOf({ deployment, clients }: Scenario): {
+export function columnsOf(
+  { deployment, clients }: Scenario,
+  isShown: (node: string) => boolean = () => true,
+  hasFrames = true,
+): {
   readonly columns: readonly Column[];
   readonly spans: readonly DomainSpan[];
 } {
   const columns: Column[] = [];
   const spans: DomainSpan[] = [];
   const addColumns = (nodes: readonly string[]) => {
-    const servers = deployment.redis.filter(({ name }) => nodes.includes(name));
-    const sentinels = deployment.sentinels.filter(({ name }) => nodes.includes(name));
-    const local = clients.filter(({ at }) => at !== null && nodes.includes(at));
+    const servers = deployment.redis.filter(({ name }) => isShown(name) && nodes.includes(name));
+    const sentinels = deployment.sentinels.filter(({ name }) => isShown(name) && nodes.includes(name));
+    const local = clients.filter(({ name, at }) => isShown(name) && at !== null && nodes.includes(at));
     for (let index = 0; index < Math.max(servers.length, sentinels.length, local.length); index++)
       columns.push({
         server: servers[index]?.name,
@@ -49,7 +53,7 @@ export function columnsOf({ deployment, clients }: Scenario): {
     }
     addColumns(rest);
   };
-  const all = failureDomainsOf(deployment);
+  const all = failureDomainsOf(deployment).filter(({ nodes }) => nodes.some(isShown));
   const smallPods = all.filter(({ kind, nodes }) => kind === 'pod' && nodes.length === 1);
   place(
     nodeNamesOf(deployment),
@@ -68,5 +72,5 @@ export function columnsOf({ deployment, clients }: Scenario): {
       row: columns[from]!.server === node ? 'server' : 'sentinel',
     });
   }
-  return { columns, spans: spans.sort((a, b) => a.depth - b.depth) };
+  return { columns, spans: hasFrames ? spans.sort((a, b) => a.depth - b.depth) : [] };
 }

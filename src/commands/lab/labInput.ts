@@ -10,6 +10,7 @@ import type { Exercise } from './layout/exercise.ts';
 import type { LessonStep } from './lessonSteps.ts';
 import type { RichText } from './richText.ts';
 import type { ScenarioChange } from './scenarioChanges.ts';
+import type { VisibleParts } from './visibleParts.ts';
 
 /** A multiple-choice question that the user answers before watching the run. */
 export interface Prediction {
@@ -28,6 +29,10 @@ interface LabInputBase {
   /** Set for a lesson, even if it has none. */
   readonly steps?: readonly LessonStep[];
   readonly stepIndex?: number;
+  /** What a lesson without steps shows. */
+  readonly parts?: VisibleParts;
+  /** The reader has left the steps, to see the whole run. */
+  readonly isExploring?: boolean;
   readonly prediction: Prediction | null;
   /** Set in a link that was copied after the question was answered. */
   readonly quizChoice?: QuizChoice | null;

@@ -21,8 +21,10 @@ import { child, childText, readYaml, type YamlNode } from '../../util/parsing/ya
 import type { LayoutInput, SimulatedInput } from './labInput.ts';
 import { layoutOfScenario } from './layout/layoutScenario.ts';
 import { type LessonBody, parseLessonBody } from './lessonBody.ts';
-import { type SteppedRun, timeSteps } from './lessonSteps.ts';
+import { type LessonStep, type SteppedRun, timeSteps } from './lessonSteps.ts';
 import { parseTimeMs } from './parseTime.ts';
+import { type PartList, readPartLists } from './partLists.ts';
+import { PART_KEYS, type VisibleParts } from './visibleParts.ts';
 
 const timeSchema = z
   .string()
@@ -30,12 +32,17 @@ const timeSchema = z
 
 const countSchema = z.coerce.number().int().min(0).optional();
 
+const namesSchema = z.union([z.string(), z.array(z.string())]).optional();
+
 const frontMatterSchema = z.strictObject({
   scenario: z.string(),
   seed: countSchema,
   from: timeSchema.optional(),
   to: timeSchema.optional(),
   at: timeSchema.optional(),
+  nodes: namesSchema,
+  messages: namesSchema,
+  panels: namesSchema,
   goal: z
     .strictObject({
       minSites: countSchema,
@@ -90,6 +97,34 @@ function withUnreachedAsText(
       hint: 'sentinelsim run SCENARIO --json lists the events and their nodes',
     });
     return { ...step, at: null, text: step.wholeText };
+  });
+}
+
+function partListsOf(head: YamlNode): PartList[] {
+  return PART_KEYS.flatMap((key) => {
+    const node = child(head, key);
+    if (node === undefined) return [];
+    const names = (node.kind === 'list' ? node.items : [node]).map((each) =>
+      each.kind === 'scalar' ? each.text : '',
+    );
+    return { key, value: names.join(), position: node.at };
+  });
+}
+
+/** The question has no lists of its own, so it keeps the picture of the step before it. */
+function withParts(
+  steps: LessonBody['steps'],
+  defaults: VisibleParts,
+  { scenario }: PreparedRun,
+  warnings: Problems,
+): LessonStep[] {
+  let previous = defaults;
+  return steps.map(({ text, at, lists }) => {
+    if (text === null) return { text, at, parts: previous };
+    const { parts, rejected } = readPartLists(lists, defaults, scenario, warnings);
+    previous = parts;
+    const content = rejected.map((list) => list.text);
+    return { text: content.length === 0 ? text : [text, { tag: 'ul', content }], at, parts };
   });
 }
 
@@ -151,10 +186,12 @@ export function loadLesson(
     simulate === undefined || lesson.steps.length === 0
       ? lesson.steps
       : withUnreachedAsText(withStart(lesson.steps), simulate(prepared, seed).document, warnings);
+  const { parts } = readPartLists(partListsOf(head), {}, prepared.scenario, warnings);
   return {
     title,
     ask,
-    steps: withStart(steps).map(({ text, at }) => ({ text, at })),
+    steps: withParts(withStart(steps), parts, prepared, warnings),
+    parts,
     prediction: choices.length === 0 ? null : { choices, answer },
     prepared,
     seed,

@@ -9,7 +9,9 @@ import type { Prediction } from './labInput.ts';
 import type { LessonStep } from './lessonSteps.ts';
 import { isParameterName, PARAMETERS } from './parameters.ts';
 import { parseTimeMs } from './parseTime.ts';
+import type { PartList } from './partLists.ts';
 import { PLACEHOLDER, plainTextOf, type RichElement, type RichText } from './richText.ts';
+import { PART_KEYS } from './visibleParts.ts';
 
 export interface LessonBody {
   title: string;
@@ -22,6 +24,7 @@ export interface LessonBody {
 
 interface ParsedStep extends LessonStep {
   readonly position: Position;
+  readonly lists: readonly (PartList & { readonly text: RichText })[];
   /** The text with its leading time or event. */
   readonly wholeText: LessonStep['text'];
 }
@@ -111,6 +114,26 @@ function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
   return ms ?? { event, node };
 }
 
+/** Removes the items such as `- nodes: r1, app` from the lists nested in a step, and returns them. */
+function takePartLists(step: ListItem, source: Source): ParsedStep['lists'] {
+  const lists: ParsedStep['lists'][number][] = [];
+  for (const block of step.children.filter((each) => each.type === 'list'))
+    for (const item of block.children) {
+      const text = richTextOf(item, { ...source, problems: [] });
+      const key = PART_KEYS.find((each) => plainTextOf(text).startsWith(`${each}:`));
+      if (key === undefined) continue;
+      lists.push({
+        key,
+        value: plainTextOf(text).slice(key.length + 1),
+        text,
+        position: positionOf(item, source),
+      });
+      block.children = block.children.filter((each) => each !== item);
+    }
+  step.children = step.children.filter((each) => each.type !== 'list' || each.children.length > 0);
+  return lists;
+}
+
 export function parseLessonBody(
   markdown: string,
   file: string,
@@ -135,10 +158,11 @@ export function parseLessonBody(
     else if (isExercise && /^solution$/i.test(headingOf(block))) section = body.solution;
     else if (block.type === 'list' && isStepList(index))
       for (const item of block.children) {
+        const lists = takePartLists(item, source);
         const wholeText = item.children.map((each) => richTextOf(each, { ...source, problems: [] }));
         const at = takeStepTime(item, source);
         const text = item.children.map((each) => richTextOf(each, source));
-        body.steps.push({ at, text, wholeText, position: positionOf(item, source) });
+        body.steps.push({ at, text, wholeText, lists, position: positionOf(item, source) });
       }
     else if (block.type === 'list' && section === body.ask && isChoice(block.children[0]!)) {
       body.choices.push(...block.children.filter(isChoice).map((item) => choiceOf(item, source)));
@@ -153,6 +177,12 @@ export function parseLessonBody(
     }
   }
   if (body.steps.length > 0 && questionIndex >= 0)
-    body.steps.splice(questionIndex, 0, { text: null, wholeText: null, at: null, position: fileStart(file) });
+    body.steps.splice(questionIndex, 0, {
+      text: null,
+      wholeText: null,
+      lists: [],
+      at: null,
+      position: fileStart(file),
+    });
   return body;
 }

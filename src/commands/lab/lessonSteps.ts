@@ -1,12 +1,14 @@
 /** The steps of a lesson, and their times in a run. */
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { RichText } from './richText.ts';
+import type { VisibleParts } from './visibleParts.ts';
 
 export interface LessonStep {
   /** Null for the step that shows the lesson's introduction and question. */
   readonly text: RichText | null;
   /** An event, or a time in ms after time zero. Null keeps the time of the previous step. */
   readonly at: { readonly event: string; readonly node: string | null } | number | null;
+  readonly parts?: VisibleParts;
 }
 
 interface TimedStep extends LessonStep {

@@ -86,7 +86,13 @@ function isLosingWrites(trace: Trace, server: string, t: number): boolean {
   });
 }
 
-export function serverViewModel(trace: Trace, name: string, t: number): ServerViewModel {
+/** `showsLaterLoss` is false while the loss of writes would give away the answer to a question. */
+export function serverViewModel(
+  trace: Trace,
+  name: string,
+  t: number,
+  showsLaterLoss = true,
+): ServerViewModel {
   const { snapshot } = trackEntryAt(trace.servers[name]!, t);
   const { status, role, master } = snapshot;
   if (status === 'down')
@@ -100,13 +106,17 @@ export function serverViewModel(trace: Trace, name: string, t: number): ServerVi
   if (status === 'booting')
     return { shape: 'dead', head: 'starting', detail: '', brief: 'starting', tone: 'plain' };
   const pausedText = status === 'stopped' ? 'paused' : '';
-  if (role === 'master') return masterViewModel(trace, name, t, snapshot, pausedText);
+  if (role === 'master') return masterViewModel(trace, name, t, snapshot, pausedText, showsLaterLoss);
   const detail = pausedText || replicationText(snapshot);
   return {
     shape: 'replica',
     head: 'replica',
     detail,
-    brief: snapshot.link === 'up' ? 'replica' : `no ${master === null ? 'master' : 'link'}`,
+    brief: snapshot.isResyncing
+      ? 'full resync'
+      : snapshot.link === 'up'
+        ? pausedText || 'replica'
+        : `no ${master === null ? 'master' : 'link'}`,
     tone: pausedText === '' ? 'plain' : 'bad',
   };
 }
@@ -117,8 +127,9 @@ function downSinceText(track: Track<ServerSnapshot>, t: number): string {
   return lastUpIndex < 0 ? '' : `since t = ${formatRoughTime(track[lastUpIndex + 1]!.t)}`;
 }
 
-function replicationText({ master, link, isMasterReachable }: ServerSnapshot): string {
+function replicationText({ master, link, isMasterReachable, isResyncing }: ServerSnapshot): string {
   if (master === null) return '';
+  if (isResyncing) return `full resync from ${master}`;
   if (link !== 'up') return `no link to ${master}`;
   return isMasterReachable ? `replicates from ${master}` : `no data from ${master}`;
 }
@@ -137,6 +148,7 @@ function masterViewModel(
   t: number,
   snapshot: ServerSnapshot,
   pausedText: string,
+  showsLaterLoss: boolean,
 ): ServerViewModel {
   if (pausedText !== '')
     return { shape: 'refuses', head: 'master', detail: pausedText, brief: pausedText, tone: 'bad' };
@@ -148,7 +160,7 @@ function masterViewModel(
       brief: 'rejects writes',
       tone: 'good',
     };
-  if (isLosingWrites(trace, name, t))
+  if (showsLaterLoss && isLosingWrites(trace, name, t))
     return {
       shape: 'writable',
       head: 'master',
@@ -196,7 +208,7 @@ export function sentinelViewModel(trace: Trace, name: string, master: string, t:
     host: snapshot.host,
     isLeading,
     silence: snapshot.sdown ? 1 : Math.min(1, silentMs < 150 ? 0 : silentMs / snapshot.downAfterMs),
-    head: isLeading ? `${name} leads the failover` : name,
+    head: isLeading ? `${name}, leader` : name,
     ...labels,
   };
 }
@@ -251,6 +263,6 @@ export function clientViewModel(trace: Trace, name: string, t: number): NodeView
   }
   if (failure === null) return labels('no write succeeds', 'writes fail', 'bad');
   if (failure === 'UNCONFIRMED') return labels('WAIT times out', 'WAIT times out', 'bad');
-  if (failure === 'NOMASTER') return labels('finds no master', 'finds no master', 'bad');
+  if (failure === 'NOMASTER') return labels('finds no master', 'no master', 'bad');
   return labels(failure === 'TIMEOUT' ? 'gets no reply' : `gets the error ${failure}`, failure, 'bad');
 }

@@ -9,7 +9,7 @@ import { asLowerBound, formatNumber, formatRoughTime, pluralize } from '../../ut
 import type { RunView } from './runView.ts';
 
 export interface OutcomeChange {
-  /** Describes the changed run. Empty if clients would notice no difference. */
+  /** Describes the changed run. Empty if no compared figure differs. */
   readonly now: string;
   /** The corresponding value in the original run. */
   readonly before: string;
@@ -29,6 +29,10 @@ const COMPARED_METRICS: readonly (readonly [
 /** Durations that differ by no more than this count as equal. */
 const TOLERANCE_MS = 50;
 
+const fullResyncsOf = ({ trace }: RunView) =>
+  trace.document.events.filter(({ t, event }) => t >= trace.startMs && event === 'full-resync-started')
+    .length;
+
 export function compareOutcomes(before: RunView, after: RunView): OutcomeChange {
   for (const [name, format, describe] of COMPARED_METRICS) {
     const [old, value] = [before.figures[name], after.figures[name]];
@@ -41,7 +45,10 @@ export function compareOutcomes(before: RunView, after: RunView): OutcomeChange 
     if (wasOpen !== isOpen || (Math.abs(old - value) > tolerance && oldText !== text))
       return { now: describe(text, value), before: oldText };
   }
-  return { now: '', before: '' };
+  const [old, value] = [fullResyncsOf(before), fullResyncsOf(after)];
+  return old === value
+    ? { now: '', before: '' }
+    : { now: pluralize(value, 'full resync'), before: formatNumber(old) };
 }
 
 export interface DetectionOutage {

@@ -4,7 +4,7 @@
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { changeCount } from '../../domain/deployment/nodeChanges.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { formatExactMs, pluralize } from '../../util/text/format.ts';
+import { formatBytes, formatExactMs, pluralize } from '../../util/text/format.ts';
 
 interface Parameter {
   readonly label: string;
@@ -50,17 +50,35 @@ function monitorParameter(
 /** A parameter that is set on every Redis server. */
 function serverParameter(
   label: string,
-  key: 'minReplicasToWrite' | 'minReplicasMaxLagSec',
+  key: 'minReplicasToWrite' | 'minReplicasMaxLagSec' | 'replBacklogSizeBytes',
 ): Pick<Parameter, 'label' | 'read' | 'write'> {
   return {
     label,
-    read: ({ deployment: { redis } }) => (redis.find(isMaster) ?? redis[0])?.config[key] ?? null,
+    ...serverConfigParameter(
+      (config) => config[key],
+      (value) => ({ [key]: value }),
+    ),
+  };
+}
+
+function serverConfigParameter(
+  read: (config: RedisNode['config']) => number,
+  change: (value: number, config: RedisNode['config']) => Partial<RedisNode['config']>,
+): Pick<Parameter, 'read' | 'write'> {
+  return {
+    read: ({ deployment: { redis } }) =>
+      redis.length === 0 ? null : read((redis.find(isMaster) ?? redis[0]!).config),
     write: ({ deployment, ...rest }, value) => {
-      const redis = deployment.redis.map((node) => ({ ...node, config: { ...node.config, [key]: value } }));
+      const redis = deployment.redis.map((node) => ({
+        ...node,
+        config: { ...node.config, ...change(value, node.config) },
+      }));
       return { ...rest, deployment: { ...deployment, redis } };
     },
   };
 }
+
+const megabytes = (...counts: number[]) => counts.map((count) => count * 1024 ** 2);
 
 /** Nodes can only be added if all are on one flat network and addressed by hostname. */
 const isFlatNetwork = ({ wiring, addresses }: Deployment) =>
@@ -97,6 +115,22 @@ export const PARAMETERS = {
     choices: [2, 3, 5, 10, 20],
     text: (value) => `${value} s`,
     ...serverParameter('min-replicas-max-lag', 'minReplicasMaxLagSec'),
+  },
+  backlog: {
+    choices: megabytes(1, 10, 20, 100),
+    text: formatBytes,
+    ...serverParameter('repl-backlog-size', 'replBacklogSizeBytes'),
+  },
+  'buffer-limit': {
+    label: 'hard client-output-buffer-limit of replicas',
+    choices: megabytes(16, 32, 64, 256),
+    text: (value) => (value === 0 ? 'none' : formatBytes(value)),
+    ...serverConfigParameter(
+      ({ outputBufferLimits }) => outputBufferLimits.replica.hardBytes,
+      (hardBytes, { outputBufferLimits: limits }) => ({
+        outputBufferLimits: { ...limits, replica: { ...limits.replica, hardBytes } },
+      }),
+    ),
   },
   replicas: {
     label: 'replicas',

@@ -33,17 +33,17 @@ export interface RunView extends RunAnalysis {
   readonly trace: Trace;
 }
 
-export function analyzeRun(prepared: PreparedRun, seed: number, document: RunDocument): RunAnalysis {
+export function analyzeRun(prepared: PreparedRun, seed: number, { document, startMs }: Trace): RunAnalysis {
   const explanation = explainRun(prepared, seed);
   return {
     ...analysisWithoutNarration(document),
     assumptions: [...assumptionItems(assumptionsOfRun(prepared)), `seed ${seed}`],
     pods: podHistoriesOf(document, prepared.scenario.deployment),
-    narration: narrationOf(explanation, -TRACE_LEAD_MS, {
+    narration: narrationOf(explanation, startMs, {
       scenario: prepared.scenario,
       actions: document.actions,
     }),
-    remarks: remarksOf(explanation),
+    remarks: remarksOf(explanation, document.durationMs),
   };
 }
 
@@ -56,10 +56,19 @@ export function recordedRunView(recording: ExplainedRecording): RunView {
   const document: RunDocument = { ...run, seed: run.seed ?? 0 };
   const messages = buildMessageTable([], [], 0, () => '');
   return {
-    trace: { document, servers: {}, data: {}, sentinels: {}, clients: {}, messages },
+    trace: {
+      document,
+      startMs: -TRACE_LEAD_MS,
+      replication: {},
+      servers: {},
+      data: {},
+      sentinels: {},
+      clients: {},
+      messages,
+    },
     ...analysisWithoutNarration(document, Number.NEGATIVE_INFINITY),
     narration: narrationOf(explanation, Number.NEGATIVE_INFINITY),
-    remarks: remarksOf(explanation),
+    remarks: remarksOf(explanation, document.durationMs),
   };
 }
 

@@ -14,7 +14,7 @@ function runWith(verb) {
     scenario: { ...base.scenario, durationUs: 10_000_000, timeline: [{ atUs: 0, verb }] },
   };
   const trace = recordTrace(prepared, 1);
-  return { trace, ...analyzeRun(prepared, 1, trace.document) };
+  return { trace, ...analyzeRun(prepared, 1, trace) };
 }
 
 test('each site and host covers the columns of its nodes', () => {

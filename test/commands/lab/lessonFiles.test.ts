@@ -12,9 +12,9 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const HEAD = '---\nscenario: example:master-kill\n---\n# Why?\n';
 
-function load(body: string, warnings = []) {
+function load(body: string, warnings = [], keys = '') {
   const file = join(temporaryFolder(), 'mine.md');
-  writeFileSync(file, HEAD + body);
+  writeFileSync(file, HEAD.replace('\n', `\n${keys}`) + body);
   return loadLesson(file, prepare, simulate, warnings) as SimulatedInput;
 }
 
@@ -38,6 +38,30 @@ test.each([
   const { steps } = load(`## Steps\n1. At \`2s\`: One\n2. At \`${at}\`: Two`, warnings);
   expect([steps[1].at, plainTextOf(steps[1].text)]).toEqual([null, `At ${at}: Two`]);
   expect(warnings.map((each) => formatDiagnostic(each))).toEqual([expect.stringMatching(message)]);
+});
+
+test('a step overrides what the front matter shows, and the question keeps the picture before it', () => {
+  const { steps } = load(
+    '## Steps\n1. One\n   - nodes: r1, `app`\n   - panels: none\n\nWho?\n\n- [x] s1\n\n## Steps\n1. Two\n2. Three\n   - panels: all',
+    [],
+    'panels: [data, meters]\n',
+  );
+  const first = { nodes: ['r1', 'app'], panels: [] };
+  expect(steps.map(({ parts }) => parts)).toEqual([first, first, { panels: ['data', 'meters'] }, {}]);
+  expect(plainTextOf(steps[0].text)).toBe('One');
+});
+
+test.each([
+  ['nodes: r9', 'r1'],
+  ['messages: hearbeats', 'heartbeats'],
+  ['panels: three of them', 'timeline'],
+])('the list "%s" stays text, with a warning', (list, known) => {
+  const warnings = [];
+  const [{ parts, text }] = load(`## Steps\n1. One\n   - ${list}`, warnings).steps;
+  expect([parts, plainTextOf(text)]).toEqual([{}, `One${list}`]);
+  expect(formatDiagnostic(warnings[0])).toMatch(
+    new RegExp(`mine.md:7:1: warning: unknown name.+${known}`, 's'),
+  );
 });
 
 test('choices under the heading Steps are a question', () => {

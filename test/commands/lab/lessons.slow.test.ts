@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { SimulatedInput } from '../../../src/commands/lab/labInput.ts';
@@ -22,11 +22,14 @@ test('there are at least twelve lessons', () => {
 test.each(lessons)(
   '%s asks one question with one correct answer, and its scenario passes its expectations',
   (name) => {
+    const warnings = [];
     const { title, prediction, prepared, seed } = loadLesson(
       `${FOLDER}/${name}`,
       prepare,
       simulate,
+      warnings,
     ) as SimulatedInput;
+    expect(warnings).toEqual([]);
     expect(title).toMatch(/\?$/);
     expect(prediction!.choices.filter(({ isTrue }) => isTrue)).toHaveLength(1);
     expect(prediction!.answer).not.toEqual([]);
@@ -36,9 +39,9 @@ test.each(lessons)(
 );
 
 /** Simulates a lesson, and returns the times in seconds of its events and its write downtime. */
-function figuresOf(name: string) {
+function figuresOf(name: string, changes = []) {
   const { prepared, seed } = loadLesson(`${FOLDER}/${name}.md`, prepare) as SimulatedInput;
-  const { document } = simulate(prepared, seed);
+  const { document } = simulate(applyChanges(prepared, changes), seed);
   const timesOf = (type: string) =>
     document.events.filter(({ event }) => event === type).map(({ t }) => t / 1000);
   return { timesOf, downtimeSec: runMetricsOf(document).downtime! / 1000, clients: document.clients };
@@ -56,6 +59,30 @@ test('the figures that the lessons state are those of their runs', () => {
   const retry = figuresOf('13-retry');
   expect(retry.timesOf('+try-failover').map(Math.round)).toEqual([5, 25]);
   expect(retry.timesOf('+promoted-slave')[0]).toBeCloseTo(26, 0);
+});
+
+test('the lessons on replication describe their runs, and their remedies work', () => {
+  const inMegabytes = (dial, count) => [{ kind: 'value', dial, value: count * 1024 ** 2 }];
+  const backlog = figuresOf('19-backlog');
+  expect(
+    ['partial-resync', 'full-resync-started', 'full-resync-done'].flatMap(backlog.timesOf).map(Math.round),
+  ).toEqual([14, 39, 43]);
+  expect(figuresOf('19-backlog', inMegabytes('backlog', 20)).timesOf('partial-resync')).toHaveLength(2);
+
+  const loop = figuresOf('20-resync-loop');
+  expect(loop.timesOf('full-resync-started').map(Math.round)).toEqual([9, 22, 35, 48]);
+  expect(loop.timesOf('replica-buffer-overrun').map(Math.round)).toEqual([17, 30, 43, 56]);
+  expect(loop.timesOf('full-resync-done')).toEqual([]);
+  const { timesOf } = figuresOf('20-resync-loop', inMegabytes('buffer-limit', 256));
+  expect(timesOf('loading')[0] - timesOf('full-resync-started')[0]).toBeCloseTo(14, 0);
+  expect(timesOf('full-resync-done')[0]).toBeLessThan(55);
+
+  const [{ refusedAt, lost }] = figuresOf('21-wait').clients;
+  expect(refusedAt.UNCONFIRMED[0]).toBeLessThan(2900);
+  expect(lost.first / 1000).toBeCloseTo(10, 0);
+  const waitsForBoth = join(temporaryFolder(), 'wait.yaml');
+  writeFileSync(waitsForBoth, readFileSync(`${FOLDER}/wait.yaml`, 'utf8').replace('wait: 1', 'wait: 2'));
+  expect(simulate(prepare(waitsForBoth), 1).document.clients[0].lost.count).toBe(0);
 });
 
 test('an unknown parameter in a lesson is reported with its position and the valid names', () => {

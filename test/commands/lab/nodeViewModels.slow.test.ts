@@ -119,6 +119,15 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
     /^no data from (\S+)$/,
     (probe, captures) => replicatesFrom('up')(probe, captures) && !isReceivingStream(probe, captures),
   ],
+  [
+    /^full resync from (\S+)$/,
+    (probe, captures) =>
+      replicatesFrom('down')(probe, captures) &&
+      probe.trace.document.events.findLast(
+        ({ node, t, event }) =>
+          node === probe.node && t <= probe.t && /^full-resync-(started|done)$/.test(event),
+      )?.event === 'full-resync-started',
+  ],
   [/^no link to (\S+)$/, replicatesFrom('down')],
   [/^(?:accepts writes|ready for writes|its writes will be lost)$/, isMaster(false)],
   [/^(?:rejects writes.*|loading its dataset)$/, isMaster(true)],
@@ -165,9 +174,7 @@ function msSinceLastAck(probe: Probe): number {
 }
 
 function labelsOf({ head, detail }: NodeViewModel, node: string): string[] {
-  return [head, detail].filter(
-    (text) => text !== '' && text !== node && text !== `${node} leads the failover`,
-  );
+  return [head, detail].filter((text) => text !== '' && text !== node && text !== `${node}, leader`);
 }
 
 function isLabelTrue(probe: Probe, text: string): boolean {

@@ -15,6 +15,7 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { html } from '../../../src/util/html/markup.ts';
 import { renderReportPage as reportPage } from '../../../src/util/html/reportPage.ts';
 import {
+  address,
   browser,
   chooseFile,
   describeLab,
@@ -23,17 +24,28 @@ import {
   folder,
   open,
   openLesson,
-  pickMenuItem,
+  openPage,
   secondsShown,
   textOf,
 } from '../../support/labBrowser.ts';
-import { showLesson, waitForTitle } from '../../support/labPage.ts';
+import { pickMenuItem, showExample, showLesson, waitForTitle } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 describeLab('the lab in Chromium', () => {
-  test('the initial load is below 220 kB gzipped', () => {
-    const sizes = ['index.html', 'start.js'].map((name) => gzipSync(readFileSync(join(folder, name))).length);
-    expect(sizes[0]! + sizes[1]!).toBeLessThan(220_000);
+  test('gzipped, the start page loads less than 100 kB, and the first lesson less than 250 kB in all', async () => {
+    const page = await browser.newPage();
+    page.setDefaultTimeout(120_000);
+    let bytes = 0;
+    page.on('request', (request) => {
+      if (request.url().startsWith('file:')) bytes += gzipSync(readFileSync(new URL(request.url()))).length;
+    });
+    await page.goto(address);
+    await page.waitForSelector('#course');
+    expect(bytes).toBeGreaterThan(0);
+    expect(bytes).toBeLessThan(100_000);
+    await page.click('#course');
+    await page.waitForSelector('#page:has(.node) header .loading:empty', { state: 'attached' });
+    expect(bytes).toBeLessThan(250_000);
   });
 
   test('client libraries and operator commands load on demand and behave as on the command line', async () => {
@@ -177,7 +189,7 @@ timeline:
   test('killing the leader at the current time reruns the simulation and exports as a runnable scenario', async () => {
     const page = await openLesson(1);
     await page.click('.beats button:has-text("is elected")');
-    await pickMenuItem(page, '[data-node=s1] circle >> nth=1', 'Crash');
+    await pickMenuItem(page, '[data-node=s1]', 'Crash');
     await page.waitForSelector('#undo');
     expect(await textOf(page, '.lanes')).toContain('s1 crashes');
     const text = await download(page, 'Download scenario');
@@ -192,7 +204,7 @@ timeline:
   test('restarting a replica adds a kill and a start to the scenario', async () => {
     const page = await openLesson(1);
     await page.keyboard.press('Home');
-    await pickMenuItem(page, '[data-node=r3] circle >> nth=1', 'Crash and restart');
+    await pickMenuItem(page, '[data-node=r3]', 'Crash and restart');
     await page.waitForSelector('#undo');
     await pickMenuItem(page, '#keep', 'View scenario');
     await page.waitForSelector('.pop pre');
@@ -203,6 +215,7 @@ timeline:
     const page = await openLesson(1);
     await pickMenuItem(page, '[data-dial=quorum]', '3');
     await page.waitForSelector('#undo');
+    await page.click('#explore');
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
     const shown = await secondsShown(page);
@@ -219,7 +232,7 @@ timeline:
     const inputs = ['master-kill', 'partition'].map((name) =>
       createLabInput(prepare(`examples/scenarios/${name}.yaml`), 1),
     );
-    const files = ['index.html', 'libraries.js'].map(
+    const files = ['index.html', 'simulator.js', 'libraries.js'].map(
       (name) => [name, readFileSync(join(folder, name), 'utf8')] as const,
     );
     const report = join(temporaryFolder(), 'report.html');
@@ -247,6 +260,7 @@ timeline:
     const requests: string[] = [];
     page.on('request', (request) => requests.push(request.url()));
     await page.goto(pathToFileURL(file).href);
+    await showExample(page);
     await showLesson(page, 5);
     await page.click('#skip');
     await page.click('.beats button:has-text("is promoted to master")');
@@ -259,7 +273,7 @@ timeline:
 
   test('slowing a link and removing a node can be exported and undone like other changes', async () => {
     const page = await openLesson(1);
-    await page.click('[data-node=s3] circle >> nth=1');
+    await page.click('[data-node=s3]');
     await page.click('.pop button:has-text("Disrupt one link")');
     await page.click('.pop button:has-text("To r1")');
     await page.click('.pop button:has-text("Set latency to 2 s")');
@@ -267,7 +281,7 @@ timeline:
     expect(await download(page, 'Download scenario')).toMatch(
       /network: \{ latency: 2s, between: \[ s3, r1 \] \}/,
     );
-    await pickMenuItem(page, '[data-node=r3] circle >> nth=1', 'Remove');
+    await pickMenuItem(page, '[data-node=r3]', 'Remove');
     await page.waitForSelector('[data-node=r3]', { state: 'detached' });
     expect(await textOf(page, '.verdict')).toContain('without r3');
     expect(await download(page, 'Download scenario')).not.toContain('r3:');
@@ -307,7 +321,7 @@ timeline:
   });
 
   test('a truncated link shows an error, and a dropped file is loaded', async () => {
-    const page = await open('#run=abc');
+    const page = await openPage('#run=abc');
     await page.waitForSelector('.trouble');
     expect(await textOf(page, '.trouble')).toContain('this link is incomplete or damaged');
     const text = JSON.stringify(readFileSync('examples/surprises/ring-of-replicas.yaml', 'utf8'));

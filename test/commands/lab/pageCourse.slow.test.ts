@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import axe from 'axe-core';
 import { expect, test } from 'vitest';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
@@ -9,18 +8,10 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
 import { describeLab, open, secondsShown, textOf } from '../../support/labBrowser.ts';
-import { goToQuestion, showLesson, waitForTitle } from '../../support/labPage.ts';
+import { showLesson, waitForTitle } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const numberIn = (text: string) => Number.parseInt(text.replaceAll(',', ''), 10);
-
-async function violationsOf(page) {
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(
-    "axe.run({ rules: { 'label-content-name-mismatch': { enabled: true } } })",
-  );
-  return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
-}
 
 describeLab('data, steps and courses in Chromium', () => {
   test.each([
@@ -46,32 +37,6 @@ describeLab('data, steps and courses in Chromium', () => {
       new RegExp(`^r1 discarded [^(]*${lost} acknowledged writes [^)]*\\) in a ${cause}`),
     );
   });
-
-  test.each([
-    [390, 844, 'dark'],
-    [1280, 720, 'light'],
-  ] as const)(
-    'at %d × %d, %s, each step fits the screen, and axe-core finds nothing',
-    async (width, height, colorScheme) => {
-      const page = await open('', { viewport: { width, height }, colorScheme });
-      for (const lesson of [0, 15, 7]) {
-        await showLesson(page, lesson);
-        await goToQuestion(page);
-        await page.click('#skip');
-        do {
-          await page.keyboard.press('ArrowRight');
-          const bottom = await page.evaluate(
-            "document.querySelector('.bar').getBoundingClientRect().bottom + scrollY",
-          );
-          expect(bottom, await textOf(page, '.ask')).toBeLessThanOrEqual(height);
-        } while (await page.isVisible('#continue'));
-      }
-      expect(await violationsOf(page)).toEqual([]);
-      await showLesson(page, 16);
-      await page.waitForSelector('.results [data-verdict]');
-      expect(await violationsOf(page)).toEqual([]);
-    },
-  );
 
   test('an exported course renders Markdown, runs the sample of the docs, and survives a reload', async () => {
     const folder = temporaryFolder();

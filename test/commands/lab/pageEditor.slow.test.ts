@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { describeLab, open, openLesson, pickMenuItem, textOf } from '../../support/labBrowser.ts';
-import { showLesson, waitForTitle } from '../../support/labPage.ts';
+import { describeLab, open, openLesson, openPage, textOf } from '../../support/labBrowser.ts';
+import { pickMenuItem, showLesson, waitForTitle } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 describeLab('hosts and the editor in Chromium', () => {
@@ -41,7 +41,7 @@ describeLab('hosts and the editor in Chromium', () => {
   }
 
   test('the layout with two hosts is built by pointer, fails as test does, and opens its runs and its link', async () => {
-    const page = await open();
+    const page = await openPage();
     await page.click('#build');
     await pickMenuItem(page, 'text=Start from', 'One empty host');
     expect(await textOf(page, '.results')).toContain('There is no server');

@@ -3,16 +3,8 @@ import { expect, test } from 'vitest';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { plainTextOf } from '../../../src/commands/lab/richText.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import {
-  browser,
-  describeLab,
-  open,
-  openLesson,
-  pickMenuItem,
-  secondsShown,
-  textOf,
-} from '../../support/labBrowser.ts';
-import { showLesson } from '../../support/labPage.ts';
+import { browser, describeLab, open, openLesson, secondsShown, textOf } from '../../support/labBrowser.ts';
+import { exploreRun, pickMenuItem, showLesson } from '../../support/labPage.ts';
 
 describeLab('lessons in Chromium', () => {
   test('an answer is followed by the correct one, the votes and the next lesson', async () => {
@@ -20,11 +12,20 @@ describeLab('lessons in Chromium', () => {
     await showLesson(page, 2);
     await page.click('.guess button:has-text("Yes")');
     expect(await textOf(page, '.guess')).toMatch(/^Correct answer: No\. .*majority of all/);
-    await page.click('.beats button:has-text("votes for s1")');
+    for (let step = 0; step < 3; step++) await page.click('#continue');
     expect(await textOf(page, '.meters')).toMatch(/1 of 3 ✓ quorum 1 ✗ majority 2/);
     await page.keyboard.press('End');
     await page.click('.steps button:text-is("Next lesson")');
     await page.waitForSelector('#list:has-text("Lesson 4 of")');
+  });
+
+  test('the timeline starts before the first fault, and names its nodes in the plural', async () => {
+    const page = await openLesson(2);
+    expect(await page.locator('.marks text').allTextContents()).toEqual(['s2 and s3 crash', 'r1 crashes']);
+    const [master, fault] = await Promise.all(
+      ['.lanes rect[data-look=good]', '.marks path'].map((part) => page.locator(part).first().boundingBox()),
+    );
+    expect(master.x).toBeLessThan(fault.x);
   });
 
   test('no lesson shows anything of its outcome before the user has chosen an answer', async () => {
@@ -33,8 +34,10 @@ describeLab('lessons in Chromium', () => {
     for (const [index, name] of names.entries()) {
       const lesson = loadLesson(`examples/lessons/${name}`, prepare);
       if ('layout' in lesson) continue;
-      const { prediction, at } = lesson;
+      const { prediction } = lesson;
+      const at = lesson.at ?? (lesson.steps[0].at as number);
       await showLesson(page, index);
+      await exploreRun(page);
       const shown = `${await textOf(page, '#page')} ${await page.getAttribute('.lanes', 'aria-description')}`;
       expect(shown, name).not.toContain(plainTextOf(prediction!.answer).slice(0, 25));
       expect(shown, name).not.toMatch(
@@ -64,7 +67,28 @@ describeLab('lessons in Chromium', () => {
     expect(await textOf(page, '.verdict')).not.toContain('lost');
     await page.click('.guess button');
     expect(await textOf(page, '.verdict')).toMatch(/writes lost instead of/);
+    await exploreRun(page);
     expect(await textOf(page, '.legend')).toContain('lost writes');
+  });
+
+  test('a master has one colour in the diagram, the strips and the timeline, and the outlook counts from the end', async () => {
+    const page = await openLesson(7);
+    await page.click('.beats button:has-text("completes the failover")');
+    const styleOf = (selector, name) =>
+      page
+        .locator(selector)
+        .first()
+        .evaluate((element, key) => getComputedStyle(element)[key], name);
+    const colours = new Set();
+    for (const master of ['r1', 'r2']) {
+      const colour = await styleOf(`[data-node=${master}] .symbol circle`, 'fill');
+      expect(await styleOf(`.strip [title*="by ${master}"]`, 'backgroundColor')).toBe(colour);
+      expect(await styleOf(`.lanes title:text-is("${master}") + rect`, 'fill')).toBe(colour);
+      colours.add(colour);
+    }
+    expect(colours.size).toBe(2);
+    await page.keyboard.press('End');
+    expect(await textOf(page, '.now')).toMatch(/ends at 60.*after the run.*for at least another 70/);
   });
 
   test('a lesson link opens at the question, even if the sender has answered it', async () => {
@@ -75,6 +99,7 @@ describeLab('lessons in Chromium', () => {
     const copy = await browser.newPage();
     await copy.goto(page.url());
     await copy.waitForSelector('#skip');
+    await exploreRun(copy);
     expect(await secondsShown(copy)).toBe(-0.5);
   });
 

@@ -1,12 +1,12 @@
 /** Each server's key count and replication stream. A write has the same position in every strip: the time of its acknowledgement. */
 
-import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { StreamPart } from '../../../analysis/trace/serverData.ts';
 import { formatNumber, formatTimeRange, pluralize } from '../../../util/text/format.ts';
 import { dataNotesOf, discardsOf } from '../dataNotes.ts';
 import { trackEntryAt } from '../nodeViewModels.ts';
-import { highlightedNames } from './lessonProgress.ts';
+import { isNodeShown } from './lessonProgress.ts';
+import { colourClassOf } from './masterColours.ts';
 import { now, visibleRange } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
 import { shownView, startAt } from './store.ts';
@@ -14,17 +14,11 @@ import { textWidth } from './textWidth.ts';
 import { uiScale } from './theme.ts';
 
 /** These follow data.css. */
-const FILL_COUNT = 4;
 const FONT_SIZE = 13;
 const COUNT_WIDTH = 100;
 const INITIAL_SHARE = 0.2;
 
-/** The servers that accept writes at some time, in the order in which they begin. */
-const masters = computed(() => {
-  const parts = Object.values(shownView.value!.trace.data).flatMap((track) => track.at(-1)!.snapshot.parts);
-  return [...new Set(parts.sort((a, b) => a.from - b.from).map(({ master }) => master))];
-});
-const fillOf = (master: string) => `fill-${Math.max(0, masters.value.indexOf(master)) % FILL_COUNT}`;
+const fillOf = (master: string) => `held ${colourClassOf(master)}`;
 
 function describePart({ count, master, from, to, status }: StreamPart): string {
   const fate = status === 'held' ? '' : ', discarded';
@@ -67,7 +61,7 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
     <section class="data" aria-label="Data of each server">
       <p class="key">
         <span>
-          <span class="wide">Replication streams from {formatTimeRange(start, end)}. </span>
+          <span class="wide">Each server’s data, {formatTimeRange(start, end)}. </span>
           {parts.length === 0 ? 'No client writes stored' : 'Writes accepted by'}
         </span>
         {[...new Set(parts.map(({ master }) => master))].map((master) => (
@@ -81,32 +75,34 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
           </span>
         )}
       </p>
-      {servers.map(({ name, keys, initial, parts: own }) => (
-        <div key={name} data-server={name} data-offline={keys === null}>
-          <b data-highlighted={highlightedNames.value.has(name)}>{short(name)}</b>
-          <span class="count">{keys === null ? 'offline' : pluralize(keys, 'key')}</span>
-          <div class="strip" role="img" aria-label={own.map(describePart).join('; ') || 'No writes'}>
-            {hasInitial && (
-              <i class={initial.count === 0 ? '' : initial.status === 'held' ? 'initial' : 'discarded'}>
-                {initial.count > 0 &&
-                  label(INITIAL_SHARE, pluralize(initial.count, 'initial key'), 'initial')}
-              </i>
-            )}
-            <div>
-              {own.map((part, index) => (
-                <i
-                  key={index}
-                  class={part.status === 'held' ? fillOf(part.master) : 'discarded'}
-                  title={describePart(part)}
-                  style={{ left: percent(part.from - start), width: percent(part.to - part.from) }}
-                >
-                  {partLabel(part, own)}
+      {servers
+        .filter(({ name }) => isNodeShown(name))
+        .map(({ name, keys, initial, parts: own }) => (
+          <div key={name} data-server={name} data-offline={keys === null}>
+            <b>{short(name)}</b>
+            <span class="count">{keys === null ? 'offline' : pluralize(keys, 'key')}</span>
+            <div class="strip" role="img" aria-label={own.map(describePart).join('; ') || 'No writes'}>
+              {hasInitial && (
+                <i class={initial.count === 0 ? '' : initial.status === 'held' ? 'initial' : 'discarded'}>
+                  {initial.count > 0 &&
+                    label(INITIAL_SHARE, pluralize(initial.count, 'initial key'), 'initial')}
                 </i>
-              ))}
+              )}
+              <div>
+                {own.map((part, index) => (
+                  <i
+                    key={index}
+                    class={part.status === 'held' ? fillOf(part.master) : 'discarded'}
+                    title={describePart(part)}
+                    style={{ left: percent(part.from - start), width: percent(part.to - part.from) }}
+                  >
+                    {partLabel(part, own)}
+                  </i>
+                ))}
+              </div>
             </div>
           </div>
-        </div>
-      ))}
+        ))}
       <p class="notes">{short(dataNotesOf(servers).join(' '))}</p>
     </section>
   );

@@ -14,7 +14,7 @@ export function ErrorPanel(): JSX.Element {
           errorMessage.value = '';
         }}
       >
-        Back to the diagram
+        Back
       </button>
     </main>
   );

@@ -4,15 +4,14 @@
 
 import type { JSX } from 'preact';
 import { formatRoughTime } from '../../../util/text/format.ts';
-import type { Prediction } from '../labInput.ts';
+import { isLesson, type Prediction } from '../labInput.ts';
 import { detectionOutageOf } from '../outcomeSummary.ts';
 import { isParameterName, PARAMETERS, type ParameterName } from '../parameters.ts';
 import { PLACEHOLDER, plainTextOf, type RichText } from '../richText.ts';
 import { describeChange } from '../scenarioChanges.ts';
-import { advance, lessonStep, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
+import { advance, isExploring, lessonStep, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
 import { showEditor } from './loadInput.ts';
-import { hasScript } from './loadScript.ts';
-import { NextButton, openInputList, openParameterMenu } from './menus.tsx';
+import { NextButton, openInputList, openMainMenu, openParameterMenu } from './menus.tsx';
 import { setPlaying } from './playback.ts';
 import { renderRichText } from './renderRichText.tsx';
 import { openShareMenu } from './ShareMenu.tsx';
@@ -58,18 +57,6 @@ export function Header(): JSX.Element {
             <span aria-hidden="true">▾</span>
           </button>
         )}
-        {input !== null && layout !== null ? (
-          <button type="button" id="back" onClick={() => showEditor(layout)}>
-            Back to the layout
-          </button>
-        ) : (
-          layout?.exercise !== null &&
-          hasScript('editor.js') && (
-            <button type="button" id="build" onClick={() => showEditor()}>
-              Build a cluster
-            </button>
-          )
-        )}
         {input !== null && (
           <button
             type="button"
@@ -77,9 +64,17 @@ export function Header(): JSX.Element {
             aria-haspopup="dialog"
             onClick={(event) => openShareMenu(event.currentTarget)}
           >
-            Share / Export
+            Share
           </button>
         )}
+        <button
+          type="button"
+          id="menu"
+          aria-haspopup="dialog"
+          onClick={(event) => openMainMenu(event.currentTarget)}
+        >
+          Menu
+        </button>
       </div>
       <p class="loading" role="status">
         {isLoading.value ? 'Loading …' : null}
@@ -103,6 +98,12 @@ export function Header(): JSX.Element {
       )}
       <div class="actions">
         {step !== undefined && <StepButtons />}
+        {input !== null && layout !== null && (
+          <button type="button" id="back" onClick={() => showEditor(layout)}>
+            Back to the layout
+          </button>
+        )}
+        {input !== null && <ExploreButton />}
         {(input !== null || errorMessage.value !== '') && <StatusLine />}
       </div>
     </header>
@@ -111,6 +112,23 @@ export function Header(): JSX.Element {
 
 const ORIGINAL_NOTE = 'This refers to the original settings and seed.';
 const isOriginalRun = () => changes.value.length === 0 && seed.value === labInput.value!.seed;
+
+/** Offers the whole run after the last step, and the way back. */
+function ExploreButton(): JSX.Element | null {
+  const isAtEnd = !isQuizOpen.value && lessonStepIndex.value === lessonSteps.value.length - 1;
+  if (!labInput.value!.steps?.length || !(isExploring.value || isAtEnd)) return null;
+  return (
+    <button
+      type="button"
+      id="explore"
+      onClick={() => {
+        isExploring.value = !isExploring.value;
+      }}
+    >
+      {isExploring.value ? 'Back to the steps' : 'Explore the whole run'}
+    </button>
+  );
+}
 
 function StepButtons(): JSX.Element {
   const [index, count] = [lessonStepIndex.value, lessonSteps.value.length];
@@ -255,15 +273,14 @@ function StatusLine(): JSX.Element {
   );
 }
 
-/** Shows the write downtime, unless that would give away the quiz answer, and a usage hint. */
+/** Shows the write downtime and a usage hint. A lesson has its own text for both. */
 function Hint(): JSX.Element {
   const outage =
-    isQuizOpen.value || lessonSteps.value.length > 0 || originalView.value === null
-      ? null
-      : detectionOutageOf(originalView.value);
-  const hint = plainTextOf(lessonStep.value?.text ?? labInput.value?.ask ?? '').includes('{')
-    ? 'Edit an underlined value, or click a node or host to inject a fault.'
-    : 'Click a node or host to inject a fault.';
+    isLesson(labInput.value!) || originalView.value === null ? null : detectionOutageOf(originalView.value);
+  const hint =
+    isRecorded.value || isLesson(labInput.value!)
+      ? ''
+      : 'Edit an underlined value, or click a node, host or message.';
   return (
     <>
       {outage !== null && (
@@ -272,7 +289,7 @@ function Hint(): JSX.Element {
           {shortenNames.value(outage.master)} as down after {formatRoughTime(outage.silentMs)}.{' '}
         </>
       )}
-      <span class="muted wide">{isRecorded.value ? '' : hint}</span>
+      <span class="muted wide">{hint}</span>
     </>
   );
 }

@@ -3,12 +3,14 @@ import type { JSX } from 'preact';
 import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
 import { replicaTalliesAt, talliesAt } from '../tallies.ts';
 import { timersAt } from '../timers.ts';
+import { isPanelShown } from './lessonProgress.ts';
 import { now } from './playback.ts';
 import { StatusMark } from './StatusMark.tsx';
 import { shortenNames } from './shortNames.ts';
 import { shownView } from './store.ts';
 
 export function Meters(): JSX.Element | null {
+  if (!isPanelShown('meters')) return null;
   const { trace } = shownView.value!;
   const tallies = [...talliesAt(trace, now.value), ...replicaTalliesAt(trace, now.value)];
   const timers = timersAt(trace, now.value);
@@ -30,7 +32,7 @@ export function Meters(): JSX.Element | null {
             ))}
           </span>
           {thresholds.map((each) => (
-            <span key={each.name} class={count >= each.count ? 'good' : 'bad'}>
+            <span key={each.name} class={count >= each.count ? undefined : 'bad'}>
               <StatusMark isMet={count >= each.count} /> {each.name} {each.count}{' '}
             </span>
           ))}

@@ -6,7 +6,6 @@ import { useEffect, useRef } from 'preact/hooks';
 import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
 import type { Sentence } from '../narration.ts';
 import { describeUnhealthyNodes } from '../unhealthyNodes.ts';
-import { lessonStep, lessonSteps } from './lessonProgress.ts';
 import { Meters } from './Meters.tsx';
 import { NextButton } from './menus.tsx';
 import {
@@ -89,13 +88,13 @@ function CurrentStep(): JSX.Element {
         ? 'Now'
         : `Since ${formatSeconds(step.t)} s`;
   return (
-    <section class="now">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls, which needs the focus
+    <section class="now" tabIndex={0} aria-label="Current event">
       <div class="clock">
         {since}
         {next === undefined &&
           !isAnalysisPending.value &&
           quizChoice.value === null &&
-          lessonSteps.value.length === 0 &&
           layoutInput.value === null && <NextButton />}
       </div>
       {step === undefined && isRecorded.value ? (
@@ -116,7 +115,7 @@ function CurrentStep(): JSX.Element {
         </div>
       )}
       {isQuizOpen.value ? (
-        lessonStep.value?.text == null && <p class="next">Choose an answer to see what happens.</p>
+        <p class="next">Choose an answer to see what happens.</p>
       ) : next !== undefined ? (
         <p class="next">
           Next, in {formatMs(next.t - now.value)}: {next.sentences[0].text}

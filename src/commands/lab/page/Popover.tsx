@@ -50,7 +50,9 @@ export function Popover(): JSX.Element | null {
     element.style.left = `${Math.max(MARGIN, Math.min(left, innerWidth - width - MARGIN))}px`;
     element.style.top = `${isBelow ? below : Math.max(MARGIN, top - height - 8)}px`;
     const first = (selector: string) => element.querySelector<HTMLElement>(selector);
-    (first('[aria-current]') ?? first('button:not(:disabled)') ?? element).focus();
+    (first('[aria-current]') ?? first('button:not(:disabled)') ?? element).focus({
+      preventScroll: first('.fields') !== null,
+    });
   }, [value]);
   useLayoutEffect(() => {
     const closeOnOutsideClick = (event: PointerEvent) => {
@@ -85,9 +87,9 @@ export function Popover(): JSX.Element | null {
       onKeyDown={onKeyDown}
     >
       {/* The Orca screen reader does not announce focus that moves out of an SVG, so the title is an alert. */}
-      <h3>
+      <h2>
         <span role={value.anchor instanceof SVGElement ? 'alert' : undefined}>{value.title}</span>
-      </h3>
+      </h2>
       {value.content()}
     </div>
   );

@@ -5,7 +5,7 @@ import { runResultJson } from '../embeddedScenario.ts';
 import type { FileSupport } from '../filesBundle.ts';
 import type { LabInput } from '../labInput.ts';
 import { download } from './download.ts';
-import { lessonStepIndex } from './lessonProgress.ts';
+import { isExploring, lessonStepIndex } from './lessonProgress.ts';
 import { loadScript } from './loadScript.ts';
 import { now } from './playback.ts';
 import type { Place } from './savedPlace.ts';
@@ -18,6 +18,7 @@ export function currentProgress(): Place['progress'] {
     at: now.value,
     quizChoice: quizChoice.value,
     stepIndex: lessonStepIndex.value,
+    isExploring: isExploring.value,
   };
 }
 

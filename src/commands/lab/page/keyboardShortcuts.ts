@@ -18,8 +18,9 @@ import {
   changeSeed,
   changes,
   endAt,
-  isEditorShown,
+  screen,
   seed,
+  shownView,
   showsOriginal,
   startAt,
   undo,
@@ -57,14 +58,14 @@ const SHORTCUTS: Readonly<Record<string, () => void>> = {
     isDark.value = !isDark.value;
   },
   f: () => setPresentationMode(!isPresentationMode.value),
-  '?': () => openShortcutHelp(elementById('keys')),
+  '?': () => openShortcutHelp(elementById('menu')),
   Home: () => seek(startAt.value),
   End: () => seek(endAt.value),
 };
 
 export function listenForShortcuts(): void {
   addEventListener('keydown', (event) => {
-    if (isEditorShown.value) return;
+    if (screen.value !== 'run' || shownView.value === null) return;
     if (currentPopover.value !== null || event.ctrlKey || event.metaKey || event.altKey) return;
     // Space activates a button that was focused by keyboard. After a mouse click it toggles playback instead.
     if (event.key === ' ' && event.target instanceof HTMLButtonElement) {

@@ -2,6 +2,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import { timeSteps } from '../lessonSteps.ts';
 import { plainTextOf } from '../richText.ts';
+import type { Panel, VisibleParts } from '../visibleParts.ts';
 import { fromScreen, now, playBetween, stepBy, stopAt, toScreen } from './playback.ts';
 import { endAt, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
 
@@ -9,8 +10,11 @@ import { endAt, isEditorShown, isQuizOpen, labInput, shownView, startAt } from '
 const ROUNDING_MS = 0.02;
 const LEAD_IN_SEC = 1.2;
 
+/** The reader has left the steps, and sees the whole run with its narration. */
+export const isExploring = signal(false);
+
 export const lessonSteps = computed(() =>
-  shownView.value === null || isEditorShown.value
+  shownView.value === null || isEditorShown.value || isExploring.value
     ? []
     : timeSteps(labInput.value?.steps ?? [], shownView.value.trace.document).map((step) => ({
         ...step,
@@ -40,6 +44,17 @@ export const lessonStepIndex = computed(() => {
 });
 
 export const lessonStep = computed(() => lessonSteps.value[lessonStepIndex.value]);
+
+export const visibleParts = computed(
+  (): VisibleParts => (isExploring.value ? undefined : (lessonStep.value ?? labInput.value)?.parts) ?? {},
+);
+
+export const isNodeShown = (name: string) => visibleParts.value.nodes?.includes(name) ?? true;
+
+/** Without a write load, the backlog seldom matters, so it appears only if a lesson names it. */
+export const isPanelShown = (panel: Panel) =>
+  visibleParts.value.panels?.includes(panel) ??
+  (panel !== 'backlog' || (labInput.value?.prepared?.scenario.workload?.loadBytesPerSecond ?? 0) > 0);
 
 /** A step concerns the node of its event, and those that its text names. */
 export const highlightedNames = computed(() => {

@@ -3,6 +3,7 @@
  * `file://`.
  */
 
+import { signal } from '@preact/signals';
 import { modulesOf } from '../../../../models/redis/modules.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { isLesson } from '../labInput.ts';
@@ -12,7 +13,7 @@ import { decodeShareLink } from '../shareLink.ts';
 import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
 import { currentProgress, loadFileSupport } from './exportRun.ts';
-import { chosenStepIndex, lessonSteps } from './lessonProgress.ts';
+import { chosenStepIndex, isExploring, lessonSteps } from './lessonProgress.ts';
 import { hasScript, loadScript } from './loadScript.ts';
 import { seek, setPlaying, visibleRange } from './playback.ts';
 import { type Place, savedPlace, savePlaceOnLeaving } from './savedPlace.ts';
@@ -21,11 +22,11 @@ import {
   errorMessage,
   inputList,
   inputListKind,
-  isEditorShown,
   labInput,
   layoutInput,
   openEditor,
   openInput,
+  screen,
   shownView,
   startAt,
   whileLoading,
@@ -53,14 +54,17 @@ export function installLabGlobal(): void {
   (globalThis as unknown as { sentinelsimLab: LabGlobal }).sentinelsimLab = lab;
 }
 
-async function load(file: string): Promise<PageInput> {
+/** Empty if the script holds no input. */
+async function loadText(file: string): Promise<string> {
   let text = '';
   onInputText = (received) => {
     text = received;
   };
   await whileLoading(loadScript(file));
-  return parseStoredInput(text);
+  return text;
 }
+
+const load = async (file: string) => parseStoredInput(await loadText(file));
 
 export const loadedEditor = () => (globalThis as { sentinelsimEditor?: typeof Editor }).sentinelsimEditor;
 
@@ -77,8 +81,10 @@ export async function showInput(input: PageInput, origin: LayoutInput | null = n
   else
     await openInput(input, () => {
       layoutInput.value = origin;
-      isEditorShown.value = false;
-      visibleRange.value = input.view ?? initialRange();
+      screen.value = 'run';
+      isExploring.value = input.isExploring ?? false;
+      const [from, to] = input.view ?? initialRange();
+      visibleRange.value = [to > startAt.value ? Math.max(from, startAt.value) : from, to];
       chosenStepIndex.value = input.stepIndex ?? 0;
       seek(input.at ?? lessonSteps.value[0]?.t ?? initialTimeOf(shownView.value!));
     });
@@ -120,6 +126,15 @@ export const showInputFile = (file: string) => navigate(load(file));
 export const showEditor = (input = NEW_LAYOUT) => void navigate(input);
 export const showLayoutRun = (run: LabInput) => void navigate(run, layoutInput.value);
 
+/** Whether the lab was opened without a target. */
+export const hasStartPage = signal(false);
+
+export function showStartPage(): void {
+  setPlaying(false);
+  screen.value = 'start';
+  document.title = 'sentinelsim lab';
+}
+
 const BROKEN_LINK =
   'error: this link is incomplete or damaged\n  Mail and chat programs often truncate long links. Ask the sender for the scenario file.';
 
@@ -135,42 +150,45 @@ async function linkedInput(): Promise<PageInput | null> {
 
 function currentPlace(): Place | null {
   const input = layoutInput.value ?? labInput.value;
-  if (input === null || !isLesson(input)) return null;
+  if (input === null || screen.value === 'start' || !isLesson(input)) return null;
   const progress = 'layout' in input ? {} : currentProgress();
   return { title: input.title, progress, layouts: [...(loadedEditor()?.histories ?? [])] };
 }
 
 /** The lesson that was open before a reload, as the student left it. Otherwise `initial`. */
-async function resumedInput(initial: PageInput): Promise<PageInput> {
+async function resumedInput(initial: PageInput | null): Promise<PageInput | null> {
   const place = savedPlace();
   if (place === null) return initial;
-  await loadScript('lessons.js');
   if (place.layouts.length > 0 && hasScript('editor.js')) {
     await loadScript('editor.js');
     for (const [title, history] of place.layouts) loadedEditor()!.histories.set(title, history);
   }
-  const found = [initial, ...inputList.value, NEW_LAYOUT].find(({ title }) => title === place.title);
-  return found === undefined
+  const found = [initial, ...inputList.value, NEW_LAYOUT].find((each) => each?.title === place.title);
+  return found == null
     ? initial
     : { ...('file' in found ? await load(found.file) : found), ...place.progress };
 }
 
 /**
- * Shows the input in the URL fragment, or else the one in `start.js`, then loads the list of lessons or runs.
+ * Shows the input in the URL fragment, or else the one in `start.js`, or else the start page. Also loads the list of lessons or runs.
  */
 export async function showInitialInput(): Promise<void> {
-  const first = load('start.js');
+  const first = loadText('start.js');
+  const listed = loadScript('lessons.js');
   let loadError = '';
   const linked = await linkedInput().catch((error) => {
     loadError = error instanceof NewerLinkError ? error.message : BROKEN_LINK;
     return null;
   });
   try {
-    await showInput(await resumedInput(linked ?? (await first)));
+    const [text] = await Promise.all([first, listed]);
+    hasStartPage.value = text === '';
+    const input = await resumedInput(linked ?? (text === '' ? null : parseStoredInput(text)));
+    if (input === null) showStartPage();
+    else await showInput(input);
   } catch (error) {
     loadError = (error as Error).message;
   }
   savePlaceOnLeaving(currentPlace);
   if (loadError !== '') errorMessage.value = loadError;
-  await loadScript('lessons.js');
 }

@@ -1,31 +1,47 @@
-/** Entry point of the lab page. The same script also runs as the Web Worker that simulates. */
+/** Entry point of the lab page. */
 
 import { type JSX, render } from 'preact';
 import { Assumptions } from './Assumptions.tsx';
-import { ClusterDiagram } from './ClusterDiagram.tsx';
+import { ClusterDiagram } from './diagram/ClusterDiagram.tsx';
 import { EditorSlot } from './EditorSlot.tsx';
 import { ErrorPanel } from './ErrorPanel.tsx';
 import { Header } from './Header.tsx';
 import { listenForShortcuts } from './keyboardShortcuts.ts';
 import { LastEvents } from './LastEvents.tsx';
+import { isPanelShown, lessonSteps } from './lessonProgress.ts';
 import { installLabGlobal, showInitialInput } from './loadInput.ts';
 import { Meters } from './Meters.tsx';
-import { openShortcutHelp } from './menus.tsx';
 import { Headline, Narration } from './Narration.tsx';
 import { listenForDrops } from './openFiles.ts';
 import { PlaybackControls } from './PlaybackControls.tsx';
 import { Popover } from './Popover.tsx';
 import { keepFailoverInView } from './playback.ts';
-import { errorMessage, isEditorShown, isRecorded, layoutInput, setWorkerClient, shownView } from './store.ts';
-import { applyTheme, isDark, isPresentationMode, setPresentationMode } from './theme.ts';
+import { StartPage } from './StartPage.tsx';
+import { errorMessage, isEditorShown, isRecorded, layoutInput, screen, shownView } from './store.ts';
+import { applyTheme } from './theme.ts';
 import { Timeline } from './timeline/Timeline.tsx';
-import { serveWorkerRequests, WorkerClient } from './workerClient.ts';
 
 function Page(): JSX.Element {
+  if (screen.value === 'start') return <StartPage />;
   const hasRun = shownView.value !== null && !isEditorShown.value;
+  // A lesson's steps are its only narrator.
+  const isNarrated = lessonSteps.value.length === 0;
   return (
     <>
-      <Header />
+      <div class="text-column">
+        <Header />
+        {hasRun &&
+          (isNarrated ? (
+            <aside>
+              <Narration />
+              <Assumptions />
+            </aside>
+          ) : (
+            <aside class="wide">
+              <Meters />
+            </aside>
+          ))}
+      </div>
       {errorMessage.value.includes('\n') ? (
         <ErrorPanel />
       ) : isEditorShown.value ? (
@@ -33,40 +49,18 @@ function Page(): JSX.Element {
       ) : isRecorded.value ? (
         <LastEvents />
       ) : (
-        <ClusterDiagram />
+        hasRun && <ClusterDiagram />
       )}
-      <aside>
-        <div class="tools">
-          <button
-            type="button"
-            id="keys"
-            hidden={!hasRun}
-            class="wide"
-            onClick={(event) => openShortcutHelp(event.currentTarget)}
-          >
-            Keyboard shortcuts
-          </button>
-          <button type="button" class="wide" onClick={() => setPresentationMode(!isPresentationMode.value)}>
-            {isPresentationMode.value ? 'Exit full screen' : 'Full screen'}
-          </button>
-          <button
-            type="button"
-            onClick={() => {
-              isDark.value = !isDark.value;
-            }}
-          >
-            {isDark.value ? 'Light' : 'Dark'}
-          </button>
-        </div>
-        {hasRun && <Narration />}
-        {hasRun && <Assumptions />}
-      </aside>
       {hasRun && (
         <footer>
-          <PlaybackControls />
           <Meters />
-          <Headline />
-          <Timeline />
+          {isPanelShown('timeline') && (
+            <>
+              <PlaybackControls />
+              {isNarrated && <Headline />}
+              <Timeline />
+            </>
+          )}
         </footer>
       )}
       <Popover />
@@ -74,19 +68,13 @@ function Page(): JSX.Element {
   );
 }
 
-function openPage(script: string): void {
-  applyTheme();
-  setWorkerClient(new WorkerClient(script));
-  installLabGlobal();
-  listenForShortcuts();
-  listenForDrops();
-  keepFailoverInView();
-  // Start loading the first input while the empty page renders.
-  void showInitialInput();
-  const page = document.getElementById('page')!;
-  page.replaceChildren();
-  render(<Page />, page);
-}
-
-if (typeof document === 'undefined') serveWorkerRequests();
-else openPage(document.currentScript!.textContent!);
+applyTheme();
+installLabGlobal();
+listenForShortcuts();
+listenForDrops();
+keepFailoverInView();
+// Start loading the first input while the empty page renders.
+void showInitialInput();
+const page = document.getElementById('page')!;
+page.replaceChildren();
+render(<Page />, page);

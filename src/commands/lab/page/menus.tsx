@@ -1,12 +1,22 @@
-/** The menus for parameter values, the list of lessons or runs, and keyboard shortcuts. */
+/** The main menu, and those for parameter values, the list of lessons or runs, and keyboard shortcuts. */
 
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
-import { showEditor, showInputFile } from './loadInput.ts';
+import { isExploring, lessonSteps, visibleParts } from './lessonProgress.ts';
+import { hasStartPage, showEditor, showInputFile, showStartPage } from './loadInput.ts';
 import { hasScript } from './loadScript.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
-import { addChange, inputList, inputListKind, labInput, listIndex, prepared } from './store.ts';
+import {
+  addChange,
+  inputList,
+  inputListKind,
+  isEditorShown,
+  labInput,
+  listIndex,
+  prepared,
+} from './store.ts';
+import { isDark, isPresentationMode, setPresentationMode } from './theme.ts';
 
 export function openParameterMenu(name: ParameterName, anchor: Element): void {
   const { label, text } = PARAMETERS[name];
@@ -37,6 +47,38 @@ export function openInputList(anchor: Element): void {
       />
     )),
   );
+}
+
+export function openMainMenu(anchor: Element): void {
+  const hasRun = !isEditorShown.value;
+  const hidesParts = lessonSteps.value.length > 0 || Object.keys(visibleParts.value).length > 0;
+  openPopover(anchor, 'Menu', () => (
+    <>
+      {hasStartPage.value && <MenuItem label="Start page" onSelect={showStartPage} />}
+      {hasRun && hidesParts && (
+        <MenuItem
+          label="Explore the whole run"
+          onSelect={() => {
+            isExploring.value = true;
+          }}
+        />
+      )}
+      {hasScript('editor.js') && <MenuItem label="Build a cluster" onSelect={() => showEditor()} />}
+      <MenuItem
+        label={isDark.value ? 'Light theme' : 'Dark theme'}
+        onSelect={() => {
+          isDark.value = !isDark.value;
+        }}
+      />
+      <div class="wide">
+        <MenuItem
+          label={isPresentationMode.value ? 'Exit full screen' : 'Full screen'}
+          onSelect={() => setPresentationMode(!isPresentationMode.value)}
+        />
+        {hasRun && <MenuItem label="Keyboard shortcuts" onSelect={() => openShortcutHelp(anchor)} />}
+      </div>
+    </>
+  ));
 }
 
 /** What follows the input on display. The course ends in the editor, and a list of runs starts again. */
@@ -72,7 +114,7 @@ export const SHORTCUT_HELP: readonly (readonly [string, string])[] = [
   ['L', 'list of lessons or runs'],
   ['F', 'full screen with large text'],
   ['D', 'dark, light theme'],
-  ['Enter', 'on a node, host or site: inject a fault'],
+  ['Enter', 'on a node: its state and faults'],
 ];
 
 export function openShortcutHelp(anchor: Element): void {

@@ -9,7 +9,9 @@ import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomain
 import type { Sentence } from '../narration.ts';
 import { isDownAt } from '../nodeViewModels.ts';
 import { canRemoveNode } from '../scenarioChanges.ts';
-import type { NodePosition } from './diagramLayout.ts';
+import type { NodePosition } from './diagram/diagramLayout.ts';
+import { openInspector } from './inspector.tsx';
+import { isExploring, lessonSteps } from './lessonProgress.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
 import { narrationSteps, now, seek } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
@@ -159,7 +161,10 @@ function itemRenderer(): (items: readonly MenuAction[]) => JSX.Element[] {
   const atUs = Math.round(now.value * 1000) + 1;
   const inject = async ({ action, followUp }: MenuAction) => {
     const later = followUp === undefined ? [] : [{ atUs: atUs + RESTART_DELAY_US, verb: followUp }];
-    if (await addChange({ kind: 'entries', entries: [{ atUs, verb: action }, ...later] })) seek(atUs / 1000);
+    if (!(await addChange({ kind: 'entries', entries: [{ atUs, verb: action }, ...later] }))) return;
+    // The steps of a lesson do not describe a run with other faults.
+    isExploring.value = true;
+    seek(atUs / 1000);
   };
   return (items) =>
     items.map((item) => (
@@ -195,9 +200,8 @@ export function openNodeMenu(place: NodePosition, anchor: Element): void {
       ),
     );
   const commands = commandsFor(place);
-  openPopover(anchor, `${place.name}, ${from}`, () => (
+  const actions = (
     <>
-      <Reason name={place.name} />
       {renderItems(nodeActions(place))}
       {peers.length > 0 && submenuButton('Disrupt one link …', place.name, links)}
       {commands.length > 0 && submenuButton('Send a command …', place.name, () => renderItems(commands))}
@@ -209,7 +213,14 @@ export function openNodeMenu(place: NodePosition, anchor: Element): void {
         />
       )}
     </>
-  ));
+  );
+  const note = lessonSteps.value.length === 0 && <Reason name={place.name} />;
+  void openInspector(
+    anchor,
+    `${place.name}, ${from}`,
+    { node: place.name, atMs: now.value },
+    { note, actions },
+  );
 }
 
 function Reason({ name }: { readonly name: string }): JSX.Element | null {
@@ -217,7 +228,7 @@ function Reason({ name }: { readonly name: string }): JSX.Element | null {
   if (reason === null) return null;
   const { t, sentence } = reason;
   return (
-    <p class="why" id="why">
+    <p class="why">
       <span class="muted">{formatTime(t)} </span>
       {sentence.text}
       {sentence.because !== '' && <span class="muted">: {sentence.because}</span>}

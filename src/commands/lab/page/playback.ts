@@ -5,7 +5,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { NarrationStep } from '../narration.ts';
 import { shortenNames } from './shortNames.ts';
-import { changedView, endAt, isQuizOpen, shownView, startAt } from './store.ts';
+import { changedView, endAt, isQuizOpen, labInput, shownView, startAt } from './store.ts';
 
 export type Speed = 'auto' | number;
 export const SPEEDS: readonly Speed[] = ['auto', 0.01, 0.1, 1, 10];
@@ -28,15 +28,15 @@ interface TimeMapping {
 }
 
 /**
- * The mapping for automatic speed: consecutive narration steps are 1.5 to about 5 s apart on screen, however
+ * The mapping for automatic speed: the steps of the narration and the lesson are 1.5 to about 5 s apart on screen, however
  * close they are in the run.
  */
 const autoMapping = computed((): TimeMapping => {
-  const runMs = [
-    startAt.value,
-    ...narrationSteps.value.map(({ t }) => t).filter((t) => t > startAt.value),
-    endAt.value,
-  ];
+  const lessonTimes = (labInput.value?.steps ?? []).flatMap(({ at }) => (typeof at === 'number' ? at : []));
+  const times = [...new Set([...narrationSteps.value.map(({ t }) => t), ...lessonTimes])].filter(
+    (t) => t > startAt.value && t < endAt.value,
+  );
+  const runMs = [startAt.value, ...times.sort((a, b) => a - b), endAt.value];
   const seconds = [0];
   for (let i = 1; i < runMs.length; i++) {
     const gap = runMs[i]! - runMs[i - 1]!;

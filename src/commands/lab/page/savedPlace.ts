@@ -4,7 +4,9 @@ import type { ClusterLayout } from '../layout/clusterLayout.ts';
 
 export interface Place {
   readonly title: string;
-  readonly progress: Partial<Pick<LabInput, 'seed' | 'changes' | 'at' | 'quizChoice' | 'stepIndex'>>;
+  readonly progress: Partial<
+    Pick<LabInput, 'seed' | 'changes' | 'at' | 'quizChoice' | 'stepIndex' | 'isExploring'>
+  >;
   /** The editor's histories, by title. */
   readonly layouts: readonly (readonly [string, readonly ClusterLayout[]])[];
 }

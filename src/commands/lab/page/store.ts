@@ -1,11 +1,11 @@
 /** The lab's state: the current input, the user's changes, and the resulting runs. */
 import { batch, computed, signal } from '@preact/signals';
-import { TRACE_LEAD_MS, type Trace } from '../../../analysis/trace/recordTrace.ts';
+import type { Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, QuizChoice } from '../labInput.ts';
 import { compareOutcomes } from '../outcomeSummary.ts';
 import { analysisWithoutNarration, type RunView } from '../runView.ts';
 import { applyChanges, type ScenarioChange, withChange } from '../scenarioChanges.ts';
-import type { WorkerClient } from './workerClient.ts';
+import { requestRunView } from './workerClient.ts';
 
 /** The lessons or runs that the user can choose from. */
 export const inputList = signal<readonly InputListEntry[]>([]);
@@ -28,7 +28,8 @@ export const errorMessage = signal('');
 
 /** The editor's input, while the editor or one of its runs is on display. */
 export const layoutInput = signal<LayoutInput | null>(null);
-export const isEditorShown = signal(false);
+export const screen = signal<'start' | 'run' | 'editor'>('run');
+export const isEditorShown = computed(() => screen.value === 'editor');
 /** The position in the list of what is on display, or -1. */
 export const listIndex = computed(() =>
   inputList.value.findIndex(({ title }) => title === (layoutInput.value ?? labInput.value)?.title),
@@ -64,15 +65,9 @@ export const outcomeChange = computed(() =>
 );
 export const startAt = computed(() => {
   const events = isRecorded.value ? (shownView.value?.trace.document.events ?? []) : [];
-  return Math.min(-TRACE_LEAD_MS + 1, events[0]?.t ?? 0);
+  return Math.min((shownView.value?.trace.startMs ?? 0) + 1, events[0]?.t ?? 0);
 });
 export const endAt = computed(() => shownView.value?.trace.document.durationMs ?? 0);
-
-let workerClient: WorkerClient;
-
-export function setWorkerClient(client: WorkerClient): void {
-  workerClient = client;
-}
 
 /** Id of the latest request; stale results are discarded. */
 let latestRequestId = 0;
@@ -109,12 +104,12 @@ async function simulateAndShow(
     const nextOriginal = !isNew
       ? originalView.value
       : run === null
-        ? await whileLoading(workerClient.analyzeRecording(next.told))
-        : await whileLoading(workerClient.simulate(run, nextSeed, showEarly));
+        ? await whileLoading(requestRunView({ told: next.told }))
+        : await whileLoading(requestRunView({ prepared: run, seed: nextSeed }, showEarly));
     const nextChanged =
       run === null || nextChanges.length === 0
         ? null
-        : await whileLoading(workerClient.simulate(applyChanges(run, nextChanges), nextSeed));
+        : await whileLoading(requestRunView({ prepared: applyChanges(run, nextChanges), seed: nextSeed }));
     if (requestId !== latestRequestId) return false;
     batch(() => {
       isAnalysisPending.value = false;
@@ -141,7 +136,7 @@ export function openEditor(input: LayoutInput): void {
   latestRequestId++;
   batch(() => {
     layoutInput.value = input;
-    isEditorShown.value = true;
+    screen.value = 'editor';
     errorMessage.value = '';
   });
 }

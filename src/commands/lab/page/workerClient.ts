@@ -1,143 +1,63 @@
-/**
- * Runs simulations in a Web Worker, which is a second instance of the page's script. Holds both ends of the
- * protocol.
- */
-
-import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts';
+/** Sends tasks to the Web Worker that simulates, which is loaded for the first of them. */
+import type { InspectionTarget } from '../../../analysis/trace/inspect.ts';
+import type { Field } from '../../../analysis/trace/messageFields.ts';
+import type { Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
-import { analyzeRun, type RunAnalysis, type RunView, recordedRunView } from '../runView.ts';
-import { missingScriptOf } from '../shims/lazyBundle.ts';
+import type { RunAnalysis, RunView } from '../runView.ts';
 import { loadCode, startWorker } from './loadScript.ts';
+import type { WorkerRequest, WorkerResponse, WorkerTask } from './worker.ts';
 
-type WorkerRequest =
-  | { readonly number: number; readonly prepared: PreparedRun; readonly seed: number }
-  | { readonly number: number; readonly told: ExplainableRun }
-  /** Source code of an on-demand bundle, for the worker to evaluate. */
-  | { readonly script: string };
+type OnTrace = (trace: Trace) => void;
 
-/**
- * The worker replies with the trace and then the analysis, with an error, or with a
- * `script` that it needs first.
- */
-type WorkerResponse = { readonly number: number } & (
-  | { readonly script: string }
-  | { readonly trace: Trace }
-  | { readonly analysis: RunAnalysis }
-  | { readonly error: string }
-);
+let started: Promise<Worker> | null = null;
+let nextNumber = 0;
 
-/** Handles requests inside the worker. */
-export function serveWorkerRequests(): void {
-  const { postMessage } = globalThis as unknown as { postMessage(response: WorkerResponse): void };
-  addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
-    if ('script' in data) {
-      // biome-ignore lint/security/noGlobalEval: the lab's own code; under `file://` a worker cannot load scripts
-      globalThis.eval(data.script);
-      return;
-    }
-    const { number } = data;
-    try {
-      if ('told' in data) {
-        const { trace, ...analysis } = recordedRunView(data.told);
-        postMessage({ number, trace });
-        postMessage({ number, analysis });
-        return;
-      }
-      const { prepared, seed } = data;
-      const trace = recordTrace(prepared, seed);
-      postMessage({ number, trace });
-      postMessage({ number, analysis: analyzeRun(prepared, seed, trace.document) });
-    } catch (error) {
-      const script = missingScriptOf(error);
-      if (script !== null) postMessage({ number, script });
-      else postMessage({ number, error: error instanceof Error ? error.message : String(error) });
-    }
+function sharedWorker(): Promise<Worker> {
+  started ??= loadCode('simulator.js').then(startWorker, (error) => {
+    started = null;
+    throw error;
+  });
+  return started;
+}
+
+function send(worker: Worker, task: WorkerTask, onTrace?: OnTrace) {
+  const number = nextNumber++;
+  worker.postMessage({ ...task, number } satisfies WorkerRequest);
+  return new Promise<Exclude<WorkerResponse, { trace: Trace }>>((resolve) => {
+    const listener = ({ data }: MessageEvent<WorkerResponse>) => {
+      if (data.number !== number) return;
+      if ('trace' in data) return onTrace?.(data.trace);
+      worker.removeEventListener('message', listener);
+      resolve(data);
+    };
+    worker.addEventListener('message', listener);
   });
 }
 
-interface PendingRequest {
-  readonly request: WorkerRequest;
-  /** Scripts already loaded for this request. */
-  readonly loadedScripts: Set<string>;
-  trace: Trace | null;
-  onTrace(trace: Trace): void;
-  resolve(runView: RunView): void;
-  reject(error: Error): void;
-}
-
-export class WorkerClient {
-  readonly #worker: Worker;
-  readonly #pending = new Map<number, PendingRequest>();
-  #nextNumber = 0;
-
-  constructor(script: string) {
-    this.#worker = startWorker(script);
-    this.#worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => this.#onResponse(data);
-  }
-
-  #onResponse(response: WorkerResponse): void {
-    const pending = this.#pending.get(response.number)!;
-    if ('script' in response) {
-      void this.#supplyScript(response.script, pending);
-      return;
-    }
-    if ('trace' in response) {
-      pending.trace = response.trace;
-      pending.onTrace(response.trace);
-      return;
-    }
-    this.#pending.delete(response.number);
-    if ('error' in response) pending.reject(new Error(response.error));
-    else pending.resolve({ trace: pending.trace!, ...response.analysis });
-  }
-
-  /** Simulates a run. `onTrace` receives the trace early, before the analysis is ready. */
-  simulate(
-    prepared: PreparedRun,
-    seed: number,
-    onTrace: (trace: Trace) => void = () => {},
-  ): Promise<RunView> {
-    return this.#request((number) => ({ number, prepared, seed }), onTrace);
-  }
-
-  analyzeRecording(recording: ExplainableRun): Promise<RunView> {
-    return this.#request((number) => ({ number, told: recording }));
-  }
-
-  #request(
-    createRequest: (number: number) => WorkerRequest,
-    onTrace: (trace: Trace) => void = () => {},
-  ): Promise<RunView> {
-    const number = this.#nextNumber++;
-    const request = createRequest(number);
-    return new Promise((resolve, reject) => {
-      this.#pending.set(number, {
-        request,
-        loadedScripts: new Set(),
-        trace: null,
-        onTrace,
-        resolve,
-        reject,
-      });
-      this.#send(request);
-    });
-  }
-
-  #send(request: WorkerRequest): void {
-    this.#worker.postMessage(request);
-  }
-
-  /** Loads a script on behalf of the worker, which cannot do so under `file://`, then repeats the request. */
-  async #supplyScript(file: string, { request, loadedScripts, reject }: PendingRequest): Promise<void> {
-    try {
-      if (loadedScripts.has(file))
-        throw new Error(`${file} does not match this page. Build or export the lab again.`);
-      loadedScripts.add(file);
-      this.#send({ script: await loadCode(file) });
-      this.#send(request);
-    } catch (error) {
-      reject(error as Error);
-    }
+/** Loads each script that the worker asks for, since it cannot do so under `file://`, and repeats the task. */
+async function perform<Result>(task: WorkerTask, onTrace?: OnTrace): Promise<Result> {
+  const worker = await sharedWorker();
+  const loadedScripts = new Set<string>();
+  for (;;) {
+    const response = await send(worker, task, onTrace);
+    if ('result' in response) return response.result as Result;
+    if ('error' in response) throw new Error(response.error);
+    if (loadedScripts.has(response.script))
+      throw new Error(`${response.script} does not match this page. Build or export the lab again.`);
+    loadedScripts.add(response.script);
+    worker.postMessage({ script: await loadCode(response.script) } satisfies WorkerRequest);
   }
 }
+
+/** `onTrace` receives the trace early, before the analysis is ready. */
+export async function requestRunView(task: WorkerTask, onTrace?: OnTrace): Promise<RunView> {
+  let trace: Trace;
+  const analysis = await perform<RunAnalysis>(task, (received) => {
+    trace = received;
+    onTrace?.(received);
+  });
+  return { trace: trace!, ...analysis };
+}
+
+export const requestFields = (prepared: PreparedRun, seed: number, target: InspectionTarget) =>
+  perform<Field[]>({ prepared, seed, target });

@@ -9,7 +9,7 @@ function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLes
   const read = (name: string) => readFileSync(new URL(name, labFolder), 'utf8');
   const lessons = () => readdirSync(new URL('lessons', labFolder)).map((name) => `lessons/${name}`);
   const builtIn = withLessons
-    ? ['start.js', 'lessons.js', ...CONTAINER_SCRIPTS, ...EDITOR_SCRIPTS, ...lessons().sort()]
+    ? ['start.js', 'example.js', 'lessons.js', ...CONTAINER_SCRIPTS, ...EDITOR_SCRIPTS, ...lessons().sort()]
     : [];
   const scripts = Object.fromEntries([
     ['lessons.js', ''],
@@ -25,7 +25,7 @@ function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLes
 }
 
 /**
- * `labFolder` holds the built lab. `withLessons` adds the lessons, and the example if there are no inputs.
+ * `labFolder` holds the built lab. `withLessons` adds the lessons and the example.
  * @throws EnvironmentError if the file cannot be written.
  */
 export function exportLab(

@@ -15,7 +15,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 /** Allowed request paths. Nothing but the lab's own files is served from disk. */
 const ALLOWED_PATH = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
 
-/** `labFolder` holds the built lab. Without inputs, the page shows the built-in example and the lessons. */
+/** `labFolder` holds the built lab. Without inputs, it opens on the start page. */
 export async function serveLab(
   inputs: readonly PageInput[],
   port: number,

@@ -1,5 +1,6 @@
 /** Draws one lane of the timeline: its label, its spans and their captions. */
 import type { JSX } from 'preact';
+import { colourClassOf } from '../masterColours.ts';
 import { visibleRange } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { shortenToWidth, textWidth } from '../textWidth.ts';
@@ -8,7 +9,9 @@ import type { LaneSpan } from './timelineLanes.ts';
 
 const FILLS: Readonly<Partial<Record<LaneSpan['look'], string>>> = {
   good: 'var(--good)',
-  'good hatched': 'url(#hatch-good)',
+  'good hollow': 'var(--bg)',
+  'good partitioned': 'var(--good)',
+  neutral: 'var(--frame)',
   'good soft': 'var(--good-soft)',
   bad: 'var(--bad)',
   'bad hatched': 'url(#hatch-bad)',
@@ -20,7 +23,7 @@ const FILLS: Readonly<Partial<Record<LaneSpan['look'], string>>> = {
 export function HatchPatterns(): JSX.Element {
   return (
     <defs>
-      {['good', 'bad', 'lost'].map((name) => (
+      {['bad', 'lost'].map((name) => (
         <pattern
           key={name}
           id={`hatch-${name}`}
@@ -29,10 +32,7 @@ export function HatchPatterns(): JSX.Element {
           patternUnits="userSpaceOnUse"
           patternTransform="rotate(45)"
         >
-          <path
-            d={name === 'lost' ? 'M0 0h6v1.5H1.5V6H0z' : 'M0 0h2v6H0z'}
-            fill={name === 'good' ? 'var(--good)' : 'var(--bad)'}
-          />
+          <path d={name === 'lost' ? 'M0 0h6v1.5H1.5V6H0z' : 'M0 0h2v6H0z'} fill="var(--bad)" />
         </pattern>
       ))}
     </defs>
@@ -63,7 +63,16 @@ export function SpanShape({ look, left, right, y, height, rise = [0, 1] }: Shape
     return <path class="phase" d={`M${left + 1} ${middle}H${Math.max(left + 1.5, right - 1)}`} />;
   if (look === 'gap' || look === 'grey gap')
     return <path class={look} d={`M${left + 1} ${middle - 5}v10m0-5H${right - 1}m0-5v10`} />;
-  return <rect x={left} y={y} width={Math.max(1.5, right - left)} height={height} fill={FILLS[look]} />;
+  return (
+    <rect
+      data-look={look}
+      x={left}
+      y={y}
+      width={Math.max(1.5, right - left)}
+      height={height}
+      fill={FILLS[look]}
+    />
+  );
 }
 
 interface Caption {
@@ -71,6 +80,7 @@ interface Caption {
   readonly text: string;
   readonly x: number;
   readonly width: number;
+  readonly master: string | undefined;
 }
 
 const CAPTION_PADDING = 4;
@@ -79,7 +89,7 @@ const isSolid = (look: LaneSpan['look']) => FILLS[look]?.startsWith('var') ?? fa
 /** Places the captions that fit their spans. Where two would overlap, the span drawn on top keeps its caption. */
 function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
   const captions: Caption[] = [];
-  for (const { from, to, look, text: fullText } of spans.toReversed()) {
+  for (const { from, to, look, master, text: fullText } of spans.toReversed()) {
     const text = shortenNames.value(fullText);
     const [left, right] = [axis.clipped(from), axis.clipped(to)];
     const width = textWidth(text, FONT_SIZE) + 2 * CAPTION_PADDING;
@@ -88,20 +98,22 @@ function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
     if (text === '' || (!fits && look !== 'grey gap')) continue;
     const x = !fits ? right + 2 : isSolid(look) ? left + CAPTION_PADDING : (left + right - width) / 2;
     const isFree = captions.every((other) => x + width <= other.x || other.x + other.width <= x);
-    if (isFree && x + width <= axis.right) captions.push({ look, text, x, width });
+    if (isFree && x + width <= axis.right) captions.push({ look, master, text, x, width });
   }
   return captions;
 }
 
-export function LaneRow({
-  row: { lane, y, height },
-  axis,
-}: {
+interface RowProps {
   readonly row: Row;
   readonly axis: Axis;
-}): JSX.Element {
+}
+
+function visibleSpans({ spans }: Row['lane']): LaneSpan[] {
   const [from, to] = visibleRange.value;
-  const spans = lane.spans.filter((span) => span.to > from && span.from < to);
+  return spans.filter((span) => span.to > from && span.from < to);
+}
+
+export function LaneRow({ row: { lane, y, height }, axis }: RowProps): JSX.Element {
   const middle = y + height / 2;
   return (
     <g>
@@ -115,11 +127,11 @@ export function LaneRow({
         {shortenToWidth(lane.label, axis.left - LABEL_GAP, axis.labelSize, 400)}
       </text>
       {lane.kind === 'opinion' && <path class="base" d={`M${axis.left} ${y + height + 0.5}H${axis.right}`} />}
-      {spans.map((span) => {
+      {visibleSpans(lane).map((span) => {
         const [left, right] = [axis.clipped(span.from), axis.clipped(span.to)];
         const riseAt = (x: number) => (axis.t(x) - span.from) / (span.to - span.from || 1);
         return (
-          <g key={`${span.from}${span.look}${span.text}`}>
+          <g key={`${span.from}${span.look}${span.text}`} class={colourClassOf(span.master)}>
             {span.text !== '' && <title>{shortenNames.value(span.text)}</title>}
             <SpanShape
               look={span.look}
@@ -132,9 +144,24 @@ export function LaneRow({
           </g>
         );
       })}
-      {captionsOf(spans, axis).map(({ look, text, x, width }) => (
-        <g key={x} class="caption" data-look={look}>
-          {!isSolid(look) && <rect x={x} y={middle - 6} width={width} height={12} fill="var(--bg)" />}
+    </g>
+  );
+}
+
+/** Drawn last and on an opaque ground, so that the playhead passes behind them. */
+export function LaneCaptions({ row: { lane, y, height }, axis }: RowProps): JSX.Element {
+  const middle = y + height / 2;
+  return (
+    <g>
+      {captionsOf(visibleSpans(lane), axis).map(({ look, master, text, x, width }) => (
+        <g key={x} class={`caption ${colourClassOf(master)}`} data-look={look}>
+          <rect
+            x={x}
+            y={middle - 6}
+            width={width}
+            height={12}
+            fill={isSolid(look) ? FILLS[look] : 'var(--bg)'}
+          />
           <text x={x + CAPTION_PADDING} y={middle + 4}>
             {text}
           </text>

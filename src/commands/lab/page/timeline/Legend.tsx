@@ -5,14 +5,14 @@ import type { Lane, LaneSpan } from './timelineLanes.ts';
 
 const ENTRIES: readonly (readonly [Lane['kind'], LaneSpan['look'], string])[] = [
   ['master', 'good', 'master'],
-  ['master', 'bad', 'partitioned master'],
-  ['master', 'good hatched', 'paused or rejects writes'],
+  ['master', 'good partitioned', 'partitioned'],
+  ['master', 'good hollow', 'takes no writes'],
   ['opinion', 'wedge', 'no valid reply'],
   ['opinion', 'bad hatched', 'SDOWN'],
   ['opinion', 'bad', 'ODOWN'],
   ['opinion', 'gone', 'Sentinel down'],
-  ['writes', 'good soft', 'writes succeed'],
-  ['writes', 'gap', 'write downtime'],
+  ['writes', 'neutral', 'writes succeed'],
+  ['writes', 'gap', 'downtime'],
   ['writes', 'lost', 'lost writes'],
 ];
 

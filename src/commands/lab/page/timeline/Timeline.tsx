@@ -4,13 +4,14 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatTime } from '../../../../util/text/format.ts';
 import { focusedMasterAt } from '../../nodeViewModels.ts';
+import { isNodeShown } from '../lessonProgress.ts';
 import { isStretched, now, seek, visibleRange, zoom } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { changedView, endAt, isQuizOpen, isRecorded, originalView, shownView, startAt } from '../store.ts';
 import { isPresentationMode, uiScale } from '../theme.ts';
 import { type Axis, axisOf, stackLanes } from './axis.ts';
 import { ActionMarkers, Ticks } from './axisMarks.tsx';
-import { HatchPatterns, LaneRow } from './LaneRow.tsx';
+import { HatchPatterns, LaneCaptions, LaneRow } from './LaneRow.tsx';
 import { Legend } from './Legend.tsx';
 import { recordedLanes } from './recordedLanes.ts';
 import { type Lane, lanesOf, lanesUntil } from './timelineLanes.ts';
@@ -23,7 +24,9 @@ function shownLanes(master: string): Lane[] {
   if (shownView.value === null) return [];
   if (isRecorded.value) return recordedLanes(shownView.value.trace.document, startAt.value);
   const isChanged = changedView.value !== null && shownView.value === changedView.value;
-  const all = lanesOf(shownView.value, isChanged ? originalView.value : null, master, startAt.value);
+  const all = lanesOf(shownView.value, isChanged ? originalView.value : null, master, startAt.value).filter(
+    ({ node }) => node === undefined || isNodeShown(node),
+  );
   if (isPresentationMode.value) return all.filter(({ kind }) => kind === 'master' || kind === 'writes');
   return width.value <= 760 ? all.filter(({ kind }) => kind !== 'phases') : all;
 }
@@ -59,7 +62,13 @@ export function Timeline(): JSX.Element {
     isQuizOpen.value ? lanesUntil(allLanes.value, now.value) : allLanes.value,
   );
   const axis = useComputed(() =>
-    axisOf(width.value, visibleRange.value, allLanes.value, isStretched.value, innerWidth <= 800),
+    axisOf(
+      width.value,
+      visibleRange.value,
+      allLanes.value,
+      isStretched.value,
+      innerWidth <= 800 || innerHeight < 860,
+    ),
   );
   const drawing = useComputed(() => <Drawing lanes={lanes.value} axis={axis.value} />);
   const legend = useComputed(() => <Legend lanes={lanes.value} />);
@@ -91,7 +100,6 @@ export function Timeline(): JSX.Element {
         {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
         <svg width="100%" height={height * uiScale.value} viewBox={`0 0 ${width.value} ${height}`}>
           {drawing}
-          <Playhead axis={axis.value} height={height} />
         </svg>
       </div>
       {legend}
@@ -114,14 +122,14 @@ function describeLanes(lanes: readonly Lane[]): string {
 function Playhead({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
   return (
     <g class="head" transform={`translate(${axis.clipped(now.value)} 0)`}>
-      <path d={`M0 8V${height - 20}`} />
-      <circle cy={5} r={5} />
+      <path d={`M0 22V${height - 20}`} />
+      <circle cy={24} r={3.5} />
     </g>
   );
 }
 
 function Drawing({ lanes, axis }: { readonly lanes: readonly Lane[]; readonly axis: Axis }): JSX.Element {
-  const { rows, bottom } = stackLanes(lanes, axis);
+  const { rows, bottom, height } = stackLanes(lanes, axis);
   return (
     <>
       <HatchPatterns />
@@ -130,6 +138,10 @@ function Drawing({ lanes, axis }: { readonly lanes: readonly Lane[]; readonly ax
         <LaneRow key={row.y} row={row} axis={axis} />
       ))}
       <Ticks axis={axis} y={bottom + 2} />
+      <Playhead axis={axis} height={height} />
+      {rows.map((row) => (
+        <LaneCaptions key={row.y} row={row} axis={axis} />
+      ))}
     </>
   );
 }

@@ -30,10 +30,10 @@ export function axisOf(
   [from, to]: readonly [number, number],
   lanes: readonly Lane[],
   isStretched: boolean,
-  isPhone: boolean,
+  isSmallScreen: boolean,
 ): Axis {
   const isCompact =
-    isPhone || lanes.filter(({ kind }) => kind === 'opinion').length > MAX_FULL_HEIGHT_SENTINELS;
+    isSmallScreen || lanes.filter(({ kind }) => kind === 'opinion').length > MAX_FULL_HEIGHT_SENTINELS;
   const labelSize = isCompact ? 11 : FONT_SIZE;
   const widest = Math.max(0, ...lanes.map(({ label }) => textWidth(label, labelSize, 400)));
   const left = Math.min(Math.ceil(widest) + LABEL_GAP + 1, width * MAX_LABEL_SHARE);

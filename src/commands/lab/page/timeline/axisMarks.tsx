@@ -48,7 +48,7 @@ export function ActionMarkers({
         if (isFree) nextFreeX = isLeft ? x : x + labelWidth;
         return (
           <g key={`${t}${text}${index}`}>
-            <path d={`M${x} 8V${height}`} />
+            <path d={`M${x} ${isFree ? 8 : 22}V${height}`} />
             {isFree && (
               <text x={x + (isLeft ? -7 : 7)} y={17} text-anchor={isLeft ? 'end' : 'start'}>
                 {label}

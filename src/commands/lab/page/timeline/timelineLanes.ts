@@ -18,7 +18,9 @@ export interface LaneSpan {
   readonly to: number;
   readonly look:
     | 'good'
-    | 'good hatched'
+    | 'good hollow'
+    | 'good partitioned'
+    | 'neutral'
     | 'good soft'
     | 'bad'
     | 'bad hatched'
@@ -32,10 +34,14 @@ export interface LaneSpan {
     | 'grey gap'
     | 'phase';
   readonly text: string;
+  /** The master whose colour the span has. */
+  readonly master?: string;
 }
 
 export interface Lane {
   readonly label: string;
+  /** The Sentinel or client that the lane belongs to. */
+  readonly node?: string;
   readonly kind: 'master' | 'opinion' | 'pod' | 'writes' | 'phases';
   readonly spans: readonly LaneSpan[];
 }
@@ -58,9 +64,18 @@ export function actionMarkersOf(
 function markerText(action: RunAction): string {
   const args = action.args.flat().map(String);
   if (action.do === 'command') return args.join(' ');
-  const [happens = ''] = (meaningOf(action)?.description ?? action.do).split(/[:,]/);
-  if (happens.startsWith('its ')) return `${args[0]}: ${happens.split(' (')[0]}`;
-  return `${formatList(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
+  const meaning = meaningOf(action);
+  const [happens = ''] = (meaning?.description ?? action.do).split(/[:,]| \(/);
+  const names = args.filter((word) => !/^-?\d/.test(word) && word !== meaning?.when);
+  if (happens.startsWith('its ')) return `${formatList(names)}: ${happens.slice('its '.length)}`;
+  return `${formatList(names)} ${names.length > 1 ? withPluralVerb(happens) : happens}`;
+}
+
+function withPluralVerb(phrase: string): string {
+  return phrase.replace(
+    /^\w+/,
+    (verb) => ({ is: 'are', has: 'have' })[verb] ?? verb.replace(/(?<=sh)es$|s$/, ''),
+  );
 }
 
 /**
@@ -96,11 +111,14 @@ function masterLanes({ servers, document }: Trace): Lane[] {
           {
             from,
             to,
-            look: 'good hatched',
+            look: 'good hollow',
+            master: name,
             text: `${name} ${snapshot.status === 'stopped' ? 'is paused' : 'rejects writes'}`,
           },
         ];
-      return [{ from, to, look: snapshot.isolation === 0 ? 'good' : 'bad', text: name }];
+      return [
+        { from, to, look: snapshot.isolation === 0 ? 'good' : 'good partitioned', text: name, master: name },
+      ];
     });
     return spans.length === 0 ? [] : [mergeAdjacent(spans)];
   });
@@ -139,6 +157,7 @@ export const sentinelLabel = (name: string) => (/sentinel/i.test(name) ? name : 
 function sentinelLanes({ sentinels, document }: Trace, master: string): Lane[] {
   return Object.entries(sentinels).map(([name, histories]) => ({
     label: sentinelLabel(name),
+    node: name,
     kind: 'opinion',
     spans: histories[master] === undefined ? [] : sentinelSpans(histories[master], document.durationMs),
   }));
@@ -161,7 +180,7 @@ function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): La
   const spans: LaneSpan[] = [];
   let from = startAt;
   for (const [gapFrom, gapTo] of gaps) {
-    if (gapFrom > from) spans.push({ from, to: gapFrom, look: 'good soft', text: '' });
+    if (gapFrom > from) spans.push({ from, to: gapFrom, look: 'neutral', text: '' });
     const isOpen = gapTo >= end - 1;
     spans.push({
       from: Math.max(startAt, gapFrom),
@@ -171,7 +190,7 @@ function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): La
     });
     from = gapTo;
   }
-  if (from < end) spans.push({ from, to: end, look: 'good soft', text: '' });
+  if (from < end) spans.push({ from, to: end, look: 'neutral', text: '' });
   if (lost === null || lost.count === 0) return spans;
   const text = `${pluralize(lost.count, 'lost write')}`;
   return [...spans, { from: lost.first!, to: Math.max(lost.last!, lost.first! + 1), look: 'lost', text }];
@@ -196,6 +215,7 @@ export function writesLanes(
 ): Lane[] {
   return clients.map((client) => ({
     label: clients.length > 1 ? `${label}: ${client.name}` : label,
+    node: client.name,
     kind: 'writes',
     spans: writeSpans(client, startOf(client.name), durationMs).map((each) => ({
       ...each,

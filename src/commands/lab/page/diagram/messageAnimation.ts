@@ -5,29 +5,36 @@
  * visible they are drawn leaving early, but never before the narration step that caused them.
  */
 
-import { MESSAGE_KINDS, type MessageKind } from '../../../analysis/trace/messageKinds.ts';
-import { type MessageTable, NO_RECIPIENT } from '../../../analysis/trace/messageTable.ts';
-import type { RunClient } from '../../../domain/runResult/runDocument.ts';
-import { type Layout, pointOn, type Route, routeBetween } from './diagramLayout.ts';
-import { fromScreen, narrationSteps, playbackRate, toScreen } from './playback.ts';
-import { startAt } from './store.ts';
-
-type Hue = 'muted' | 'ink' | 'good' | 'bad';
+import { MESSAGE_KINDS, type MessageKind } from '../../../../analysis/trace/messageKinds.ts';
+import { type MessageTable, NO_RECIPIENT } from '../../../../analysis/trace/messageTable.ts';
+import type { RunClient } from '../../../../domain/runResult/runDocument.ts';
+import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
+import { fromScreen, narrationSteps, playbackRate, toScreen } from '../playback.ts';
+import { startAt } from '../store.ts';
+import type { Layout } from './diagramLayout.ts';
+import { pointOn, type Route, routeBetween, svgPathOf } from './routes.ts';
 
 export interface Dot {
+  /** The message's row in the trace's table. */
+  readonly row: number;
+  readonly group: MessageGroup;
+  readonly from: string;
+  readonly to: string;
+  /** The master that handles a write or a replication message. */
+  readonly master: string;
   readonly x: number;
   readonly y: number;
-  readonly radius: number;
-  readonly hue: Hue;
-  readonly isHollow: boolean;
+  /** The SVG path of its route. */
+  readonly path: string;
+  readonly isReply: boolean;
+  readonly isLostWrite: boolean;
   readonly opacity: number;
   readonly text: string;
 }
 
-export interface MessageFrame {
-  readonly dots: readonly Dot[];
-  /** The routes that carry a message, each with the opacity of its line. */
-  readonly routes: ReadonlyMap<Route, number>;
+interface DrawnRoute {
+  readonly points: Route;
+  readonly path: string;
 }
 
 const TRAVEL_SEC = 0.9;
@@ -37,21 +44,6 @@ const LABELLED_TRAVEL_SEC = 1.6;
  * blur.
  */
 const MIN_INTERVAL_SEC = 0.3;
-
-const DOT_STYLES: Readonly<Record<MessageKind, { readonly radius: number; readonly hue: Hue }>> = {
-  ping: { radius: 2.8, hue: 'muted' },
-  info: { radius: 2.8, hue: 'muted' },
-  hello: { radius: 2.4, hue: 'muted' },
-  question: { radius: 4, hue: 'ink' },
-  vote: { radius: 4, hue: 'ink' },
-  order: { radius: 5, hue: 'good' },
-  write: { radius: 3.6, hue: 'good' },
-  read: { radius: 3.2, hue: 'muted' },
-  lookup: { radius: 2.8, hue: 'bad' },
-  data: { radius: 3, hue: 'good' },
-  ack: { radius: 2, hue: 'muted' },
-  other: { radius: 2.2, hue: 'muted' },
-};
 
 function firstRowFrom(sentAt: Float64Array, t: number): number {
   let low = 0;
@@ -89,7 +81,7 @@ export class MessageAnimator {
   readonly #table: MessageTable;
   readonly #clients: readonly RunClient[];
   readonly #layout: Layout;
-  readonly #routes = new Map<number, Route | null>();
+  readonly #routes = new Map<number, DrawnRoute | null>();
   /**
    * For each message (a row of the table), the row of the previous one with the same kind, sender and
    * recipient; -1 if there is none.
@@ -121,38 +113,36 @@ export class MessageAnimator {
     return slot(row) === slot(before);
   }
 
-  #route(from: number, to: number): Route | null {
+  #route(from: number, to: number): DrawnRoute | null {
     const key = from * 256 + to;
     let route = this.#routes.get(key);
     if (route === undefined) {
       const { names } = this.#table;
       const [a, b] = [names[from], names[to]].map((name) => this.#layout.places.get(name ?? ''));
-      route = a === undefined || b === undefined || a === b ? null : routeBetween(a, b, this.#layout);
+      const points = a === undefined || b === undefined || a === b ? null : routeBetween(a, b, this.#layout);
+      route = points && { points, path: svgPathOf(from < to ? points : points.toReversed()) };
       this.#routes.set(key, route);
     }
     return route;
   }
 
-  frameAt(now: number): MessageFrame {
+  dotsAt(now: number): Dot[] {
     const { sentAt, notes } = this.#table;
     const at = toScreen(now);
     const first = firstRowFrom(sentAt, fromScreen(at - LABELLED_TRAVEL_SEC - 0.1));
     const last = firstRowFrom(sentAt, fromScreen(at + LABELLED_TRAVEL_SEC / 2 + 0.05));
     const dots: Dot[] = [];
-    const routes = new Map<Route, number>();
     for (let row = first; row < last; row++) {
       const isLabelled = notes.has(row);
       if (!isLabelled && (this.#isCrowded(row) || this.#isBackground(row))) continue;
-      const found = this.#dot(row, at, isLabelled);
-      if (found === null) continue;
-      dots.push(found.dot);
-      routes.set(found.way, Math.max(routes.get(found.way) ?? 0, isLabelled ? 0.5 : 0.16));
+      const dot = this.#dot(row, at, isLabelled);
+      if (dot !== null) dots.push(dot);
     }
-    return { dots, routes };
+    return dots;
   }
 
-  #dot(row: number, at: number, isLabelled: boolean): { readonly dot: Dot; readonly way: Route } | null {
-    const { sentAt, arrivedAfter, answeredAfter, from, to, kind, notes } = this.#table;
+  #dot(row: number, at: number, isLabelled: boolean): Dot | null {
+    const { sentAt, arrivedAfter, answeredAfter, from, to, kind, notes, names } = this.#table;
     if (to[row] === NO_RECIPIENT) return null;
     const route = this.#route(from[row]!, to[row]!);
     if (route === null) return null;
@@ -182,24 +172,26 @@ export class MessageAnimator {
     const isReturning = progress > 1;
     if (isLost && isReturning) return null;
     const fraction = isReturning ? 2 - progress : progress;
-    const [x, y] = pointOn(route, isLost ? fraction * 0.82 : fraction);
-    const { radius, hue } = DOT_STYLES[messageKind];
+    const [x, y] = pointOn(route.points, isLost ? fraction * 0.82 : fraction);
     const isLostWrite = messageKind === 'write' && this.#isLostWrite(from[row]!, sent);
     const isLabelHidden =
       fraction < 0.16 ||
       (isLost && fraction > 0.8) ||
       (messageKind === 'question' && playbackRate.value > 0.6);
     return {
-      way: route,
-      dot: {
-        x,
-        y,
-        radius: radius * (this.#layout.isCompact ? 0.85 : 1),
-        hue: isLostWrite ? 'bad' : hue,
-        isHollow: isReturning,
-        opacity: isLost ? 1 - fraction : 1,
-        text: note === undefined || isLabelHidden ? '' : isReturning ? note.answer : note.text,
-      },
+      row,
+      // A hello has a label if it announces a new master.
+      group: isLabelled && messageKind === 'hello' ? 'failover' : MESSAGE_GROUP_BY_KIND[messageKind],
+      from: names[from[row]!]!,
+      to: names[to[row]!]!,
+      master: names[(messageKind === 'data' ? from : to)[row]!]!,
+      x,
+      y,
+      path: route.path,
+      isReply: isReturning,
+      isLostWrite,
+      opacity: isLost ? 1 - fraction : 1,
+      text: note === undefined || isLabelHidden ? '' : isReturning ? note.answer : note.text,
     };
   }
 

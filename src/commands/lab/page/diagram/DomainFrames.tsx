@@ -1,13 +1,13 @@
 /** The frames of sites, hosts and pods in the cluster diagram. */
 import type { JSX } from 'preact';
-import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomains.ts';
+import { domainLabel, domainStateAt, type FailureDomain } from '../../failureDomains.ts';
+import { openDomainMenu } from '../nodeMenu.tsx';
+import { svgButtonProps } from '../Popover.tsx';
+import { now } from '../playback.ts';
+import { shortenNames } from '../shortNames.ts';
+import { shownView } from '../store.ts';
+import { firstFitting } from '../textWidth.ts';
 import type { Layout } from './diagramLayout.ts';
-import { openDomainMenu } from './nodeMenu.tsx';
-import { svgButtonProps } from './Popover.tsx';
-import { now } from './playback.ts';
-import { shortenNames } from './shortNames.ts';
-import { shownView } from './store.ts';
-import { firstFitting } from './textWidth.ts';
 
 const FONT_SIZE = 13;
 

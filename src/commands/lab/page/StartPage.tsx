@@ -1,0 +1,46 @@
+/** What the lab opens on without a target. */
+import type { JSX } from 'preact';
+import { showEditor, showInputFile } from './loadInput.ts';
+import { chooseFiles } from './openFiles.ts';
+import { errorMessage, inputList, isLoading } from './store.ts';
+
+export function StartPage(): JSX.Element {
+  const lessons = inputList.value;
+  const choices = [
+    [
+      'course',
+      'Take the course',
+      `${lessons.length} lessons and exercises, starting with one server.`,
+      () => showInputFile(lessons[0]!.file),
+    ],
+    ['example', 'Try a cluster', 'Crash a node and watch the failover.', () => showInputFile('example.js')],
+    ['build', 'Build a cluster', 'Place nodes on hosts, and test the layout.', () => showEditor()],
+    [
+      'files',
+      'Open your own files',
+      'Compose, Kubernetes or Redis configuration. Nothing is uploaded.',
+      chooseFiles,
+    ],
+  ] as const;
+  return (
+    <main class="start">
+      <p class="muted">sentinelsim lab</p>
+      <h1>See how Redis Sentinel handles a failure</h1>
+      <div>
+        {choices.map(([id, title, text, choose]) => (
+          <button type="button" key={id} id={id} onClick={() => void choose()}>
+            <b>{title}</b> <span>{text}</span>
+          </button>
+        ))}
+      </div>
+      <p class="loading" role="status">
+        {isLoading.value ? 'Loading …' : null}
+      </p>
+      {errorMessage.value !== '' && (
+        <pre class="trouble" role="alert">
+          {errorMessage.value}
+        </pre>
+      )}
+    </main>
+  );
+}

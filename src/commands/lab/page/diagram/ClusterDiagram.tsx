@@ -1,0 +1,94 @@
+/** The SVG diagram of the cluster at the current playback time, with the panels on its data. */
+
+import { computed, signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { trackEntryAt } from '../../nodeViewModels.ts';
+import { BacklogPanel } from '../BacklogPanel.tsx';
+import { DataStrips } from '../DataStrips.tsx';
+import { isNodeShown, isPanelShown, visibleParts } from '../lessonProgress.ts';
+import { colourClassOf } from '../masterColours.ts';
+import { now } from '../playback.ts';
+import { shownRun, shownView } from '../store.ts';
+import { isPresentationMode } from '../theme.ts';
+import { DomainFrames } from './DomainFrames.tsx';
+import { type Layout, layoutOf, type Point } from './diagramLayout.ts';
+import { MessageLegend, Messages } from './Messages.tsx';
+import { MessageAnimator } from './messageAnimation.ts';
+import { NodeCard } from './NodeCard.tsx';
+import { routeBetween, svgPathOf } from './routes.ts';
+
+const containerSize = signal<Point>([880, 390]);
+
+const currentLayout = computed(() =>
+  shownRun.value === null
+    ? null
+    : layoutOf(shownRun.value.scenario, containerSize.value, {
+        maxScale: isPresentationMode.value ? 2.4 : 1.35,
+        hasFrames: isPanelShown('hosts'),
+        isShown: isNodeShown,
+      }),
+);
+
+const animator = computed(() => {
+  const { messages, document } = shownView.value!.trace;
+  return currentLayout.value && new MessageAnimator(messages, document.clients, currentLayout.value);
+});
+
+const dots = computed(() =>
+  (animator.value?.dotsAt(now.value) ?? []).filter(
+    ({ group }) => visibleParts.value.messages?.includes(group) ?? true,
+  ),
+);
+
+export function ClusterDiagram(): JSX.Element {
+  const container = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = container.current!;
+    const measure = () => {
+      containerSize.value = [element.clientWidth, element.clientHeight];
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  const layout = currentLayout.value!;
+  return (
+    <main class="diagram" aria-label="Cluster diagram">
+      <div class="stage" ref={container} style={{ minHeight: `${layout.minHeightPx}px` }}>
+        {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
+        <svg viewBox={`0 0 ${layout.width} ${layout.height}`}>
+          <DomainFrames layout={layout} />
+          <ReplicationLinks layout={layout} />
+          <Messages layout={layout} dots={dots} />
+          {[...layout.places.values()].map((place) => (
+            <NodeCard key={place.name} place={place} layout={layout} />
+          ))}
+        </svg>
+      </div>
+      <MessageLegend dots={dots} />
+      {isPanelShown('data') && <DataStrips widthPx={containerSize.value[0]} />}
+      {isPanelShown('backlog') && <BacklogPanel />}
+    </main>
+  );
+}
+
+/** Draws a line from each master to every replica that currently receives its replication stream or snapshot. */
+function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+  const links = Object.entries(shownView.value!.trace.servers).map(([name, track]) => {
+    const { master, status, link, isMasterReachable, isResyncing } = trackEntryAt(track, now.value).snapshot;
+    const [from, to] = [layout.places.get(master ?? ''), layout.places.get(name)];
+    if (from === undefined || to === undefined || from === to) return null;
+    if (status !== 'running' || !isMasterReachable || (link !== 'up' && !isResyncing)) return null;
+    return (
+      <path
+        key={name}
+        class={colourClassOf(from.name)}
+        data-resync={isResyncing}
+        d={svgPathOf(routeBetween(from, to, layout))}
+      />
+    );
+  });
+  return <g class="links">{links}</g>;
+}

@@ -1,0 +1,173 @@
+/** A server, Sentinel or client in the diagram: a card with its symbol and labels. */
+import type { JSX } from 'preact';
+import { pluralize } from '../../../../util/text/format.ts';
+import { discardsOf } from '../../dataNotes.ts';
+import {
+  clientViewModel,
+  focusedMasterAt,
+  isolationAt,
+  type NodeViewModel,
+  type SentinelViewModel,
+  type ServerViewModel,
+  sentinelViewModel,
+  serverViewModel,
+  trackEntryAt,
+} from '../../nodeViewModels.ts';
+import { highlightedNames } from '../lessonProgress.ts';
+import { colourClassOf } from '../masterColours.ts';
+import { openNodeMenu } from '../nodeMenu.tsx';
+import { svgButtonProps } from '../Popover.tsx';
+import { now } from '../playback.ts';
+import { shortenNames } from '../shortNames.ts';
+import { isQuizOpen, shownView } from '../store.ts';
+import { firstFitting } from '../textWidth.ts';
+import { clamp, type Layout, type NodePosition } from './diagramLayout.ts';
+
+interface NodeProps {
+  readonly place: NodePosition;
+  readonly layout: Layout;
+}
+
+interface Label {
+  /** Wordings, from the longest to the shortest. */
+  readonly texts: readonly string[];
+  readonly look: 'title' | 'plain' | 'bad';
+}
+
+const SYMBOL_WIDTH = 56;
+
+/** Whether a name is short enough to be drawn inside a server's symbol. */
+const fitsInSymbol = (name: string) => name.length <= 3;
+
+function labelsOf(
+  { place: { name, kind }, layout: { isCompact } }: NodeProps,
+  { head, detail, brief, tone }: NodeViewModel,
+  isPartitioned: boolean,
+): Label[] {
+  const look = tone === 'bad' ? 'bad' : 'plain';
+  const title = (text: string, shortest = text): Label => ({
+    texts: [isPartitioned && !isCompact ? `${text}, partitioned` : text, text, shortest],
+    look: 'title',
+  });
+  const status = (...texts: string[]): Label => ({
+    texts: [...texts, brief, brief.replace(/^voted | (?:writes|[\d.]+ \w+)$/, '')],
+    look,
+  });
+  if (kind !== 'server') return [title(head, name), status(detail)];
+  const data = trackEntryAt(shownView.value!.trace.data[name]!, now.value).snapshot;
+  const keys: Label[] =
+    data.keys === null
+      ? []
+      : [{ texts: [pluralize(data.keys, 'key'), ''], look: discardsOf(data).length > 0 ? 'bad' : 'plain' }];
+  if (isCompact) return fitsInSymbol(name) ? [status(), ...keys] : [title(name), status()];
+  const whole = [head, detail].filter(Boolean).join(head === 'down' ? ' ' : ', ');
+  return fitsInSymbol(name)
+    ? [title(head), status(detail), ...keys]
+    : [title(name), status(whole, detail), ...keys];
+}
+
+function contentOf(props: NodeProps): readonly [NodeViewModel, JSX.Element | null] {
+  const { name, kind, width } = props.place;
+  const { trace } = shownView.value!;
+  if (kind === 'client') return [clientViewModel(trace, name, now.value), null];
+  const radius = Math.min(props.layout.isCompact ? 17 : 20, width * 0.42);
+  if (kind === 'server') {
+    const server = serverViewModel(trace, name, now.value, !isQuizOpen.value);
+    return [server, serverSymbol(name, server, radius)];
+  }
+  const sentinel = sentinelViewModel(trace, name, focusedMasterAt(trace, now.value), now.value);
+  return [sentinel, sentinelSymbol(props, sentinel, radius * 0.72)];
+}
+
+export function NodeCard(props: NodeProps): JSX.Element {
+  const { place, layout } = props;
+  const { name, x, y, width, height } = place;
+  const [viewModel, symbol] = contentOf(props);
+  const isPartitioned = isolationAt(shownView.value!.trace, name, now.value) !== 0;
+  const labels = labelsOf(props, viewModel, isPartitioned);
+  const isCentred = layout.isCompact || symbol === null;
+  const fontSize = layout.isCompact ? clamp(width / 9, 11.5, 13) : 13.5;
+  const lineHeight = fontSize + 3.5;
+  const firstY = layout.isCompact
+    ? height - 8 - lineHeight
+    : height / 2 + 4.5 - ((labels.length - 1) * lineHeight) / 2;
+  const maxWidth = width - (isCentred ? 6 : SYMBOL_WIDTH + 4);
+  return (
+    <g
+      class="node"
+      transform={`translate(${x} ${y})`}
+      aria-description={shortenNames.value(
+        [...new Set([name, viewModel.head, viewModel.detail])].filter(Boolean).join(', '),
+      )}
+      data-node={name}
+      data-highlighted={highlightedNames.value.has(name)}
+      data-partitioned={isPartitioned}
+      {...svgButtonProps((anchor) => openNodeMenu(place, anchor))}
+    >
+      <rect class="card" width={width} height={height} rx={symbol === null ? height / 2.6 : 9} />
+      <g
+        transform={
+          layout.isCompact
+            ? `translate(${width / 2} ${height / 2 - 15})`
+            : `translate(${SYMBOL_WIDTH / 2} ${height / 2})`
+        }
+      >
+        {symbol}
+      </g>
+      <g font-size={fontSize} text-anchor={isCentred ? 'middle' : 'start'}>
+        {labels.map(({ texts, look }, index) => (
+          <text
+            key={index}
+            class={look}
+            x={isCentred ? width / 2 : SYMBOL_WIDTH}
+            y={firstY + index * lineHeight}
+          >
+            {firstFitting(texts.map(shortenNames.value), maxWidth, fontSize, look === 'title' ? 600 : 400)}
+          </text>
+        ))}
+      </g>
+    </g>
+  );
+}
+
+function serverSymbol(name: string, { shape }: ServerViewModel, radius: number): JSX.Element {
+  return (
+    <g class={`symbol ${shape} ${colourClassOf(name)}`}>
+      <circle r={radius - 1} />
+      {fitsInSymbol(name) && <text y={5}>{name}</text>}
+    </g>
+  );
+}
+
+/** An eye that looks at the node that the Sentinel reports as master, in that master's colour. The ring fills while no reply arrives. */
+function sentinelSymbol(
+  { place, layout }: NodeProps,
+  { isUp, isLeading, silence, host }: SentinelViewModel,
+  radius: number,
+): JSX.Element {
+  if (!isUp)
+    return (
+      <g class="symbol dead">
+        <circle r={radius} />
+      </g>
+    );
+  const target = layout.places.get(host) ?? place;
+  const [dx, dy] = [target.x - place.x, target.y - place.y];
+  const shift = (radius * 0.35) / (Math.hypot(dx, dy) || 1);
+  return (
+    <g class={colourClassOf(host)} fill="none" stroke-width={3.5}>
+      <circle r={radius} stroke="var(--frame)" />
+      {isLeading && <circle r={radius + 4.5} stroke="var(--ink)" stroke-width={1.5} />}
+      {silence > 0 && (
+        <circle
+          r={radius}
+          stroke="var(--bad)"
+          transform="rotate(-90)"
+          pathLength={100}
+          stroke-dasharray={silence >= 1 ? 'none' : `${silence * 100} 100`}
+        />
+      )}
+      <circle r={radius * 0.36} fill="var(--good)" cx={dx * shift} cy={dy * shift} />
+    </g>
+  );
+}

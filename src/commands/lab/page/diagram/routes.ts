@@ -1,0 +1,51 @@
+/** The routes of messages, which stay in the gaps between the diagram's rows and columns. */
+import { ARC_DEPTH, type Layout, type NodePosition, type Point } from './diagramLayout.ts';
+
+/** A polyline. A message takes the same time for each of its segments. */
+export type Route = readonly Point[];
+
+const SEGMENTS = 24;
+/** Keeps a dot at the end of a route off the card. */
+const CLEARANCE = 5;
+
+/** A cubic Bézier curve that leaves and arrives vertically. Both control points are at the height `controlY`. */
+function curve([x0, y0]: Point, controlY: number, [x1, y1]: Point): Point[] {
+  return Array.from({ length: SEGMENTS + 1 }, (_, index) => {
+    const t = index / SEGMENTS;
+    const rest = 1 - t;
+    return [x0 + (x1 - x0) * t * t * (3 - 2 * t), rest ** 3 * y0 + 3 * rest * t * controlY + t ** 3 * y1];
+  });
+}
+
+const descent = (from: Point, to: Point) => curve(from, (from[1] + to[1]) / 2, to);
+
+export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout): Route {
+  if (a.row > b.row) return routeBetween(b, a, layout).toReversed();
+  const { rows, gap, gutters } = layout;
+  const above = (row: number, x: number): Point => [x, rows[row]!.top - CLEARANCE];
+  const below = (row: number, x: number): Point => [x, rows[row]!.bottom + CLEARANCE];
+  const [fromX, toX] = [a.x + a.width / 2, b.x + b.width / 2];
+  if (a.row === b.row) {
+    // An arc to a farther node starts nearer the middle of the card and hangs lower, so that arcs nest.
+    const columns = Math.abs(toX - fromX) / (gutters[1]! - gutters[0]!);
+    const shift = (Math.sign(toX - fromX) * a.width * 0.3) / columns;
+    const from = below(a.row, fromX + shift);
+    return curve(from, from[1] + gap * (ARC_DEPTH - 0.45 / columns), below(a.row, toX - shift));
+  }
+  const [from, to] = [below(a.row, fromX), above(b.row, toX)];
+  if (b.row === a.row + 1) return descent(from, to);
+  const distanceTo = (x: number) => Math.abs(x - (fromX + toX) / 2);
+  const inner = gutters.length > 2 ? gutters.slice(1, -1) : gutters;
+  const gutter = inner.reduce((best, x) => (distanceTo(x) < distanceTo(best) ? x : best));
+  const [entry, exit] = [above(a.row + 1, gutter), below(b.row - 1, gutter)];
+  return [...descent(from, entry), ...descent(entry, exit), ...descent(exit, to)];
+}
+
+export function pointOn(route: Route, fraction: number): Point {
+  const position = fraction * (route.length - 1);
+  const [[x0, y0], [x1, y1]] = [route[Math.floor(position)]!, route[Math.ceil(position)]!];
+  return [x0 + (x1 - x0) * (position % 1), y0 + (y1 - y0) * (position % 1)];
+}
+
+export const svgPathOf = (route: Route) =>
+  `M${route.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;

@@ -1,0 +1,54 @@
+/** Entry point of the Web Worker that simulates. */
+import { type InspectionTarget, inspect } from '../../../analysis/trace/inspect.ts';
+import type { Field } from '../../../analysis/trace/messageFields.ts';
+import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
+import { analyzeRun, type RunAnalysis, recordedRunView } from '../runView.ts';
+import { missingScriptOf } from '../shims/lazyBundle.ts';
+
+export type WorkerTask =
+  | { readonly prepared: PreparedRun; readonly seed: number; readonly target?: InspectionTarget }
+  | { readonly told: ExplainableRun };
+
+/** A task, or the source code of an on-demand bundle. */
+export type WorkerRequest = (WorkerTask & { readonly number: number }) | { readonly script: string };
+
+/** A run's trace precedes its result. `script` names a bundle that the worker needs first. */
+export type WorkerResponse = { readonly number: number } & (
+  | { readonly script: string }
+  | { readonly trace: Trace }
+  | { readonly result: RunAnalysis | Field[] }
+  | { readonly error: string }
+);
+
+function perform(task: WorkerTask, onTrace: (trace: Trace) => void): RunAnalysis | Field[] {
+  if ('told' in task) {
+    const { trace, ...analysis } = recordedRunView(task.told);
+    onTrace(trace);
+    return analysis;
+  }
+  const { prepared, seed, target } = task;
+  if (target !== undefined) return inspect(prepared, seed, target);
+  const trace = recordTrace(prepared, seed);
+  onTrace(trace);
+  return analyzeRun(prepared, seed, trace);
+}
+
+const respond = (response: WorkerResponse) => postMessage(response);
+
+addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
+  if ('script' in data) {
+    // biome-ignore lint/security/noGlobalEval: the lab's own code; under `file://` a worker cannot load scripts
+    globalThis.eval(data.script);
+    return;
+  }
+  const { number } = data;
+  try {
+    respond({ number, result: perform(data, (trace) => respond({ number, trace })) });
+  } catch (error) {
+    const script = missingScriptOf(error);
+    if (script !== null) respond({ number, script });
+    else respond({ number, error: error instanceof Error ? error.message : String(error) });
+  }
+});
