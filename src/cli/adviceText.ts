@@ -29,16 +29,13 @@ export function worstCostsOf({ findings }: Pick<SearchSummary, 'findings'>): str
 export const failedTitlesOf = ({ findings }: SearchSummary): string[] =>
   findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? `"${titleOf(check)}"` : []));
 
-function fixText({ repairs, result, searchRuns, suspect, example }: FailureAdvice): string {
-  const hint =
-    example === 'kubernetes'
-      ? 'A start script must keep the data and ask the Sentinels for the master, as in examples/kubernetes.'
-      : 'Compare with examples/recommended.';
-  const untried =
-    suspect === null
-      ? hint
-      : `Not tried: ${suspect.fix.replace(/ If this Redis is a cache.*/, '')} See examples/${example}.`;
-  if (result === null) return `None was found in ${pluralize(searchRuns, 'run')}. ${untried}`;
+function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placementFix?: string): string {
+  const texts = [suspect?.fix.replace(/ If this Redis is a cache.*/, ''), placementFix];
+  // The advice on the placement covers servers and Sentinels, and so may repeat the fix of one finding.
+  const fix = [...new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []))].join(' ') || undefined;
+  const untried = fix === undefined ? '' : ` Not tried: ${fix}`;
+  if (result === null)
+    return fix === undefined ? `None was found in ${pluralize(searchRuns, 'run')}.` : `${fix} (Not tried.)`;
   const remaining = failedTitlesOf(result.summary);
   const steps = repairs.flatMap((each) => each.steps ?? []);
   return [
@@ -51,23 +48,28 @@ function fixText({ repairs, result, searchRuns, suspect, example }: FailureAdvic
       ? ['Back up the data first.']
       : []),
     remaining.length === 0
-      ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : ` ${untried}`}`
-      : `Tried, but no fix was found for ${formatList(remaining)}. ${untried}`,
+      ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : untried}`
+      : `Tried, but no fix was found for ${formatList(remaining)}.${untried}`,
   ].join(' ');
 }
 
 /** Pairs of a label and its text. */
-export function adviceRows(advice: FailureAdvice): (readonly [string, string])[] {
+export function adviceRows(advice: FailureAdvice, placementFix?: string): (readonly [string, string])[] {
   const { repairs, suspect } = advice;
   const causes = [
     ...repairs.flatMap(({ cause, at }) => (cause === null ? [] : `${cause}${placeText(at)}`)),
-    ...(suspect === null ? [] : [`${suspect.message.split(/\.(?: |$)/)[0]}${placeText(suspect.at)}`]),
+    ...(suspect === null ? [] : [suspect.cause + (suspect.at ? placeText(suspect.at) : '')]),
   ];
-  return [...(causes.length === 0 ? [] : [['Cause', causes.join('; ')] as const]), ['Fix', fixText(advice)]];
+  return [
+    ...(causes.length === 0 ? [] : [['Cause', [...new Set(causes)].join('; ')] as const]),
+    ['Fix', fixText(advice, placementFix)],
+  ];
 }
 
-export const adviceLines = (advice: FailureAdvice | undefined): string[] =>
-  advice === undefined ? [] : adviceRows(advice).flatMap(([label, text]) => labelledText(label, text));
+export const adviceLines = (advice: FailureAdvice | undefined, placementFix?: string): string[] =>
+  advice === undefined
+    ? []
+    : adviceRows(advice, placementFix).flatMap(([label, text]) => labelledText(label, text));
 
 export function adviceJson({ repairs, result, searchRuns, fixFlags }: FailureAdvice): object {
   return {

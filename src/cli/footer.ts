@@ -5,6 +5,7 @@ import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/serverVer
 import { SETTINGS } from '../domain/deployment/settingTable.ts';
 import type { TimingDependence } from '../domain/deployment/timingCorners.ts';
 import { seriesOf } from '../domain/deployment/versions.ts';
+import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
 import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../util/text/wrap.ts';
@@ -44,6 +45,18 @@ function clientItems(clients: readonly AssumedClient[]): string[] {
   const texts = [...new Set(clients.map(clientText))];
   if (texts.length <= MAX_LISTED_CLIENTS) return texts;
   return [`${texts.length} kinds of client`, ...new Set(clients.flatMap(({ library }) => library ?? []))];
+}
+
+/** The applications whose library is known, but not its options. Empty if the user has chosen the clients. */
+export function unreadOptionItems({ deployment, clients }: Scenario): string[] {
+  if (clients.some(({ library }) => library !== undefined)) return [];
+  const { libraries = [], pinned = [] } = deployment;
+  const names = libraries.flatMap(({ service, library, options }) =>
+    options !== undefined || pinned.some((each) => each.service === service)
+      ? []
+      : `${library} in ${service}`,
+  );
+  return names.length === 0 ? [] : [`default options for ${formatList(names)} (yours were not read)`];
 }
 
 function passwordItems(clients: readonly AssumedClient[]): string[] {

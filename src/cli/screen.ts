@@ -1,5 +1,7 @@
 /** The parts that all terminal reports share: the verdict, and the limit on their length. */
+
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
+import { capitalizeWord } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
@@ -43,16 +45,71 @@ export function earlyFailureLine(text: string): string {
   return `${line}${rest.length > 0 ? '…' : '.'}`;
 }
 
-/** Puts the first known failure in front of the sentence of a verdict, and names the others. */
-export function withKnownFailures(sentence: string, [first, ...others]: readonly KnownFailure[]): string {
-  if (first === undefined) return sentence;
+/** The first known failure in full, how to accept it, and the names of the others. */
+function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
+  if (first === undefined) return [];
   const codes = [...new Set(others.map(({ code }) => code))].filter((code) => code !== first.code);
   return [
     first.text,
     ...(first.allow === undefined ? [] : [`To accept this, pass --set allow=${first.allow}.`]),
     ...(codes.length === 0 ? [] : [`Also known: ${codes.join(', ')}.`]),
-    sentence,
-  ].join(' ');
+  ];
+}
+
+/** The sentence of a verdict, followed by the known failures. */
+export function withKnownFailures(sentence: string, failures: readonly KnownFailure[]): string {
+  return [sentence, ...knownFailureTexts(failures)].join(' ').trim();
+}
+
+const MAX_VERDICT_LINES = 2;
+/** A shorter start of a text, such as "Not checked", says nothing by itself. */
+const MIN_CLAUSE_LENGTH = 15;
+
+/** Splits off the most sentences that fit, or else clauses, or else words. */
+function splitToFit(text: string, fits: (part: string) => boolean): [shown: string, rest: string] {
+  if (fits(text)) return [text, ''];
+  for (const [boundary, end] of [
+    [/[.:;] /g, '.'],
+    [/,? /g, ' …'],
+  ] as const) {
+    const cut = [...text.matchAll(boundary)].findLast(
+      ({ index }) => index >= MIN_CLAUSE_LENGTH && fits(text.slice(0, index) + end),
+    );
+    if (cut !== undefined)
+      return [text.slice(0, cut.index) + end, end === '.' ? capitalizeWord(text.slice(cut.index + 2)) : text];
+  }
+  return [text, ''];
+}
+
+export interface Headline {
+  /** At most two: the result, then the first known failure or the first note. */
+  readonly lines: readonly string[];
+  /** The paragraphs that did not fit, which the report prints further down. */
+  readonly rest: readonly string[];
+}
+
+export function headlineOf(
+  verdict: Verdict | null,
+  result: string,
+  knownFailures: readonly KnownFailure[],
+  notes: readonly string[],
+  paint: Paint,
+): Headline {
+  const fitsIn = (count: number) => (text: string) =>
+    wrapKeepingUnits(text, PAGE_WIDTH - verdictIndent(verdict)).length <= count;
+  const [failure, ...more] = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
+  const [shown, cut] = splitToFit(result, fitsIn(failure === undefined ? MAX_VERDICT_LINES : 1));
+  const withSecondLine = (second: readonly string[], ...rest: readonly string[]) => ({
+    lines: verdictLines(verdict, shown, paint, second),
+    rest: [cut, ...rest].filter((text) => text !== ''),
+  });
+  if (failure === undefined) {
+    const count = Number(cut === '' && [shown, notes[0] ?? ''].every(fitsIn(1)));
+    return withSecondLine(notes.slice(0, count), ...notes.slice(count));
+  }
+  if (fitsIn(1)(failure)) return withSecondLine([failure], more.join(' '), ...notes);
+  const [brief] = splitToFit(failure.replace(/ \([^()]*\)/g, ''), fitsIn(1));
+  return withSecondLine([brief], [failure, ...more].join(' '), ...notes);
 }
 
 /** A paragraph with a label in front, aligned with the footer. */

@@ -15,7 +15,7 @@ test('test warns if it cannot make a replica the master', async () => {
     join(folder, 'redis-3.conf'),
     'replica-priority 200\nuser default on nopass ~* &* +@all -config|set\n',
   );
-  expect(await shortTest(folder)).toMatch(/^WARN .*Not checked: redis-3 as the master/);
+  expect(await shortTest(folder)).toMatch(/^WARN .*Not checked: redis-3 as the master/s);
 });
 
 test('test names slow DNS only if the failover depends on it', async () => {

@@ -13,7 +13,7 @@ test.each(['run', 'test --runs 5', 'survive --runs 1'])(
     const onRestart = 'if [ -f seen ]; then sort --debug redis.conf; fi; touch seen';
     writeFileSync(script, readFileSync(script, 'utf8').replace(/^exec /m, `${onRestart}\n$&`));
     const { status, out } = await runCli([...command.split(' '), '.'], { cwd });
-    expect(out).toMatch(/^WARN {2}Not checked: a command of redis-1 is not simulated/);
+    expect(out.replace(/\s+/g, ' ')).toMatch(/^WARN .* Not checked: a command of redis-1 is not simulated/);
     expect(out.match(/--debug/g)).toHaveLength(1);
     expect(status).toBe(0);
   },

@@ -20,7 +20,7 @@ test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])(
     const call = (...more) => runCli([command, '.', ...flags, ...more], { cwd });
     const warned = await call();
     expect(warned.status).toBe(0);
-    expect(flat(warned)).toMatch(/^WARN Not checked \(redis-1.redis.conf:9\): loadmodule/);
+    expect(flat(warned)).toMatch(/^WARN .*Not checked \(redis-1.redis.conf:9\): loadmodule/);
     const strict = await call('--fail-on', 'warning', '--json');
     expect(strict.status).toBe(1);
     expect(JSON.parse(strict.out).knownFailures).toMatchObject([
@@ -36,7 +36,7 @@ test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])(
 test('check changes its exit status only with --fail-on', async () => {
   const call = (...more) =>
     runCli(['check', 'example:recommended', '--change', 'aof-load-truncated=no', ...more]);
-  expect(await call()).toMatchObject({ status: 0, out: expect.stringMatching(/^WARN.*Not checked/) });
+  expect(await call()).toMatchObject({ status: 0, out: expect.stringMatching(/^WARN.*Not checked/s) });
   expect((await call('--fail-on', 'warning')).status).toBe(1);
   expect((await call('--fail-on', 'warning', '--set', 'allow=not-checked/aof-load-truncated')).status).toBe(
     0,

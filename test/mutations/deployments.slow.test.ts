@@ -8,6 +8,7 @@ import {
   errorOfProperties,
   errorsOfCheck,
   otherVerdictsOf,
+  placesOf,
   verdictAfterFix,
   verdictOfTest,
 } from './verdicts.ts';
@@ -46,9 +47,23 @@ test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path]) =
   expect(errorOfProperties(path)).toMatch(/^[\w-]+: (?!INCONCLUSIVE)/);
 });
 
+const isSimulated = ([name, form]) => DEFECTS[name].refusals?.[form] === undefined;
+
+test.for(matrixOf(DEFECTS, 41).filter(isSimulated))(
+  'test and check name the same line: %s, as %s',
+  async ([, , path], { skip }) => {
+    const { causes, errors, findings } = await placesOf(path);
+    skip(errors.length === 0, 'check has no rule for this defect');
+    expect(
+      causes.filter((place) => errors.includes(place)),
+      `${causes} / ${errors}`,
+    ).not.toEqual([]);
+    expect(findings).toEqual(expect.arrayContaining(causes));
+  },
+);
+
 // The runs of survive grow with down-after, so a day takes too long for a test.
-const suitsSurvive = ([name, form]) =>
-  DEFECTS[name].refusals?.[form] === undefined && !name.startsWith('down-after of a day');
+const suitsSurvive = ([name, form]) => isSimulated([name, form]) && !name.startsWith('down-after of a day');
 
 test.for(matrixOf(DEFECTS, 37).filter(suitsSurvive))(
   'survive and explore do not pass: %s, as %s',

@@ -54,6 +54,19 @@ export const errorsOfCheck = (path: string) =>
     .filter(isError)
     .map(({ rule }) => rule.id);
 
+/** The lines that `test` gives as the cause, and those of the errors and warnings of `check`. */
+export async function placesOf(path: string) {
+  const { out } = await runCli(['test', path, '--workers', '1', '--out', writeFiles({})]);
+  const cause = /^Cause .*?(?=^Fix )/ms.exec(out)?.[0].replace(/\n +/g, '') ?? '';
+  const placeOf = ({ at }) => `${at.file.split('/').slice(-2).join('/')}:${at.line}`;
+  const findings = findingsOf(path).filter(({ severity }) => severity !== 'note');
+  return {
+    causes: [...cause.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
+    errors: findings.filter(isError).map(placeOf),
+    findings: findings.map(placeOf),
+  };
+}
+
 /** The verdict with which `check --fix` has written its fixes. Undefined if it has none. */
 export async function verdictAfterFix(path: string): Promise<string | undefined> {
   return /^After +(\w+)/m.exec((await runCli(['check', path, '--unsafe-fixes', '--yes'])).out)?.[1];

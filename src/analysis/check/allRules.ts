@@ -1,4 +1,4 @@
-/** All lint rules, the most harmful first. Findings of equal severity are reported in this order. */
+/** All lint rules, the most harmful first. Findings of equal severity and cost are reported in this order. */
 
 import type { LintRule } from '../../input/lint/rule.ts';
 import { aclTooWide } from '../../input/lint/rules/aclTooWide.ts';

@@ -6,13 +6,14 @@ import type { FindingFault } from '../../input/lint/findingFault.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Hit, Severity } from '../../input/lint/rule.ts';
 import { type LintFinding, type LintResult, runRules } from '../../input/lint/runRules.ts';
+import { memoize } from '../../util/memoize.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
 import { LINT_RULES } from './allRules.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
-import { withSeverities } from './severity.ts';
+import { costRankOf, withSeverities } from './severity.ts';
 import { simulateCost } from './simulateCost.ts';
 import { rulesForSnapshot, withAssumedMark } from './snapshotRules.ts';
 
@@ -60,8 +61,12 @@ function lint(context: LintContext, isWorthProving: (fault: FindingFault, hit: H
   const marked = withSeverities(findings, context).map((finding) => withAssumedMark(finding, context));
   const { services = [], inactive = [] } = context.compose?.project ?? {};
   const isAboutOthers = ({ rule, at }: LintFinding) =>
-    Number(rule.id === 'does-not-start' && isInApplication(at, [...services, ...inactive]));
-  const ordered = [...mergeRepeats(marked, context)].sort((a, b) => isAboutOthers(a) - isAboutOthers(b));
+    rule.id === 'does-not-start' && isInApplication(at, [...services, ...inactive]);
+  const rankOf = memoize((finding: LintFinding) => {
+    if (isAboutOthers(finding)) return Number.MAX_SAFE_INTEGER;
+    return finding.severity === 'error' ? costRankOf(finding, marked, context) : 0;
+  });
+  const ordered = mergeRepeats(marked, context).toSorted((a, b) => rankOf(a) - rankOf(b));
   return { findings: bySeverity(ordered), allowed };
 }
 

@@ -4,6 +4,7 @@ import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
@@ -97,4 +98,9 @@ function contextFromFiles({ draft: rawDraft, placement, compose }: DeploymentSou
     boxes,
     compose === undefined ? null : composeDetailsOf(compose),
   );
+}
+
+/** Reads the files again, because rules need more than a deployment keeps. Null if there are none. */
+export function lintContextOf({ path, reading = {} }: PreparedRun): LintContext | null {
+  return path === '' ? null : unlessInputError(() => loadLintContext(path, reading));
 }

@@ -2,15 +2,12 @@
  * Makes a finding an error if, after one fault or none, writes stop until repair or earlier data is lost. Rules only
  * state their consequence.
  */
+
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
+import { failoverObstaclesOf, linksBrokenBy } from '../../input/lint/failoverBlockers.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { type BrokenLinks, findWriteObstacles, type WriteObstacle } from '../../input/lint/writeObstacles.ts';
-
-const brokenLinksOf = (findings: readonly LintFinding[]): readonly BrokenLinks[] =>
-  findings.flatMap(({ consequence }) =>
-    typeof consequence === 'object' && 'breaks' in consequence ? consequence.breaks : [],
-  );
+import { findWriteObstacles, type WriteObstacle } from '../../input/lint/writeObstacles.ts';
 
 const keyOf = ({ cause, master, lost }: WriteObstacle) => `${cause} ${nameOf(master)} ${lost.name}`;
 
@@ -20,8 +17,7 @@ function isFatal(finding: LintFinding, findings: readonly LintFinding[], context
   if (consequence === 'stops-writes') return true;
   if (consequence === 'loses-data') return !context.draft.allowed?.some(({ id }) => id === DATA_LOSS_RULE);
   const obstaclesWith = (defects: readonly LintFinding[]) => {
-    const links = brokenLinksOf(defects);
-    const isBroken: BrokenLinks = (from, to) => links.some((breaks) => breaks(from, to));
+    const isBroken = linksBrokenBy(defects);
     return (fault?.group === undefined ? context.groups : [fault.group]).flatMap((group) =>
       findWriteObstacles(context, group, { isBroken }),
     );
@@ -44,4 +40,25 @@ export function withSeverities(
       ? { ...finding, severity: 'error' }
       : finding,
   );
+}
+
+/** Orders errors: no failover at all, a node or client that never works, lost data, and then outages under some faults. */
+export function costRankOf(
+  finding: LintFinding,
+  findings: readonly LintFinding[],
+  context: LintContext,
+): number {
+  const { consequence, fault } = finding;
+  if (consequence === 'loses-data') return 2;
+  if (typeof consequence === 'object') {
+    const groups = fault?.group === undefined ? context.groups : [fault.group];
+    const isBlocker = groups.some(
+      (group) => failoverObstaclesOf(finding, findings, context, group).length > 0,
+    );
+    return isBlocker || groups.length === 0 ? 0 : 3;
+  }
+  const needsOneFault = (fault?.nodes?.length ?? 1) === 1;
+  return fault?.outage === 'master-does-not-start' || (fault?.outage === 'no-failover' && needsOneFault)
+    ? 0
+    : 1;
 }

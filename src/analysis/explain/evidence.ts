@@ -1,8 +1,10 @@
 /** The data that an explanation is based on, and queries on that data. */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseQuorum, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { createEventContext, type EventContext, findMonitoredMaster } from './eventContext.ts';
 import type { MasterView } from './masterView.ts';
@@ -17,6 +19,8 @@ export interface Evidence {
   readonly document: ExplainableRun;
   /** The observed internal state. Null if only a run result is available. */
   readonly run: ObservedRun | null;
+  /** Reads the files as `check` does, so that a defect gets the same line and fix. */
+  readonly loadFiles?: () => LintContext | null;
 }
 
 export function evidenceOfDocument(document: ExplainableRun, deployment?: Deployment): Evidence {

@@ -5,6 +5,7 @@ import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { addRightsText } from '../../input/lint/failoverRights.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { waitFindings } from './clientWaitFinding.ts';
 import { type Evidence, evidenceOfDocument, evidenceOfRun, monitoredMasterNames } from './evidence.ts';
@@ -22,8 +23,12 @@ import { refusedWritesFindings } from './refusedWritesFinding.ts';
 import { sentinelLoginFinding } from './sentinelLoginFinding.ts';
 
 /** Simulates the run and explains it from the internal state of its Sentinels. */
-export function explainRun(prepared: PreparedRun, seed: number): Explanation {
-  return explanationOf(evidenceOfRun(prepared, seed));
+export function explainRun(
+  prepared: PreparedRun,
+  seed: number,
+  loadFiles?: (prepared: PreparedRun) => LintContext | null,
+): Explanation {
+  return explanationOf({ ...evidenceOfRun(prepared, seed), loadFiles: () => loadFiles?.(prepared) ?? null });
 }
 
 /** Explains a run from its run result alone, and lists the questions that the result cannot answer. */

@@ -1,5 +1,7 @@
 /** Determines why no failover happened. This is the only place that decides the reason. */
+
 import { majority } from '../../../models/sentinel/quorum.ts';
+import { peerPassword, peerRights } from '../../domain/causes/accessCauses.ts';
 import { type Cause, fixClauseOf } from '../../domain/causes/cause.ts';
 import { slowDns } from '../../domain/causes/sentinelCauses.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
@@ -16,12 +18,7 @@ import { attemptFixes, quorumFixes } from './failoverFixes.ts';
 import type { Incident } from './incidents.ts';
 import { agreeingSentinels, knowsNoPeersOrReplicas } from './masterView.ts';
 import type { SentinelObservation } from './observeRun.ts';
-import {
-  findAddressBlocker,
-  findAttemptBlocker,
-  findQuorumBlocker,
-  type PermanentBlocker,
-} from './permanentBlockers.ts';
+import { findAttemptBlocker, findQuorumBlocker, type PermanentBlocker } from './permanentBlockers.ts';
 import { DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
 import { MAX_NORMAL_SILENCE_MS, type UndetectedGroup, undetectedGroups } from './undetectedFault.ts';
 
@@ -149,7 +146,7 @@ function attemptDelayed({ evidence, incident }: IncidentContext): Obstacle | nul
   const odowns = eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs);
   if (!odowns.some(({ message }) => parseInstance(message).master === master)) return null;
   const summary = 'a Sentinel must wait 2 × failover-timeout after its last attempt or vote';
-  return { summary, steps: [], toChange: [], permanentBlocker: findAddressBlocker(evidence, incident) };
+  return { summary, steps: [], toChange: [], permanentBlocker: findQuorumBlocker(evidence, incident) };
 }
 
 const ODOWN_EVENTS = new Set(['+odown']);
@@ -192,7 +189,7 @@ function noQuorum(incidentContext: IncidentContext): Obstacle | null {
     first,
   );
   const last = new Map(observations.map((observation) => [observation.node, observation]));
-  const permanentBlocker = findQuorumBlocker(evidence, mostAgreed.view, incident);
+  const permanentBlocker = findQuorumBlocker(evidence, incident, mostAgreed.view);
   return {
     summary: noQuorumSummary(mostAgreed, incident),
     steps: noQuorumSteps(evidence, [...last.values()]),
@@ -203,7 +200,7 @@ function noQuorum(incidentContext: IncidentContext): Obstacle | null {
 }
 
 const isPeerRefusal = (blocker: PermanentBlocker | null) =>
-  blocker === 'sentinels-locked-out' || blocker === 'sentinels-may-not-ask';
+  blocker?.cause === peerPassword || blocker?.cause === peerRights;
 
 function noQuorumSummary(mostAgreed: SentinelObservation, { host, sdowns }: Incident): string {
   const { view } = mostAgreed;

@@ -8,8 +8,6 @@ import { type Finding, type Step, sortSteps, step, withImportance } from './expl
 import { attemptSteps } from './failoverFinding.ts';
 import { obstacleOf } from './failoverObstacle.ts';
 import type { Incident } from './incidents.ts';
-import { isCausedByConfiguration } from './permanentBlockers.ts';
-import { causeOfBlocker, describePermanentBlocker } from './permanentBlockerTexts.ts';
 import { podSteps } from './podSteps.ts';
 import { predictFailover } from './predictions.ts';
 
@@ -27,9 +25,8 @@ export function noFailoverFinding(
   const isMarkedDown = sdowns.some((sdown) => sdown.until === null);
   const prediction = until === null ? predictFailover(evidence, master, isMarkedDown) : null;
   const obstacle = obstacleOf({ evidence, incident, attempts, prediction });
-  const blocker = obstacle.permanentBlocker ?? null;
-  const isPermanent = blocker !== null && isCausedByConfiguration(evidence, master, blocker);
-  const cause = isPermanent ? causeOfBlocker(blocker) : obstacle.cause;
+  const blocker = obstacle.permanentBlocker;
+  const cause = blocker?.cause ?? obstacle.cause;
   const steps = [
     ...withImportance(
       'high',
@@ -53,7 +50,7 @@ export function noFailoverFinding(
     ahead: prediction,
     toChange: obstacle.toChange,
     obstacle: obstacle.summary,
-    ...(isPermanent ? { lasting: describePermanentBlocker(evidence.context, master, blocker) } : {}),
+    ...(blocker && { lasting: blocker.problem }),
     ...(cause === undefined ? {} : { causes: [cause.id] }),
     unknown: evidence.run === null ? openQuestions(evidence, incident, attempts) : [],
   };

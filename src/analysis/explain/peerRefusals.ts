@@ -1,7 +1,7 @@
 /** Finds the Sentinels that do not answer a peer's question about the master, because of their configuration. */
 import type { SentinelNode } from '../../domain/deployment/deployment.ts';
 import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
-import { maxAnsweringSentinels, peerRefusal } from '../../input/lint/aclRights.ts';
+import { peerRefusal } from '../../input/lint/aclRights.ts';
 import { formatList } from '../../util/text/format.ts';
 import { concernsNode, type Evidence } from './evidence.ts';
 
@@ -11,20 +11,6 @@ function sentinelsAsConfigured({ context, document }: Evidence): readonly Sentin
     args.flat().some((word) => /^(?:setuser|deluser|sentinel-(?:user|pass))$/i.test(String(word))),
   );
   return changesLogins ? [] : (context.deployment?.sentinels ?? []);
-}
-
-/** Null if one of these Sentinels gets answers from enough of the others to count `needed`. */
-export function findPeerRefusalBlocker(
-  evidence: Evidence,
-  names: readonly string[],
-  needed: number,
-): 'sentinels-locked-out' | 'sentinels-may-not-ask' | null {
-  const sentinels = sentinelsAsConfigured(evidence).filter(({ name }) => names.includes(name));
-  if (sentinels.length < needed || maxAnsweringSentinels(sentinels) >= needed) return null;
-  const lacksRights = sentinels.some((asker) =>
-    sentinels.some((peer) => peer !== asker && peerRefusal(asker, peer) === 'rights'),
-  );
-  return lacksRights ? 'sentinels-may-not-ask' : 'sentinels-locked-out';
 }
 
 interface PeerRefusals {

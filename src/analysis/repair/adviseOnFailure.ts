@@ -1,14 +1,18 @@
 /** The cause and the fix with which a failed `test` ends. */
 
-import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
+import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
+import { DATA_LOSS_RULE, NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Repair } from '../../input/lint/repairs/repair.ts';
+import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
+import { defectOf } from '../../input/lint/runRules.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { ROOT_CAUSE_RULES } from '../verdict/knownFailures.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
+import type { Suspect } from './overload.ts';
+import { overloadOf } from './overload.ts';
 import { deploymentSource, Revision } from './revision.ts';
 import { RepairSelector } from './selection.ts';
 import type { TestResult, TestSetup } from './trials.ts';
@@ -29,10 +33,8 @@ export interface FailureAdvice {
   readonly searchRuns: number;
   /** Null if `check` cannot write the repairs, or would not run this test. */
   readonly fixFlags: readonly string[] | null;
-  /** An error of `check` that remains, and whose fix has not been tried. */
-  readonly suspect: { readonly at: Position; readonly message: string; readonly fix: string } | null;
-  /** The built-in example of this kind of deployment. */
-  readonly example: string;
+  /** A cause that remains, and whose fix has not been tried. */
+  readonly suspect: Suspect | null;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -44,6 +46,42 @@ async function withRepairsByHand(planned: Revision, trials: Trials): Promise<Rev
   trials.remember(base, result);
   return (await findRepairs(base, { repairs: 'failures', allowsUnsafe: true, budgetShare: 0.8 }, trials))
     .revision;
+}
+
+/** The finding of `check` that a repair answers, so that both commands name the same defect and line. */
+function findingBehind(
+  candidate: RepairCandidate,
+  base: Revision,
+  repaired: Revision,
+): LintFinding | undefined {
+  const isGoneIn = (revision: Revision | null, { rule, cause }: LintFinding) =>
+    revision
+      ?.findings()
+      .every((each) => each.rule !== rule || each.cause !== cause || each.severity === 'note');
+  const offers = ({ key, needs }: RepairCandidate): boolean => key === candidate.key || needs.some(offers);
+  return base
+    .findings()
+    .filter(({ severity, rule }) => severity !== 'note' && rule.id !== NOT_CHECKED_RULE)
+    .find(
+      (finding) =>
+        isGoneIn(repaired, finding) &&
+        (finding.repairs.some(offers) || isGoneIn(base.with(candidate), finding)),
+    );
+}
+
+/** The error that can explain the failure of this check. */
+function errorBehind(check: string | undefined, errors: readonly LintFinding[]): LintFinding | undefined {
+  const fitting = errors.filter(
+    ({ rule, consequence }) =>
+      // The clients of a test always ask the Sentinels or the proxy.
+      rule.cause !== clientFixedAddress &&
+      (rule.id === DATA_LOSS_RULE || consequence === 'loses-data') === (check === 'keeps-data'),
+  );
+  return (
+    errors.find(({ rule }) => ROOT_CAUSE_RULES.includes(rule.id)) ??
+    fitting.find(({ cause }) => check === 'takes-over' && cause !== undefined) ??
+    fitting[0]
+  );
 }
 
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
@@ -75,8 +113,12 @@ export async function adviseOnFailure(
   const isWritable = isForFiles && result !== null && planned !== base && !isPackageFile(context.draft.file);
   const errorsOf = (each: Revision) => each.findings().filter(({ severity }) => severity === 'error');
   const errors = errorsOf(base).filter(({ rule }) => errorsOf(revision).some((each) => each.rule === rule));
-  const losesData = failedChecksOf(result ?? before)[0] === 'keeps-data';
-  const asWritten = repairs.map(({ candidate }) => candidate.plan(context));
+  const failed = failedChecksOf(result ?? before);
+  const asWritten = repairs.map(({ candidate }) => {
+    const [plan, finding] = [candidate.plan(context), findingBehind(candidate, base, revision)];
+    return plan && finding ? { cause: defectOf(finding), at: finding.at } : plan;
+  });
+  const error = errorBehind(failed[0], errors);
   return {
     repairs: repairs.map((repair, index) => ({
       ...repair,
@@ -90,9 +132,7 @@ export async function adviseOnFailure(
       ? ['--fix', '--errors-only', ...(planned.repairs.some(isUnsafeRepair) ? ['--unsafe-fixes'] : [])]
       : null,
     suspect:
-      errors.find(({ rule }) => ROOT_CAUSE_RULES.includes(rule.id)) ??
-      errors.find(({ rule }) => (rule.id === DATA_LOSS_RULE) === losesData) ??
-      null,
-    example: deployment.kubernetes === undefined ? 'recommended' : 'kubernetes',
+      overloadOf(prepared.scenario, failed) ??
+      (error === undefined ? null : { cause: defectOf(error), at: error.at, fix: error.fix }),
   };
 }

@@ -25,9 +25,7 @@ function placementFixes({ deployment, timeline }: Scenario): string[] {
     const { quorum } = masters.find(({ name }) => name === group.name)!;
     return placementAdvice(deployment, { ...group, quorum }) ?? [];
   });
-  if (fix === undefined) return [];
-  const kind = sites.includes(lost) ? 'site' : 'host';
-  return [`${fix} Enough nodes for a failover then remain without any one ${kind}.`];
+  return fix === undefined ? [] : [fix];
 }
 
 /** Advice that follows from the deployment, whatever the events of the failing run. */

@@ -24,6 +24,8 @@ function isRelevant({ requirement, name }: Check, { kind }: Cause): boolean {
       return false;
     default:
       if (name === 'writes-go-on') return DOWNTIME_CAUSES.includes(kind);
+      if (name === 'takes-over') return kind === 'no-failover';
+      if (name === 'comes-back') return false;
       return name === 'no-lost-write' || name === 'keeps-data'
         ? kind === 'lost-writes'
         : kind === 'no-failover' || kind === 'lost-writes';

@@ -7,17 +7,15 @@ import { resourceShortagesOf, shortagePosition } from '../../domain/scenario/res
 import { notCheckedInRun, notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { isAllowedAt } from '../../input/lint/readAllowed.ts';
-import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 import { lintDeployment } from '../check/findings.ts';
-import { loadLintContext } from '../check/loadLintContext.ts';
+import { lintContextOf } from '../check/loadLintContext.ts';
 import { LIVE_RULES } from '../check/snapshotRules.ts';
 import { shortageText } from './exhaustedResources.ts';
 
-/** Reads the files again, because rules need more than a deployment keeps. Empty if there are no files. */
-function failuresKnownToCheck({ path, reading = {} }: PreparedRun): KnownFailure[] {
-  const context = path === '' ? null : unlessInputError(() => loadLintContext(path, reading));
+function failuresKnownToCheck(prepared: PreparedRun): KnownFailure[] {
+  const context = lintContextOf(prepared);
   if (context === null) return [];
   return lintDeployment(context).findings.flatMap(({ rule, severity, message }): KnownFailure[] => {
     const [sentence] = message.split(/(?<=\.) /);

@@ -1,6 +1,7 @@
 /** `sentinelsim explain`: explains logs, a run result, a scenario or a deployment, or looks up an event or a rule. */
 
 import { isatty } from 'node:tty';
+import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun } from '../../analysis/explain/explain.ts';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
@@ -74,7 +75,7 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
   announceLongWork(output, [prepared.scenario], 1);
   const targetArgs = [target, ...loadOptionsToArgs(request)];
   printExplanation(
-    explainRun(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED),
+    explainRun(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED, lintContextOf),
     { prepared, targetArgs },
     request,
     output,

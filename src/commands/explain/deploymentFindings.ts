@@ -14,7 +14,7 @@ export function deploymentFindings(path: string): RuleFinding[] | null {
   if (!context || context.draft.redis.length + context.draft.sentinels.length === 0) return null;
   return lintDeployment(context)
     .findings.filter(({ severity }) => severity !== 'note')
-    .map(({ rule, cause = rule.cause, severity, message, fix, at }) => ({
+    .map(({ rule, cause, severity, message, fix, at }) => ({
       rule: rule.id,
       cause,
       isError: severity === 'error',

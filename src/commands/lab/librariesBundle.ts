@@ -5,7 +5,6 @@
 
 export { findLibrary, libraryBehaviour } from '../../../models/client/libraries/index.ts';
 export { isAttemptInProgress, obstacleOf } from '../../analysis/explain/failoverObstacle.ts';
-export { causeOfBlocker, describePermanentBlocker } from '../../analysis/explain/permanentBlockerTexts.ts';
 export { PROFILES } from '../../domain/clients/profiles.ts';
 export { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
 export { proxyPrograms } from '../../simulation/run/proxies.ts';

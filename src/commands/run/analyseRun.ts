@@ -1,5 +1,6 @@
 /** Runs the analyses whose results the report of one run shows, and decides on its footer. */
 
+import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { findWorkingFailover, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
 import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
@@ -9,6 +10,7 @@ import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import type { Footer } from '../../cli/footer.ts';
+import { unreadOptionItems } from '../../cli/footer.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
@@ -133,7 +135,11 @@ function footerOf(
   const seed = request.seed === 1 ? [] : ['--seed', String(request.seed)];
   return {
     assumptions: assumptionsOfRun({ ...prepared, scenario: { ...scenario, clients } }),
-    alsoAssumes: [`seed ${request.seed}`, ...podRunAssumptions(podRuns)],
+    alsoAssumes: [
+      ...(request.client?.length ? [] : unreadOptionItems(prepared.scenario)),
+      `seed ${request.seed}`,
+      ...podRunAssumptions(podRuns),
+    ],
     dependence: runDependenceOf(scenario.deployment, podRuns),
     next: [
       ...(request.verbose ? [] : ['--verbose']),
@@ -144,7 +150,8 @@ function footerOf(
 }
 
 function noFailoverReasons(prepared: PreparedRun, seed: number): NoFailover[] {
-  if (prepared.scenario.deployment.sentinels.length > 0) return whyNoFailover(explainRun(prepared, seed));
+  if (prepared.scenario.deployment.sentinels.length > 0)
+    return whyNoFailover(explainRun(prepared, seed, lintContextOf));
   const because = 'there is no Sentinel';
   return [{ master: '', text: `No failover: ${because}.`, because, lasting: null }];
 }

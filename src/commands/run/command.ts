@@ -1,5 +1,6 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
+import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
@@ -266,7 +267,7 @@ function seedIndependentTexts(
   const hasFailures = runs.some(({ unmet }) => unmet.length > 0);
   const needsReasons = hasFailures && tests.length > 0 && deployment.sentinels.length > 0;
   const reasons = needsReasons
-    ? whyNoFailover(explainRun(prepared, seed)).filter(({ lasting }) => lasting)
+    ? whyNoFailover(explainRun(prepared, seed, lintContextOf)).filter(({ lasting }) => lasting)
     : [];
   const blockers = tests
     .filter(({ name, isWatched }) => !isWatched || reasons.some(({ master }) => master === name))

@@ -94,7 +94,7 @@ export const replicaPassword: Cause = {
   id: 'replica-password',
   title: 'the master rejects the login of a replica',
   meaning: 'The replica gets no data. Its masterauth does not match what the master requires.',
-  fix: 'Set masterauth to the password of <master> on every server.',
+  fix: 'Set masterauth to the password of <master> on every server, and give all servers that password.',
   symptoms: ['no-link', 'replicas-unknown', 'too-few-replicas'],
   confirmedBy: ['logged', 'replica-lacks-password'],
   typicalFacts: ['login-refused', 'master-lacks-masterauth'],

@@ -10,6 +10,8 @@ export interface Cause {
   readonly meaning: string;
   /** May contain the placeholders of `withNames`. */
   readonly fix: string;
+  /** What to change in the files, if `fix` is about a cluster that has already failed. */
+  readonly prevention?: string;
   /** The symptoms for which it is a candidate. */
   readonly symptoms?: readonly SymptomId[];
   /** Symptoms that it explains once it is confirmed, but that rarely are all it shows. */

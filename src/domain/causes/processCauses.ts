@@ -110,6 +110,7 @@ export const fatalConfig: Cause = {
   title: 'a process rejects its configuration and exits',
   meaning: 'It fails at every start until the configuration changes.',
   fix: 'Correct the line or file that the message names. sentinelsim check FILE finds invalid lines.',
+  prevention: 'Correct or remove the line.',
   notSimulated: REJECTED,
 };
 
@@ -119,6 +120,7 @@ export const hostnameAtStart: Cause = {
   meaning:
     'The name must resolve at that moment. Since Redis 6.2, Sentinel also accepts hostnames only with resolve-hostnames.',
   fix: 'Start Sentinel once the name resolves, or use a fixed IP. Since Redis 6.2, add sentinel resolve-hostnames yes.',
+  prevention: 'Add sentinel resolve-hostnames yes, or use a fixed IP.',
   notSimulated: REJECTED,
 };
 

@@ -6,10 +6,12 @@ import { canonicalDirective, getDirectives } from '../../../models/redis/directi
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { mayBeRefused } from './acceptedValues.ts';
+import { BUNDLED } from './addedModules.ts';
 import type { ConfLine } from './confFile.ts';
 import { addNotChecked, whyNotChecked } from './coverage.ts';
 import type { Deployment, RedisNode } from './deployment.ts';
 import { SENTINEL_DIRECTIVE_COVERAGE, SERVER_DIRECTIVE_COVERAGE } from './directiveCoverage.ts';
+import { entryPointOf } from './entryPointTable.ts';
 import { replicationRootsOf } from './replicationRoots.ts';
 
 interface Setting {
@@ -19,6 +21,8 @@ interface Setting {
   /** The servers of its group, itself included. */
   readonly peers: readonly RedisConfig[];
   readonly isInContainer: boolean;
+  /** `bundledModulesOf` each server of the group. */
+  readonly modules?: readonly (string | null)[];
 }
 
 const DEFAULTS = defaultRedisConfig();
@@ -97,7 +101,21 @@ function isOwnDataFile({ name, value, config }: Setting): boolean {
 }
 
 const BUNDLED_MODULE =
-  /^\/opt\/(?:bitnami\/redis\/lib\/redis\/modules|redis-stack\/lib)\/(?:redisbloom|redisearch|rejson|redistimeseries)\.so$/;
+  /^\/(?:opt\/bitnami\/redis\/lib\/redis\/modules|opt\/redis-stack\/lib)\/(?:redisbloom|redisearch|rejson|redistimeseries)\.so$/;
+
+const withSingleSlashes = (text: string): string => text.replace(/\/+/g, '/');
+
+/** The modules that a server loads, in any order. Null if its image may lack one, or if one is loaded twice. */
+function bundledModulesOf(
+  { config, server, addedModules = [] }: RedisNode,
+  isInContainer: boolean,
+): string | null {
+  const official = isInContainer ? entryPointOf(server).modules.map(withSingleSlashes) : [];
+  const own = withSingleSlashes(valueIn(config, 'loadmodule')).split('\n').filter(Boolean);
+  const all = [...own, ...(addedModules.includes(BUNDLED) ? official : [])];
+  const areBundled = own.every((path) => official.includes(path) || BUNDLED_MODULE.test(path));
+  return areBundled && new Set(all).size === all.length ? all.sort().join() : null;
+}
 
 const HARMLESS: Readonly<Record<string, (setting: Setting) => boolean>> = {
   databases: isSameOnAll,
@@ -114,11 +132,7 @@ const HARMLESS: Readonly<Record<string, (setting: Setting) => boolean>> = {
       .flatMap(({ hardBytes, softBytes }) => [hardBytes, softBytes])
       .every((bytes) => bytes === 0 || bytes >= MIN_BUFFER_BYTES),
   'tcp-backlog': ({ value }) => Number(value) >= MIN_CLIENTS,
-  loadmodule: (setting) =>
-    isSameOnAll(setting) &&
-    setting.value
-      .split('\n')
-      .every((line, index, all) => BUNDLED_MODULE.test(line) && all.indexOf(line) === index),
+  loadmodule: ({ modules = [] }) => modules.every((each) => each !== null && each === modules[0]),
   // Images are built with the allocator that it needs, but the packages of some distributions are not.
   activedefrag: ({ isInContainer }) => isInContainer,
   'locale-collate': ({ value }) => BUILT_IN_LOCALE.test(value),
@@ -168,13 +182,21 @@ export function uncheckedDirectivesOf(deployment: Deployment): readonly Diagnost
   const roots = replicationRootsOf(deployment);
   for (const node of redis) {
     const { config, lines } = node;
-    const peers = redis.flatMap((each) => (roots.get(each.name) === roots.get(node.name) ? each.config : []));
+    const group = redis.filter((each) => roots.get(each.name) === roots.get(node.name));
+    const peers = group.map((each) => each.config);
+    const modules = config.unmodelled.loadmodule
+      ? group.map((each) => bundledModulesOf(each, isInContainer))
+      : [];
     // A topology has no files, and states its clients and its data itself.
     for (const name of [
       ...Object.keys(config.unmodelled),
       ...(lines === undefined ? [] : DEPENDS_ON_APPLICATION),
     ])
-      report(node, name, whyUnchecked({ name, value: valueIn(config, name), config, peers, isInContainer }));
+      report(
+        node,
+        name,
+        whyUnchecked({ name, value: valueIn(config, name), config, peers, isInContainer, modules }),
+      );
   }
   return problems;
 }

@@ -1,12 +1,11 @@
 /** Recognizes Helm values, and decides whether they are those of a Bitnami chart. */
 
 import { basename, dirname, join } from 'node:path';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
+  addNote,
   addWarning,
-  CHOICE_RULE,
   fileStart,
   type Problems,
   toInputError,
@@ -24,6 +23,7 @@ import {
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import { textOf } from '../compose/parser/yamlNodes.ts';
 import { type ChartValues, isSet, nodeAt, RELEASE, valueAt } from './chartValues.ts';
+import { chartInVersion } from './chartVersions.ts';
 import {
   DISTINCTIVE_VALUES,
   defaultsOf,
@@ -137,16 +137,6 @@ export function rejectOtherValues(file: string): void {
   refuse(fileStart(file), 'they set no Sentinel value of a known chart', folder);
 }
 
-/** Another major version has other scripts, defaults or another version of the server. */
-function reportOtherVersion(named: YamlNode, modelled: string, problems: Problems): void {
-  const version = textOf(named);
-  if (version === modelled) return;
-  const message = `the chart version ${version} differs from the modelled ${modelled}; to check it, pipe in helm template`;
-  if (/^[~^=v ]*(\d+)/.exec(version)?.[1] === modelled.split('.')[0])
-    addWarning(problems, named.at, message, { rule: CHOICE_RULE });
-  else addNotChecked(problems, named.at, 'chart-version', message);
-}
-
 /** @throws InputError if the values belong to another chart. */
 export function identifyChart(
   root: YamlNode,
@@ -163,7 +153,8 @@ export function identifyChart(
   const isValkey =
     /valkey/.test(declared?.name ?? `${key} ${image}`) ||
     ['master', 'sentinel.masterSet', 'global.redis'].some((path) => has(VALKEY_CHART, path));
-  const chart = isValkey ? VALKEY_CHART : REDIS_CHART;
+  const newest = isValkey ? VALKEY_CHART : REDIS_CHART;
+  const chart = declared?.version === undefined ? newest : chartInVersion(newest, declared.version, problems);
   const title = `bitnami/${chart.product} ${chart.version}`;
   const isCertain =
     declared !== null || /bitnami/.test(image) || DISTINCTIVE_VALUES.some((path) => has(chart, path));
@@ -178,7 +169,8 @@ export function identifyChart(
     addWarning(problems, keyAt, `${title} ignores the value ${name}`, { hint });
   if (!isCertain)
     addWarning(problems, fileStart(file), `the values name no chart, so ${title} is assumed`, { hint });
-  if (declared?.version !== undefined) reportOtherVersion(declared.version, chart.version, problems);
+  if (declared?.version === undefined)
+    addNote(problems, fileStart(file), `the values are read as for ${title}`);
   const defaults = toNode(defaultsOf(chart), fileStart(file));
   return {
     chart,

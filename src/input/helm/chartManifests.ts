@@ -65,6 +65,8 @@ function environmentOf(values: ChartValues, pods: readonly string[]): unknown[] 
     SENTINEL_PORT: portOf(values, 'sentinel'),
     ASK_TIMEOUT_S: textAt(values, 'sentinel.getMasterTimeout'),
     HOOK_WAIT_S: Number(textAt(values, 'sentinel.terminationGracePeriodSeconds')) - SHUTDOWN_S,
+    HOOK_TARGET: values.chart.hooksAskService ? `-h ${serviceHostOf(values, '')}` : undefined,
+    HOOK_SKIPS_FAILOVER: values.chart.hookSkipsFailover || undefined,
     AWAITS_FAILOVER: isOn(values, 'sentinel.redisShutdownWaitFailover'),
     REDIS_PASSWORD: passwordOf(values) ?? undefined,
   };

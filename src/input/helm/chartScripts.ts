@@ -26,8 +26,8 @@ find_master() {
   fi
 }
 is_replaced() {
-  master=$(redis-cli -p "$SENTINEL_PORT" sentinel get-master-addr-by-name "$MASTER_NAME" | head -n 1)
-  [ -n "$master" ] && [ "$master" != "$own" ]
+  master=$(redis-cli $HOOK_TARGET -p "$SENTINEL_PORT" sentinel get-master-addr-by-name "$MASTER_NAME" | head -n 1)
+  [ -n "$master$HOOK_TARGET" ] && [ "$master" != "$own" ]
 }
 await_failover() {
   for attempt in $(seq 1 "$HOOK_WAIT_S"); do
@@ -64,9 +64,10 @@ exec redis-server /sentinel/sentinel.conf --sentinel
 `;
 
 const STOP_SERVER = `[ "$(redis-cli -p "$SERVER_PORT" role | head -n 1)" = master ] || exit 0
+[ -z "$HOOK_SKIPS_FAILOVER" ] || exit 0
 is_replaced && exit 0
 redis-cli -p "$SERVER_PORT" client pause $(((HOOK_WAIT_S + 2) * 1000)) write
-redis-cli -p "$SENTINEL_PORT" sentinel failover "$MASTER_NAME"
+redis-cli $HOOK_TARGET -p "$SENTINEL_PORT" sentinel failover "$MASTER_NAME"
 [ "$AWAITS_FAILOVER" = false ] || await_failover
 `;
 

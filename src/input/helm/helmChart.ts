@@ -5,6 +5,12 @@ export interface BitnamiChart {
   readonly product: 'redis' | 'valkey';
   readonly version: string;
   readonly imageTag: string;
+  /** By default, it creates no PodDisruptionBudget. */
+  readonly lacksBudget?: boolean;
+  /** The preStop hooks ask any ready Sentinel instead of their own, and take a missing reply for a finished failover. */
+  readonly hooksAskService?: boolean;
+  /** The server's preStop hook gets its own name wrong, and so takes the failover for finished. */
+  readonly hookSkipsFailover?: boolean;
 }
 
 export const REDIS_CHART: BitnamiChart = {
@@ -131,7 +137,8 @@ const DEFAULTS = {
 };
 
 export function defaultsOf(chart: BitnamiChart): unknown {
-  return JSON.parse(keyIn(chart, JSON.stringify(DEFAULTS)));
+  const replica = { ...DEFAULTS.replica, pdb: { create: !chart.lacksBudget } };
+  return JSON.parse(keyIn(chart, JSON.stringify({ ...DEFAULTS, replica })));
 }
 
 /** Whether the chart does not render, or its scripts do not work, if the values delete this default. */

@@ -6,14 +6,7 @@ import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import {
-  addError,
-  addNote,
-  addWarning,
-  fileStart,
-  type Problems,
-  throwIfErrors,
-} from '../../util/parsing/problems.ts';
+import { addError, addWarning, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { readObjects } from '../kubernetes/readManifests.ts';
 import { monitorLine, sentinelLines, serverLines } from './chartConfig.ts';
@@ -34,9 +27,7 @@ import { reportUnsimulatedValues } from './valueCoverage.ts';
 
 const NODES_MAX = 50;
 
-function noteUnsimulatedValues(values: ChartValues, file: string, problems: Problems): void {
-  const { chart } = values;
-  addNote(problems, fileStart(file), `the values are read as for bitnami/${chart.product} ${chart.version}`);
+function noteUnsimulatedValues(values: ChartValues, problems: Problems): void {
   for (const [key, { keyAt }] of entriesOf(child(values.root, 'x-sentinelsim')))
     if (key !== 'allow') addWarning(problems, keyAt, `x-sentinelsim.${key} has no effect on Helm values`);
   reportUnsimulatedValues(values, problems);
@@ -94,7 +85,7 @@ export function readHelmValues(root: YamlNode, file: string, declared?: Declared
   const values = identifyChart(root, file, problems, declared);
   const count = countPods(values, problems);
   throwIfErrors(problems);
-  noteUnsimulatedValues(values, file, problems);
+  noteUnsimulatedValues(values, problems);
   const config = { redis: serverLines(values, problems), sentinel: sentinelLines(values, problems) };
   const places = placesOf(values, config.redis, config.sentinel, problems);
   const pods = Array.from({ length: count }, (_, index) => `${fullNameOf(values)}-node-${index}`);

@@ -6,6 +6,7 @@ import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
 import { secondConnectionOf } from '../../../models/redis/secondConnection.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { FAILOVER_ABORT } from '../../../models/sentinel/slaveof.ts';
+import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { serverHas, traitsOf } from '../../domain/deployment/versions.ts';
@@ -162,7 +163,8 @@ function permissionHits(
   return [
     {
       at: server.places.get(`user ${name}`)?.at ?? fallbackPosition,
-      message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks required permissions. They ${missing[0]!.consequence}.`,
+      message: `${subject} log in to ${nameOf(server)} as ${name}, which lacks ${rules}. They ${missing[0]!.consequence}.`,
+      ...(missing[0]!.consequence === NO_DISCOVERY && { cause: helloBlocked }),
       fix: `Add these ACL rules to the user ${name} on every ${server.node.kind === 'redis' ? 'server' : 'Sentinel'}: ${rules}`,
     },
   ];
@@ -219,7 +221,10 @@ export function findMissingPermissions(group: ReplicationGroup): readonly Hit[] 
     ),
   );
   const replicaHits = currentHits.length > 0 ? currentHits : futureHits;
-  return [...replicaHits.slice(0, 1), ...sentinelHits.slice(0, 1)];
+  return [
+    ...replicaHits.slice(0, 1).map((hit) => ({ ...hit, cause: replicaRights })),
+    ...sentinelHits.slice(0, 1).map((hit) => ({ cause: sentinelRights, ...hit })),
+  ];
 }
 
 /** Finds a Sentinel whose ACL user lacks permissions that the other Sentinels need. */
@@ -251,7 +256,7 @@ export function findMissingPeerPermissions({ monitors }: ReplicationGroup): read
     maxAnsweringSentinels(sentinels.map(({ node }) => node)) < votesNeeded(sentinels.length, quorum);
   return [
     isFatal
-      ? { ...hit, message: `${hit.message} No failover is possible.` }
+      ? { ...hit, message: `${hit.message} No failover is possible.`, consequence: { breaks } }
       : { ...hit, severity: 'warning', consequence: { breaks } },
   ];
 }

@@ -22,6 +22,7 @@ import {
   nameOf,
   peersOf,
   type ReplicationGroup,
+  sentinelOptionPosition,
   serversOf,
 } from './lintContext.ts';
 import type { SimulatedHit } from './rule.ts';
@@ -101,7 +102,16 @@ function explainLoginFailure(
 const REPLICA_DIRECTIVES: CredentialDirectives = { user: 'masteruser', password: 'masterauth' };
 const SENTINEL_DIRECTIVES: CredentialDirectives = { user: 'auth-user', password: 'auth-pass' };
 
-/** Reports all replicas that cannot log in to `server` in one finding, at the first one's `masterauth`. */
+/** If only this server has another password, its line is the defect, and not those of the nodes that log in to it. */
+function isOddOneOut(server: RedisDraft, group: ReplicationGroup): boolean {
+  const others = serversOf(group).flatMap((each) => (each === server ? [] : each.node.config.requirepass));
+  return (
+    others.length > 1 &&
+    others.every((each) => each !== '' && each === others[0] && each !== server.node.config.requirepass)
+  );
+}
+
+/** Reports all replicas that cannot log in to `server` in one finding. */
 function replicaLoginHits(
   [first, ...others]: readonly RedisDraft[],
   server: RedisDraft,
@@ -119,9 +129,11 @@ function replicaLoginHits(
     others.length === 0 ? '' : ` ${formatList(others.map(nameOf))} cannot authenticate either.`;
   return [
     {
-      at: directivePosition(first, 'masterauth'),
+      at: isOddOneOut(server, fault.group!)
+        ? directivePosition(server, 'requirepass')
+        : directivePosition(first, 'masterauth', 'requirepass'),
       message: `${nameOf(first)} ${why}. ${effect}.${othersText}`,
-      fix: 'Give every server the same password, and set it as masterauth on each (with masteruser for a named user).',
+      repairs: ['masterauth'],
       consequence: { breaks: isReplicaRefused },
       cause: replicaPassword,
       fault,
@@ -172,7 +184,15 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
       rejecting === master ? 'It marks the healthy master as down' : 'It never promotes that replica';
     return [
       {
-        at: monitor.at,
+        at:
+          rejecting === master
+            ? sentinelOptionPosition(monitor, 'auth-pass')
+            : directivePosition(rejecting, 'requirepass'),
+        // A Sentinel has one login for all servers, so no other auth-pass helps.
+        ...((rejecting !== master || login.user !== '') && {
+          fix: `Make ${nameOf(rejecting)} accept the login of the Sentinels, which is the same for all servers.`,
+        }),
+        repairs: ['auth-pass'] as const,
         message: `${nameOf(monitor.sentinel)} ${why}. ${effect}.`,
         consequence: { breaks: isSentinelRefused },
         cause: sentinelPassword,
@@ -204,12 +224,11 @@ export function findPeerLoginFailures(context: LintContext): readonly SimulatedH
     );
     if (peer === undefined) continue;
     const message = `${nameOf(sentinel)} cannot authenticate to ${nameOf(peer)}. It marks that Sentinel as down and cannot get its vote.`;
-    const fix = 'Give all Sentinels the same requirepass, or set sentinel sentinel-pass.';
     return [
       {
         at: directivePosition(sentinel, 'sentinel-pass', 'requirepass'),
         message,
-        fix,
+        repairs: [],
         cause: peerPassword,
         consequence: {
           breaks: ({ node: from }, { node: to }) =>

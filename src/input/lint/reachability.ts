@@ -123,6 +123,11 @@ export function findLocalOnlySentinels(
     return [
       {
         at: directivePosition(first.sentinel, directive),
+        cause: directive === 'bind' ? nodeUnreachable : protectedMode,
+        fix:
+          directive === 'bind'
+            ? 'Remove bind from every sentinel.conf, or add the address that the other nodes use.'
+            : 'Set protected-mode no in every sentinel.conf.',
         // Clients need one Sentinel that answers.
         consequence:
           names.length === nodes.length ? 'stops-writes' : { breaks: remoteLinksTo(names, context.draft) },
@@ -317,6 +322,7 @@ export function findReplicasBehindNat(
     {
       at: directivePosition(unreachable[0]!, 'replicaof'),
       message,
+      cause: wrongAnnouncedAddress,
       fix: 'Set replica-announce-ip and replica-announce-port on every server.',
       consequence: { breaks: sentinelLinksTo(unreachable) },
       fault: faultRelyingOnReplicas(group, unreachable.map(nameOf)),
@@ -329,7 +335,5 @@ export function findLoopbackFirst(sentinel: SentinelDraft): SimulatedHit[] {
   const { config, name } = sentinel.node;
   if (!isLoopback(config.bind[0] ?? '') || listensLocally(config)) return [];
   const message = `${name} has a loopback address first in bind. ${bindOrder.meaning}`;
-  return [
-    { at: directivePosition(sentinel, 'bind'), message, fix: bindOrder.fix, cause: bindOrder, fault: null },
-  ];
+  return [{ at: directivePosition(sentinel, 'bind'), message, cause: bindOrder, fault: null }];
 }

@@ -7,7 +7,14 @@ import { commandNames, commandOf } from '../../../models/renaming.ts';
 import { helloBlocked, renamedCommand } from '../../domain/causes/accessCauses.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../util/text/format.ts';
-import { directivePosition, type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
+import {
+  directivePosition,
+  type Monitor,
+  nameOf,
+  type ReplicationGroup,
+  sentinelOptionPosition,
+  serversOf,
+} from './lintContext.ts';
 import type { Hit } from './rule.ts';
 
 /** Commands that a Sentinel needs to promote a replica. */
@@ -25,6 +32,8 @@ function isKnown(command: string, { master }: Monitor, { node }: RedisDraft): bo
  */
 function fixFor(command: string, { master }: Monitor, { node }: RedisDraft): string {
   const names = commandNames(node.config.renamedCommands);
+  if (commandOf(names, command) === command)
+    return `Remove sentinel rename-command ${master.name} ${command} from every Sentinel.`;
   const [name] = [...names].find(([, original]) => original === command) ?? [];
   return name === undefined
     ? `Enable ${command} on every server with rename-command ${command} NEW_NAME, and add a matching sentinel rename-command.`
@@ -43,12 +52,12 @@ export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
         const affectedServers = servers.filter((server) =>
           REQUIRED_COMMANDS.some((command) => !isKnown(command, monitor, server)),
         );
+        const keys = unknownCommands.map((command) => `rename-command ${command}`);
         return [
           {
-            at: directivePosition(
-              affectedServers[0]!,
-              ...unknownCommands.map((command) => `rename-command ${command}`),
-            ),
+            at: keys.some((key) => affectedServers[0]!.places.has(key))
+              ? directivePosition(affectedServers[0]!, ...keys)
+              : sentinelOptionPosition(monitor, 'rename-command'),
             message: `${nameOf(sentinel)} sends ${formatList(unknownCommands)} under ${unknownCommands.length === 1 ? 'a name' : 'names'} that ${formatList(affectedServers.map(nameOf))} ${affectedServers.length === 1 ? 'does' : 'do'} not recognize. It cannot promote a replica.`,
             cause: renamedCommand,
             // A Sentinel uses one name for all servers of a master.

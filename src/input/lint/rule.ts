@@ -3,6 +3,7 @@
  * and how to fix it.
  */
 
+import type { CauseNames } from '../../domain/causes/cause.ts';
 import { type Cause, withNames } from '../../domain/causes/cause.ts';
 import type { SettingMove } from '../../domain/deployment/tradeOffs.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
@@ -42,7 +43,7 @@ export interface Hit {
   readonly preventsSimulation?: boolean;
   /** Overrides the rule's cause. */
   readonly cause?: Cause;
-  /** Overrides the rule's generic fix. */
+  /** An instruction with this deployment's names and values. Without it, the repair or the cause gives the fix. */
   readonly fix?: string | undefined;
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
@@ -81,7 +82,7 @@ interface RuleMetadata {
   readonly costs: string;
   /** The known cause that a violation is or leads to. `explain` sets the rule's findings against its symptoms. */
   readonly cause?: Cause;
-  /** The generic fix, shown unless a hit has its own. Only a rule with a cause may omit it. */
+  /** The general fix of a defect that has no cause, or is only one of several ways to its cause. */
   readonly fix?: string;
   /** The rows of the table of repairs that `--fix` applies. */
   readonly repairs?: readonly RepairId[];
@@ -101,7 +102,8 @@ export interface StaticRule extends RuleMetadata {
 
 export type LintRule = SimulatedRule | StaticRule;
 
-/** The rule's generic fix, or else that of its cause. */
-export function defaultFixOf({ fix, cause }: LintRule): string {
-  return fix ?? withNames(cause!.fix);
+/** The general fix of a rule, or of a hit that has its own cause. */
+export function defaultFixOf(rule: LintRule, cause = rule.cause, names?: CauseNames): string {
+  if (cause === rule.cause && rule.fix !== undefined) return rule.fix;
+  return withNames(cause!.prevention ?? cause!.fix, names);
 }

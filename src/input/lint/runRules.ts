@@ -4,6 +4,7 @@ import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.t
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
+import { nameOf } from './lintContext.ts';
 import { isAllowedAt } from './readAllowed.ts';
 import type { RepairCandidate } from './repairs/repair.ts';
 import { tableRepairs } from './repairs/table.ts';
@@ -43,13 +44,30 @@ export interface LintResult {
   readonly allowed: number;
 }
 
-/** Returns the findings in the order of `rules`. A hit that needs proof counts only if `isProven` says so. */
-export function runRules(
+type Proof = (fault: FindingFault, hit: Hit) => boolean;
+
+/** The first sentence of a finding without its full stop, as other commands quote it. */
+export function defectOf({ message }: Pick<LintFinding, 'message'>): string {
+  return message
+    .split(/\.(?: |$)|, so no failover/)[0]!
+    .replace(
+      /^(?:The|Every|No|As|If|Once|Only|Without|Other|Replicas|Electing|Quorum|After|With|When|All|A) /,
+      (word) => word.toLowerCase(),
+    );
+}
+
+/** The words of the repair, if it only changes settings. `test` and `--fix` print the same ones. */
+function editOf(context: LintContext, [repair, other]: readonly RepairCandidate[]): string | undefined {
+  const plan = other === undefined && repair?.needs.length === 0 ? repair.plan(context) : null;
+  return plan?.operations.every((each) => each.do === 'set') ? `${plan.text}.` : undefined;
+}
+
+/** Returns the findings in the order of `rules`, the suppressed ones too. A hit that needs proof counts only if `isProven` says so. */
+export function findAll(
   context: LintContext,
   rules: readonly LintRule[],
-  isProven: (fault: FindingFault, hit: Hit) => boolean = () => false,
-): LintResult {
-  const allowed = new Set(context.draft.allowed?.map(({ id }) => id));
+  isProven: Proof = () => false,
+): LintFinding[] {
   const servers = context.draft.redis.map(({ node }) => node.server);
   const proven = new Set<object>();
   const holds = (hit: Hit | SimulatedHit) => {
@@ -62,28 +80,35 @@ export function runRules(
   // The manifests decide the number of nodes, so `explore` cannot vary it.
   const canVary = ({ vary }: SettingAdvice) =>
     context.draft.kubernetes === undefined || !vary.some((each) => /^(?:sentinels|replicas)=/.test(each));
-  const all = rules.flatMap((rule) =>
+  const findingOf = (rule: LintRule, hit: Hit & Partial<SimulatedHit>): LintFinding => {
+    const { severity = rule.severity, cause = rule.cause, fault = null } = hit;
+    const group = fault?.group;
+    const repairs = tableRepairs(context, hit.repairs ?? rule.repairs ?? [], group);
+    const names = group && { name: group.monitors[0]?.master.name, master: nameOf(group.master) };
+    const fix = hit.fix ?? (cause && editOf(context, repairs)) ?? defaultFixOf(rule, cause, names);
+    return {
+      ...hit,
+      ...(cause && { cause }),
+      rule,
+      severity,
+      fault,
+      repairs,
+      repeats: [],
+      advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
+      fix: withCompatibleDirectiveNames(servers, fix),
+    };
+  };
+  return rules.flatMap((rule) =>
     rule
       .find(context)
       .filter(holds)
-      .map(
-        ({
-          severity = rule.severity,
-          fix = defaultFixOf(rule),
-          repairs = rule.repairs ?? [],
-          ...hit
-        }): LintFinding => ({
-          fault: null,
-          repeats: [],
-          ...hit,
-          advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
-          rule,
-          severity,
-          fix: withCompatibleDirectiveNames(servers, fix),
-          repairs: tableRepairs(context, repairs, (hit as Partial<SimulatedHit>).fault?.group),
-        }),
-      ),
+      .map((hit) => findingOf(rule, hit)),
   );
+}
+
+export function runRules(context: LintContext, rules: readonly LintRule[], isProven?: Proof): LintResult {
+  const allowed = new Set(context.draft.allowed?.map(({ id }) => id));
+  const all = findAll(context, rules, isProven);
   const findings = all.filter(
     (finding) =>
       !allowed.has(finding.rule.id) &&

@@ -172,7 +172,9 @@ function checkFailover(facts: RunFacts): PropertyVerdict {
 const findLastingOutage = (facts: RunFacts) =>
   findOutageAt(facts.overAt, facts) ?? findOutageAt(facts.run.durationMs, facts);
 
-const lacksReplicas = ({ client, from }: Outage) => (client.refusedAt.NOREPLICAS?.[1] ?? from) > from;
+/** A new master refuses writes briefly after most failovers, which does not explain an outage that goes on. */
+const lacksReplicas = ({ client, from, to }: Outage) =>
+  (client.refusedAt.NOREPLICAS?.[1] ?? from) > (from + to) / 2;
 
 function checkWritesContinue(facts: RunFacts): PropertyVerdict {
   const { scenario, writers } = facts;

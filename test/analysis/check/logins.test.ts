@@ -106,7 +106,7 @@ describe('missing ACL permissions, reported at the user line', () => {
     const server = redis('+psync +replconf', `allchannels ${SENTINEL_PERMISSIONS} -config`);
     const [first] = warnings({ r1: server, r2: server, s1: LOGIN_AS_S, s2: LOGIN_AS_S });
     expect(first).toBe(
-      `"user s on >pw allchannels ${SENTINEL_PERMISSIONS} -config" → Sentinels log in to r1 as s, which lacks required permissions. They cannot promote a replica (command-renamed)`,
+      `"user s on >pw allchannels ${SENTINEL_PERMISSIONS} -config" → Sentinels log in to r1 as s, which lacks +config|rewrite. They cannot promote a replica (command-renamed)`,
     );
   });
 
@@ -123,7 +123,7 @@ describe('missing ACL permissions, reported at the user line', () => {
     const onValkey = (lines: readonly string[]) =>
       warnings({ version: 'valkey:8.1', r1: lines, r2: lines, s1: LOGIN_AS_S, s2: LOGIN_AS_S }).join();
     expect(onValkey(dual)).toContain('They cannot do a full resync with dual-channel replication');
-    expect(onValkey(single)).not.toContain('lacks required permissions');
+    expect(onValkey(single)).not.toContain('which lacks');
   });
 
   test('a replica that may not run PSYNC gets no data', () => {

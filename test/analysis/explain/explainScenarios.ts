@@ -1,6 +1,5 @@
 /** Test scenarios for explain: one for each obstacle to a failover and for each kind of client wait. */
 
-import type { PermanentBlocker } from '../../../src/analysis/explain/permanentBlockers.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 
@@ -109,40 +108,40 @@ const WITHOUT_FAILOVER_RIGHT: ClusterSetting = {
  * the expected reason.
  */
 export const PERMANENT_BLOCKER_CASES: Readonly<
-  Record<PermanentBlocker, readonly [ClusterSetting, ClusterSetting, string]>
+  Record<string, readonly [ClusterSetting, ClusterSetting, string]>
 > = {
   'few-sentinels': [
     { sentinels: 1 },
     { sentinels: 1, quorum: 1 },
     'quorum is 2, but only one Sentinel monitors mymaster',
   ],
-  'stale-sentinels': [{ sentinel: NONEXISTENT_SENTINELS }, {}, 'known Sentinels that do not exist'],
-  'duplicate-id': [{ sentinel: [`sentinel myid ${'1'.repeat(40)}`] }, {}, 'the same ID'],
+  'stale-sentinels': [{ sentinel: NONEXISTENT_SENTINELS }, {}, 'raise the majority to 4'],
+  'duplicate-id': [{ sentinel: [`sentinel myid ${'1'.repeat(40)}`] }, {}, 'the same myid'],
   'undiscovered-sentinels': [
     { redis: everywhere('rename-command PUBLISH ""') },
     {},
-    'have not discovered each other',
+    'cannot discover each other',
   ],
-  'sentinels-protected': [
-    { sentinel: ['protected-mode yes'] },
-    {},
-    'protected mode makes the Sentinels reject connections',
+  'sentinels-protected': [{ sentinel: ['protected-mode yes'] }, {}, 'protected mode without a password'],
+  'sentinels-local': [
+    { sentinel: ['bind 127.0.0.1'], quorum: 1 },
+    { quorum: 1 },
+    'accept only local connections',
   ],
-  'sentinels-local': [{ sentinel: ['bind 127.0.0.1'], quorum: 1 }, { quorum: 1 }, 'listen only on localhost'],
   'sentinels-locked-out': [
     { sentinel: ['requirepass secret', 'sentinel sentinel-pass other'] },
     { sentinel: ['requirepass secret'] },
-    'reject each other’s login',
+    's1 cannot authenticate to s2',
   ],
   'sentinels-may-not-ask': [
     { sentinel: ['user default on nopass &* +@all -sentinel|is-master-down-by-addr'] },
     { sentinel: ['user default on nopass &* +@all'] },
-    'may not ask each other',
+    'lacks +sentinel|is-master-down-by-addr',
   ],
   'sentinels-elsewhere': [
     { sentinel: ['sentinel announce-port 7000'] },
     {},
-    's1 announces port 7000 but listens on port 26379',
+    'not reachable at their announced addresses',
   ],
   refused: [
     { redis: everywhere('requirepass secret', 'masterauth secret') },
@@ -150,7 +149,7 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
       redis: everywhere('requirepass secret', 'masterauth secret'),
       sentinel: ['sentinel auth-pass mymaster secret'],
     },
-    'do not have the password of r1',
+    'have no auth-pass',
   ],
   'user-refused': [
     {
@@ -161,16 +160,21 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
       redis: everywhere('requirepass secret', 'masterauth secret'),
       sentinel: ['sentinel auth-user mymaster default', 'sentinel auth-pass mymaster secret'],
     },
-    'log in as user watchman',
+    'logs in as watchman',
   ],
-  unreachable: [{ redis: everywhere('bind 127.0.0.1') }, {}, 'cannot reach the master at r1:6379'],
-  'wrong-master-address': [{ host: '127.0.0.1' }, {}, 'monitor 127.0.0.1:6379'],
+  'no-free-connection': [
+    { redis: everywhere('maxclients 2') },
+    {},
+    'get no valid reply from the master at r1:6379',
+  ],
+  unreachable: [{ redis: everywhere('bind 127.0.0.1') }, {}, 'r3 accept only local connections'],
+  'wrong-master-address': [{ host: '127.0.0.1' }, {}, 'port 6379 of 127.0.0.1'],
   'watches-replica': [{ monitoredNode: 'r2' }, {}, 'it is a replica'],
   'no-replica': [{ replicas: 0 }, { replicas: 1 }, 'r1 has no replica'],
   'wrong-master-address-on-replicas': [
     { redis: onReplicas('replicaof r9 6379') },
     {},
-    'r2 points to r9:6379 and finds no master there',
+    'r9 is not a Redis node',
   ],
   'replicas-locked-out': [
     { redis: everywhere('requirepass secret'), sentinel: ['sentinel auth-pass mymaster secret'] },
@@ -178,13 +182,9 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
       redis: everywhere('requirepass secret', 'masterauth secret'),
       sentinel: ['sentinel auth-pass mymaster secret'],
     },
-    'no replica has the password of r1',
+    'r2 has no masterauth',
   ],
-  'replicas-unknown': [
-    { redis: everywhere('rename-command INFO ""') },
-    {},
-    'have not discovered any replica',
-  ],
+  'replicas-unknown': [{ redis: everywhere('rename-command INFO ""') }, {}, 'sends INFO under a name'],
   'replicas-by-name': [
     {
       redis: { r2: ['replica-announce-ip r2'], r3: ['replica-announce-ip r3'] },
@@ -194,17 +194,13 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
     { redis: { r2: ['replica-announce-ip r2'], r3: ['replica-announce-ip r3'] } },
     'accept only IP addresses',
   ],
-  'replicas-elsewhere': [
-    { redis: onReplicas('replica-announce-port 7000') },
-    {},
-    'r2 announces port 7000 but listens on port 6379',
-  ],
+  'replicas-elsewhere': [{ redis: onReplicas('replica-announce-port 7000') }, {}, 'r2 announces port 7000'],
   'replicas-behind-host': [
     { redis: onReplicas('replicaof 10.0.0.9 6379'), wiring: PUBLISHED_MASTER },
     { wiring: PUBLISHED_MASTER },
-    'connect through the Docker host',
+    'through a published port',
   ],
-  'replicas-refuse': [{ redis: onReplicas('requirepass secret') }, {}, 'requires a different password'],
+  'replicas-refuse': [{ redis: onReplicas('requirepass secret') }, {}, 'r2 requires a password'],
   'priority-0': [
     { redis: onReplicas('replica-priority 0') },
     { redis: { r3: ['replica-priority 0'] } },
@@ -213,9 +209,9 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
   'rights-missing': [
     WITHOUT_FAILOVER_RIGHT,
     { ...WITHOUT_FAILOVER_RIGHT, server: 'valkey:9.0.1' },
-    'ACL user lacks +failover',
+    'which lacks +failover',
   ],
-  'renamed-command': [{ redis: onReplicas('rename-command SLAVEOF ""') }, {}, 'no replica accepts SLAVEOF'],
+  'renamed-command': [{ redis: onReplicas('rename-command SLAVEOF ""') }, {}, 'sends SLAVEOF under a name'],
 };
 
 const kill = (at: string, ...nodes: string[]) => nodes.map((node) => ({ at, kill: node }));

@@ -79,7 +79,7 @@ it('a configuration that prevents every failover comes first, with its location 
   expect(out).toMatch(/^No failover of pond/);
   const [first] = out.split('\n\n');
   expect(oneLine(first!)).toMatch(
-    /Cause: the Sentinels share one .*compose\.yaml:\d+\) Fix: Give each Sentinel/,
+    /Cause: watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\) Fix: Give each Sentinel/,
   );
   expect(first!.match(/Fix:/g)).toHaveLength(1);
 });

@@ -20,7 +20,7 @@ function countRunsWithFailover(setting: ClusterSetting): number {
 
 it('with quorum 1 and a wrong master address, reports the address and not the retry delay', () => {
   const reasons = whyNoFailover(explainRun(masterCrashScenario({ host: '127.0.0.1', quorum: 1 }), 1));
-  expect(reasons.map(({ lasting }) => lasting?.why).join()).toContain('monitor 127.0.0.1:6379');
+  expect(reasons.map(({ lasting }) => lasting?.why).join()).toContain('port 6379 of 127.0.0.1');
 });
 
 describe.each(Object.entries(PERMANENT_BLOCKER_CASES))('%s', (_, [setting, fixedSetting, reasonText]) => {

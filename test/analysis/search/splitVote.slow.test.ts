@@ -25,7 +25,9 @@ test('a likely split vote that breaks a threshold is a WARN, and its saved run r
 
 test('a rare one passes, and the headline names the threshold', async () => {
   const { out } = await testBasic(...LIMIT);
-  expect(out).toMatch(/^PASS .* Worst of 1 run: .*\n +A split vote .* would break "downtime within 30s/);
+  expect(out).toMatch(
+    /^PASS .* Worst of 1 run: .*\n +A tied leader election would take 4\d.*, over your limit/,
+  );
   expect(out).toMatch(/! Split vote +20 s +4\d\.\d s .*failover-timeout\n.* at 0.05 ms latency \(95 % CI/);
 });
 

@@ -153,7 +153,7 @@ describe.each(['1', '2'])('run --runs %s', (runs) => {
 
   test('warns of an error of check, unless it is allowed', async () => {
     const { status, out } = await runCli(['run', project({ flags: '' }), '--runs', runs]);
-    expect(out).toMatch(/^WARN .*data-loss-on-restart/);
+    expect(out).toMatch(/^WARN .*\n.*data-loss-on-restart/);
     expect(status).toBe(0);
     const cache = project({ flags: '', allow: ['data-loss-on-restart'] });
     const allowed = await runCli(['run', cache, '--runs', runs, '--json']);

@@ -77,8 +77,8 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
     const survivals = [await exampleSurvival()];
     const knownFailures = [{ source: 'check', code: 'a-rule', text: 'Broken.' } as const];
     const text = surviveText(survivals, { next: '', maxLines: 30, knownFailures }, createPaint(false));
-    expect(text).toMatch(/^WARN {2}Broken\./);
-    expect(survivePage(survivals, knownFailures)).toContain('WARN: Broken.');
+    expect(text).toMatch(/^WARN {2}.*\sBroken\./s);
+    expect(survivePage(survivals, knownFailures)).toMatch(/WARN: .* Broken\./);
     expect(JSON.parse(surviveJson(survivals, knownFailures))).toMatchObject({
       verdict: 'WARN',
       knownFailures,

@@ -2,4 +2,4 @@ master: r1
 replicas: [r2]
 sentinels: [s1]
 failsOver: false
-says: "the Sentinels monitor 172.0.0.1:6379, where they reach no Redis server"
+says: "172.0.0.1 is not a Redis node of this deployment"

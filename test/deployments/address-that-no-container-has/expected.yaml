@@ -2,4 +2,4 @@ master: r1
 replicas: [r2]
 sentinels: [s1]
 failsOver: false
-says: "r2 points to 172.20.0.99:6379 and finds no master there"
+says: "172.20.0.99 is not a Redis node of this deployment, so r2 never syncs"

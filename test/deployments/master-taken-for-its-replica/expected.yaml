@@ -2,4 +2,4 @@ master: r1
 replicas: [r2]
 sentinels: [s1, s2, s3]
 failsOver: false
-says: "Point replicaof directly at r1, or set replica-announce-ip and replica-announce-port on each replica. Writes fail even before the crash: the Sentinels also list r1 as a replica and have made it replicate from itself."
+says: "Set replica-announce-ip and replica-announce-port on every server. Writes fail even before the crash: the Sentinels also list r1 as a replica and have made it replicate from itself."

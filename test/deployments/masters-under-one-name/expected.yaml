@@ -2,4 +2,4 @@ master: a1
 replicas: []
 sentinels: [s1, s2]
 failsOver: false
-says: "Add a replica on another host with replicaof a1."
+says: "Add two replicas."

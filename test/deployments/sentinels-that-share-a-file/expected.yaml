@@ -3,4 +3,4 @@ master: main
 replicas: [copy]
 sentinels: [watch-1, watch-2, watch-3]
 failsOver: false
-says: "the Sentinels share one configuration file and therefore one ID, so they ignore each other"
+says: "watch-1, watch-2 and watch-3 share one config file"

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const VALUES = 'sentinel: { enabled: true, masterSet: jobs, quorum: 1 }';
@@ -74,4 +75,28 @@ test("a targetPath wins over the release's own values, and another chart version
     .scenario.deployment;
   expect(sentinels[0].config.masters).toMatchObject([{ quorum: 2 }]);
   expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(['chart-version']);
+});
+
+const releaseOf = (version) =>
+  writeFiles({ 'a.yaml': `${flux('bitnami').replace('23.1.1', `"${version}"`)}---\n${CONFIG_MAP}` });
+
+test.each([
+  ['19.0.2', '7.2.4', ['chart-version']],
+  ['19.6.4', '7.2.5', []],
+  ['~20.11.3', '7.4.2', ['chart-version']],
+  ['^20.11.3', '7.4.3', []],
+  ['22.x', '8.2.1', []],
+  ['>=19.0.0', '8.2.1', ['chart-version']],
+])('chart %s runs Redis %s, and leaves %j unchecked', (version, server, unchecked) => {
+  const { redis, notes } = prepare(releaseOf(version)).scenario.deployment;
+  expect(redis[0].server.version.join('.')).toBe(server);
+  expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(unchecked);
+});
+
+test.each([
+  ['20.6.2', true],
+  ['22.0.7', false],
+])('the preStop hook of chart %s starts a failover: %s', (version, isForced) => {
+  const { failovers } = simulate(prepare(releaseOf(version), { fault: ['delete-pod @master'] }), 1).document;
+  expect(failovers.some(({ odownAt }) => odownAt === null)).toBe(isForced);
 });

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { lintContextOf } from '../../../src/analysis/check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
@@ -93,10 +94,10 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
     expect(killed?.args[0]).toBe(expected.master);
     expect(document.failovers.some(({ to }) => to !== null)).toBe(expected.failsOver ?? true);
     if (expected.says === undefined) return;
-    const noFailover = whyNoFailover(explainRun(prepared, 1));
+    const noFailover = whyNoFailover(explainRun(prepared, 1, lintContextOf));
     const { deployment } = prepared.scenario;
     const context = { deployment, tests, noFailover, replay: '', speed: '' };
-    const [paragraph = ''] = reportText(document, context, { colour: false }).split('\n\n');
+    const [paragraph = ''] = reportText(document, context, { colour: false }).split('\n\n  Write downtime');
     const verdict = paragraph
       .replace(/\s+/g, ' ')
       .replace(/ Only \d+ faults? \w+ tried\..*? each node\./, '');

@@ -150,7 +150,7 @@ describe('a plain failover', () => {
 
   test('after a crash on 9.0.0, explain names the missing right', () => {
     const text = explain([{ at: '0s', kill: 'r1' }], { server: 'valkey:9.0.0', ...withRights('') });
-    expect(text).toContain("the Sentinels' ACL user lacks +failover");
+    expect(text).toContain('which lacks +failover');
   });
 
   test.each([

@@ -122,8 +122,8 @@ test('run names a refusal, with its figures and place', async () => {
 });
 
 test.each([
-  ['repl-backlog-size=512mb', /^WARN.*OOM once repl-backlog-size is filled/],
-  ['auto-aof-rewrite-percentage=0', /^WARN.*never rewritten/],
+  ['repl-backlog-size=512mb', /^WARN.*OOM once repl-backlog-size is filled/s],
+  ['auto-aof-rewrite-percentage=0', /^WARN.*never rewritten/s],
   ['repl-backlog-size=64mb', /^PASS/],
 ])('what takes hours reaches the verdict: %s', async (change, expected) => {
   const { out } = await runCli(['run', 'example:basic', '--change', change]);

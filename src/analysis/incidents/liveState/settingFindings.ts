@@ -1,5 +1,7 @@
 /** Settings that differ between nodes that should have the same. */
 
+import { replicaPassword } from '../../../domain/causes/accessCauses.ts';
+import { fixClauseOf } from '../../../domain/causes/cause.ts';
 import {
   type Fields,
   type LiveState,
@@ -59,7 +61,7 @@ function loginFindings(servers: readonly NodeState[]): StateFinding[] {
       unknown: [
         'whether an ACL rule accepts it all the same. ACL GETUSER default on the other server would settle it',
       ],
-      fixes: ['set the same requirepass and masterauth on every server, also on the master'],
+      fixes: [fixClauseOf(replicaPassword)],
     },
   ];
 }

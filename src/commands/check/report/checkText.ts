@@ -1,4 +1,4 @@
-/** The text output of `sentinelsim check`. The default screen shows as many findings in full as fit. */
+/** The text output of `sentinelsim check`. The default screen shows every error in full, and as many warnings as fit. */
 
 import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
@@ -72,6 +72,7 @@ function headerLines(
   const skipped = first === undefined ? '' : `Not checked: ${positionText(first.at)}: ${first.message}`;
   return [
     ...verdictLines(verdict, text, paint),
+    ...(choices.length > 0 || first !== undefined ? [''] : []),
     ...choices.flatMap(({ at, message }) => wrap(`${at.file}: ${message}.`, PAGE_WIDTH)),
     ...wrap(truncate(skipped, 2 * PAGE_WIDTH) + others, PAGE_WIDTH),
   ];
@@ -212,9 +213,10 @@ function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
       overflowLines(severe.slice(count), limit, paint),
       footerFor(count),
     ]);
-  for (let count = Math.min(severe.length - 1, SCREEN_LINES); count > 1; count--)
+  const minCount = Math.max(1, severe.filter(({ severity }) => severity === 'error').length);
+  for (let count = Math.min(severe.length - 1, SCREEN_LINES); count > minCount; count--)
     yield partial(count, MAX_LISTED);
-  for (let limit = MAX_LISTED; limit >= 0; limit--) yield partial(1, limit);
+  for (let limit = MAX_LISTED; limit >= 0; limit--) yield partial(minCount, limit);
 }
 
 export function checkText(report: CheckReport, paint: Paint): string {

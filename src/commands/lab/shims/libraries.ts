@@ -9,9 +9,6 @@ export const PROFILES = lazyTable(() => bundle().PROFILES);
 export const libraryBehaviour = lazyTable(() => bundle().libraryBehaviour);
 export const proxyPrograms: typeof Libraries.proxyPrograms = (...args) => bundle().proxyPrograms(...args);
 export const proxiesValue: typeof Libraries.proxiesValue = (proxies) => bundle().proxiesValue(proxies);
-export const causeOfBlocker: typeof Libraries.causeOfBlocker = (blocker) => bundle().causeOfBlocker(blocker);
-export const describePermanentBlocker: typeof Libraries.describePermanentBlocker = (...args) =>
-  bundle().describePermanentBlocker(...args);
 export const obstacleOf: typeof Libraries.obstacleOf = (context) => bundle().obstacleOf(context);
 export const isAttemptInProgress: typeof Libraries.isAttemptInProgress = (...args) =>
   bundle().isAttemptInProgress(...args);

@@ -1,5 +1,6 @@
 /** The key figures of a run: write downtime, lost writes, split brain and the failover test. */
 
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import {
   countResyncs,
   fullResyncText,
@@ -13,7 +14,14 @@ import { splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
 import { type Gap, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { configuredMastersOf } from '../../../simulation/run/masterGroups.ts';
+import {
+  asLowerBound,
+  formatDowntime,
+  formatList,
+  formatNumber,
+  pluralize,
+} from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
 import { podRestartFigures } from './podRestartTexts.ts';
 import type { ReportContext } from './reportContext.ts';
@@ -29,7 +37,7 @@ type Figure = readonly [label: string, text: string];
 /** `hasLibraries`: a table of client libraries follows, so the figures must say which client they are for. */
 export function keyFigureLines(
   document: RunDocument,
-  { tests, podRestarts = [], datasetKeys = 0 }: ReportContext,
+  { tests, podRestarts = [], datasetKeys = 0, deployment }: ReportContext,
   hasLibraries: boolean,
 ): string[] {
   const writers = document.clients.filter((client) => !writesNothing(client));
@@ -43,7 +51,7 @@ export function keyFigureLines(
     ...lostDataFigure(document, datasetKeys),
     ...receiversFigure(document),
     ...splitBrain,
-    ...replicationFigures(document),
+    ...replicationFigures(document, deployment),
     ...testFigure(tests),
     ...podRestartFigures(podRestarts),
   ];
@@ -118,18 +126,34 @@ function lostDataFigure({ final }: RunDocument, datasetKeys: number): Figure[] {
   return [['Lost data', `${before}, and the master ends with ${formatNumber(master.keys)}`]];
 }
 
-function replicationFigures(document: RunDocument): Figure[] {
+function finalSyncText(document: RunDocument, deployment: Deployment | undefined): string {
   const { final, durationMs, load = [] } = document;
+  const masters = final.filter((view) => 'role' in view && view.role === 'master').length;
+  if (deployment !== undefined && masters !== configuredMastersOf(deployment).length)
+    return `; ${pluralize(masters, 'master')} at the end`;
+  const isLagging = load.some(({ laggedUntilMs }) => (laggedUntilMs ?? -Infinity) > durationMs - 1000);
+  if (isLagging || final.some((view) => 'link' in view && view.link === 'down'))
+    return '; not in sync at the end';
+  const absent = final.flatMap((view) =>
+    'down' in view && deployment?.redis.some(({ name }) => name === view.node) ? view.node : [],
+  );
+  if (absent.length > 0) return `; ${formatList(absent)} still down or paused at the end`;
+  const atMs = inSyncAtMs(document);
+  return atMs > 0 ? `; in sync at ${formatDowntime(atMs)}` : '';
+}
+
+function replicationFigures(document: RunDocument, deployment: Deployment | undefined): Figure[] {
+  const { load = [] } = document;
   const lostLoad = lostLoadOf(document);
   const lost: Figure[] = lostLoad === null ? [] : [['Lost load', lostLoadText(lostLoad)]];
   const { partial, full } = countResyncs(document);
   if (partial + full === 0 && load.length === 0) return [];
-  const [main, atMs] = [mainFullResyncOf(document.fullResyncs), inSyncAtMs(document)];
-  const isLagging = load.some(({ laggedUntilMs }) => (laggedUntilMs ?? -Infinity) > durationMs - 1000);
-  const isOpen = isLagging || final.some((view) => 'link' in view && view.link === 'down');
-  const end = isOpen ? '; not in sync at the end' : atMs > 0 ? `; in sync at ${formatDowntime(atMs)}` : '';
+  const main = mainFullResyncOf(document.fullResyncs);
   const reason = main === undefined ? '' : ` (${fullResyncText(main)})`;
-  return [...lost, ['Replication', resyncCountText(partial, full) + reason + end]];
+  return [
+    ...lost,
+    ['Replication', resyncCountText(partial, full) + reason + finalSyncText(document, deployment)],
+  ];
 }
 
 function receiversFigure(document: RunDocument): Figure[] {

@@ -41,7 +41,7 @@ export function* reportParagraphs(
 
 function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint): Generator<string[]> {
   const { deployment, tests, noFailover, waits = new Map() } = context;
-  yield sectionLines(runVerdictSection(document, context, paint, true));
+  yield sectionLines(runVerdictSection(document, context, paint));
   const forecasts = context.applications?.() ?? null;
   yield keyFigureLines(document, context, forecasts !== null);
   if (forecasts !== null) yield sectionLines(clientLibrarySection(forecasts, paint, true));

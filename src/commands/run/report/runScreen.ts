@@ -32,7 +32,7 @@ export function runScreenText(
     ...(context.furtherWarnings?.() ?? []),
   ];
   const sections = [
-    runVerdictSection(document, context, paint, false),
+    runVerdictSection(document, context, paint),
     fixedSection(keyFigureLines(document, context, forecasts !== null)),
     failedChecksSection(document, context, paint),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),

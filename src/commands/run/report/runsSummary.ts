@@ -130,7 +130,6 @@ export function runsSummaryText(
       },
       context,
       paint,
-      isVerbose,
     ),
     fixedSection(distributionLines(runs, paint)),
     fixedSection(figureLines(podRestartFigures(podRestarts))),

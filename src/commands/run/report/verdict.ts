@@ -5,13 +5,7 @@ import { pinnedApplicationFailures } from '../../../analysis/verdict/clientFailu
 import { podRestartDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
-import {
-  clampLines,
-  VERDICT_WIDTH,
-  verdictIndent,
-  verdictLines,
-  withKnownFailures,
-} from '../../../cli/screen.ts';
+import { headlineOf } from '../../../cli/screen.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
@@ -32,8 +26,6 @@ import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { cautionsOf } from './warnings.ts';
 
-const MAX_HEADLINE_LINES = 5;
-
 interface Headline {
   readonly verdict: Verdict | null;
   readonly sentence: string;
@@ -42,28 +34,26 @@ interface Headline {
   readonly cautions: readonly KnownFailure[];
 }
 
-/** The verdict, followed by its details. Unless `isVerbose` is set, a very long verdict is shortened. */
+/** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
   { verdict, sentence, details, cautions }: Headline,
   { knownFailures = [] }: VerdictContext,
   paint: Paint,
-  isVerbose: boolean,
 ): Section {
   const named = verdict === 'WARN' ? knownFailures : [];
-  const headline = verdictLines(verdict, withKnownFailures(sentence, named), paint);
-  const indent = Math.max(VERDICT_WIDTH, verdictIndent(verdict));
   const unstated = cautions
     .filter(({ text }) => text !== named[0]?.text)
     .map(({ text }) => `Caution: ${text}`);
+  const { lines, rest } = headlineOf(verdict, sentence, named, [...details, ...unstated], paint);
   return {
     entries: [
-      { lines: isVerbose ? headline : clampLines(headline, MAX_HEADLINE_LINES, indent), rank: RANK.always },
-      ...[...details, ...unstated].map((text, index) => ({
-        lines: hangingLines(' '.repeat(indent), text),
-        rank: index < 2 ? RANK.failure : RANK.high,
+      { lines, rank: RANK.always },
+      ...rest.map((text, index) => ({
+        lines: [...(index === 0 ? [''] : []), ...hangingLines('  ', text)],
+        rank: [RANK.always, RANK.failure][index] ?? RANK.high,
       })),
     ],
-    moreLine: moreLineFor('detail', indent),
+    moreLine: moreLineFor('detail'),
   };
 }
 
@@ -117,12 +107,7 @@ function proxyTexts(
   });
 }
 
-export function runVerdictSection(
-  document: RunDocument,
-  context: ReportContext,
-  paint: Paint,
-  isVerbose: boolean,
-): Section {
+export function runVerdictSection(document: RunDocument, context: ReportContext, paint: Paint): Section {
   const { tests, noFailover, deployment, podRestarts = [] } = context;
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, context);
@@ -150,12 +135,7 @@ export function runVerdictSection(
     ...podRestartDegradations(podRestarts),
     ...pinnedApplicationFailures(document, tests, deployment?.pinned ?? []),
   ];
-  return verdictSection(
-    { verdict, sentence: sentences.join(' '), details, cautions },
-    context,
-    paint,
-    isVerbose,
-  );
+  return verdictSection({ verdict, sentence: sentences.join(' '), details, cautions }, context, paint);
 }
 
 function expectationsText(document: RunDocument, tests: readonly MasterVerdict[]): string[] {

@@ -45,9 +45,6 @@ export function cautionsOf(
     .map((note) => `Caution: ${sentenceOf(note)}`);
 }
 
-/** Lint rules whose warning says the same as a verdict that points at the same line. */
-const BLOCKER_RULES = ['quorum-unreachable', 'master-not-found', 'replica-unusable', 'missing-auth-pass'];
-
 /** The lint warnings that the verdict does not already state. With `isVerbose`, all of them with their fixes. */
 export function configWarningsOf(
   deployment: Deployment | undefined,
@@ -58,10 +55,12 @@ export function configWarningsOf(
   const isInVerdict = (note: Diagnostic) =>
     isCaution(note, tests) ||
     (note.rule === 'no-sentinel' && tests.length > 0) ||
-    (BLOCKER_RULES.includes(note.rule!) &&
-      noFailover.some(
-        ({ lasting }) => lasting?.at.file === note.at.file && lasting.at.line === note.at.line,
-      ));
+    noFailover.some(
+      ({ lasting }) =>
+        lasting?.at.file === note.at.file &&
+        lasting.at.line === note.at.line &&
+        note.message.includes(lasting.why.slice(1)),
+    );
   return lintWarningsOf(deployment)
     .filter((note) => isVerbose || !isInVerdict(note))
     .map((note) =>

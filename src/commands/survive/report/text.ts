@@ -1,7 +1,7 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
-import { labelledText, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
+import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -115,8 +115,9 @@ export function surviveVerdictLines(
   paint: Paint,
   notes: readonly string[] = [],
 ): string[] {
-  const text = withKnownFailures(scoresText(totalScores(scores)), knownFailures);
-  return verdictLines(survivalVerdictOf(scores, knownFailures), text, paint, notes);
+  const verdict = survivalVerdictOf(scores, knownFailures);
+  const { lines, rest } = headlineOf(verdict, scoresText(totalScores(scores)), knownFailures, notes, paint);
+  return [...lines, ...(rest.length === 0 ? [] : ['', ...rest.flatMap((text) => wrap(text, PAGE_WIDTH))])];
 }
 
 /** With several masters or client libraries, the default report has the table of the worst one. */

@@ -158,7 +158,9 @@ function fixesOf(
 ): string[] {
   if (tried?.result && !failedChecksOf(tried.result).includes(check.name)) return [];
   const advice = adviceOn(check, counterexample.prepared.scenario);
-  const fixes = [...new Set(causes.flatMap(({ toChange }) => toChange.map(capitalizeWord)))];
+  // Hints from the events would contradict a known cause.
+  const hints = tried?.suspect ? [] : causes.flatMap(({ lasting, toChange }) => lasting?.fix ?? toChange);
+  const fixes = [...new Set(hints.map(capitalizeWord))];
   return advice.length > 0 && check.name !== 'keeps-data' ? advice : [...fixes, ...advice];
 }
 
@@ -211,8 +213,8 @@ export function briefCounterexampleLines(
   };
   const notice = firstThatFits(bugNoticeLines(finding));
   const ranked = [...causes.filter(isMissingFromTimeline), ...causes];
-  const inHeadline = adviceOn(finding.check, counterexample.prepared.scenario);
-  const fixes = fixesOf(saved, ranked, tried).filter((text) => !inHeadline.includes(text));
+  const statedBelow = adviceOn(finding.check, counterexample.prepared.scenario);
+  const fixes = fixesOf(saved, ranked, tried).filter((text) => !statedBelow.includes(text));
   const fix = firstThatFits(block('Hint', fixes.slice(0, 1)));
   const faults = firstThatFits(formatTimeline(faultLines(saved, plan), paint));
   const result = firstThatFits(

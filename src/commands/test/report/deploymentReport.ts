@@ -10,13 +10,14 @@ import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
 import { worstCostsOf } from '../../../cli/adviceText.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
-import { labelledText, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
+import { headlineOf, labelledText, VERDICT_WIDTH } from '../../../cli/screen.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
-import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
+import { downtimeReasonOf } from './downtimeReason.ts';
 import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
 import { subjectLines } from './subjectRows.ts';
 
@@ -27,13 +28,25 @@ interface CheckDisplay {
   readonly show: ((value: number) => string) | null;
   /** True if any value above zero is worth a warning, although it does not fail the test. */
   readonly warnsAboveZero: boolean;
+  /** Replaces the figures if the check fails. */
+  readonly failure?: string;
 }
 
 const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
-  'keeps-data': { label: 'Earlier data is kept', show: null, warnsAboveZero: false },
-  'takes-over': { label: 'Write downtime', show: durationCell, warnsAboveZero: false },
-  'writes-go-on': { label: 'Writes resume before repair', show: null, warnsAboveZero: false },
-  'comes-back': { label: 'Time from repair to in sync', show: durationCell, warnsAboveZero: false },
+  'keeps-data': { label: 'Earlier data is kept', failure: 'lost', show: null, warnsAboveZero: false },
+  'takes-over': {
+    label: 'Write downtime',
+    failure: 'no failover',
+    show: durationCell,
+    warnsAboveZero: false,
+  },
+  'writes-go-on': { label: 'Writes resume before repair', failure: 'no', show: null, warnsAboveZero: false },
+  'comes-back': {
+    label: 'Time from repair to in sync',
+    failure: 'never',
+    show: durationCell,
+    warnsAboveZero: false,
+  },
   'lost-writes': { label: 'Lost writes', show: formatNumber, warnsAboveZero: true },
   'second-master': { label: 'Split brain', show: durationCell, warnsAboveZero: true },
 };
@@ -76,7 +89,10 @@ function cellsText(label: string, figures: readonly string[], width: number, fau
   return `${label.padEnd(LABEL_WIDTH)}${cells}  ${fault}`.trimEnd();
 }
 
-function figuresOf({ check, median, worst }: SearchFinding): string[] {
+function figuresOf({ check, verdict, median, worst }: SearchFinding): string[] {
+  // The figures of a built-in check say nothing about the runs that failed it.
+  if (verdict === 'falsified' && check.requirement === null)
+    return ['', CHECK_DISPLAYS[check.name]?.failure ?? 'failed'];
   const { show } = displayOf(check);
   // These figures have their median in a row of their own.
   const repeatsFigure = ['downtime', 'lostWrites'].includes(check.requirement?.expectation.kind ?? '');
@@ -92,7 +108,7 @@ function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, paint
   const faultColumn = 2 + LABEL_WIDTH + 2 * (width + 1) + 2;
   const untested = verdict === 'not tested' ? 'no run exercised it' : '';
   const fault = counterexample === null ? untested : counterexampleSummary(counterexample, plan);
-  const [head = '', ...rest] = wrap(fault, PAGE_WIDTH - faultColumn);
+  const [head = '', ...rest] = wrapKeepingUnits(fault, PAGE_WIDTH - faultColumn);
   const mark = markOf(finding, paint);
   return [
     ...(label.length > LABEL_WIDTH
@@ -110,7 +126,9 @@ function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComp
     plan.space.kind === 'single' && isComplete && plan.space.untriedMasters.length === 0
       ? 'Recovers from each single fault.'
       : `No check failed in ${pluralize(runs, 'run')}.`;
-  return costs.length === 0 ? scope : `${scope} Worst of ${pluralize(runs, 'run')}: ${costs.join(', ')}.`;
+  if (costs.length === 0) return scope;
+  const text = `${scope} Worst of ${pluralize(runs, 'run')}: ${costs.join(', ')}.`;
+  return text.length <= PAGE_WIDTH - VERDICT_WIDTH ? text : `${scope} Worst: ${costs.join(', ')}.`;
 }
 
 /** Says that the measured figures cannot fail the test, and how to change that. */
@@ -127,13 +145,17 @@ function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult
     : [];
 }
 
-/** The advice on the first failure. A loss of data is often accepted, so it must not hide an outage. */
+/** A loss of data is often accepted, so it must not hide an outage. */
 function failureNotes([first, second]: readonly SearchFinding[], plan: SearchPlan): string[] {
-  const advice = ({ check, counterexample }: SearchFinding) =>
-    adviceOn(check, counterexample!.prepared.scenario);
-  if (first!.check.name !== 'keeps-data' || second === undefined) return advice(first!);
-  return [...advice(first!), [`Also, ${failureText(second, plan)}.`, ...advice(second)].join(' ')];
+  if (first!.check.name !== 'keeps-data') return [];
+  return [
+    ...adviceOnFinding(first!),
+    ...(second === undefined ? [] : [`Also, ${failureText(second, plan)}.`]),
+  ];
 }
+
+const adviceOnFinding = ({ check, counterexample }: SearchFinding) =>
+  adviceOn(check, counterexample!.prepared.scenario);
 
 /** Without a failure, these say what the test left out. */
 function verdictNotes({ findings }: SearchSummary, plan: SearchPlan): string[] {
@@ -188,18 +210,25 @@ export function deploymentReportText(
       ? []
       : subjectLines(search, plan.space.base.scenario.deployment, splitVote, paint);
   return assembleReport(search, saved, context, paint, {
-    verdict: verdictLines(
+    headline: headlineOf(
       verdict,
-      verdict === 'WARN' ? withKnownFailures(text, knownFailures) : text,
-      paint,
+      text,
+      knownFailures,
       [
-        ...(splitVote?.breaks.length && !isWarnedOf ? [brokenThresholdText(splitVote)] : []),
+        ...(splitVote?.breaks.length && !isWarnedOf && verdict !== 'FAIL'
+          ? [brokenThresholdText(splitVote)]
+          : []),
+        ...downtimeReasonOf(search),
         ...notes,
-        ...(search.figures.isLossGrowing ? [GROWING_LOSS] : []),
+        ...(search.figures.isLossGrowing && verdict !== 'FAIL' ? [GROWING_LOSS] : []),
         ...ownLibraries.flatMap(ownLibraryNotes),
         ...thresholdNotes(search),
       ],
+      paint,
     ),
+    placementFix: rows
+      .filter(({ verdict, check }) => verdict === 'falsified' && check.name !== 'keeps-data')
+      .flatMap(adviceOnFinding)[0],
     tableHead: [
       ...subjects,
       '',

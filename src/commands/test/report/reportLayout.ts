@@ -7,8 +7,8 @@ import type { SearchSummary } from '../../../analysis/search/search.ts';
 import { isRequested } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { adviceLines } from '../../../cli/adviceText.ts';
-import { footerLines, LABEL_WIDTH, labelledRow, nextRow } from '../../../cli/footer.ts';
-import { fitBlocks, labelledText } from '../../../cli/screen.ts';
+import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
+import { fitBlocks, type Headline, labelledText } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
@@ -29,7 +29,8 @@ export interface ReportContext {
 }
 
 interface ReportParts {
-  readonly verdict: readonly string[];
+  readonly headline: Headline;
+  readonly placementFix?: string | undefined;
   /** The lines above the rows. All but the last give way to a long cause and fix. */
   readonly tableHead: readonly string[];
   /** Most important first. */
@@ -81,7 +82,11 @@ function footerOf(
     base.scenario.deployment.kubernetes === undefined ? "on the master's host" : "in the master's pod";
   return footerLines({
     assumptions: space.kind === 'single' ? assumptionsOf(base.scenario) : assumptionsOfRun(base),
-    alsoAssumes: [...(hasLocalClient ? [`a second client ${place}`] : []), method],
+    alsoAssumes: [
+      ...unreadOptionItems(base.scenario),
+      ...(hasLocalClient ? [`a second client ${place}`] : []),
+      method,
+    ],
     dependence: timingDependence,
     next,
   });
@@ -100,34 +105,27 @@ function distinctRuns(saved: readonly SavedCounterexample[]): SavedCounterexampl
 const MIN_TABLE_LINES = 3;
 /** The description of the method gives way to this many lines of the table. */
 const PASSING_TABLE_LINES = 10;
-const MIN_REPLAY_LINES = 2;
-const MAX_REPLAY_LINES = 5;
 
 export function assembleReport(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
   { plan, next, maxLines, splitVote, advice }: ReportContext,
   paint: Paint,
-  { verdict, tableHead, rows, method }: ReportParts,
+  { headline: { lines: verdict, rest }, placementFix, tableHead, rows, method }: ReportParts,
 ): string {
   if (search.runs === 0) return 'No run finished.';
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const runs = distinctRuns(saved);
   const failed = runs.filter(({ finding }) => finding.verdict === 'falsified');
   const listed = isVerbose ? runs.slice(failed.length) : failed.length > 0 ? failed : runs;
-  const commands = [...new Set(listed.map(({ replayArgs }) => shellCommand(replayArgs)))].map((command) => [
-    command,
-  ]);
+  const commands = [...new Set(listed.map(({ replayArgs }) => shellCommand(replayArgs)))];
   if (splitVote?.replay && (isVerbose || failed.length === 0))
-    commands.splice(splitVote.breaks.length > 0 ? 0 : commands.length, 0, [splitVote.replay]);
-  const tailWith = (notes: readonly string[], replayLines: number) => [
+    commands.splice(splitVote.breaks.length > 0 ? 0 : commands.length, 0, splitVote.replay);
+  const tailWith = (notes: readonly string[]) => [
     '',
-    ...adviceLines(advice),
-    ...withLabelColumn(
-      'Replay',
-      fitBlocks(commands, replayLines, (count) => `and ${count} more (--verbose)`),
-      LABEL_WIDTH,
-    ),
+    ...adviceLines(advice, placementFix),
+    ...labelledText('Note', rest.join(' ')),
+    ...withLabelColumn('Replay', isVerbose ? commands : commands.slice(0, 1), LABEL_WIDTH),
     ...notes,
     ...(isVerbose
       ? labelledRow(
@@ -140,15 +138,11 @@ export function assembleReport(
   ];
   const failedLines = Math.max(MIN_TABLE_LINES, rows.slice(0, Math.min(2, failed.length)).flat().length + 1);
   const isCrowded =
-    failed.length > 0 &&
-    verdict.length + 1 + tableHead.length + failedLines + tailWith([], MIN_REPLAY_LINES).length > maxLines;
+    failed.length > 0 && verdict.length + 1 + tableHead.length + failedLines + tailWith([]).length > maxLines;
   const head = [...verdict, '', ...tableHead.slice(isCrowded ? -1 : 0)];
   const tailLines = maxLines - head.length - Math.min(rows.flat().length, PASSING_TABLE_LINES);
-  const longerTails =
-    failed.length > 0 ? [] : [tailWith(method, MAX_REPLAY_LINES), tailWith(method, MIN_REPLAY_LINES)];
-  const tail = isVerbose
-    ? tailWith(method, maxLines)
-    : (longerTails.find(({ length }) => length <= tailLines) ?? tailWith([], MIN_REPLAY_LINES));
+  const showsMethod = isVerbose || (failed.length === 0 && tailWith(method).length <= tailLines);
+  const tail = tailWith(showsMethod ? method : []);
   const freeLines = maxLines - head.length - tail.length;
   const detailLines = freeLines - Math.min(rows.flat().length, isCrowded ? failedLines : MIN_TABLE_LINES) - 1;
   const blocks = isVerbose

@@ -4,7 +4,7 @@ import type { SavedCounterexample } from '../../../analysis/search/saveCounterex
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import { measuredText, percentileText } from '../../../cli/measuredValues.ts';
-import { labelledText, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
+import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import {
   asLowerBound,
   formatExactMs,
@@ -109,7 +109,7 @@ export function searchReportText(
   const verdict = verdictOfSearch(search, knownFailures);
   const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search);
   return assembleReport(search, saved, context, paint, {
-    verdict: verdictLines(verdict, withKnownFailures(text, knownFailures), paint),
+    headline: headlineOf(verdict, text, knownFailures, [], paint),
     tableHead: [paint.dim(`${title}${hasTimes ? 'Closest to its limit' : ''}`.trimEnd())],
     rows: sorted.map((finding) => findingLines(finding, plan.seed, paint)),
     method:

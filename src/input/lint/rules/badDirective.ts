@@ -8,7 +8,6 @@ export const badDirective: SimulatedRule = {
   severity: 'error',
   when: 'A line has an unknown directive, an invalid value or a trailing comment.',
   costs: 'The node does not start.',
-  fix: 'Correct or remove the line.',
   cause: fatalConfig,
   source: 'loadServerConfigFromString, sentinelHandleConfiguration',
   find: (context) =>

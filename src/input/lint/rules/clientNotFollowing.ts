@@ -12,7 +12,6 @@ export const clientNotFollowing: SimulatedRule = {
   severity: 'warning',
   when: 'An application knows only one server or one Sentinel, or cannot reach the servers.',
   costs: 'The failover succeeds, but the application stays down.',
-  fix: "Use a Sentinel-aware client, and give it every Sentinel's address.",
   source: 'Redis documentation, "Guidelines for Redis clients with support for Redis Sentinel"; R-CLI-4',
   find: (context) => {
     if (context.draft.kubernetes !== undefined)

@@ -10,7 +10,6 @@ export const downAfterTooShort: SimulatedRule = {
   severity: 'warning',
   when: 'down-after-milliseconds is 1 s or less.',
   costs: 'A slow command, a fork or a busy host causes a false failover.',
-  fix: 'Raise down-after-milliseconds to 5000.',
   cause: masterStalls,
   repairs: ['down-after'],
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',

@@ -56,7 +56,6 @@ export const folderNotWritable: SimulatedRule = {
   severity: 'warning',
   when: 'On Linux, the log or data directory belongs to another user.',
   costs: 'The server exits at startup, or cannot save.',
-  fix: 'Keep the data in /data, and remove logfile so that logs go to docker logs.',
   cause: folderNotWritableCause,
   source:
     'loadServerConfigFromString, aofOpenIfNeededOnServerStart; docker-entrypoint.sh of the official image',

@@ -24,7 +24,6 @@ export const hostnameNotResolved: SimulatedRule = {
   severity: 'error',
   when: 'Sentinel 6.2 or later monitors a hostname without resolve-hostnames.',
   costs: 'Sentinel exits at startup.',
-  fix: 'Add sentinel resolve-hostnames yes, or use a fixed IP.',
   cause: hostnameAtStart,
   repairs: ['resolve-hostnames', 'announce-names'],
   source: 'createSentinelAddr; S-HOST-3',

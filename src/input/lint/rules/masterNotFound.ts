@@ -26,7 +26,6 @@ export const masterNotFound: SimulatedRule = {
   severity: 'error',
   when: 'The monitored address is not a server of this deployment.',
   costs: 'Sentinel finds no replicas and cannot fail over.',
-  fix: "Monitor the master's fixed IP.",
   cause: wrongMasterAddress,
   repairs: ['fixed-addresses'],
   source: 'sentinelReconnectInstance',

@@ -8,7 +8,6 @@ export const masterWithoutMasterauth: SimulatedRule = {
   severity: 'warning',
   when: 'The replicas have masterauth, but the initial master does not.',
   costs: 'The old master cannot rejoin after a failover.',
-  fix: 'Set the same masterauth on every server.',
   cause: replicaPassword,
   repairs: ['masterauth'],
   source: 'syncWithMaster; R-RSM-8',

@@ -11,7 +11,6 @@ export const missingAuthPass: SimulatedRule = {
   severity: 'warning',
   when: 'The master requires a password, and Sentinel has none.',
   costs: 'Sentinel marks a healthy master as down and cannot fail over.',
-  fix: 'Add sentinel auth-pass, and sentinel auth-user for a named ACL user.',
   cause: sentinelPassword,
   repairs: ['auth-pass'],
   source: 'sentinelSendAuthIfNeeded; S-LINK-12',

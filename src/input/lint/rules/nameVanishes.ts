@@ -1,7 +1,6 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { slowDns } from '../../../domain/causes/sentinelCauses.ts';
-import { CONTAINER_ADDRESS_ADVICE } from '../../../domain/deployment/addressAdvice.ts';
 import { nameOf } from '../lintContext.ts';
 import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -11,7 +10,6 @@ export const nameVanishes: SimulatedRule = {
   severity: 'warning',
   when: 'Sentinel monitors a container name, which does not resolve while the container is stopped.',
   costs: 'Slow DNS failures keep Sentinel in TILT mode, so no failover happens.',
-  fix: CONTAINER_ADDRESS_ADVICE,
   cause: slowDns,
   repairs: ['fixed-addresses'],
   source: 'sentinelReconnectInstance, sentinelCheckTiltCondition; S-TILT-1',

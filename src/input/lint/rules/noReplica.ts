@@ -7,7 +7,6 @@ export const noReplica: SimulatedRule = {
   severity: 'error',
   when: 'The master has no replica.',
   costs: 'No failover is possible.',
-  fix: 'Add two replicas.',
   cause: noReplicaKnown,
   repairs: ['add-replica'],
   source: 'sentinelSelectSlave; S-SELECT-1',

@@ -7,7 +7,6 @@ export const priorityZero: SimulatedRule = {
   severity: 'error',
   when: 'Fewer than two servers have a replica-priority above 0.',
   costs: 'No replica can be promoted, now or after one failover.',
-  fix: 'Set replica-priority above 0 on at least two servers.',
   cause: priorityZeroCause,
   source: 'sentinelSelectSlave; S-SELECT-1',
   find: ({ groups }) =>

@@ -1,5 +1,5 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import { majorityLost } from '../../../domain/causes/sentinelCauses.ts';
+import { majorityLost, staleSentinels } from '../../../domain/causes/sentinelCauses.ts';
 import { quorumFix } from '../advice.ts';
 import {
   areAllNodesKnown,
@@ -8,6 +8,7 @@ import {
   type LintContext,
   type Monitor,
   nameOf,
+  sentinelOptionPosition,
 } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { countRetiredPeers, lacksVotes } from '../writeObstacles.ts';
@@ -27,7 +28,6 @@ export const quorumNeedsAll: SimulatedRule = {
   severity: 'warning',
   when: 'The quorum or the majority requires every Sentinel.',
   costs: 'No failover happens while one Sentinel is down.',
-  fix: 'Run three Sentinels with quorum 2.',
   cause: majorityLost,
   repairs: ['majority-quorum'],
   source: 'sentinelGetLeader; S-ELECT-2',
@@ -40,7 +40,8 @@ export const quorumNeedsAll: SimulatedRule = {
           if (retired > 0 && majority(length + retired) >= length)
             return [
               {
-                at: monitors[0].at,
+                at: sentinelOptionPosition(monitors[0], 'known-sentinel'),
+                cause: staleSentinels,
                 message: `The known-sentinel lines of ${name} raise the majority to ${majority(length + retired)}, and only ${length} Sentinels are in these files.`,
                 fix: 'Remove the lines of retired Sentinels, or run SENTINEL RESET on one Sentinel after the other.',
                 consequence: { explains: lacksVotes },

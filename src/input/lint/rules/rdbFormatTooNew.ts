@@ -21,7 +21,6 @@ export const rdbFormatTooNew: SimulatedRule = {
   severity: 'error',
   when: 'A server cannot load the RDB format of a server that is or may become its master.',
   costs: 'Every full resync fails, so the server never rejoins.',
-  fix: 'Run the same version on all servers. In an upgrade, upgrade all replicas before a failover.',
   cause: rdbVersion,
   source: 'rdbLoadRio',
   find: (context) =>

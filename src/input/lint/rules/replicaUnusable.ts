@@ -1,3 +1,4 @@
+import { wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
 import { attachFault, hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import {
   findChainedReplicas,
@@ -22,7 +23,11 @@ export const replicaUnusable: SimulatedRule = {
       outage: 'no-failover',
       group: context.groups[0],
     }).map(
-      (hit): SimulatedHit => ({ ...hit, consequence: { explains: (obstacle) => !lacksVotes(obstacle) } }),
+      (hit): SimulatedHit => ({
+        ...hit,
+        cause: wrongMasterAddress,
+        consequence: { explains: (obstacle) => !lacksVotes(obstacle) },
+      }),
     ),
     ...context.groups.flatMap((group) =>
       [

@@ -47,7 +47,6 @@ export const savedAddresses: SimulatedRule = {
   severity: 'warning',
   when: 'A node saves dynamic Docker IPs in a config file that outlives them.',
   costs: 'A restart of the project can leave two masters, or none that the Sentinels reach.',
-  fix: 'Give each server and Sentinel a fixed IP (ipv4_address).',
   cause: savedAddressesOutdated,
   repairs: ['fixed-addresses'],
   source: 'rewriteConfigSentinelOption; address management of Docker',

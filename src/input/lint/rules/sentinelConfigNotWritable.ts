@@ -15,7 +15,6 @@ export const sentinelConfigNotWritable: SimulatedRule = {
   severity: 'error',
   when: "Sentinel's config file is read-only, or belongs to another user.",
   costs: 'Sentinel exits at startup.',
-  fix: 'Mount a writable directory, and copy the config there on first start.',
   cause: sentinelConfigNotWritableCause,
   repairs: ['sentinel-config-volumes'],
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',

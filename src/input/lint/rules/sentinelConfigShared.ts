@@ -17,7 +17,6 @@ export const sentinelConfigShared: SimulatedRule = {
   severity: 'warning',
   when: 'Sentinels share a config file or an ID.',
   costs: "They ignore each other's hello messages and cannot reach the quorum.",
-  fix: 'Give each Sentinel its own config directory, and remove myid from copied files.',
   cause: duplicateId,
   repairs: ['sentinel-config-volumes'],
   source: 'sentinelFlushConfig, sentinelProcessHelloMessage; S-HELLO-4',

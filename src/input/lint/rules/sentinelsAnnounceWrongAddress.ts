@@ -22,7 +22,6 @@ export const sentinelsAnnounceWrongAddress: SimulatedRule = {
   severity: 'warning',
   when: 'A Sentinel announces an address that does not reach it.',
   costs: 'The other Sentinels cannot get its vote.',
-  fix: "Announce each Sentinel's own address and port, or remove announce-ip and announce-port.",
   cause: wrongAnnouncedAddress,
   source: 'sentinelSendHello, sentinelProcessHelloMessage; S-HELLO-1, S-HELLO-7',
   find: (context) => {

@@ -6,7 +6,7 @@ import { simulate } from '../../../../src/simulation/run/simulate.ts';
 import { type ClusterSetting, scenario } from '../../../analysis/explain/explainScenarios.ts';
 import { reportText } from './reportText.ts';
 
-/** The first paragraph that `sentinelsim run` prints for a deployment with these settings. */
+/** The verdict and its details that `sentinelsim run` prints for a deployment with these settings. */
 function headline(setting: ClusterSetting): string {
   const { deployment } = scenario([], setting).scenario;
   const prepared = { scenario: failoverTestScenario(deployment), isDeployment: true, path: '' };
@@ -17,7 +17,7 @@ function headline(setting: ClusterSetting): string {
     { deployment, tests, noFailover, replay: '', speed: '' },
     { colour: false },
   );
-  return text.split('\n\n')[0]!.replaceAll(/\n +/g, ' ');
+  return text.split('\n\n  Write downtime')[0]!.replaceAll(/\n+ +/g, ' ');
 }
 
 it('1 master, 2 replicas, 3 sentinels: names the promoted replica and the failover time', () => {
@@ -28,7 +28,7 @@ it('1 master, 2 replicas, 3 sentinels: names the promoted replica and the failov
 
 it('1 sentinel with quorum 2: reports that no failover happens, with the reason, location and fix', () => {
   expect(headline({ sentinels: 1 })).toMatch(
-    /^FAIL {2}No failover is possible when r1 crashes: quorum is 2, but only one Sentinel monitors mymaster\. Fix \(explained\.yaml:\d+\): Run three Sentinels on separate hosts, or set the quorum to 1\.$/,
+    /^FAIL {2}No failover is possible when r1 crashes: the quorum is 2, but only one Sentinel monitors mymaster\. Fix \(explained\.yaml:\d+\): Run three Sentinels on three separate hosts, with quorum 2\.$/,
   );
 });
 
@@ -49,6 +49,6 @@ it('1 replica, no masterauth on the master: reports that the old master cannot r
 it('2 masters, the second with quorum 4 of 3 sentinels: the master without a failover comes first', () => {
   const another = ['sentinel monitor other r3 6379 4', 'sentinel down-after-milliseconds other 5000'];
   expect(headline({ redis: { r3: ['replicaof no one'] }, sentinel: another })).toMatch(
-    /^FAIL {2}1 of 2 masters failed the failover test\. other: No failover is possible when r3 crashes: r3 has no replica.* with replicaof r3.* four Sentinels.* mymaster: Failover in/,
+    /^FAIL {2}1 of 2 masters failed the failover test\. other: No failover is possible when r3 crashes: r3 has no replica.* Add two replicas.* mymaster: Failover in/,
   );
 });

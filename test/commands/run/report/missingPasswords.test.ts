@@ -44,7 +44,7 @@ test('1 master, 2 replicas, 3 sentinels without auth-pass: the report says that 
     },
     { colour: false },
   ).replaceAll(/\s+/g, ' ');
-  expect(text).toContain('the Sentinels do not have the password of redis-master');
+  expect(text).toMatch(/crashes: redis-master requires a password, but .* have no auth-pass/);
   expect(prepared.scenario.deployment.notes.map(({ rule }) => rule)).toContain('missing-auth-pass');
 });
 

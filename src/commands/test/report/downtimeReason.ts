@@ -1,0 +1,74 @@
+/** Says in one line where most of the worst write downtime goes. */
+
+import type { SearchSummary } from '../../../analysis/search/search.ts';
+import type { Gap } from '../../../domain/metrics/writeOutage.ts';
+import { gapsOfAll, longestGap } from '../../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import { simulate } from '../../../simulation/run/simulate.ts';
+import { formatDowntime } from '../../../util/text/format.ts';
+
+type Phase = readonly [reason: string, fromMs: number, toMs: number];
+
+function failoverPhases({ failovers }: RunDocument, [from, to]: Gap, downAfterMs: number): Phase[] {
+  const attempts = failovers.filter(({ tryAt, promotedAt }) => (promotedAt ?? tryAt) >= from && tryAt < to);
+  const promotion = attempts.find(({ promotedAt }) => promotedAt !== null);
+  if (promotion === undefined) return [['no failover, so writes wait for the same master', from, to]];
+  const { tryAt, sdownAt } = attempts[0]!;
+  // A container that shuts down, slow DNS or TILT can take much longer than down-after.
+  const isTimeout = sdownAt !== null && tryAt - from < 1.5 * downAfterMs + 1000;
+  return [
+    [
+      isTimeout
+        ? `detection, with down-after-milliseconds ${downAfterMs}`
+        : 'waiting for a Sentinel to start the failover',
+      from,
+      tryAt,
+    ],
+    ['a failed attempt, retried after 2 × failover-timeout', tryAt, promotion.tryAt],
+    ['the election and the promotion', promotion.tryAt, promotion.promotedAt!],
+    ['the client reaching the new master', promotion.promotedAt!, to],
+  ];
+}
+
+const REFUSALS = {
+  NOREPLICAS: 'min-replicas-to-write waiting for a replica',
+  LOADING: 'the master loading its data',
+};
+
+/** Empty if no write was delayed, or if a check other than a threshold on the downtime has failed. */
+export function downtimeReasonOf({ findings }: SearchSummary): string[] {
+  const hasOtherFailure = findings.some(
+    ({ verdict, check }) => verdict === 'falsified' && check.requirement?.expectation.kind !== 'downtime',
+  );
+  const worst = findings.find(({ check }) => check.name === 'takes-over')?.counterexample;
+  if (hasOtherFailure || !worst) return [];
+  const { scenario } = worst.prepared;
+  const { document } = simulate(worst.prepared, worst.seed);
+  const clients = document.clients.filter(({ name }) =>
+    scenario.clients.some((each) => each.name === name && each.at === null),
+  );
+  const gap = longestGap(gapsOfAll(clients));
+  if (gap === null) return [];
+  const { refusedAt } = clients.find(({ gaps }) =>
+    gaps.some(([from, to]) => from === gap[0] && to === gap[1]),
+  )!;
+  const refusals = Object.entries(REFUSALS).flatMap(([error, reason]): Phase[] => {
+    const [first, last] = refusedAt[error] ?? [Infinity, Infinity];
+    return first < gap[1] && last > gap[0] ? [[reason, Math.max(first, gap[0]), Math.min(last, gap[1])]] : [];
+  });
+  const downAfterMs = Math.max(...masterGroupsOf(scenario.deployment).map((group) => group.downAfterMs));
+  const refusedMs = (from: number, to: number) =>
+    refusals.reduce(
+      (sum, [, first, last]) => sum + Math.max(0, Math.min(to, last) - Math.max(from, first)),
+      0,
+    );
+  const [longest] = [
+    ...refusals.map(([reason, from, to]) => ({ reason, ms: to - from })),
+    ...failoverPhases(document, gap, downAfterMs).map(([reason, from, to]) => ({
+      reason,
+      ms: Math.min(to, gap[1]) - from - refusedMs(from, to),
+    })),
+  ].sort((a, b) => b.ms - a.ms);
+  return [`Longest part of the downtime: ${longest!.reason} (${formatDowntime(longest!.ms)}).`];
+}

@@ -1,0 +1,95 @@
+/** What a reader must find on a default screen. */
+import { expect, test } from 'vitest';
+import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { FORMS } from '../mutations/forms.ts';
+import { add, remove, soundLayout, targetsOf } from '../mutations/layout.ts';
+import { runCli } from '../support/cli.ts';
+import { writeFiles } from '../support/inputFiles.ts';
+
+async function screenOf(command, path, ...flags) {
+  const own = command === 'test' ? ['--runs', '12', '--workers', '1', '--out', writeFiles({})] : [];
+  const { out } = await runCli([command, path, ...own, ...flags]);
+  if (command !== 'explain') expect(out.split('\n').indexOf(''), out).toBeLessThanOrEqual(2);
+  return out.replace(/\s+/g, ' ');
+}
+
+function folderWith(plant, size) {
+  const layout = soundLayout(size);
+  plant(targetsOf(layout, 0));
+  return FORMS['config folder'](layout);
+}
+
+test('all four commands give one line and one fix', async () => {
+  const path = folderWith(({ sentinels }) => remove(sentinels, 'sentinel auth-pass'));
+  for (const command of ['check', 'test', 'run', 'explain']) {
+    const screen = await screenOf(command, path);
+    expect(screen).toContain('sentinel-0.conf:3');
+    expect(screen).toContain(
+      "Give sentinel-0, sentinel-1 and sentinel-2 the servers' password with auth-pass",
+    );
+  }
+});
+
+test('a cluster that never recovers shows no time to sync', async () => {
+  const path = folderWith(({ master }) => remove(master, 'masterauth'));
+  expect(await screenOf('test', path)).toContain('✗ Time from repair to in sync never');
+});
+
+test('check shows each error with its fix, and first the one that blocks every failover', async () => {
+  const path = folderWith(
+    ({ master, sentinels, servers, replica }) => {
+      remove(master, 'masterauth');
+      add(replica, 'replica-announce-port 16379');
+      add(servers, 'appendonly no', 'min-replicas-to-write 2');
+      add(sentinels, 'sentinel announce-port 36379');
+    },
+    { quorum: 3 },
+  );
+  const [verdict, ...errors] = (await screenOf('check', path)).split(/:\d+ error /);
+  expect(errors.length).toBeGreaterThan(3);
+  expect(verdict).toContain(`FAIL ${errors.length} errors`);
+  expect(errors[0]).toMatch(/^sentinels-announce-wrong-address/);
+  for (const error of errors) expect(error).toContain('Fix:');
+});
+
+test.each([
+  [['down-after-milliseconds=40000'], /^PASS .* detection, with down-after-milliseconds 40000 \(4\d\.\d s\)/],
+  [
+    ['wait=2'],
+    /✓ Failover time.* Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 Fix Add 1 replica/,
+  ],
+  [
+    ['load=20mb/s', 'bandwidth=10mb/s'],
+    /Cause the load is 20 MB.s, but the link to a replica carries only 10 MB/,
+  ],
+])('test gives the reason with %j, and no unrelated advice', async (changes, reason) => {
+  const screen = await screenOf('test', 'example:basic', ...changes.flatMap((each) => ['--change', each]));
+  expect(screen).toMatch(reason);
+  expect(screen).not.toMatch(/NOREPLICAS|Hint|Replay .* sentinelsim run .* sentinelsim run /);
+});
+
+test.each([
+  ['pause @master', 'redis-1 still down or paused at the end'],
+  ['partition @master', '2 masters at the end'],
+])('run does not say "in sync" after a lasting %s', async (fault, end) => {
+  expect(await screenOf('run', 'example:basic', '--fault', fault)).toContain(`resync; ${end}`);
+});
+
+test.each([
+  ['redis:8.2', 'rejson', false],
+  ['redis:8.2', 'redisbloom', true],
+  ['redis:7.4', 'rejson', true],
+])('with %s, rejson on the master and %s on the replica is not checked: %s', (image, module, isReported) => {
+  const service = (name, ...flags) => ({
+    image,
+    entrypoint: ['redis-server', ...flags, '--loadmodule', `/usr/local/lib/redis/modules/${name}.so`],
+  });
+  const sentinel = { image, command: 'redis-sentinel /s/s.conf', volumes: ['./s:/s'] };
+  const files = { 's/s.conf': 'sentinel resolve-hostnames yes\nsentinel monitor m r1 6379 1' };
+  const services = { sentinel, r1: service('rejson'), r2: service(module, '--replicaof', 'r1', '6379') };
+  const { deployment } = prepare(
+    writeFiles({ ...files, 'compose.yaml': JSON.stringify({ services }) }),
+  ).scenario;
+  expect(notCheckedOf(deployment).some(({ code }) => code === 'not-checked/loadmodule')).toBe(isReported);
+});
