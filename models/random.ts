@@ -16,7 +16,7 @@ function hashName(name: string, seed: number): number {
 }
 
 /** Spreads every bit over all 32 (the finalizer of a hash). */
-function mix(bits: number): number {
+export function mix(bits: number): number {
   let mixed = Math.imul(bits ^ (bits >>> 16), 0x7feb352d);
   mixed = Math.imul(mixed ^ (mixed >>> 15), 0x846ca68b);
   return mixed ^ (mixed >>> 16);

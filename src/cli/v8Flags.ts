@@ -31,6 +31,8 @@ function setCommonFlags(inlinedBytes: number): void {
 export function tuneV8ForManyRuns(isBrief = false): void {
   setCommonFlags(isBrief ? MAX_INLINED_BYTES.small : MAX_INLINED_BYTES.usual);
   setFlagsFromString('--no-parallel-scavenge');
+  // By default, the heap may grow to four times the checkpoints of a large cluster before it is collected.
+  setFlagsFromString('--heap-growing-percent=100');
 }
 
 /** Tunes V8 for a process that exits after a few runs, before heavily optimized code would pay off. */

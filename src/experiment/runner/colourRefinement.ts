@@ -2,12 +2,15 @@
  * Tells names apart by what is said about them, whatever they are called (colour refinement, as in tests for
  * isomorphic graphs).
  */
+import { mix } from '../../../models/random.ts';
 
 export interface Relation {
   /** What is said, without the names. */
   readonly text: string;
   readonly names: readonly string[];
 }
+
+const hash = (one: number, other: number): number => mix(mix(one ^ 0x1e3779b9) + other);
 
 /** Returns a function that gives two ways to mark names the same number if nothing but a renaming tells them apart. */
 export function createRefiner(relations: readonly Relation[]): (markOf: (name: string) => string) => number {
@@ -19,18 +22,21 @@ export function createRefiner(relations: readonly Relation[]): (markOf: (name: s
     kind: colourOf(`text ${each.text}`),
     ends: each.names.map((name) => indexOf.get(name)!),
   }));
-  const refine = (colours: readonly number[]): number[] => {
-    const uses = names.map((): string[] => []);
+  // A sum of hashes does not depend on the order of the relations.
+  const refine = (colours: Int32Array): Int32Array => {
+    const next = colours.map((colour) => hash(colour, -1));
     for (const { kind, ends } of edges) {
-      const edge = colourOf(`edge ${kind} ${ends.map((end) => colours[end])}`);
-      for (const [position, end] of ends.entries()) uses[end]!.push(`${edge}.${position}`);
+      let edge = kind;
+      for (const end of ends) edge = hash(edge, colours[end]!);
+      for (let position = 0; position < ends.length; position++)
+        next[ends[position]!]! += hash(edge, position);
     }
-    return uses.map((each, index) => colourOf(`name ${colours[index]} ${each.sort()}`));
+    return next;
   };
   return (markOf) => {
-    let colours = names.map((name) => colourOf(`mark ${markOf(name)}`));
-    for (let count = 0; new Set(colours).size > count; colours = refine(colours))
-      count = new Set(colours).size;
+    let colours: Int32Array = Int32Array.from(names, (name) => colourOf(`mark ${markOf(name)}`));
+    for (let count = 0, before = -1; count > before; colours = refine(colours))
+      [before, count] = [count, new Set(colours).size];
     return colourOf(`all ${colours.sort()}`);
   };
 }

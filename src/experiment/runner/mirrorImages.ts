@@ -141,9 +141,14 @@ export function createMirrorKey(
     ...[...factsOf(deployment), ...contexts.flatMap(({ facts }) => facts)].map((fact) => relationOf(fact)),
   ]);
   const keyOf = (parts: readonly FaultPart[]): number =>
-    refine(
-      (name) =>
-        `${distinct.indexOf(name)} ${parts.map(({ effect, nodes }) => (nodes.includes(name) ? effect : ''))}`,
+    refine((name) =>
+      name.startsWith('word ')
+        ? ''
+        : `${distinct.indexOf(name)} ${parts.map(({ effect, nodes }) => (nodes.includes(name) ? effect : ''))}`,
     );
-  return (parts) => (parts.length === 1 ? keyOf(parts) : Math.min(keyOf(parts), keyOf(parts.toReversed())));
+  // Parts with different effects have an order of their own.
+  return (parts) =>
+    new Set(parts.map(({ effect }) => effect)).size === parts.length
+      ? keyOf(parts.toSorted((a, b) => (a.effect < b.effect ? -1 : 1)))
+      : Math.min(keyOf(parts), keyOf(parts.toReversed()));
 }

@@ -1,0 +1,130 @@
+/**
+ * How long users wait, in processor time: `npx tsx bench/waiting.ts OTHER_BUILD [rounds] [part of a title]`. It reads
+ * /proc, so it needs Linux, and keeps each command on one core, so that no workers start.
+ */
+import { spawn } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+
+const [other = '.', rounds = '3', filter = ''] = process.argv.slice(2);
+const scratch = mkdtempSync(join(tmpdir(), 'sentinelsim-bench-'));
+const TICKS_PER_SECOND = 100;
+const STAY = '--import=data:text/javascript,process.stdin.resume()';
+
+interface Usage {
+  readonly seconds: number;
+  readonly peakMb: number;
+}
+
+/** Measures until the output matches `end`. Before each further match, it calls an edit and begins anew. */
+async function measure(cwd: string, args: string[], end: RegExp, edits: (() => void)[] = []): Promise<Usage> {
+  const child = spawn('taskset', ['-c', '0', process.execPath, STAY, ...args], { cwd });
+  const read = (file: string) => readFileSync(`/proc/${child.pid}/${file}`, 'utf8');
+  const seconds = () =>
+    read('stat')
+      .split(' ')
+      .slice(13, 15)
+      .reduce((sum, ticks) => sum + Number(ticks) / TICKS_PER_SECOND, 0);
+  let [output, before] = ['', 0];
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text) => {
+      output += text;
+    });
+  try {
+    for (const edit of [() => {}, ...edits]) {
+      [output, before] = ['', seconds()];
+      edit();
+      while (!end.test(output)) {
+        if (child.exitCode !== null || /error:/.test(output)) throw new Error(output);
+        await setTimeout(20);
+      }
+    }
+    return { seconds: seconds() - before, peakMb: Number(/VmHWM:\s*(\d+)/.exec(read('status'))![1]) / 1024 };
+  } finally {
+    child.kill();
+  }
+}
+
+/** Three servers in each group, and three Sentinels for all. */
+function writeGroups(count: number): string {
+  const folder = join(scratch, `groups-${count}`);
+  mkdirSync(folder);
+  for (let group = 1; group <= count; group++)
+    for (const node of [1, 2, 3]) {
+      const master = `10.7.${group}.1 6379`;
+      const server = `bind 10.7.${group}.${node}\nprotected-mode no\nappendonly yes\n${node > 1 ? `replicaof ${master}\n` : ''}`;
+      const settings = [
+        `monitor m${group} ${master} 2`,
+        `down-after-milliseconds m${group} 5000`,
+        `failover-timeout m${group} 20000`,
+      ];
+      writeFileSync(join(folder, `redis-${group}-${node}.conf`), server);
+      writeFileSync(
+        join(folder, `sentinel-${node}.conf`),
+        `bind 10.7.0.${node}\nsentinel ${settings.join('\nsentinel ')}\n`,
+        { flag: 'a' },
+      );
+    }
+  return folder;
+}
+
+type Row = (build: string) => Promise<Usage>;
+
+const command =
+  (line: string, end = /^Next /m, edits: (() => void)[] = []): Row =>
+  (build) =>
+    measure(
+      scratch,
+      [resolve(build, 'dist/cli.js'), ...line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''))],
+      end,
+      edits,
+    );
+
+const property = /```ts\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))![1];
+cpSync('examples/basic', join(scratch, 'watched'), { recursive: true });
+const setBacklog = (size: string) => () => {
+  for (const node of [1, 2, 3])
+    writeFileSync(join(scratch, `watched/redis-${node}.conf`), `repl-backlog-size ${size}\n`, { flag: 'a' });
+};
+
+const BOTH: Record<string, Row> = {
+  'test basic': command('test example:basic'),
+  'test recommended': command('test example:recommended'),
+  'survive recommended': command('survive example:recommended'),
+  'README property': (build) =>
+    measure(build, ['--input-type=module', '-e', `${property}\nconsole.log('done')`], /^done/m),
+  'first failure': command(
+    'test example:basic --change sentinels=5 --change quorum=3 --change sites=2',
+    /^(FAIL|Found a failure)/m,
+  ),
+};
+const OWN: Record<string, Row> = {
+  'third test of --watch': command('test watched --watch', /^Watching/m, ['32mb', '48mb'].map(setBacklog)),
+  'size: 1 group': command(`test ${writeGroups(1)}`),
+  'size: 10 groups': command(`test ${writeGroups(10)}`),
+  'size: 18 nodes': command('test example:basic --change replicas=8 --change sentinels=9 --change quorum=5'),
+  'limit of down-after': command(
+    'explore example:basic --vary down-after-milliseconds=1s..30s --fault "pause @master for 3s" --require "no failover"',
+  ),
+  'limit of the backlog': command(
+    'explore example:basic --change load=2mb/s --vary repl-backlog-size=1mb..1gb --fault "partition redis-2 for 90s" --require "no full resync"',
+  ),
+  'survive, down-after 2 h': command('survive example:basic --change down-after-milliseconds=2h --runs 1'),
+};
+
+try {
+  for (const [title, row] of Object.entries({ ...BOTH, ...OWN }).filter(([each]) => each.includes(filter))) {
+    const sides = (title in BOTH ? ['.', other] : ['.']).map((build) => ({ build, usages: [] as Usage[] }));
+    for (let round = 0; round < Number(rounds); round++)
+      for (const { build, usages } of sides) usages.push(await row(build));
+    const medians = sides.map(
+      ({ usages }) => usages.sort((a, b) => a.seconds - b.seconds)[usages.length >> 1]!,
+    );
+    const cells = medians.map(({ seconds, peakMb }) => `${seconds.toFixed(1)} s, ${Math.round(peakMb)} MB`);
+    process.stdout.write(`${title}: ${cells.join(' against ')}\n`);
+  }
+} finally {
+  rmSync(scratch, { recursive: true });
+}
