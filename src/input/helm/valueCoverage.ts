@@ -26,7 +26,7 @@ export const VALUE_COVERAGE = coverageTable({
       ${under('replica', 'affinity podAffinityPreset podAntiAffinityPreset nodeAffinityPreset topologySpreadConstraints')}`,
   },
   irrelevant: {
-    'the chart does not use it with Sentinel': `master ${under('replica', 'image kind service serviceAccount terminationGracePeriodSeconds extraPodSpec')}`,
+    'the chart does not use it with Sentinel': `master sentinel.replicaCount ${under('replica', 'image kind service serviceAccount terminationGracePeriodSeconds extraPodSpec')}`,
     'it only labels objects, or concerns their installation': `global kubeVersion apiVersions commonLabels commonAnnotations
       configmapChecksumAnnotations secretChecksumAnnotations secretAnnotations serviceBindings ${ofBoth('annotations')}
       ${under('replica', 'podLabels podAnnotations revisionHistoryLimit priorityClassName')}`,

@@ -1,30 +1,52 @@
 /** Says in one line where most of the worst write downtime goes. */
 
 import type { SearchSummary } from '../../../analysis/search/search.ts';
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { Gap } from '../../../domain/metrics/writeOutage.ts';
 import { gapsOfAll, longestGap } from '../../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import { formatDowntime } from '../../../util/text/format.ts';
 
 type Phase = readonly [reason: string, fromMs: number, toMs: number];
 
-function failoverPhases({ failovers }: RunDocument, [from, to]: Gap, downAfterMs: number): Phase[] {
+/** Sentinel gives a master that reports the role of a replica this long, on top of down-after. */
+const ROLE_GRACE_MS = 20_000;
+
+function detectionReason(
+  { events, actions }: RunDocument,
+  attempt: RunFailover,
+  fromMs: number,
+  deployment: Deployment,
+): string {
+  const { sdownAt, tryAt, from: node, master } = attempt;
+  const { downAfterMs } = masterGroupsOf(deployment).find(({ name }) => name === master)!;
+  const isMeanwhile = ({ t }: { t: number }) => t >= fromMs && t < tryAt;
+  const extraMs = tryAt - fromMs - downAfterMs;
+  if (events.filter(isMeanwhile).some(({ event }) => event === '-tilt'))
+    return 'Sentinel waiting in TILT mode';
+  const hasRestarted = actions
+    .filter(isMeanwhile)
+    .some((action) => action.do === 'start' && !action.pods && action.args.includes(node));
+  const startsAsReplica = deployment.redis.some(
+    ({ name, config }) => name === node && config.replicaof !== null,
+  );
+  if (hasRestarted && startsAsReplica && extraMs > ROLE_GRACE_MS)
+    return 'the master restarting in its old role of replica';
+  return sdownAt !== null && extraMs < downAfterMs / 2 + 1000
+    ? `detection, with down-after-milliseconds ${downAfterMs}`
+    : 'waiting for a Sentinel to start the failover';
+}
+
+function failoverPhases(document: RunDocument, [from, to]: Gap, deployment: Deployment): Phase[] {
+  const { failovers } = document;
   const attempts = failovers.filter(({ tryAt, promotedAt }) => (promotedAt ?? tryAt) >= from && tryAt < to);
   const promotion = attempts.find(({ promotedAt }) => promotedAt !== null);
   if (promotion === undefined) return [['no failover, so writes wait for the same master', from, to]];
-  const { tryAt, sdownAt } = attempts[0]!;
-  // A container that shuts down, slow DNS or TILT can take much longer than down-after.
-  const isTimeout = sdownAt !== null && tryAt - from < 1.5 * downAfterMs + 1000;
+  const { tryAt } = attempts[0]!;
   return [
-    [
-      isTimeout
-        ? `detection, with down-after-milliseconds ${downAfterMs}`
-        : 'waiting for a Sentinel to start the failover',
-      from,
-      tryAt,
-    ],
+    [detectionReason(document, attempts[0]!, from, deployment), from, tryAt],
     ['a failed attempt, retried after 2 × failover-timeout', tryAt, promotion.tryAt],
     ['the election and the promotion', promotion.tryAt, promotion.promotedAt!],
     ['the client reaching the new master', promotion.promotedAt!, to],
@@ -57,7 +79,6 @@ export function downtimeReasonOf({ findings }: SearchSummary): string[] {
     const [first, last] = refusedAt[error] ?? [Infinity, Infinity];
     return first < gap[1] && last > gap[0] ? [[reason, Math.max(first, gap[0]), Math.min(last, gap[1])]] : [];
   });
-  const downAfterMs = Math.max(...masterGroupsOf(scenario.deployment).map((group) => group.downAfterMs));
   const refusedMs = (from: number, to: number) =>
     refusals.reduce(
       (sum, [, first, last]) => sum + Math.max(0, Math.min(to, last) - Math.max(from, first)),
@@ -65,7 +86,7 @@ export function downtimeReasonOf({ findings }: SearchSummary): string[] {
     );
   const [longest] = [
     ...refusals.map(([reason, from, to]) => ({ reason, ms: to - from })),
-    ...failoverPhases(document, gap, downAfterMs).map(([reason, from, to]) => ({
+    ...failoverPhases(document, gap, scenario.deployment).map(([reason, from, to]) => ({
       reason,
       ms: Math.min(to, gap[1]) - from - refusedMs(from, to),
     })),
