@@ -62,7 +62,8 @@ export async function placesOf(path: string) {
   const findings = findingsOf(path).filter(({ severity }) => severity !== 'note');
   return {
     causes: [...cause.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
-    errors: findings.filter(isError).map(placeOf),
+    // A broken link is only a warning if writes go on, but it fails the test.
+    errors: findings.filter((each) => isError(each) || each.consequence?.breaks).map(placeOf),
     findings: findings.map(placeOf),
   };
 }
