@@ -62,7 +62,7 @@ test.for(matrixOf(DEFECTS, 41).filter(isSimulated))(
   },
 );
 
-// The runs of survive grow with down-after, so a day takes too long for a test.
+// The runs that explain a result simulate all of down-after, so a day takes too long for a test.
 const suitsSurvive = ([name, form]) => isSimulated([name, form]) && !name.startsWith('down-after of a day');
 
 test.for(matrixOf(DEFECTS, 37).filter(suitsSurvive))(

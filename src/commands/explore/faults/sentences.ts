@@ -53,7 +53,9 @@ export function rangeSentences(
   searches: readonly (readonly Point[])[],
   isTest: boolean,
 ): string[] {
-  const answers = searches.map((points) => limitSentences(study, range, points));
+  const answers = searches
+    .toSorted((a, b) => intervalsOf(b).length - intervalsOf(a).length)
+    .flatMap((points) => limitSentences(study, range, points));
   const limits = searches.flatMap(intervalsOf).flatMap(limitsOf);
   const names = formatList([...new Set(limits.map(({ variant }) => variant.name))]);
   const confirmation = limits
@@ -62,7 +64,7 @@ export function rangeSentences(
       ({ variant }) =>
         `Confirmed at ${names} with ${pluralize(variant.seeds, 'seed')}${isTest ? ' of test' : ''}. A rarer failure, such as a split vote, remains possible.`,
     );
-  return [...(answers.length === 1 ? answers[0]! : answers.map((each) => each.join(' '))), ...confirmation];
+  return [...answers, ...confirmation];
 }
 
 const MAX_NAMED = 3;
