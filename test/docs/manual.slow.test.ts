@@ -23,12 +23,13 @@ function run(command, project, expectedStatus = 0) {
   return stdout.trimEnd();
 }
 
-/** Returns a console block with the current output. A block that ends with "…" shows only the first paragraphs. */
+/** Returns a console block with the current output. A block that ends with "…" shows only the first lines. */
 function currentSession(block, project) {
   const [, command, shown] = block.match(/^\$ ([^\n]+)\n(.*)\n$/s);
   const printed = run(command, project, shown.startsWith('FAIL') ? 1 : 0);
   // The text around the block depends on the verdict, so an update must not change it.
   expect(printed.split(' ')[0], printed).toBe(shown.split(' ')[0]);
+  if (shown.endsWith('\n…') && printed.startsWith(shown.slice(0, -1))) return block;
   const excerpt = printed.split('\n\n', shown.split('\n\n').length).join('\n\n');
   return `$ ${command}\n${shown.endsWith('\n…') ? `${excerpt}\n…` : printed}\n`;
 }

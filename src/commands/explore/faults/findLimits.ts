@@ -71,10 +71,8 @@ export function intervalsOf<Point extends Probed>(points: readonly Point[]): Int
   });
 }
 
-/** The ends that border on a failure, or else both. */
-export function limitsOf<Point>({ first, last, below, above }: Interval<Point>): Point[] {
-  return [...new Set([...(below || !above ? [first] : []), ...(above || !below ? [last] : [])])];
-}
+/** An end of the range counts too: an extreme value can fail with a few seeds only. */
+export const limitsOf = <Point>({ first, last }: Interval<Point>): Point[] => [...new Set([first, last])];
 
 /** What to try after the ascending `points`, which include the grid. Null once every limit is confirmed. */
 export function nextProbe(range: ValueRange, points: readonly Probed[]): Probe | null {

@@ -10,7 +10,7 @@ import { valuesOf } from '../settingValues.ts';
 import { describeTrial } from './describeTrial.ts';
 import type { FaultAnswer, FaultVariant } from './faultAnswer.ts';
 import { type Configuration, type FaultStudy, prepareConfiguration, withValue } from './faultStudy.ts';
-import { gridOf, intervalsOf, nextProbe, type Probe } from './findLimits.ts';
+import { gridOf, intervalsOf, limitsOf, nextProbe, type Probe } from './findLimits.ts';
 import { type Point, questionOf, rangeSentences, variantSentences } from './sentences.ts';
 import { hasTimeline, runTrial, type Trial, type TrialHost } from './trial.ts';
 import { type ValueRange, valueTextOf } from './valueRange.ts';
@@ -122,7 +122,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const variants = judged.map(({ variant }) => variant);
   const intervals = searches.flatMap(intervalsOf);
   const accepted = [
-    ...new Set(intervals.flatMap(({ first, last }) => [first, last])),
+    ...intervals.flatMap(limitsOf),
     ...listed.filter(({ variant }) => variant.verdict === 'PASS'),
   ];
   const knownFailures = await knownFailuresIn(isOutOfTime ? [] : accepted, host.stop);
