@@ -26,7 +26,7 @@ test('the timeline of a scenario is checked too', () => {
 
 test('a threshold does not pass on a timeline that is cut short', () => {
   const target = parseScenario(
-    'deployment: example:basic\nduration: 2s\ntimeline: [{ at: 1s, crash: redis-1 }]',
+    'deployment: example:basic\nduration: 2s\ntimeline: [{ at: 1s, pause: redis-2, for: 9s }]',
   );
   const { errorInstance } = checkOnce(propertiesOf(target, ['downtime within 60s']).at(-1));
   expect(errorInstance.message).toContain('INCONCLUSIVE: the run ends before');
