@@ -1,7 +1,7 @@
 /** Derives the replication topology of a deployment: which servers and Sentinels belong to which master. */
 /** A master, its replicas and the Sentinels that monitor it. */
 
-import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { replicationRootsOf, serverAt } from '../../domain/deployment/replicationRoots.ts';
 import { memoize } from '../../util/memoize.ts';
 
@@ -30,12 +30,6 @@ export function isChainedReplica(deployment: Deployment, server: string): boolea
   const { replicaof } = deployment.redis.find(({ name }) => name === server)!.config;
   const upstream = replicaof === null ? undefined : serverAt(deployment, replicaof, server);
   return upstream !== undefined && upstream !== replicationRootsOf(deployment).get(server);
-}
-
-/** Returns the replicas whose `replicaof` leads to no server. */
-export function orphanedReplicasOf(deployment: Deployment): readonly RedisNode[] {
-  const roots = replicationRootsOf(deployment);
-  return deployment.redis.filter(({ name, config }) => config.replicaof !== null && roots.get(name) === name);
 }
 
 /**
