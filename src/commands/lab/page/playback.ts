@@ -3,6 +3,7 @@
  * seconds.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
+import { clamp } from '../../../util/clamp.ts';
 import type { NarrationStep } from '../narration.ts';
 import { shortenNames } from './shortNames.ts';
 import { changedView, endAt, isQuizOpen, labInput, shownView, startAt } from './store.ts';
@@ -18,8 +19,6 @@ export const visibleRange = signal<readonly [number, number]>([0, 1]);
 export const isStretched = signal(false);
 
 export const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion:reduce)').matches;
-
-const clamp = (value: number, min: number, max: number) => Math.min(max, Math.max(min, value));
 
 /** A piecewise linear mapping between run time (`runMs`) and screen time (`seconds`). */
 interface TimeMapping {

@@ -1,6 +1,7 @@
 /** The messages in flight, and their legend. A click on a message shows its fields. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
+import { clamp } from '../../../../util/clamp.ts';
 import { MESSAGE_GROUPS } from '../../visibleParts.ts';
 import { openInspector } from '../inspector.tsx';
 import { visibleParts } from '../lessonProgress.ts';
@@ -10,7 +11,7 @@ import { setPlaying } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen } from '../store.ts';
 import { textWidth } from '../textWidth.ts';
-import { type Box, clamp, type Layout } from './diagramLayout.ts';
+import type { Box, Layout } from './diagramLayout.ts';
 import type { Dot } from './messageAnimation.ts';
 
 const LABEL_FONT_SIZE = 12;

@@ -1,5 +1,6 @@
 /** A server, Sentinel or client in the diagram: a card with its symbol and labels. */
 import type { JSX } from 'preact';
+import { clamp } from '../../../../util/clamp.ts';
 import { pluralize } from '../../../../util/text/format.ts';
 import { discardsOf } from '../../dataNotes.ts';
 import {
@@ -21,7 +22,7 @@ import { now } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen, shownView } from '../store.ts';
 import { firstFitting } from '../textWidth.ts';
-import { clamp, type Layout, type NodePosition } from './diagramLayout.ts';
+import type { Layout, NodePosition } from './diagramLayout.ts';
 
 interface NodeProps {
   readonly place: NodePosition;

@@ -3,6 +3,7 @@
  * messages travel only in the gaps between the cards, so that nothing crosses a label.
  */
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
+import { clamp } from '../../../../util/clamp.ts';
 import { columnsOf } from '../../diagramColumns.ts';
 import type { FailureDomain } from '../../failureDomains.ts';
 
@@ -53,8 +54,6 @@ const CARD_HEIGHTS = {
   wide: { sentinel: 50, server: 62, client: 44 },
   compact: { sentinel: 70, server: 76, client: 40 },
 } as const;
-
-export const clamp = (value: number, min: number, max: number) => Math.min(max, Math.max(min, value));
 
 interface Row {
   readonly kind: NodeKind;
