@@ -5,7 +5,7 @@ import type { StreamPart } from '../../../analysis/trace/serverData.ts';
 import { formatNumber, formatTimeRange, pluralize } from '../../../util/text/format.ts';
 import { dataNotesOf, discardsOf } from '../dataNotes.ts';
 import { trackEntryAt } from '../nodeViewModels.ts';
-import { isNodeShown } from './lessonProgress.ts';
+import { isNodeShown, isPanelShown } from './lessonProgress.ts';
 import { colourClassOf } from './masterColours.ts';
 import { now, visibleRange } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
@@ -35,6 +35,8 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
   const start = Math.min(startAt.value, ...parts.map(({ from }) => from));
   const end = Math.max(now.value, visibleRange.value[1]);
   const percent = (ms: number) => `${(100 * ms) / (end - start)}%`;
+  // Without the timeline, nothing on the page explains the times.
+  const extent = isPanelShown('timeline') ? formatTimeRange(start, end) : 'oldest first';
   const hasInitial = servers.some(({ initial }) => initial.count > 0);
   const nameWidth = Math.max(...servers.map(({ name }) => textWidth(short(name), FONT_SIZE)));
   const stripWidth = widthPx / uiScale.value - nameWidth - COUNT_WIDTH;
@@ -61,7 +63,7 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
     <section class="data" aria-label="Data of each server">
       <p class="key">
         <span>
-          <span class="wide">Each server’s data, {formatTimeRange(start, end)}. </span>
+          <span class="wide">Each server’s data, {extent}. </span>
           {parts.length === 0 ? 'No client writes stored' : 'Writes accepted by'}
         </span>
         {[...new Set(parts.map(({ master }) => master))].map((master) => (
