@@ -12,7 +12,7 @@ import { MenuItem, openPopover } from './Popover.tsx';
 import { changes, isRecorded, labInput } from './store.ts';
 
 export function openShareMenu(anchor: Element): void {
-  openPopover(anchor, 'Share / Export', () => <ShareMenu anchor={anchor} />);
+  openPopover(anchor, 'Share', () => <ShareMenu anchor={anchor} />);
 }
 
 /** A menu item that stays open to report whether the link was copied. */

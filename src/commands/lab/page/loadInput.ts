@@ -132,6 +132,7 @@ export const hasStartPage = signal(false);
 export function showStartPage(): void {
   setPlaying(false);
   screen.value = 'start';
+  errorMessage.value = '';
   document.title = 'sentinelsim lab';
 }
 

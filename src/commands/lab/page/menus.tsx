@@ -13,6 +13,7 @@ import {
   inputListKind,
   isEditorShown,
   labInput,
+  layoutInput,
   listIndex,
   prepared,
 } from './store.ts';
@@ -51,6 +52,7 @@ export function openInputList(anchor: Element): void {
 
 export function openMainMenu(anchor: Element): void {
   const hasRun = !isEditorShown.value;
+  const isBuilding = isEditorShown.value && layoutInput.value!.exercise === null;
   const hidesParts = lessonSteps.value.length > 0 || Object.keys(visibleParts.value).length > 0;
   openPopover(anchor, 'Menu', () => (
     <>
@@ -63,7 +65,9 @@ export function openMainMenu(anchor: Element): void {
           }}
         />
       )}
-      {hasScript('editor.js') && <MenuItem label="Build a cluster" onSelect={() => showEditor()} />}
+      {hasScript('editor.js') && !isBuilding && (
+        <MenuItem label="Build a cluster" onSelect={() => showEditor()} />
+      )}
       <MenuItem
         label={isDark.value ? 'Light theme' : 'Dark theme'}
         onSelect={() => {
@@ -114,7 +118,7 @@ export const SHORTCUT_HELP: readonly (readonly [string, string])[] = [
   ['L', 'list of lessons or runs'],
   ['F', 'full screen with large text'],
   ['D', 'dark, light theme'],
-  ['Enter', 'on a node: its state and faults'],
+  ['Enter', 'on a node, host or site: details, faults'],
 ];
 
 export function openShortcutHelp(anchor: Element): void {
