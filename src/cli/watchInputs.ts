@@ -23,7 +23,9 @@ function stateOf(path: string, access: PathAccess): string {
   try {
     if (access === 'entries') return String(readdirSync(path).filter((name) => INPUT_NAME.test(name)));
     const stat = statSync(path);
-    return String(access === 'kind' ? stat.isDirectory() : [stat.ino, stat.size, stat.mtimeMs, stat.mode]);
+    // The time of a folder changes with any file in it.
+    if (stat.isDirectory()) return 'folder';
+    return access === 'kind' ? 'file' : String([stat.ino, stat.size, stat.mtimeMs, stat.mode]);
   } catch {
     return 'missing';
   }

@@ -167,7 +167,6 @@ function statusOf({ findings }: LintResult, { failOn, hasDefaultFailOn }: CheckR
   return counted.some(isFailing) ? EXIT_FAILED : EXIT_OK;
 }
 
-/** Debounce delay, because editors save a file in several steps. */
 export async function checkCommand(
   request: CheckRequest,
   { worker, output, interrupted }: CommandHost,

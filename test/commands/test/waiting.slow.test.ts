@@ -44,8 +44,10 @@ test('--watch outlasts bad input, and says how the figures moved', async () => {
   await until('stderr', /Watching/);
   const files = [1, 2, 3].map((number) => join(folder, `sentinel-${number}.conf`));
   const texts = files.map((file) => readFileSync(file, 'utf8'));
+  writeFileSync(join(folder, '.sentinel-1.conf.swp'), '');
   appendFileSync(files[0], 'sentinel nonsense m1\n');
   await until('stderr', /sentinel-1\.conf:\d+.*Watching/s);
+  expect(seen.stderr).toContain('sentinel-1.conf changed.');
   for (const [index, file] of files.entries()) writeFileSync(file, texts[index].replace('5000', '2000'));
   await until('stdout', /^Changed +Write downtime: [56]\.\d s → [23]\.\d s/m);
   expect(await interrupt()).toBe(130);
