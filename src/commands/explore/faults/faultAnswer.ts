@@ -58,7 +58,7 @@ export interface FaultAnswer {
   readonly sentences: readonly string[];
   /** Whether any value or variant meets the thresholds. */
   readonly verdict: Verdict;
-  /** What else fails, or is not checked, at the limits or in the variants that pass. */
+  /** What else fails, or is not checked, with the values or variants that pass. */
   readonly knownFailures: readonly KnownFailure[];
   /** Ascending. Empty without a range, and unless `end` is `firm`. */
   readonly ranges: readonly PassingRange[];

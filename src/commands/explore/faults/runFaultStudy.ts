@@ -71,6 +71,10 @@ async function searchRange(
   }
 }
 
+const failsBesideThresholds = ({ trial, variant }: Judged): boolean =>
+  variant.verdict === 'PASS' &&
+  trial.results[0]!.summary.findings.some(({ verdict }) => verdict === 'falsified');
+
 /** A failure that only some of them have names the first of those. */
 async function knownFailuresIn(accepted: readonly Judged[], stop: AbortSignal): Promise<KnownFailure[]> {
   const found: (KnownFailure & { name: string })[] = [];
@@ -125,7 +129,9 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     ...intervals.flatMap(limitsOf),
     ...listed.filter(({ variant }) => variant.verdict === 'PASS'),
   ];
-  const knownFailures = await knownFailuresIn(isOutOfTime ? [] : accepted, host.stop);
+  // A race can fail a built-in check between two limits, and at neither of them.
+  const inside = accepted.some(failsBesideThresholds) ? [] : judged.filter(failsBesideThresholds).slice(0, 1);
+  const knownFailures = await knownFailuresIn(isOutOfTime ? [] : [...accepted, ...inside], host.stop);
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
   const isDecided =
     end === 'firm' && (accepted.length > 0 || variants.every(({ verdict }) => verdict === 'FAIL'));
