@@ -116,9 +116,11 @@ export function compareTurns(prepared: PreparedRun): Comparison {
 /** Detection, the election and a client's retry each have a period of a second, whose phase a skip changes. */
 const PHASES_MS = 3000;
 
-/** Measures every `step`th failure of `survive` with a down-after of five minutes, with and without skipping the wait. */
-export function compareWaits({ path }: PreparedRun, step = 1): Comparison {
-  const { scenario } = prepare(path, { change: [{ name: 'down-after-milliseconds', value: '5m' }] });
+/** Measures every `step`th failure of `survive` with a long down-after, with and without skipping the wait. */
+export function compareWaits({ path, scenario: own }: PreparedRun, step = 1): Comparison {
+  // With containers, a skip begins only after their longest back-off.
+  const value = own.deployment.containerSetup === undefined ? '5m' : '10m';
+  const { scenario } = prepare(path, { change: [{ name: 'down-after-milliseconds', value }] });
   const topology = topologiesOf(scenario.deployment)[0]!;
   const prepared = prepareScenario({ ...survivalScenarioOf(topology, scenario), durationUs: DAY_US });
   const simulatedUs = [0, 0];

@@ -5,7 +5,6 @@
 import { FAILOVER_IN_PROGRESS, MASTER, O_DOWN, S_DOWN, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, type Link, linkOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { silentSinceUs } from '../../../models/sentinel/subjectiveDown.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { hasMasterFlag } from '../../simulation/run/clusterHealth.ts';
@@ -28,7 +27,7 @@ const MARGIN_SEC = 10;
 export function otherTimersUs({ deployment, workload }: Scenario): number {
   if (workload?.loadBytesPerSecond) return Number.POSITIVE_INFINITY;
   const timersSec = [
-    deployment.redis.some(({ name }) => podOfNode(deployment, name)) ? CONTAINER_BACK_OFF_SEC : TILT_SEC,
+    deployment.containerSetup === undefined ? TILT_SEC : CONTAINER_BACK_OFF_SEC,
     ...deployment.redis.flatMap(({ config }) => [
       config.replTimeoutSec,
       config.minReplicasMaxLagSec,

@@ -93,6 +93,9 @@ function factsOf(deployment: Deployment): unknown[] {
   ];
 }
 
+/** The facts leave out the order in which pods start, and their probes, hooks and init containers. */
+export const hasUncomparedParts = ({ kubernetes }: Deployment): boolean => kubernetes !== undefined;
+
 function namesOf(deployment: Deployment): string[] {
   const { redis, sentinels, aliases, addresses, wiring } = deployment;
   return [

@@ -1,11 +1,10 @@
 /** Lets identical nodes, and identical groups of a master and its replicas, take turns at the faults of `test`. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { memoizeText } from '../../util/memoize.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { createMirrorKey, hostContextOf, type MirrorContext } from './mirrorImages.ts';
+import { createMirrorKey, hasUncomparedParts, hostContextOf, type MirrorContext } from './mirrorImages.ts';
 
 export interface Symmetry {
   /** Servers of one class fare alike as the master. */
@@ -71,8 +70,7 @@ function scriptContextOf({ containerSetup }: Deployment): MirrorContext | null {
  */
 export function symmetryOf(scenario: Scenario, thresholds: readonly Expectation[]): Symmetry | null {
   const { deployment, clients, network } = scenario;
-  if (deployment.redis.some(({ name }) => podOfNode(deployment, name)) || network.overrides.length > 0)
-    return null;
+  if (hasUncomparedParts(deployment) || network.overrides.length > 0) return null;
   const scripts = scriptContextOf(deployment);
   if (scripts === null) return null;
   const contexts = [scripts, clientContextOf(scenario, thresholds)];
