@@ -21,6 +21,7 @@ export interface LoggedResync {
 }
 
 export const SERVED = /^Synchronization with .* succeeded/;
+export const PARTIAL_SERVED = /^Partial resync.* from .* accepted/;
 export const BUFFER_FULL = /^Client .*(?:flags=\w*S|cmd=p?sync).* for overcoming of output buffer limits/;
 
 const REFUSALS: readonly (readonly [RegExp, FullResync['cause']])[] = [
@@ -35,12 +36,16 @@ export function servedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[] 
   const resyncs: LoggedResync[] = [];
   const open = new Map<string | undefined, LoggedResync>();
   const dropped = new Set<string | undefined>();
+  // Redis 8 and Valkey 8 can send the RDB over a second connection, which asks for the same resync again.
+  const awaitsRdbChannel = new Set<string | undefined>();
   let request: ImportedLine | undefined;
-  const peerOf = ({ text }: ImportedLine) => /(?:replica|slave) (\S+:\d+)/i.exec(text)?.[1];
+  const peerOf = ({ text }: ImportedLine) => /(?:replica|slave|request from) (\S+:\d+)/i.exec(text)?.[1];
   for (const [index, line] of lines.entries()) {
     const { text } = line;
     const cause = REFUSALS.find(([pattern]) => pattern.test(text))?.[1];
-    if (STARTING.test(text)) open.clear();
+    if (STARTING.test(text)) for (const each of [open, dropped, awaitsRdbChannel]) each.clear();
+    else if (/is capable of (?:rdb|dual) channel/.test(text)) awaitsRdbChannel.add(peerOf(line));
+    else if (PARTIAL_SERVED.test(text)) dropped.delete(peerOf(line));
     else if (text.endsWith('asks for synchronization')) request = line;
     else if (BUFFER_FULL.test(text)) dropped.add(peerOf(lines[index + 1] ?? line));
     else if (SERVED.test(text)) {
@@ -48,6 +53,7 @@ export function servedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[] 
       if (resync) resync.done ??= line;
     } else if (cause) {
       const peer = peerOf(line) ?? (request && peerOf(request));
+      if (awaitsRdbChannel.delete(peer) && cause === 'no-history') continue;
       const [, asked = 0, available = 0] = /was (\d+), but I can reply up to (\d+)/.exec(text) ?? [];
       resyncs.push({
         peer,
@@ -66,6 +72,9 @@ export function servedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[] 
 const REQUEST =
   /^Trying a partial resynchronization \(request (\w+):(\d+)|^Partial resynchronization not possible/;
 
+/** With a second connection for the RDB, the replica logs no ID and no offset. */
+const OFFER = /^Full resync from \w+: (\w+):(\d+)|PSYNC is not possible, initialize RDB channel/;
+
 /** The full resyncs that a server got from its masters. */
 export function receivedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[] {
   const resyncs: LoggedResync[] = [];
@@ -80,14 +89,14 @@ export function receivedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[
     if (isRedirected || STARTING.test(text)) isReconnection = false;
     else if (/^Connection with (?:master|primary) lost/.test(text)) isReconnection = true;
     if (named) [peer, open] = [named, undefined];
-    const offer = /^Full resync from \w+: (\w+):(\d+)/.exec(text);
+    const offer = OFFER.exec(text);
     const keys = /^Done loading RDB, keys loaded: (\d+)/.exec(text)?.[1];
     if (STARTING.test(text)) open = undefined;
     else if (REQUEST.test(text)) request = line;
     else if (offer) {
       const [, id, offset = 0] = REQUEST.exec(request?.text ?? '') ?? [];
-      const cause = request && !id ? 'no-history' : id === offer[1] ? 'outside-backlog' : undefined;
-      const aheadBytes = cause ? 0 : Math.max(0, Number(offset) - 1 - Number(offer[2]));
+      const cause = request && !id ? 'no-history' : id && id === offer[1] ? 'outside-backlog' : undefined;
+      const aheadBytes = cause || !offer[2] ? 0 : Math.max(0, Number(offset) - 1 - Number(offer[2]));
       open = { peer, request: request ?? line, line, cause, aheadBytes, isReconnection };
       resyncs.push(open);
       request = undefined;

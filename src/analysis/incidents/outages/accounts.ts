@@ -7,7 +7,7 @@ import { hasGap, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import { PROMOTED, spansOf } from '../history/history.ts';
-import { SERVED } from '../history/resyncs.ts';
+import { PARTIAL_SERVED, SERVED } from '../history/resyncs.ts';
 import { eventsOfIncident, type LogIncident } from '../logs/episodes.ts';
 import type { LogView } from '../logs/logView.ts';
 import { MIN_PERIOD_MS } from '../periods/periods.ts';
@@ -197,7 +197,7 @@ export class OutageAccounts {
 /** Says so if the first replica of the new master needed a full resync right after the promotion. */
 function withoutReplicaNotes({ to, promotedT }: Promotion, resyncs: readonly Resync[]): string[] {
   const first = to.log?.lines.find(
-    ({ t, text }) => t >= promotedT && (SERVED.test(text) || /^Partial resync.* from .* accepted/.test(text)),
+    ({ t, text }) => t >= promotedT && (SERVED.test(text) || PARTIAL_SERVED.test(text)),
   );
   if (!first || !SERVED.test(first.text) || hasGap(to.log!, promotedT, first.t)) return [];
   const ms = first.t - promotedT;

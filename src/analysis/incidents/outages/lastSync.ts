@@ -16,7 +16,7 @@ export interface Promotion {
   readonly to: Server;
   /** When `from` was itself promoted. Minus infinity if the logs do not show that. */
   readonly masterSinceT: number;
-  /** The first SDOWN of `from`. Absent for a forced failover, and in an excerpt that begins later. */
+  /** When the last Sentinel marked `from` as down. Absent for a forced failover, and in an excerpt that begins later. */
   readonly downT: number | undefined;
   readonly promotedT: number;
 }
