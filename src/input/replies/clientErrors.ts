@@ -132,7 +132,7 @@ const SENTINEL_CLIENT =
   /sentinel\.py|sentinel_config\.rb|sentinel:\/\/|\bsentinels["']? ?[:=]|useSentinelServers|\.master_for\(|redis\.sentinel\.|\bSentinel\(\[|JedisSentinelPool|RedisSentinelConfiguration|NewFailoverClient|FailoverError|sentinel\.go|SentinelConnector|The previous master is now/;
 /** How go-redis, ioredis, Jedis, Redisson, node-redis and applications log the address that Sentinel gave. */
 const MASTER_GIVEN =
-  /new master|resolved:? \S+:\d|master (?:running |is )?at\b|master:? \S+ added|master[_ ]?(?:change|addr)|(?:discovered|found|current) (?:redis )?master|sentinel (?:return|gave|report|says)/i;
+  /new master|resolved:? \S+ from sentinel|master (?:running |is )?at\b|master:? \S+ added|master[_ ]?change|get[-_]?master[-_]?addr(?!.*fail)|(?:discovered|found|current) (?:redis )?master|sentinel\W+(?:return|gave|report|says|resolved|master addr)/i;
 /** Settings with one address. With Sentinel, redis-py turns its ReadOnlyError into another error. */
 const DIRECT_CLIENT =
   /\brediss?:\/\/|\bRedis\((?:host|['"\d]|\{ ?host)|redis[._]host\b|new JedisPool\(|redis\.NewClient\(|^redis\.exceptions\.ReadOnlyError/i;

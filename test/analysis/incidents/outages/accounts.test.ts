@@ -103,3 +103,11 @@ test.each([
   expect(finding.title).toContain('10.5.0.9:7000, which Sentinel gave');
   expect(finding.causes[0]).toBe('master-address-private');
 });
+
+test.each(['REDIS_MASTER_ADDR=10.5.0.9:6379', 'redis host resolved: 10.5.0.9:6379'])(
+  '%s is no answer of Sentinel',
+  (line) => {
+    const { findings } = explainPastes({ 'app.log': `${line}\nError: connect ECONNREFUSED 10.5.0.9:6379` });
+    expect(findings[0].title).toContain('cannot connect to 10.5.0.9:6379');
+  },
+);
