@@ -42,7 +42,7 @@ import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { memoize } from '../../util/memoize.ts';
 import { findMonitoredMaster } from './eventContext.ts';
 import type { Evidence } from './evidence.ts';
-import { viewAt } from './evidence.ts';
+import { eventsIn, viewAt } from './evidence.ts';
 import type { PermanentProblem } from './explanation.ts';
 import type { Incident } from './incidents.ts';
 import type { MasterView } from './masterView.ts';
@@ -73,7 +73,7 @@ interface Subject {
 
 /** After one of these commands, the files no longer describe the cluster. */
 const RECONFIGURES =
-  /^(?:sentinel (?:reset|monitor|config|set \S+ (?:quorum|auth|rename))|config set \S*(?:pass|auth|user|priority|announce|bind|protected)|acl (?:set|del)user)/i;
+  /^(?:sentinel (?:reset|monitor|config|set .+ (?:quorum|auth|rename))|config set \S*(?:pass|auth|user|priority|announce|bind|protected)|acl (?:set|del)user)/i;
 
 function subjectOf(evidence: Evidence, master: string): Subject | null {
   const { deployment } = evidence.context;
@@ -103,6 +103,14 @@ const lintOf = memoize(({ loadFiles, context: { deployment } }: Evidence) => {
   return { context, findings: findAll(context, BLOCKER_RULES) };
 });
 
+/** A Sentinel that restarts without its state while the master is down shows the symptoms of these causes too. */
+const DISCOVERY_CAUSES = [helloBlocked, noReplicaKnown, nodeUnreachable, sentinelPassword];
+
+function hasSentinelRestarted(evidence: Evidence, { sentinels }: MasterGroup): boolean {
+  const starts = eventsIn(evidence, new Set(['+monitor']), 0, evidence.document.durationMs);
+  return starts.some(({ node }) => sentinels.includes(node));
+}
+
 function blockerOf(
   { evidence, group, sentinels }: Subject,
   { obstacle, causes, observed }: Symptom,
@@ -118,6 +126,7 @@ function blockerOf(
   if (finding !== undefined)
     return { cause: finding.cause, problem: { why: defectOf(finding), at: finding.at, fix: finding.fix } };
   if (observed === undefined) return null;
+  if (DISCOVERY_CAUSES.includes(observed.cause) && hasSentinelRestarted(evidence, group)) return null;
   const { cause, why = cause.title, fix = withNames(cause.fix, group) } = observed;
   return { cause, problem: { why, fix, at: sentinels[0]!.lines?.get(group.name) ?? sentinels[0]!.at } };
 }

@@ -23,6 +23,21 @@ it('with quorum 1 and a wrong master address, reports the address and not the re
   expect(reasons.map(({ lasting }) => lasting?.why).join()).toContain('port 6379 of 127.0.0.1');
 });
 
+it('blames no line of the files if the Sentinels lose their state while the master is down', () => {
+  const names = ['s1', 's2', 's3'];
+  const prepared = scenario([
+    { at: '0s', kill: ['r1', ...names] },
+    { at: '1s', start: names },
+  ]);
+  const { deployment } = prepared.scenario;
+  const sentinels = deployment.sentinels.map((each) => ({ ...each, configFile: 'not-replaceable' }));
+  const stateless = {
+    ...prepared,
+    scenario: { ...prepared.scenario, deployment: { ...deployment, sentinels } },
+  };
+  expect(whyNoFailover(explainRun(stateless, 1))).toMatchObject([{ lasting: null }]);
+});
+
 describe.each(Object.entries(PERMANENT_BLOCKER_CASES))('%s', (_, [setting, fixedSetting, reasonText]) => {
   it('no failover happens with any seed, and the reason is always the same', () => {
     expect(countRunsWithFailover(setting)).toBe(0);
