@@ -132,7 +132,7 @@ export async function adviseOnFailure(
       ? ['--fix', '--errors-only', ...(planned.repairs.some(isUnsafeRepair) ? ['--unsafe-fixes'] : [])]
       : null,
     suspect:
-      overloadOf(prepared.scenario, failed) ??
+      overloadOf(prepared.scenario, failed, error !== undefined) ??
       (error === undefined ? null : { cause: defectOf(error), at: error.at, fix: error.fix }),
   };
 }

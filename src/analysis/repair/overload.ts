@@ -13,7 +13,14 @@ export interface Suspect {
   readonly fix: string;
 }
 
-export function overloadOf(scenario: Scenario, failedChecks: readonly string[]): Suspect | null {
+/** `hasError` says that an error of `check` fits the first failure. */
+export function overloadOf(
+  scenario: Scenario,
+  failedChecks: readonly string[],
+  hasError: boolean,
+): Suspect | null {
+  // The workload does not explain these failures, and would displace their cause.
+  if (['keeps-data', 'takes-over'].includes(failedChecks[0]!) && hasError) return null;
   const { loadBytesPerSecond: load, bandwidthBytesPerSecond: bandwidth } = effectiveWorkloadOf(scenario);
   if (load >= bandwidth && failedChecks.length > 0)
     return {

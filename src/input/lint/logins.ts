@@ -196,7 +196,10 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
         message: `${nameOf(monitor.sentinel)} ${why}. ${effect}.`,
         consequence: { breaks: isSentinelRefused },
         cause: sentinelPassword,
-        fault: faultRelyingOnReplicas(group, [nameOf(rejecting)]),
+        fault: faultRelyingOnReplicas(
+          group,
+          (rejecting === master ? group.replicas : [rejecting]).map(nameOf),
+        ),
       },
     ];
   });
