@@ -19,7 +19,7 @@ import {
  * A master that reports itself as a replica is marked as down after down-after-milliseconds plus this delay
  * (S-SDOWN-5).
  */
-const ROLE_MISMATCH_DELAY_MS = 20_000;
+export const ROLE_MISMATCH_DELAY_MS = 20_000;
 
 /** The master at the top of a server's replication chain. Undefined if the chain is broken or circular. */
 function findRootMaster(draft: DeploymentDraft, server: RedisDraft): RedisDraft | undefined {

@@ -2,6 +2,7 @@
 
 import type { SearchSummary } from '../../../analysis/search/search.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { ROLE_MISMATCH_DELAY_MS } from '../../../domain/deployment/outdatedRoles.ts';
 import type { Gap } from '../../../domain/metrics/writeOutage.ts';
 import { gapsOfAll, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
@@ -10,9 +11,6 @@ import { simulate } from '../../../simulation/run/simulate.ts';
 import { formatDowntime } from '../../../util/text/format.ts';
 
 type Phase = readonly [reason: string, fromMs: number, toMs: number];
-
-/** Sentinel gives a master that reports the role of a replica this long, on top of down-after. */
-const ROLE_GRACE_MS = 20_000;
 
 function detectionReason(
   { events, actions }: RunDocument,
@@ -32,7 +30,7 @@ function detectionReason(
   const startsAsReplica = deployment.redis.some(
     ({ name, config }) => name === node && config.replicaof !== null,
   );
-  if (hasRestarted && startsAsReplica && extraMs > ROLE_GRACE_MS)
+  if (hasRestarted && startsAsReplica && extraMs > ROLE_MISMATCH_DELAY_MS)
     return 'the master restarting in its old role of replica';
   return sdownAt !== null && extraMs < downAfterMs / 2 + 1000
     ? `detection, with down-after-milliseconds ${downAfterMs}`

@@ -154,5 +154,6 @@ export function assembleReport(
     Math.max(1, freeLines - details.length),
     (count) => `  and ${count} more (--verbose)`,
   );
-  return [...head, ...table, ...details, ...tail].join('\n');
+  const showsRow = table[0] === rows[0]?.[0];
+  return [...(showsRow ? head : head.slice(0, -1)), ...table, ...details, ...tail].join('\n');
 }
