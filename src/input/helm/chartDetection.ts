@@ -94,6 +94,16 @@ export function isBesideOtherChart(file: string): boolean {
   );
 }
 
+/** Helm installs the version in Chart.lock, not the newest of a range. */
+function lockedVersion(file: string, name: string | undefined): YamlNode | undefined {
+  const opened = readText(join(dirname(file), 'Chart.lock'));
+  const root = 'text' in opened ? readYaml(opened.text, opened.file, []) : null;
+  const locked = itemsOf(child(root ?? undefined, 'dependencies')).filter(
+    (each) => childText(each, 'name') === name,
+  );
+  return locked.length === 1 ? child(locked[0], 'version') : undefined;
+}
+
 /** What the Chart.yaml beside the file says of the chart. Null without one. */
 function declaredChart(file: string, key: string | null): DeclaredChart | null {
   if (key === null && isBesideOtherChart(file)) return null;
@@ -113,7 +123,7 @@ function declaredChart(file: string, key: string | null): DeclaredChart | null {
   return {
     name: childText(dependency, 'name')!,
     isBitnami: /bitnami/i.test(childText(dependency, 'repository') ?? ''),
-    version: child(dependency, 'version'),
+    version: lockedVersion(file, childText(dependency, 'name')) ?? child(dependency, 'version'),
   };
 }
 

@@ -229,6 +229,15 @@ describe('files that are not what their folder suggests', () => {
     expect(found(resource(...parts))).toEqual([]);
   });
 
+  test('Chart.lock decides the version of a range', () => {
+    const chart = (version) => `dependencies: [{ name: redis, repository: bitnami, version: ${version} }]`;
+    const files = { 'Chart.yaml': chart('20.x.x'), 'values.yaml': 'redis: { sentinel: { enabled: true } }' };
+    expect(load(files, 'values.yaml').notes.join()).not.toContain('pod IP');
+    expect(load({ ...files, 'Chart.lock': chart('20.11.3') }, 'values.yaml').notes.join()).toContain(
+      'pod IP',
+    );
+  });
+
   test('values belong to the chart beside them only if it reads them', () => {
     const files = (value) => ({
       'Chart.yaml': 'name: shop\ndescription: Needs Redis\n',
