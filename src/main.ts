@@ -2,7 +2,8 @@
  * The `sentinelsim` command: parses the arguments, dispatches to a subcommand and returns the exit status.
  */
 
-import { runInNewContext } from 'node:vm';
+import { setImmediate } from 'node:timers/promises';
+import { createContext, Script } from 'node:vm';
 import type { Command, CommandHost, CommandRequest } from './cli/command.ts';
 import { parseCommandLine, type TextRequest } from './cli/parseArguments.ts';
 import { createWarnOnce, type Output, printText, type Stream, wantsColour } from './cli/printing.ts';
@@ -99,9 +100,13 @@ export function main(args: readonly string[]): Promise<number> {
   process.once('exit', failIfOutputIsLost);
   // Node's own status for an uncaught error is 1, which here means that a check failed.
   process.on('uncaughtException', (error) => process.exit(reportError(error, plainOutput(streams))));
-  allowInterruptions((work) =>
-    runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false }),
-  );
+  allowInterruptions(async (work) => {
+    const [script, context] = [new Script('work()'), createContext({ work })];
+    // `breakOnSigint` discards a signal that is still queued. The event loop polls for it between two immediates.
+    await setImmediate();
+    await setImmediate();
+    return script.runInContext(context, { breakOnSigint: true, displayErrors: false });
+  });
   return runCommandLine(args, {
     ...streams,
     input: () => process.stdin,

@@ -63,7 +63,7 @@ export function testSetupOf(
   stop: AbortSignal,
 ): TestSetup {
   const setup: TestSetup = {
-    planOf: (prepared) => interruptibly(() => buildSearchPlan(settings, prepared)),
+    planOf: (prepared) => buildSearchPlan(settings, prepared),
     optionsOf: (plan) => ({ ...searchOptionsOf(settings, plan, worker), progress }),
     knownFailuresOf: async (revision, result) =>
       (await qualifyResult(revision.prepared()!, result, setup, revision.files)).knownFailures,
@@ -94,7 +94,7 @@ export async function qualifyResult(
         stop,
       )
     : [];
-  const assessed = interruptibly(() => splitVoteOfSearch(plan, summary));
+  const assessed = await interruptibly(() => splitVoteOfSearch(plan, summary));
   const failures = [
     ...ownLibraries.flatMap(({ application, failure }) =>
       failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
@@ -107,8 +107,8 @@ export async function qualifyResult(
   ];
   const knownFailures =
     hasPassed || (plan.space.kind === 'single' && !summary.interrupted)
-      ? withFileOverrides(files, () =>
-          interruptibly(() =>
+      ? await interruptibly(() =>
+          withFileOverrides(files, () =>
             knownFailuresOf(base, { failures, scriptAssumptions: summary.scriptAssumptions }),
           ),
         )

@@ -1,7 +1,7 @@
 /** Lets Ctrl-C end synchronous work, during which no handler of the signal can run. */
 import { InterruptedError } from './environmentError.ts';
 
-type Runner = <Result>(work: () => Result) => Result;
+type Runner = <Result>(work: () => Result) => Result | Promise<Result>;
 
 /** In the library, signals belong to the caller. */
 let run: Runner = (work) => work();
@@ -15,9 +15,9 @@ export function allowInterruptions(runner: Runner): void {
  * The work must write no files, because an interruption skips its `finally` blocks.
  * @throws InterruptedError after Ctrl-C.
  */
-export function interruptibly<Result>(work: () => Result): Result {
+export async function interruptibly<Result>(work: () => Result): Promise<Result> {
   try {
-    return run(work);
+    return await run(work);
   } catch (error) {
     const isInterrupted = (error as { code?: string }).code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED';
     throw isInterrupted ? new InterruptedError('Interrupted.') : error;

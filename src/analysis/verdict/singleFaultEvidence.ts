@@ -35,7 +35,9 @@ export async function trySingleFaults(
 ): Promise<Required<RunEvidence>> {
   if (stop.aborted) return { failures: [], scriptAssumptions: [] };
   const base = withClientLibraries(withTestClients(prepared), applications);
-  const { cases, untriedMasters } = interruptibly(() => singleFaultCases(base, seed, { turnsUnder: [] }));
+  const { cases, untriedMasters } = await interruptibly(() =>
+    singleFaultCases(base, seed, { turnsUnder: [] }),
+  );
   const scriptAssumptions: string[] = [];
   for (const faultCase of cases) {
     // Lets the handler of Ctrl-C run.

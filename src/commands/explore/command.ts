@@ -257,11 +257,11 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
   if (request.shard === undefined || request.shard.of === 1) assertWritableFile(request.html, '--html');
   if (isFaultStudy(question, fault)) {
     const plan = () => planFaultStudy(question, { ...extent, fault, runs: request.hasOwnRuns ? runs : null });
-    return (await import('./faults/command.ts')).faultStudyCommand(interruptibly(plan), request, host);
+    return (await import('./faults/command.ts')).faultStudyCommand(await interruptibly(plan), request, host);
   }
   assertWritableFolder(request.out, '--out');
   const isAnnounced = announceManyVariants(question, extent, output);
-  const study = interruptibly(() => planStudy(question, extent));
+  const study = await interruptibly(() => planStudy(question, extent));
   if (!isAnnounced) announceLongStudy(study, request, output);
   const warningLines = request.quiet ? [] : printDeploymentWarnings(study, question, request, output);
   if (request.shard !== undefined && request.shard.of > 1)

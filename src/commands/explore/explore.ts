@@ -104,7 +104,7 @@ export async function* explore(
       // Lets the handler of Ctrl-C run.
       await setImmediate();
       if (!stop.aborted)
-        candidate.singleFaults = interruptibly(() =>
+        candidate.singleFaults = await interruptibly(() =>
           measureSingleFaults(candidate.variant.scenario, study.seed),
         );
     }

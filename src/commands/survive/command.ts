@@ -45,7 +45,7 @@ export async function surviveCommand(
   request: SurviveRequest,
   { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
-  const prepared = interruptibly(() => prepare(request.target, request));
+  const prepared = await interruptibly(() => prepare(request.target, request));
   const { scenario } = prepared;
   const topologies = topologiesOf(scenario.deployment);
   const { seed, json } = request;
@@ -55,21 +55,23 @@ export async function surviveCommand(
   const clients = requested.length === 0 ? [{}] : requested.map(({ library }) => ({ library }));
   assertWritableFile(request.html, '--html');
   const runsPerFailure = clients.length * runs;
-  const failureCounts = interruptibly(() => topologies.map((topology) => enumerateFailures(topology).length));
+  const failureCounts = await interruptibly(() =>
+    topologies.map((topology) => enumerateFailures(topology).length),
+  );
   const runCount = runsPerFailure * failureCounts.reduce((sum, count) => sum + count, 0);
   const scenarios = topologies.map((topology) => withTypicalFault(survivalScenarioOf(topology, scenario)));
   const bound = isAdaptive ? 'up to ' : '';
-  announceLongWork(output, scenarios, runCount, null, bound);
   const problems: Problems = [];
   const { name } = scenario.deployment;
-  for (const topology of topologies)
-    interruptibly(() =>
+  await interruptibly(() => {
+    announceLongWork(output, scenarios, runCount, null, bound);
+    for (const topology of topologies)
       reportUnwritable(
         { name, scenario: survivalScenarioOf(topology, scenario) },
         fileStart(request.target),
         problems,
-      ),
-    );
+      );
+  });
   throwIfErrors(problems);
 
   const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, runCount) * (isAdaptive ? ADAPTIVE_SHARE : 1));
@@ -91,7 +93,7 @@ export async function surviveCommand(
       stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
     if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
       const tried = await trySingleFaults(prepared, seed, interrupted, requested);
-      knownFailures = interruptibly(() =>
+      knownFailures = await interruptibly(() =>
         knownFailuresOf(prepared, {
           failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
           scriptAssumptions: [tried, ...stages].flatMap(({ scriptAssumptions }) => scriptAssumptions),

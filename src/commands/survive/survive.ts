@@ -287,7 +287,7 @@ async function survivalOf(
     ...scores,
     lines: options.stop.aborted
       ? []
-      : interruptibly(() =>
+      : await interruptibly(() =>
           groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed, runs)),
         ),
     change: await findBestChange(topology, runner, options),

@@ -87,7 +87,11 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
 }
 
 /** Planning simulates failovers, which takes long on a large input. So the note and the progress begin before those. */
-function planWithProgress(request: TestRequest, base: PreparedRun, output: Output): SearchPlan {
+async function planWithProgress(
+  request: TestRequest,
+  base: PreparedRun,
+  output: Output,
+): Promise<SearchPlan> {
   let progress: Progress | undefined;
   const announce = (plannedRuns: number): Progress => {
     const { runs = plannedRuns, time, workers } = request;
@@ -95,7 +99,7 @@ function planWithProgress(request: TestRequest, base: PreparedRun, output: Outpu
     return startProgress(output, runs);
   };
   try {
-    const plan = interruptibly(() =>
+    const plan = await interruptibly(() =>
       buildSearchPlan(request, base, (expectedRuns) => {
         progress ??= announce(expectedRuns);
         if (!request.quiet) progress.update(0, 'preparing failovers');
@@ -113,10 +117,10 @@ async function testOnce(
   request: TestRequest,
   { worker, labFolder, output, interrupted }: CommandHost,
 ): Promise<Tested> {
-  const base = interruptibly(() => prepare(request.target, request));
+  const base = await interruptibly(() => prepare(request.target, request));
   assertWritableFolder(request.out, '--out');
   assertWritableFile(request.junit, '--junit');
-  const plan = planWithProgress(request, base, output);
+  const plan = await planWithProgress(request, base, output);
   const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
   const warnings = printConfigWarnings(output, notes, request.target, request.verbose, request);
   const maxLines = linesLeftAfter(warnings, request.verbose);

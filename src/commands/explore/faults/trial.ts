@@ -82,7 +82,7 @@ export async function runTrial(
   isConfirming: boolean,
   { worker, workers, stop, onRun }: TrialHost,
 ): Promise<Trial> {
-  const prepared = interruptibly(() => prepareConfiguration(configuration, study.fault));
+  const prepared = await interruptibly(() => prepareConfiguration(configuration, study.fault));
   const seeds = seedCountOf(study, prepared, isConfirming);
   const isTimeline = hasTimeline(prepared);
   const settings = {
@@ -97,7 +97,7 @@ export async function runTrial(
   let unmetFindings: SearchFinding[] = [];
   do {
     const { planOf, optionsOf } = setupOf(study.seed + START_UPS * results.length);
-    const plan = asMeasured(planOf(prepared));
+    const plan = asMeasured(await interruptibly(() => planOf(prepared)));
     const options = {
       ...optionsOf(plan),
       // Workers would have to start again for each value.

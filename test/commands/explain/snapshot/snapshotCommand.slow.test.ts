@@ -88,6 +88,7 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
     const args = [
       '--require',
       'downtime within 1s',
+      '--verbose',
       '--runs',
       '2',
       '--workers',
