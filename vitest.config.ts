@@ -9,7 +9,7 @@ const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
 
 const LONG_FILE =
-  /\/(advice|conformance|installed|savedOutputs|manual|page|pageLayout|listedFlags)\.slow\.test\.ts$/;
+  /\/(advice|conformance|deployments|randomClusters|installed|savedOutputs|manual|page|pageLayout|listedFlags)\.slow\.test\.ts$/;
 
 /** Without cached durations vitest sorts by file size, and a long file that starts last leaves the other cores idle. */
 class LongFilesFirst extends BaseSequencer {

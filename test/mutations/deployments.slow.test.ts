@@ -36,7 +36,7 @@ test.for(matrixOf(HARMLESS_CHANGES, 33))('harmless: %s, as %s', async ([, , path
   expect(errorOfProperties(path)).toBeNull();
 });
 
-test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path]) => {
+test.for(matrixOf(DEFECTS, 22))('fatal: %s, as %s', async ([name, form, path]) => {
   const refusal = DEFECTS[name].refusals?.[form];
   if (refusal !== undefined) {
     await expect(verdictOfTest(path)).rejects.toThrow(refusal);

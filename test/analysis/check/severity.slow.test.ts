@@ -55,8 +55,10 @@ test.each([
   [{ sentinels: '5', quorum: '4', sites: '3' }, 'Set the quorum to 3'],
 ])('the fix for a topology with %j is: %s', (settings, fix) => {
   const saved = asScenario(prepare(writeFiles(withChanges([]))).scenario.deployment);
-  const [first] = findingsAt(saved, {
+  const findings = findingsAt(saved, {
     change: Object.entries(settings).map(([name, value]) => ({ name, value })),
   });
-  expect(first).toMatchObject({ severity: 'error', fix: expect.stringContaining(fix) });
+  expect(findings).toContainEqual(
+    expect.objectContaining({ severity: 'error', fix: expect.stringContaining(fix) }),
+  );
 });

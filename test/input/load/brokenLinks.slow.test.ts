@@ -37,7 +37,7 @@ const unhealthy = () => project({ services: { s: waitsFor('r1') } });
 const closedPort = () => manifest(withPolicy('ingress: [{ ports: [{ port: 6379 }] }]'));
 
 test.each([
-  [/tls-replication is missing on r1/, tls({ ...TLS_ONLY, r1: ['tls-replication no'] })],
+  [/r1 lacks tls-replication yes/, tls({ ...TLS_ONLY, r1: ['tls-replication no'] })],
   [/s2 connects with TLS, but s1 does not/, tls({ ...TWO_PORTS, s: [] })],
   [
     /r1 does not start, because it uses TLS and has no tls-cert-file/,
@@ -159,7 +159,7 @@ test.each([unhealthy, () => manifest(inPod('nodeName: big'))])(
   },
 );
 
-test('run names a blocking NetworkPolicy with its verdict', async () => {
+test('run names a blocking NetworkPolicy right below its verdict', async () => {
   const { out } = await runCli(['run', closedPort(), '--fault', 'crash @master']);
-  expect(out.split('\n\n')[0]).toContain('NetworkPolicy extra');
+  expect(out.split('\n\n')[1]).toContain('NetworkPolicy extra');
 });
