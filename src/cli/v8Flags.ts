@@ -9,6 +9,7 @@ const IS_NODE_20_V8 = process.versions.v8.startsWith('11.3.');
 
 /** Maximum bytecode size of a function that V8 inlines. */
 const MAX_INLINED_BYTES = { usual: 460, small: 60 };
+let maxInlinedBytes = 0;
 
 /**
  * Disables pretenuring. A run lasts about 2 ms, but V8 treats objects that happen to survive a collection as
@@ -21,7 +22,9 @@ function setCommonFlags(inlinedBytes: number): void {
   if (!IS_NODE_20_V8) return;
   // Three times the default: V8 gathers better type feedback before it optimizes, and compiles half as much.
   setFlagsFromString('--interrupt-budget=200000');
-  setFlagsFromString(`--max-inlined-bytecode-size=${inlinedBytes}`);
+  // V8 aborts if this limit drops during a background compilation, so a later call only raises it.
+  maxInlinedBytes = Math.max(maxInlinedBytes, inlinedBytes);
+  setFlagsFromString(`--max-inlined-bytecode-size=${maxInlinedBytes}`);
 }
 
 /**
