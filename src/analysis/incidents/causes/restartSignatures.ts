@@ -18,7 +18,10 @@ function findRestarts(log: NodeLog, all: readonly NodeLog[], isEmpty: boolean): 
   const starts = spansOf(history, 'process').filter(({ line }) => STARTING.test(line.text));
   return starts.flatMap((run): Match[] => {
     const start = run.line;
-    const refused = served.find(({ cause, line }) => cause === 'id-mismatch' && holdsAt(run, line.t));
+    // Since Redis 7, a master takes its replication ID from the snapshot, so its replicas are ahead instead.
+    const refused = served.find(
+      ({ cause, aheadBytes, line }) => (cause === 'id-mismatch' || aheadBytes > 0) && holdsAt(run, line.t),
+    );
     if (refused === undefined || hasGap(log, start.t, refused.line.t)) return [];
     const { line: refusal, done } = refused;
     const isBefore = ({ t }: ImportedLine, toT = refusal.t) => t >= start.t && t <= toT;
@@ -40,7 +43,11 @@ function findRestarts(log: NodeLog, all: readonly NodeLog[], isEmpty: boolean): 
     const unknown = !ranBefore
       ? `whether ${node} was the master, with data, before this start. Its earlier log would settle it`
       : !done && 'whether the full resync finished. The log of the replica would settle it';
-    return [{ lines: [loaded ?? start, refusal, ...(done ? [done] : [])], ...(unknown && { unknown }) }];
+    // An AOF lacks about a second of writes at most, so the outage itself matters more.
+    const isMinor = loaded?.text.includes('append only') ?? false;
+    return [
+      { lines: [loaded ?? start, refusal, ...(done ? [done] : [])], isMinor, ...(unknown && { unknown }) },
+    ];
   });
 }
 

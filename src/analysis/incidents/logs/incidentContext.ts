@@ -18,7 +18,7 @@ export function incidentSteps(view: LogView, incident: LogIncident): Step[] {
   const around = (node: string) => eventsOf(view, node, startT - CONTEXT_MS, endT + CONTEXT_MS);
   const servers = [...new Set([host, to ?? host])]
     .flatMap(around)
-    .filter(({ event }) => SERVER_EVENTS.has(event));
+    .filter(({ event, t }) => SERVER_EVENTS.has(event) && (t >= startT || event !== 'full-resync-done'));
   const others = [...new Set(episodes.map(({ node }) => node))]
     .flatMap(around)
     .filter(({ event, message, t }) => {

@@ -36,7 +36,11 @@ function votesText(incident: LogIncident, { epoch }: RunFailover): string[] {
 }
 
 function reasonsOf(logs: readonly NodeLog[], incident: LogIncident, attempt: RunFailover): string[] {
-  if (attempt.outcome === 'no-good-replica') return markedDown(logs, attempt, 'slave');
+  if (attempt.outcome === 'no-good-replica')
+    return [
+      markedDown(logs, attempt, 'slave')[0] ??
+        'its log does not say why, such as replica-priority 0 or a link that was down too long',
+    ];
   if (attempt.to !== null)
     return [`it did not see ${attempt.to} as a master`, ...markedDown(logs, attempt, 'slave')];
   if (attempt.electedAt !== null) return ['it was elected'];

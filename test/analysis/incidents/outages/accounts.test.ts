@@ -47,6 +47,10 @@ test('the Sentinels alone suggest a stale promotion', () => {
   ).toContain('probably missing on');
 });
 
+test('a restart from an old snapshot is certain', () => {
+  expect(explained('examples/causes/master-restarted.yaml').findings[0].causes).toEqual(['master-restarted']);
+});
+
 test('a replica that was ahead of the new master is told', () => {
   expect(explained('examples/causes/forced-failover-loss.yaml').text).toMatch(
     /r[23] needs a full resync .*ahead of the new master.*had no replica for/s,
