@@ -9,30 +9,11 @@ import { LABEL_WIDTH } from './footer.ts';
 /** Without `--verbose`, stdout and stderr of a command together have at most this many lines, besides progress. */
 export const SCREEN_LINES = 30;
 
-/** The indentation of a verdict's sentence and of what follows it. */
-export const VERDICT_WIDTH = 'PASS  '.length;
-
 const VERDICT_COLOURS = { PASS: 'green', WARN: 'yellow', FAIL: 'red', INCONCLUSIVE: 'yellow' } as const;
 
-/** The indentation of the sentence after `verdict`, and of what follows it. */
-export function verdictIndent(verdict: Verdict | null): number {
-  return verdict === null ? 0 : `${verdict}  `.length;
-}
-
-/** The verdict, if there is one, and the sentence. `notes` follow as paragraphs under the sentence. */
-export function verdictLines(
-  verdict: Verdict | null,
-  sentence: string,
-  paint: Paint,
-  notes: readonly string[] = [],
-): string[] {
-  const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
-  const indent = ' '.repeat(verdictIndent(verdict));
-  const wrapped = (text: string) => wrapKeepingUnits(text, PAGE_WIDTH - indent.length);
-  return [
-    ...wrapped(sentence).map((line, index) => (index === 0 ? prefix : indent) + paint.bold(line)),
-    ...notes.flatMap(wrapped).map((line) => indent + line),
-  ];
+/** The first wording that fits one line of a verdict, or else the last. */
+export function fittingWording(...wordings: readonly string[]): string {
+  return wordings.find((text) => `PASS  ${text}`.length <= PAGE_WIDTH) ?? wordings.at(-1)!;
 }
 
 /** One line for a failure that is shown before the report, which has the details. */
@@ -46,7 +27,7 @@ export function earlyFailureLine(text: string): string {
 }
 
 /** The first known failure in full, how to accept it, and the names of the others. */
-function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
+export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
   if (first === undefined) return [];
   const codes = [...new Set(others.map(({ code }) => code))].filter((code) => code !== first.code);
   return [
@@ -56,60 +37,69 @@ function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[
   ];
 }
 
-/** The sentence of a verdict, followed by the known failures. */
-export function withKnownFailures(sentence: string, failures: readonly KnownFailure[]): string {
-  return [sentence, ...knownFailureTexts(failures)].join(' ').trim();
+/** The end of a sentence or clause, outside brackets. A short lead, such as "Not checked:", is no clause. */
+const CLAUSE_END = /(?:(?<=.{15})[.;]|(?<=[^,:]{15}):) (?![^()]*\))/g;
+
+/** Splits off the clauses that fit. If none does, the lines end with "…" and the rest is the whole text. */
+function splitToFit(text: string, width: number, maxLines: number): [lines: string[], rest: string] {
+  const linesOf = (part: string) => wrapKeepingUnits(part, width);
+  if (linesOf(text).length <= maxLines) return [linesOf(text), ''];
+  for (const { index } of [...text.matchAll(CLAUSE_END)].reverse()) {
+    const lines = linesOf(`${text.slice(0, index)}.`);
+    if (lines.length <= maxLines) return [lines, capitalizeWord(text.slice(index + 2))];
+  }
+  const lines = wrapKeepingUnits(text, width - 2).slice(0, maxLines);
+  return [lines.with(-1, lines.at(-1)!.replace(/,?$/, ' …')), text];
 }
 
-const MAX_VERDICT_LINES = 2;
-/** A shorter start of a text, such as "Not checked", says nothing by itself. */
-const MIN_CLAUSE_LENGTH = 15;
+/** The text if it fits `width`, or else its start without the remarks in brackets. */
+export function briefLine(text: string, width: number): string {
+  return splitToFit(text.length <= width ? text : text.replace(/ \([^()]*\)/g, ''), width, 1)[0].join('');
+}
 
-/** Splits off the most sentences that fit, or else clauses, or else words. */
-function splitToFit(text: string, fits: (part: string) => boolean): [shown: string, rest: string] {
-  if (fits(text)) return [text, ''];
-  for (const [boundary, end] of [
-    [/[.:;] /g, '.'],
-    [/,? /g, ' …'],
-  ] as const) {
-    const cut = [...text.matchAll(boundary)].findLast(
-      ({ index }) => index >= MIN_CLAUSE_LENGTH && fits(text.slice(0, index) + end),
-    );
-    if (cut !== undefined)
-      return [text.slice(0, cut.index) + end, end === '.' ? capitalizeWord(text.slice(cut.index + 2)) : text];
-  }
-  return [text, ''];
+interface HeadlineParts {
+  readonly verdict: Verdict | null;
+  readonly result: string;
+  /** In a WARN, the first of these always gets the second line. */
+  readonly knownFailures?: readonly KnownFailure[] | undefined;
+  /** Gets the second line if that is free, in brief if necessary. */
+  readonly reason?: string | undefined;
+  /** The first of these gets the second line if that is still free, and it fits in full. */
+  readonly notes?: readonly string[];
 }
 
 export interface Headline {
-  /** At most two: the result, then the first known failure or the first note. */
+  /** At most two: the result, then the one thing that the reader must know. */
   readonly lines: readonly string[];
-  /** The paragraphs that did not fit, which the report prints further down. */
+  /** The paragraphs that `lines` lacks or has only in brief. The report must print them further down. */
   readonly rest: readonly string[];
 }
 
+/** The verdict of every terminal report. */
 export function headlineOf(
-  verdict: Verdict | null,
-  result: string,
-  knownFailures: readonly KnownFailure[],
-  notes: readonly string[],
+  { verdict, result, knownFailures = [], reason = '', notes = [] }: HeadlineParts,
   paint: Paint,
 ): Headline {
-  const fitsIn = (count: number) => (text: string) =>
-    wrapKeepingUnits(text, PAGE_WIDTH - verdictIndent(verdict)).length <= count;
-  const [failure, ...more] = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
-  const [shown, cut] = splitToFit(result, fitsIn(failure === undefined ? MAX_VERDICT_LINES : 1));
-  const withSecondLine = (second: readonly string[], ...rest: readonly string[]) => ({
-    lines: verdictLines(verdict, shown, paint, second),
-    rest: [cut, ...rest].filter((text) => text !== ''),
-  });
-  if (failure === undefined) {
-    const count = Number(cut === '' && [shown, notes[0] ?? ''].every(fitsIn(1)));
-    return withSecondLine(notes.slice(0, count), ...notes.slice(count));
-  }
-  if (fitsIn(1)(failure)) return withSecondLine([failure], more.join(' '), ...notes);
-  const [brief] = splitToFit(failure.replace(/ \([^()]*\)/g, ''), fitsIn(1));
-  return withSecondLine([brief], [failure, ...more].join(' '), ...notes);
+  const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
+  const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
+  const width = PAGE_WIDTH - indent.length;
+  const [failure = '', ...more] = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
+  const [shown, cut] = splitToFit(result, width, failure === '' ? 2 : 1);
+  const paragraphs = [failure, more.join(' '), reason, ...notes].filter((text) => text !== '');
+  const [next = ''] = paragraphs;
+  const fits = wrapKeepingUnits(next, width).length === 1;
+  const showsNext = failure !== '' || (shown.length === 1 && cut === '' && (fits || reason !== ''));
+  const lines = [...shown.map((line) => paint.bold(line)), ...(showsNext ? [briefLine(next, width)] : [])];
+  return {
+    lines: lines.map((line, index) => (index === 0 ? prefix : indent) + line),
+    rest: [...(cut === '' ? [] : [cut]), ...paragraphs.slice(Number(showsNext && fits))],
+  };
+}
+
+/** The `Note` row, for the rest of a headline. */
+export function noteLines(rest: readonly string[], maxLines = Infinity): string[] {
+  const lines = rest.flatMap((text) => wrapKeepingUnits(text, PAGE_WIDTH - LABEL_WIDTH));
+  return withLabelColumn('Note', clampLines(lines, maxLines, 0), LABEL_WIDTH);
 }
 
 /** A paragraph with a label in front, aligned with the footer. */

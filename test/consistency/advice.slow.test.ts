@@ -56,10 +56,7 @@ async function pushesOf(target: string) {
     const result = await runCli([command, target, ...flags]);
     expect(result.status, result.err).toBeLessThanOrEqual(2);
     if (!flags.includes('--json'))
-      expect(
-        (result.out + result.err.replace(/^Found a failure.*\n/m, '')).trimEnd().split('\n').length,
-        command,
-      ).toBeLessThanOrEqual(30);
+      expect((result.out + result.err).trimEnd().split('\n').length, command).toBeLessThanOrEqual(30);
     return result.out;
   };
   // A command that refuses a deployment prints no JSON.

@@ -1,6 +1,7 @@
 /** What fails, or stays broken, after a container crash or a deletion of the master's pod. */
 
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { PodRestart, PodRestartRun } from '../pods/podRestarts.ts';
 
@@ -25,11 +26,14 @@ const OUTAGE: readonly [string, RunTest] = ['stops writes until repaired', (run)
 
 /** What fails the run, as clauses such as `deleting pod redis-0 stops writes until repaired in 2 of 5 runs`. */
 export function podRestartFailures(faults: readonly PodRestart[]): string[] {
-  return faults.flatMap((fault) =>
+  const failures = faults.flatMap((fault) =>
     (fault.isLossAllowed ? [OUTAGE] : [DATA_LOSS, OUTAGE]).flatMap(([effect, matches]) => {
       const share = shareOfRunsText(fault.runs, matches);
-      return share === null ? [] : `${podFaultText(fault)} ${effect}${share}`;
+      return share === null ? [] : { subject: podFaultText(fault), effect: effect + share };
     }),
+  );
+  return [...groupBy(failures, ({ effect }) => effect)].map(
+    ([effect, alike]) => `${alike.map(({ subject }) => subject).join(' or ')} ${effect}`,
   );
 }
 

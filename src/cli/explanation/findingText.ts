@@ -3,6 +3,7 @@ import { type Finding, type Step, stepSentence } from '../../analysis/explain/ex
 import { capitalizeWord } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
+import { headlineOf } from '../screen.ts';
 import type { Clock } from './logCoverageText.ts';
 
 /** A labelled sentence below the steps of a finding. */
@@ -48,7 +49,11 @@ export function notesOf({
 
 export function titleLines({ kind, title }: Finding, paint: Paint): string[] {
   const isFailure = kind === 'no-failover' || kind === 'lost-writes';
-  return wrapKeepingUnits(title, PAGE_WIDTH).map((line) => paint.bold(isFailure ? paint.red(line) : line));
+  const { lines, rest } = headlineOf({ verdict: null, result: title }, paint);
+  return [
+    ...(isFailure ? lines.map(paint.red) : lines),
+    ...rest.flatMap((text) => wrapKeepingUnits(text, PAGE_WIDTH - GAP.length)).map((line) => GAP + line),
+  ];
 }
 
 /** The steps and notes below a title. */

@@ -90,10 +90,12 @@ function requirementText(stats: StudyStatistics, best: SampledVariant): string[]
   const choice = `${actionText(stats, best)}, which ${isMet ? 'meets' : 'may meet'} ${what}.`;
   const { changes = [] } = stats.comparison(best) ?? {};
   if (changes.length === 0) return [choice];
-  const relation = changes.some(({ verdict }) => verdict === 'worse')
-    ? 'This is worse than the current configuration in at least one figure:'
-    : 'Compared with the current configuration, expect';
-  return [choice, `${relation} ${changesText(changes)}.`];
+  const worse = worseFiguresText(changes);
+  return [
+    choice,
+    ...(worse === '' ? [] : [`The cost is more ${worse} than today.`]),
+    `Compared with the current configuration, expect ${changesText(changes)}.`,
+  ];
 }
 
 /** The first sentence starts in lower case, so that it can follow "So far". */
@@ -110,7 +112,7 @@ function decisionText(stats: StudyStatistics, best: SampledVariant, decision: De
     if (study.varied.some((name) => name === 'data' || name === 'load') && study.varied.length === 1)
       return pairText(stats, best);
     const gains = changesText(stats.comparison(best)!.changes);
-    return [`${actionText(stats, best)}.`, `This gives ${gains}.`];
+    return [`${actionText(stats, best)}.`, `The change gives ${gains}.`];
   }
   if (decision === 'trade-off') {
     const count = tradeOffsOf(stats).length;

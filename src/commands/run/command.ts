@@ -52,7 +52,7 @@ import { runScreenText } from './report/runScreen.ts';
 import { notableSeeds, type RunSummary, runsSummaryText, summarizeRun } from './report/runsSummary.ts';
 import { unmetMark } from './report/unmetChecks.ts';
 import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
-import { cautionsOf, configWarningsOf, isLoadNote } from './report/warnings.ts';
+import { configWarningsOf, isLoadNote, withCautions } from './report/warnings.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(
@@ -273,14 +273,14 @@ function seedIndependentTexts(
     .filter(({ name, isWatched }) => !isWatched || reasons.some(({ master }) => master === name))
     .map((test) => testOutcomeOf(document, test, reasons))
     .flatMap(({ text, details }) => [text, ...details]);
+  const details = [
+    ...scopeTexts(verdict, { tests, podRestarts }),
+    ...blockers,
+    ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
+    ...dataLossAdvice({ deployment, tests, podRestarts }),
+  ];
   return {
-    details: [
-      ...scopeTexts(verdict, { tests, podRestarts }),
-      ...blockers,
-      ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
-      ...dataLossAdvice({ deployment, tests, podRestarts }),
-      ...cautionsOf(deployment, tests),
-    ],
+    details: withCautions(details, deployment, tests),
     warnings: configWarningsOf(deployment, tests, reasons, verbose === true),
   };
 }

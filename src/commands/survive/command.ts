@@ -26,7 +26,7 @@ import { enumerateFailures, topologiesOf } from './failures.ts';
 import { createSurviveTaskHandler, survivalScenarioOf } from './failureTask.ts';
 import { surviveJson } from './report/json.ts';
 import { survivePage } from './report/page.ts';
-import { surviveText, surviveVerdictLines } from './report/text.ts';
+import { surviveHeadline, surviveText } from './report/text.ts';
 import {
   type SingleFailureStage,
   type Survival,
@@ -101,7 +101,7 @@ export async function surviveCommand(
       );
     }
     if (!interrupted.aborted) {
-      bar.printAbove([...surviveVerdictLines(stages, knownFailures, paint, ['Double failures follow.']), '']);
+      bar.printAbove([...surviveHeadline(stages, knownFailures, paint).lines, 'Double failures follow.', '']);
       for (const stage of stages) survivals.push(await stage.finish());
     }
   } finally {

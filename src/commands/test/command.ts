@@ -34,7 +34,7 @@ import {
   startProgress,
 } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
-import { earlyFailureLine, verdictLines, withKnownFailures } from '../../cli/screen.ts';
+import { earlyFailureLine, headlineOf, noteLines } from '../../cli/screen.ts';
 import { suggestedArgs } from '../../cli/suggestedCommand.ts';
 import type { TestSettings } from '../../cli/testPlan.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
@@ -122,8 +122,7 @@ async function testOnce(
   assertWritableFile(request.junit, '--junit');
   const plan = await planWithProgress(request, base, output);
   const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
-  const warnings = printConfigWarnings(output, notes, request.target, request.verbose, request);
-  const maxLines = linesLeftAfter(warnings, request.verbose);
+  const warnings = [...printConfigWarnings(output, notes, request.target, request.verbose, request)];
   const { runs, timeMs } = searchOptionsOf(request, plan, worker);
   /** Runs one part of the test, with a progress bar of its own. */
   const withProgress = <Result>(
@@ -143,7 +142,9 @@ async function testOnce(
   const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
   const onFailure = (finding: SearchFinding) => {
     progress.clear();
-    printToStderr(output, earlyFailureLine(failureText(finding, plan)));
+    const line = earlyFailureLine(failureText(finding, plan));
+    warnings.push(line);
+    printToStderr(output, line);
   };
   const result = await withProgress(progress, '', ({ optionsOf }) =>
     search(plan, { ...optionsOf(plan), ...(!request.quiet && { onFailure }) }, interrupted),
@@ -181,6 +182,7 @@ async function testOnce(
   if (process.env.GITHUB_ACTIONS === 'true')
     printAnnotations(output.err, searchAnnotations(result, saved, knownFailures, advice));
   if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
+  const maxLines = linesLeftAfter(warnings, request.verbose);
   print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote, advice }, maxLines, output);
   if (request.lab) {
     const { findingInputs } = await import('./labInputs.ts');
@@ -215,9 +217,10 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
     printToStderr(output, speedText(result));
   } else if (request.quiet) {
     const verdict = verdictOfSearch(result, knownFailures);
-    const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : withKnownFailures('', knownFailures);
+    const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : '';
+    const { lines, rest } = headlineOf({ verdict, result: text, knownFailures }, paint);
     if (verdict === 'INCONCLUSIVE' || verdict === 'WARN')
-      printText(output, verdictLines(verdict, text, paint).join('\n'));
+      printText(output, [...lines, ...noteLines(rest)].join('\n'));
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
       printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
     }

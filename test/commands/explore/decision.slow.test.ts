@@ -59,7 +59,7 @@ describe('without a requirement', () => {
       advice: [{ setting: 'down-after-milliseconds', direction: 'lower' }],
       sentences: [
         'Set down-after-milliseconds to 1 s.',
-        'This gives 100 fewer lost writes per year.',
+        'The change gives 100 fewer lost writes per year.',
         expect.stringMatching(/^What gets worse: a pause starts a failover after 1\.\d s instead of 5\.\d s/),
         expect.anything(),
       ],

@@ -32,6 +32,27 @@ test.each([
   expect([answer.verdict, result.status, answer.ranges.length]).toEqual([verdict, status, intervals]);
 });
 
+test('a built-in check that fails inside a passing range, but at neither end, is a WARN', async () => {
+  // A short down-after fails over before the quorum is lost, and a long one outlasts the crash.
+  const faults = ['sentinel-2', 'sentinel-3'].flatMap((name) => ['--fault', `crash ${name} at 5s for 60s`]);
+  const { status, out } = await explored(
+    'down-after-milliseconds=1s..120s',
+    'crash @master for 60s',
+    ...faults,
+    '--require',
+    'lostWrites atMost 1000',
+  );
+  const [result, warning, blank] = out.split('\n');
+  expect(result).toMatch(/^WARN {2}down-after-milliseconds from 1 s to (120 s|2 min) meets/);
+  expect(warning).toMatch(/^ {6}With [45] s, no failover happens/);
+  expect([blank, status]).toEqual(['', 0]);
+});
+
+test('the row of a variant that fails a built-in check says what failed', async () => {
+  const { out } = await explored('quorum=2,3', 'down host-1');
+  expect(out).toMatch(/^✗ quorum 3 +no failover happens/m);
+});
+
 test('without a fault, studyOf judges a range by the single faults of test', async () => {
   const { value } = await explore(studyOf(defineCluster(), { vary: { quorum: '2..3' }, runs: 1 })).next();
   expect(value.ranges).toEqual([{ name: 'quorum', min: 2, max: 2 }]);

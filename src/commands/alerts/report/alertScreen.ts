@@ -1,8 +1,7 @@
 /** The layout that both reports of `alerts` share: headline, table, labelled lists of alerts, and footer. */
 
 import { type Footer, footerLines } from '../../../cli/footer.ts';
-import { fitBlocks, verdictLines } from '../../../cli/screen.ts';
-import type { Verdict } from '../../../domain/verdict/verdict.ts';
+import { fitBlocks, type Headline, noteLines } from '../../../cli/screen.ts';
 import { formatExactMs, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn } from '../../../util/text/wrap.ts';
@@ -30,9 +29,7 @@ export interface AlertList {
 }
 
 interface AlertScreen {
-  /** Null for a report without a verdict. */
-  readonly verdict: Verdict | null;
-  readonly headline: string;
+  readonly headline: Headline;
   readonly tableHead: readonly string[];
   /** The lines of each row, most important row first. */
   readonly rows: readonly (readonly string[])[];
@@ -89,12 +86,13 @@ function paragraph(lines: readonly string[]): readonly string[] {
 }
 
 export function alertScreenText(screen: AlertScreen, view: AlertView): string {
-  const { verdict, headline, tableHead, rows, rowNoun, legend, lists } = screen;
+  const { headline, tableHead, rows, rowNoun, legend, lists } = screen;
   const { ruleSet, setup, footer, isVerbose, maxLines, paint } = view;
   const intervals = `${intervalsText(setup)}${setup.path === null ? '' : ` (${setup.path})`}`;
-  const head = paragraph(verdictLines(verdict, headline, paint));
+  const head = paragraph(headline.lines);
   const tail = [
     ...paragraph([...lists, skippedRules(ruleSet)].flatMap((list) => listLines(list, isVerbose))),
+    ...noteLines(headline.rest),
     ...footerLines({
       ...footer,
       alsoAssumes: [...(footer.alsoAssumes ?? []), ...exporterItems(setup), intervals],

@@ -1,10 +1,10 @@
 /** Formats the `alerts` report for a deployment. Faults that raised no alert in some runs come first. */
 
-import { withKnownFailures } from '../../../cli/screen.ts';
+import { headlineOf } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
-import { formatDowntime, pluralize } from '../../../util/text/format.ts';
+import { formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
 import { displayNameOf } from '../faults.ts';
@@ -13,15 +13,25 @@ import { type AlertVerdicts, alertingVerdictOf, type FaultVerdict, isAlerted } f
 import type { AlertList } from './alertScreen.ts';
 import { type AlertView, alertScreenText } from './alertScreen.ts';
 
-function headline(undetectedCount: number, { faults }: AlertVerdicts, skippedCount: number): string {
-  if (faults.length === 0) return 'No fault was simulated, because --except lists all of them.';
+function summaryOf(undetected: readonly FaultVerdict[], { faults }: AlertVerdicts, skippedCount: number) {
+  if (faults.length === 0) return { result: 'No fault was simulated, because --except lists all of them.' };
   const total = pluralize(faults.length, 'fault');
-  if (undetectedCount > 0 && skippedCount > 0) {
-    return `${undetectedCount} of ${total} can occur without an evaluated alert firing (${pluralize(skippedCount, 'rule')} skipped).`;
+  if (undetected.length > 0) {
+    const firing =
+      skippedCount > 0
+        ? `an evaluated alert firing (${pluralize(skippedCount, 'rule')} skipped)`
+        : 'any alert firing';
+    const names = formatList(undetected.map(({ fault }) => displayNameOf(fault.name)));
+    return {
+      result: `${undetected.length} of ${total} can occur without ${firing}.`,
+      reason: `Undetected: ${names}.`,
+    };
   }
-  if (undetectedCount > 0) return `${undetectedCount} of ${total} can occur without any alert firing.`;
-  const slowestSec = Math.max(...faults.map(({ firstS }) => firstS![2]));
-  return `An alert fires for ${faults.length} of ${total}, within ${slowestSec} s.`;
+  const { fault, firstS } = faults.reduce((a, b) => (b.firstS![2] > a.firstS![2] ? b : a));
+  return {
+    result: `An alert fires for ${faults.length} of ${total}, within ${firstS![2]} s.`,
+    reason: `The slowest to be detected is ${displayNameOf(fault.name)} (${fault.text}).`,
+  };
 }
 
 function downtimeText({ waitMs, isOpen }: FaultVerdict): string {
@@ -124,13 +134,10 @@ export function faultAlertsText(
     ({ fault: { name, text, nodes }, simulatedRuns }) =>
       `${displayNameOf(name)}: ${text} (${nodes.join(', ')}), ${pluralize(simulatedRuns, 'run')}`,
   );
+  const summary = summaryOf(undetected, verdicts, view.ruleSet.unjudged.length);
   return alertScreenText(
     {
-      verdict,
-      headline: withKnownFailures(
-        headline(undetected.length, verdicts, view.ruleSet.unjudged.length),
-        verdict === 'WARN' ? knownFailures : [],
-      ),
+      headline: headlineOf({ verdict, ...summary, knownFailures }, view.paint),
       tableHead,
       rows: rows.map((lines, index) => (index < undetected.length ? lines.map(view.paint.red) : lines)),
       rowNoun: 'fault',

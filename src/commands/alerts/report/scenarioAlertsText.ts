@@ -1,5 +1,6 @@
 /** Formats the `alerts` report for a scenario: which alerts fire and when, and which stay silent. */
 
+import { headlineOf } from '../../../cli/screen.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
@@ -45,10 +46,10 @@ export function scenarioAlertsText(alerts: readonly AlertTimes[], runs: number, 
   const [tableHead = [], ...rows] = tableRows([HEADER, ...cells]);
   const names = alertNames(view.ruleSet);
   const fired = new Set(alerts.map(({ alert }) => alert));
+  const result = `${fired.size} of ${pluralize(names.length, 'alert')} fired in this scenario.`;
   return alertScreenText(
     {
-      verdict: null,
-      headline: `${fired.size} of ${pluralize(names.length, 'alert')} fired in this scenario.`,
+      headline: headlineOf({ verdict: null, result }, view.paint),
       tableHead,
       rows,
       rowNoun: 'row',

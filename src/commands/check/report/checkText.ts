@@ -4,7 +4,7 @@ import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
-import { SCREEN_LINES, verdictLines } from '../../../cli/screen.ts';
+import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
@@ -70,12 +70,13 @@ function headerLines(
   const [first] = unsupported;
   const others = unsupported.length > 1 ? ` (and ${unsupported.length - 1} more; see --verbose)` : '';
   const skipped = first === undefined ? '' : `Not checked: ${positionText(first.at)}: ${first.message}`;
-  return [
-    ...verdictLines(verdict, text, paint),
-    ...(choices.length > 0 || first !== undefined ? [''] : []),
-    ...choices.flatMap(({ at, message }) => wrap(`${at.file}: ${message}.`, PAGE_WIDTH)),
-    ...wrap(truncate(skipped, 2 * PAGE_WIDTH) + others, PAGE_WIDTH),
-  ];
+  const { lines, rest } = headlineOf({ verdict, result: text }, paint);
+  const notes = [
+    ...rest,
+    ...choices.map(({ at, message }) => `${at.file}: ${message}.`),
+    truncate(skipped, 2 * PAGE_WIDTH) + others,
+  ].flatMap((note) => wrap(note, PAGE_WIDTH));
+  return [...lines, ...(notes.length > 0 ? [''] : []), ...notes];
 }
 
 /** One `explore` command for each pair of outcomes that the findings trade against each other. */

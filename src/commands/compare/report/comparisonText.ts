@@ -1,7 +1,7 @@
 /** Formats the result of `compare` as text: the verdict, then the measures that differ. */
 
 import { footerLines } from '../../../cli/footer.ts';
-import { SCREEN_LINES, verdictLines } from '../../../cli/screen.ts';
+import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
@@ -75,7 +75,7 @@ function kindLines(measures: readonly ComparedMeasure[], withNames: boolean): st
   });
 }
 
-function caveatLines({ clients, redisEvents, finalViews }: RecordingCoverage, recordings: number): string[] {
+function caveatsOf({ clients, redisEvents, finalViews }: RecordingCoverage, recordings: number): string[] {
   const missing = [
     ...(clients ? [] : ['clients']),
     ...(redisEvents ? [] : ['Redis server logs']),
@@ -131,9 +131,12 @@ export function comparisonText(measures: readonly ComparedMeasure[], options: Co
   const isDetailed = detail !== 'default';
   const differing = mostSignificantFirst(measures.filter((each) => !agrees(each)));
   const agreeing = detail === 'all' ? measures.filter(agrees) : [];
+  const verdict = comparisonVerdictOf(measures, least);
+  const notes = caveatsOf(coverage, recordings);
+  const headline = headlineOf({ verdict, result: verdictText(measures, least), notes }, paint);
   const linesWith = (shown: number) =>
     [
-      verdictLines(comparisonVerdictOf(measures, least), verdictText(measures, least), paint),
+      headline.lines,
       [
         ...(isDetailed ? withLabelColumn('  Scenario', [escapeLine(options.scenario)], KIND_WIDTH) : []),
         ...kindLines(measures, detail === 'verbose'),
@@ -145,7 +148,7 @@ export function comparisonText(measures: readonly ComparedMeasure[], options: Co
             `${pluralize(agreeing.length, 'measure agrees', 'measures agree')}. ${TABLE_LEGEND}`,
             ...measureTable(agreeing, { withReasons: true, paint }),
           ],
-      caveatLines(coverage, recordings),
+      headline.rest,
       isDetailed ? wrap(METHOD_TEXT, PAGE_WIDTH) : [],
       footerOf(options),
     ]

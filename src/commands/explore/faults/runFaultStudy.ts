@@ -11,7 +11,7 @@ import { describeTrial } from './describeTrial.ts';
 import type { FaultAnswer, FaultVariant } from './faultAnswer.ts';
 import { type Configuration, type FaultStudy, prepareConfiguration, withValue } from './faultStudy.ts';
 import { gridOf, intervalsOf, limitsOf, nextProbe, type Probe } from './findLimits.ts';
-import { type Point, questionOf, rangeSentences, variantSentences } from './sentences.ts';
+import { fullNameOf, type Point, questionOf, rangeSentences, variantSentences } from './sentences.ts';
 import { hasTimeline, runTrial, type Trial, type TrialHost } from './trial.ts';
 import { type ValueRange, valueTextOf } from './valueRange.ts';
 
@@ -80,10 +80,11 @@ async function knownFailuresIn(accepted: readonly Judged[], stop: AbortSignal): 
   const found: (KnownFailure & { name: string })[] = [];
   for (const { trial, variant } of accepted)
     if (!stop.aborted)
-      found.push(...(await trial.knownFailures()).map((each) => ({ ...each, name: variant.name })));
+      found.push(...(await trial.knownFailures()).map((each) => ({ ...each, name: fullNameOf(variant) })));
   return [...groupBy(found, ({ code }) => code).values()].map((alike) => {
     const { name, ...failure } = alike[0]!;
-    return alike.length >= accepted.length ? failure : { ...failure, text: `With ${name}: ${failure.text}` };
+    const clause = failure.text.replace(/^(?!Redis|Sentinel)[A-Z][a-z]* /, (word) => word.toLowerCase());
+    return alike.length >= accepted.length ? failure : { ...failure, text: `With ${name}, ${clause}` };
   });
 }
 

@@ -1,5 +1,6 @@
 /** The question and the answer of a study with named faults or a range, in words. */
-import { formatList, pluralize } from '../../../util/text/format.ts';
+import { fittingWording } from '../../../cli/screen.ts';
+import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import type { FaultVariant } from './faultAnswer.ts';
 import type { FaultStudy } from './faultStudy.ts';
 import { intervalsOf, limitsOf, type Probed } from './findLimits.ts';
@@ -12,6 +13,16 @@ const quoted = (texts: readonly string[]): string => formatList(texts.map((text)
 function goalText({ require }: FaultStudy): string {
   if (require.length === 0) return 'the checks of test';
   return require.length <= 2 ? quoted(require) : `all ${require.length} thresholds`;
+}
+
+/** Stands for thresholds that are too long to quote in a verdict. */
+function briefGoalText(study: FaultStudy): string {
+  return ['the checks', 'the threshold', 'both thresholds'][study.require.length] ?? goalText(study);
+}
+
+/** In a range that is searched for several configurations, the value alone is ambiguous. */
+export function fullNameOf({ name, configuration, value }: FaultVariant): string {
+  return value === null || configuration === '' ? name : `${name} and ${configuration}`;
 }
 
 export function questionOf(study: FaultStudy): string {
@@ -27,14 +38,19 @@ function limitSentences(study: FaultStudy, { name }: ValueRange, points: readonl
   const intervals = intervalsOf(points);
   const [lowest, highest] = [points[0]!, points.at(-1)!];
   const { configuration } = lowest.variant;
-  const lead = configuration === '' ? '' : `With ${configuration}: `;
+  const lead = configuration === '' ? '' : `With ${configuration}, `;
   const spanText = (first: Point, last: Point) =>
     first === last ? first.variant.name : `from ${first.variant.name} to ${last.variant.name}`;
   const failures = (failed: readonly Point[]) =>
-    [...new Set(failed)].map(({ variant }) => `At ${variant.name}, ${variant.failure}.`);
+    [...new Set(failed)].map(({ variant }) => `At ${fullNameOf(variant)}, ${variant.failure}.`);
+  const goals = [goalText(study), briefGoalText(study)];
   if (intervals.length === 0)
     return [
-      `${lead}No ${name} ${spanText(lowest, highest)} was found to meet ${goalText(study)}.`,
+      fittingWording(
+        ...goals.map((goal) =>
+          capitalize(`${lead}no ${name} ${spanText(lowest, highest)} was found to meet ${goal}.`),
+        ),
+      ),
       ...failures([lowest, highest]),
     ];
   const outside = intervals.flatMap(({ below, above }) => [below ?? [], above ?? []].flat());
@@ -44,7 +60,8 @@ function limitSentences(study: FaultStudy, { name }: ValueRange, points: readonl
     outside.length === 0
       ? ': the whole range'
       : `; ${others} ${new Set(outside).size === 1 ? 'does' : 'do'} not`;
-  return [`${lead}${name} ${spans} meets ${goalText(study)}${rest}.`, ...failures(outside)];
+  const wordings = [goals[0] + rest, ...goals].map((goal) => `${lead}${name} ${spans} meets ${goal}.`);
+  return [fittingWording(...wordings), ...failures(outside)];
 }
 
 export function rangeSentences(
@@ -55,16 +72,20 @@ export function rangeSentences(
 ): string[] {
   const answers = searches
     .toSorted((a, b) => intervalsOf(b).length - intervalsOf(a).length)
-    .flatMap((points) => limitSentences(study, range, points));
+    .map((points) => limitSentences(study, range, points));
   const limits = searches.flatMap(intervalsOf).flatMap(limitsOf);
   const names = formatList([...new Set(limits.map(({ variant }) => variant.name))]);
   const confirmation = limits
     .slice(0, 1)
     .map(
       ({ variant }) =>
-        `Confirmed at ${names} with ${pluralize(variant.seeds, 'seed')}${isTest ? ' of test' : ''}. A rarer failure, such as a split vote, remains possible.`,
+        `Confirmed at ${names} with ${pluralize(variant.seeds, 'seed')}${isTest ? ' of test' : ''}. Rarer failures remain possible.`,
     );
-  return [...answers, ...confirmation];
+  return [
+    ...answers.map(([result]) => result!),
+    ...answers.flatMap((each) => each.slice(1)),
+    ...confirmation,
+  ];
 }
 
 const MAX_NAMED = 3;
@@ -77,8 +98,9 @@ export function variantSentences(study: FaultStudy, variants: readonly FaultVari
     count === 0 ? `None of ${all}` : count === variants.length ? `Each of ${all}` : `${count} of ${all}`;
   const isSome = count > 0 && count < variants.length;
   const names = isSome && count <= MAX_NAMED ? `: ${formatList(passing.map(nameOf))}` : '';
+  const goals = [goalText(study) + names, briefGoalText(study) + names, briefGoalText(study)];
   return [
-    `${subject} ${isSome && count > 1 ? 'meet' : 'meets'} ${goalText(study)}${names}.`,
+    fittingWording(...goals.map((goal) => `${subject} ${isSome && count > 1 ? 'meet' : 'meets'} ${goal}.`)),
     ...variants
       .flatMap((each) => (each.failure === null ? [] : `With ${nameOf(each)}, ${each.failure}.`))
       .slice(0, MAX_NAMED),

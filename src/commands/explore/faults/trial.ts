@@ -8,6 +8,7 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
+import { capitalize } from '../../../util/text/format.ts';
 import { type Configuration, type FaultStudy, prepareConfiguration } from './faultStudy.ts';
 
 export interface TrialHost {
@@ -115,7 +116,7 @@ export async function runTrial(
     const held = { ...summary, findings: summary.findings.filter(({ verdict }) => verdict !== 'falsified') };
     const others = (await qualifyResult(prepared, { plan, summary: held }, setupOf(study.seed)))
       .knownFailures;
-    const text = failed && `Beside the thresholds, ${failureText(failed, plan)}.`;
+    const text = failed && `${capitalize(failureText(failed, plan))}.`;
     return [...(failed ? [{ source: 'run', code: failed.check.name, text: text! } as const] : []), ...others];
   };
   const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);

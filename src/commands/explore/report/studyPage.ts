@@ -1,6 +1,6 @@
 /** Renders the result of a study as one HTML page. */
 
-import { withKnownFailures } from '../../../cli/screen.ts';
+import { knownFailureTexts } from '../../../cli/screen.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderReportPage } from '../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
@@ -61,7 +61,7 @@ export function studyPage(
     answer:
       knownFailures.length === 0
         ? sentences
-        : [`WARN: ${withKnownFailures('', knownFailures)}`, ...sentences],
+        : [`WARN: ${knownFailureTexts(knownFailures).join(' ')}`, ...sentences],
     condition: caveatMarkup(answer),
     sections: [
       singleFaultsSection(answer),

@@ -1,7 +1,7 @@
 /** Formats the result of a study for a terminal: the verdict, a table of the variants, and the footer. */
 
 import { footerLines } from '../../../cli/footer.ts';
-import { SCREEN_LINES, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
+import { type Headline, headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -34,22 +34,18 @@ interface StudyTextOptions {
 const paragraphs = (texts: readonly string[]) => texts.flatMap((text) => wrap(text, PAGE_WIDTH));
 const spaced = (lines: readonly string[]) => (lines.length === 0 ? [] : [...lines, '']);
 
-function headlineLines(answer: Answer, paint: Paint, isVerbose: boolean): string[] {
-  const { sentences, recommended } = answer;
+function studyHeadline(answer: Answer, paint: Paint, isVerbose: boolean): Headline {
+  const { sentences, recommended, knownFailures } = answer;
   // The last sentence repeats the row of the recommended variant.
   const isRepeated = !isVerbose && recommended !== null && sentences.length > 1;
-  const [first, ...others] = isRepeated ? sentences.slice(0, -1) : sentences;
-  if (!isVerbose && answer.decision !== 'trade-off') others.push(...turningRateText(answer));
+  const [result = '', ...notes] = isRepeated ? sentences.slice(0, -1) : sentences;
+  if (!isVerbose && answer.decision !== 'trade-off') notes.push(...turningRateText(answer));
   const verdict = studyVerdictOf(answer);
   // The sentence of an inconclusive study says so itself.
-  return [
-    ...verdictLines(
-      verdict === 'INCONCLUSIVE' ? null : verdict,
-      withKnownFailures(first!, answer.knownFailures ?? []),
-      paint,
-    ),
-    ...paragraphs(others),
-  ];
+  return headlineOf(
+    { verdict: verdict === 'INCONCLUSIVE' ? null : verdict, result, knownFailures, notes },
+    paint,
+  );
 }
 
 const MARK_MEANINGS = { met: 'met', missed: 'missed', open: 'undecided (too few runs)' } as const;
@@ -109,14 +105,15 @@ function reportLines(
     ...legendText(rows),
     ...(hidden > 0 ? [`--verbose shows ${pluralize(hidden, 'more variant')}`] : []),
   ];
+  const { lines, rest } = studyHeadline(answer, paint, isVerbose);
   return [
-    ...spaced(headlineLines(answer, paint, isVerbose)),
+    ...spaced(lines),
     ...spaced([
       ...studyTableLines(answer, rows, paint, isVerbose),
       ...paragraphs([...singleFaultLegend(answer), tableNotes.join(' · ')]).map((line) => paint.dim(line)),
     ]),
     ...spaced([
-      ...paragraphs([...worseVariantTexts(answer, rows), ...notes]),
+      ...paragraphs([...rest, ...worseVariantTexts(answer, rows), ...notes]),
       ...(goal === null ? [] : [`${GOAL_LEAD} ${goalOption(goal)}`]),
     ]),
     ...(isVerbose ? detailLines(answer, paint) : []),

@@ -5,7 +5,7 @@
 
 import { basename } from 'node:path';
 import { assumptionItems } from '../../../cli/footer.ts';
-import { withKnownFailures } from '../../../cli/screen.ts';
+import { knownFailureTexts } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
@@ -72,28 +72,28 @@ export function rehearsalVerdictOf(report: RehearsalReport): Verdict {
 export function headlineSentence(report: RehearsalReport): string {
   const steps = stepCountText(report);
   const statements = statementFailureTexts(report);
-  const sentence =
-    failedSteps(report).length === 0 && statements.length > 0
-      ? `${steps}, but ${formatList(statements)}.`
-      : `${formatList([steps, ...statements])}.`;
-  return withKnownFailures(sentence, rehearsalVerdictOf(report) === 'WARN' ? report.notChecked : []);
+  return failedSteps(report).length === 0 && statements.length > 0
+    ? `${steps}, but ${formatList(statements)}.`
+    : `${formatList([steps, ...statements])}.`;
 }
 
 /** The headline for Markdown and HTML. */
 export function headlineText(report: RehearsalReport): string {
-  return `${rehearsalVerdictOf(report)}: ${headlineSentence(report)}`;
+  const verdict = rehearsalVerdictOf(report);
+  const failures = knownFailureTexts(verdict === 'WARN' ? report.notChecked : []);
+  return [`${verdict}:`, headlineSentence(report), ...failures].join(' ');
 }
 
-/** Sentences that a reader needs to interpret the headline. */
+/** Sentences that a reader needs to interpret the headline, most important first. */
 export function headlineNotes(report: RehearsalReport): string[] {
   const { file, steps, lacksArguments, hasSentinels } = report;
   const isStatusSurprising = failedSteps(report).length === 0 && statementFailureTexts(report).length > 0;
   return [
-    ...(isStatusSurprising ? ['The exit status is 0, because only a failed step changes it.'] : []),
-    ...(isUnjudged(report) ? ['Nothing was judged, so the exit status is 2.'] : []),
     ...(steps.length === 0 ? ['The document contains no shell or redis-cli commands.'] : []),
     ...(lacksArguments ? [`${basename(file)} reads arguments, but got none. Pass them after "--".`] : []),
     ...(hasSentinels ? [] : ['The deployment has no Sentinel, so no automatic failover can happen.']),
+    ...(isStatusSurprising ? ['The exit status is 0, because only a failed step changes it.'] : []),
+    ...(isUnjudged(report) ? ['Nothing was judged, so the exit status is 2.'] : []),
   ];
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
-import { SCREEN_LINES, verdictLines } from '../../../cli/screen.ts';
+import { headlineOf, noteLines, SCREEN_LINES } from '../../../cli/screen.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn } from '../../../util/text/wrap.ts';
@@ -195,13 +195,14 @@ export function rehearsalText(
   report: RehearsalReport,
   { detail, nextCommand, paint }: RehearsalView,
 ): string {
-  const head = [
-    ...verdictLines(rehearsalVerdictOf(report), headlineSentence(report), paint, headlineNotes(report)),
-    '',
-  ];
+  const verdict = rehearsalVerdictOf(report);
+  const [result, notes] = [headlineSentence(report), headlineNotes(report)];
+  const { lines, rest } = headlineOf({ verdict, result, knownFailures: report.notChecked, notes }, paint);
+  const head = [...lines, ''];
+  const note = noteLines(rest);
   if (detail === 'quiet') {
     const failures = failedSteps(report).flatMap((step) => failedStepLines(report, step, COMPLETE, paint));
-    return [...head, ...failures].join('\n').trimEnd();
+    return [...head, ...failures, ...note].join('\n').trimEnd();
   }
   const { assumptions } = report;
   const next = detail === 'verbose' ? [nextCommand] : ['--verbose (every step)', nextCommand];
@@ -212,6 +213,6 @@ export function rehearsalText(
   const body =
     detail === 'verbose'
       ? verboseLines(report, paint)
-      : briefLines(report, SCREEN_LINES - head.length - footer.length, paint);
-  return [...head, ...body, ...footer].join('\n');
+      : briefLines(report, SCREEN_LINES - head.length - note.length - footer.length, paint);
+  return [...head, ...body, ...note, ...footer].join('\n');
 }

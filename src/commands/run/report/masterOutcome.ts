@@ -23,6 +23,8 @@ export function fixText({ at, fix }: PermanentProblem): string {
   return `Fix (${at.file}:${at.line}): ${fix}`;
 }
 
+export const isFixText = (text: string): boolean => /\bFix(:| \()/.test(text);
+
 export function testOutcomeOf(
   run: RunDocument,
   test: MasterVerdict,

@@ -214,17 +214,19 @@ function distributionsOf(runs: readonly RunSummary[]): Distribution[] {
 }
 
 function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] {
-  const head = ['min', 'median', 'p95', 'max'].map((word) => word.padStart(FIGURE_WIDTH)).join('');
-  const lines = distributionsOf(runs).map(({ name, known, worstSeed }) => {
+  const rows = distributionsOf(runs).map(({ name, known, worstSeed }) => {
     const { label, unit } = RUN_METRICS[name];
     const cells = [0, 50, 95, 100]
       .map((percent) => quantile(known, percent)!)
-      .map(({ value, isOpen }) =>
-        ` ${asLowerBound(FORMAT_BY_UNIT[unit](value), isOpen)}`.padStart(FIGURE_WIDTH),
-      );
-    return `${rowLabel(label).padEnd(LABEL_WIDTH)}${cells.join('')}${worstSeed === null ? '' : `   ${worstSeed}`}`;
+      .map(({ value, isOpen }) => asLowerBound(FORMAT_BY_UNIT[unit](value), isOpen));
+    return { label: rowLabel(label), cells, seed: worstSeed ?? '' };
   });
-  return lines.length === 0 ? [] : [paint.dim(`${' '.repeat(LABEL_WIDTH)}${head}   worst seed`), ...lines];
+  const width = Math.max(FIGURE_WIDTH, ...rows.flatMap(({ cells }) => cells.map(({ length }) => length + 1)));
+  const titles = { label: '', cells: ['min', 'median', 'p95', 'max'], seed: 'worst seed' };
+  const [head, ...lines] = [titles, ...rows].map(({ label, cells, seed }) =>
+    `${label.padEnd(LABEL_WIDTH)}${cells.map((cell) => cell.padStart(width)).join('')}   ${seed}`.trimEnd(),
+  );
+  return lines.length === 0 ? [] : [paint.dim(head!), ...lines];
 }
 
 /** Every seed that the summary mentions, with the reason it is mentioned. */

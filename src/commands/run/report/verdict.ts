@@ -21,10 +21,10 @@ import { asLowerBound, capitalize, formatDowntime, pluralize } from '../../../ut
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { podFailureText } from './cornerTexts.ts';
 import { costTexts } from './keyFigures.ts';
-import { fixText, hasFailed, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
+import { fixText, hasFailed, isFixText, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
-import { cautionsOf } from './warnings.ts';
+import { withCautions } from './warnings.ts';
 
 interface Headline {
   readonly verdict: Verdict | null;
@@ -44,13 +44,17 @@ export function verdictSection(
   const unstated = cautions
     .filter(({ text }) => text !== named[0]?.text)
     .map(({ text }) => `Caution: ${text}`);
-  const { lines, rest } = headlineOf(verdict, sentence, named, [...details, ...unstated], paint);
+  const notes = [...details, ...unstated];
+  const { lines, rest } = headlineOf({ verdict, result: sentence, knownFailures, notes }, paint);
+  const paragraphs = rest.filter(
+    (text) => !rest.some((other) => other.startsWith(`Caution: ${text.slice(0, -1)}`)),
+  );
   return {
     entries: [
       { lines, rank: RANK.always },
-      ...rest.map((text, index) => ({
+      ...paragraphs.map((text, index) => ({
         lines: [...(index === 0 ? [''] : []), ...hangingLines('  ', text)],
-        rank: [RANK.always, RANK.failure][index] ?? RANK.high,
+        rank: index === 0 ? RANK.always : index === 1 || isFixText(text) ? RANK.failure : RANK.high,
       })),
     ],
     moreLine: moreLineFor('detail'),
@@ -121,14 +125,16 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
           ...(podFailure === null ? [] : [capitalize(podFailure)]),
           outcome.text,
         ];
-  const details = [
+  const notes = [
     ...(context.exhaustedResources ?? []),
     ...scopeTexts(verdict, context),
     ...unexercisedTexts(checks),
     ...outcome.details,
     ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice(context),
-    ...cautionsOf(deployment, tests, verdict === 'WARN' ? context.knownFailures?.[0] : undefined),
+  ];
+  const details = [
+    ...withCautions(notes, deployment, tests, verdict === 'WARN' ? context.knownFailures?.[0] : undefined),
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   const cautions = [

@@ -10,6 +10,7 @@ import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
+import { isFixText } from './masterOutcome.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
 
@@ -34,15 +35,20 @@ function lintWarningsOf(deployment: Deployment | undefined): Diagnostic[] {
   return (deployment?.notes ?? []).filter((note) => !isLoadNote(note));
 }
 
-/** Names the nodes and links that never work, and says why the real deployment may not behave like the run. */
-export function cautionsOf(
+/** Adds the nodes and links that never work before any fix, and at the end why reality may differ from the run. */
+export function withCautions(
+  details: readonly string[],
   deployment: Deployment | undefined,
   tests: readonly MasterVerdict[],
   inHeadline?: KnownFailure,
 ): string[] {
-  return lintWarningsOf(deployment)
-    .filter((note) => isCaution(note, tests) && (note.at !== inHeadline?.at || note.rule !== inHeadline.code))
-    .map((note) => `Caution: ${sentenceOf(note)}`);
+  const cautions = (areCauses: boolean) =>
+    lintWarningsOf(deployment)
+      .filter((note) => isCaution(note, tests) && ROOT_CAUSE_RULES.includes(note.rule!) === areCauses)
+      .filter((note) => note.at !== inHeadline?.at || note.rule !== inHeadline.code)
+      .map((note) => `Caution: ${sentenceOf(note)}`);
+  const index = details.some(isFixText) ? details.findIndex(isFixText) : details.length;
+  return [...details.toSpliced(index, 0, ...cautions(true)), ...cautions(false)];
 }
 
 /** The lint warnings that the verdict does not already state. With `isVerbose`, all of them with their fixes. */

@@ -1,7 +1,7 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
 import { assumptionItems } from '../../../cli/footer.ts';
-import { withKnownFailures } from '../../../cli/screen.ts';
+import { knownFailureTexts } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderReportPage, renderSection } from '../../../util/html/reportPage.ts';
@@ -84,7 +84,7 @@ export function survivePage(
       ? nodeCountsText(first!)
       : survivals.map((each) => `${nameOf(each)}: ${nodeCountsText(each)}`).join(' · '),
     question: `Which failures does ${name} survive?`,
-    answer: [`${verdict}: ${withKnownFailures(sentence!, knownFailures)}`, ...others],
+    answer: [[`${verdict}:`, sentence, ...knownFailureTexts(knownFailures)].join(' '), ...others],
     condition: verdictNotes(survivals).join(' ') || null,
     sections: survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'Hosts' : nameOf(each))),
     foot: prose(

@@ -1,7 +1,7 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
-import { headlineOf, labelledText } from '../../../cli/screen.ts';
+import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -70,13 +70,18 @@ function rowsLines(
   });
 }
 
-/** The leading rows that fit, and at least the first. */
+/** The rows that fit, and at least one. Survived failures that spare the master give way to a fatal double failure. */
 function fitRows(rows: readonly TableRow[], survival: Survival, maxLines: number, paint: Paint): string[] {
   const widths = Number.isFinite(maxLines) ? WIDTHS.brief : WIDTHS.verbose;
+  const double = rows.find(({ isSingle, isSurvived }) => !isSingle && !isSurvived);
+  const isEssential = (row: TableRow) =>
+    row === double || (row.isSingle && (row.isMasterLost || !row.isSurvived));
+  const ranked = rows.toSorted((a, b) => Number(isEssential(b)) - Number(isEssential(a)));
   for (let count = Math.min(rows.length, Math.max(1, maxLines)); ; count--) {
     const more =
       count === rows.length ? [] : [`  and ${pluralize(rows.length - count, 'more row')} (--verbose)`];
-    const lines = [...rowsLines(rows.slice(0, count), survival, widths, paint), ...more];
+    const shown = rows.filter((row) => ranked.indexOf(row) < count);
+    const lines = [...rowsLines(shown, survival, widths, paint), ...more];
     if (lines.length <= maxLines || count <= 1) return lines;
   }
 }
@@ -109,15 +114,14 @@ export interface SurviveReportContext {
   readonly knownFailures?: readonly KnownFailure[];
 }
 
-export function surviveVerdictLines(
+export function surviveHeadline(
   scores: readonly Scores[],
   knownFailures: readonly KnownFailure[],
   paint: Paint,
   notes: readonly string[] = [],
-): string[] {
+): Headline {
   const verdict = survivalVerdictOf(scores, knownFailures);
-  const { lines, rest } = headlineOf(verdict, scoresText(totalScores(scores)), knownFailures, notes, paint);
-  return [...lines, ...(rest.length === 0 ? [] : ['', ...rest.flatMap((text) => wrap(text, PAGE_WIDTH))])];
+  return headlineOf({ verdict, result: scoresText(totalScores(scores)), knownFailures, notes }, paint);
 }
 
 /** With several masters or client libraries, the default report has the table of the worst one. */
@@ -126,12 +130,14 @@ export function surviveText(
   { next, maxLines, knownFailures = [] }: SurviveReportContext,
   paint: Paint,
 ): string {
-  const verdict = surviveVerdictLines(survivals, knownFailures, paint, verdictNotes(survivals));
+  const { lines: verdict, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
+  const isVerbose = maxLines === Number.POSITIVE_INFINITY;
+  const method = labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE);
   const tail = [
-    ...labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE),
+    ...noteLines(rest),
+    ...(isVerbose || rest.length === 0 ? method : []),
     ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
   ];
-  const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const shown = isVerbose ? survivals : survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
   const tables = shown.flatMap((survival) => {
     const scope = isVerbose ? '' : ` (the worst of ${survivals.length}; --verbose shows all)`;

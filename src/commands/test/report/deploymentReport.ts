@@ -10,7 +10,7 @@ import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
 import { worstCostsOf } from '../../../cli/adviceText.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
-import { headlineOf, labelledText, VERDICT_WIDTH } from '../../../cli/screen.ts';
+import { fittingWording, headlineOf, labelledText } from '../../../cli/screen.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
@@ -128,7 +128,7 @@ function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComp
       : `No check failed in ${pluralize(runs, 'run')}.`;
   if (costs.length === 0) return scope;
   const text = `${scope} Worst of ${pluralize(runs, 'run')}: ${costs.join(', ')}.`;
-  return text.length <= PAGE_WIDTH - VERDICT_WIDTH ? text : `${scope} Worst: ${costs.join(', ')}.`;
+  return fittingWording(text, `${scope} Worst: ${costs.join(', ')}.`);
 }
 
 /** Says that the measured figures cannot fail the test, and how to change that. */
@@ -203,29 +203,23 @@ export function deploymentReportText(
   const verdict = verdictOfSearch(search, knownFailures);
   const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search, plan, isComplete);
   const width = Math.max(MIN_FIGURE_WIDTH, ...rows.flatMap(figuresOf).map(({ length }) => length + 1));
-  const notes = verdictNotes(search, plan);
   const isWarnedOf = verdict === 'WARN' && knownFailures[0]!.code === 'split-vote';
+  const notes = [
+    ...(splitVote?.breaks.length && !isWarnedOf && verdict !== 'FAIL'
+      ? [brokenThresholdText(splitVote)]
+      : []),
+    ...downtimeReasonOf(search),
+    ...verdictNotes(search, plan),
+    ...(search.figures.isLossGrowing && verdict !== 'FAIL' ? [GROWING_LOSS] : []),
+    ...ownLibraries.flatMap(ownLibraryNotes),
+    ...thresholdNotes(search),
+  ];
   const subjects =
     plan.space.kind === 'clusters'
       ? []
       : subjectLines(search, plan.space.base.scenario.deployment, splitVote, paint);
   return assembleReport(search, saved, context, paint, {
-    headline: headlineOf(
-      verdict,
-      text,
-      knownFailures,
-      [
-        ...(splitVote?.breaks.length && !isWarnedOf && verdict !== 'FAIL'
-          ? [brokenThresholdText(splitVote)]
-          : []),
-        ...downtimeReasonOf(search),
-        ...notes,
-        ...(search.figures.isLossGrowing && verdict !== 'FAIL' ? [GROWING_LOSS] : []),
-        ...ownLibraries.flatMap(ownLibraryNotes),
-        ...thresholdNotes(search),
-      ],
-      paint,
-    ),
+    headline: headlineOf({ verdict, result: text, knownFailures, notes }, paint),
     placementFix: rows
       .filter(({ verdict, check }) => verdict === 'falsified' && check.name !== 'keeps-data')
       .flatMap(adviceOnFinding)[0],

@@ -8,7 +8,7 @@ import { isRequested } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { adviceLines } from '../../../cli/adviceText.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
-import { fitBlocks, type Headline, labelledText } from '../../../cli/screen.ts';
+import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
@@ -124,7 +124,7 @@ export function assembleReport(
   const tailWith = (notes: readonly string[]) => [
     '',
     ...adviceLines(advice, placementFix),
-    ...labelledText('Note', rest.join(' ')),
+    ...noteLines([rest.join(' ')]),
     ...withLabelColumn('Replay', isVerbose ? commands : commands.slice(0, 1), LABEL_WIDTH),
     ...notes,
     ...(isVerbose

@@ -109,7 +109,7 @@ export function searchReportText(
   const verdict = verdictOfSearch(search, knownFailures);
   const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search);
   return assembleReport(search, saved, context, paint, {
-    headline: headlineOf(verdict, text, knownFailures, [], paint),
+    headline: headlineOf({ verdict, result: text, knownFailures }, paint),
     tableHead: [paint.dim(`${title}${hasTimes ? 'Closest to its limit' : ''}`.trimEnd())],
     rows: sorted.map((finding) => findingLines(finding, plan.seed, paint)),
     method:

@@ -1,6 +1,6 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
-import { clampLines, verdictIndent, verdictLines, withKnownFailures } from '../../../../cli/screen.ts';
+import { briefLine, headlineOf, knownFailureTexts, noteLines } from '../../../../cli/screen.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
@@ -9,6 +9,7 @@ import type { FaultAnswer, FaultVariant } from '../faultAnswer.ts';
 import { bordersLimit, extentItems, figureColumnsOf, legendOf, MARKS, tableOf } from './columns.ts';
 
 const BAR_WIDTH = 20;
+const MIN_FAILURE_WIDTH = 32;
 const MIN_ROWS = 4;
 const COLOURS = { PASS: 'green', FAIL: 'red', INCONCLUSIVE: 'yellow' } as const;
 
@@ -30,7 +31,12 @@ function mainVariants({ variants }: FaultAnswer, count: number): FaultVariant[] 
 }
 
 /** In a range, the first figure is also drawn as a bar. */
-function chartLines(answer: FaultAnswer, variants: readonly FaultVariant[], paint: Paint): string[] {
+function chartLines(
+  answer: FaultAnswer,
+  variants: readonly FaultVariant[],
+  paint: Paint,
+  isVerbose: boolean,
+): string[] {
   const table = tableOf(answer, variants);
   const [column] = figureColumnsOf(answer);
   const values = variants.map((each) => column!.of(each).value ?? 0);
@@ -39,20 +45,31 @@ function chartLines(answer: FaultAnswer, variants: readonly FaultVariant[], pain
   for (const [index, row] of answer.searched === null ? [] : table.slice(1).entries())
     row[1] = `${row[1]!.padStart(width)} ${'█'.repeat(Math.ceil((room * values[index]!) / Math.max(1, ...values)))}`;
   const [head, ...rows] = alignColumns(table, 3);
-  return [
-    paint.dim(`  ${head}`),
-    ...variants.map(({ verdict }, index) => `${paint[COLOURS[verdict]](MARKS[verdict])} ${rows[index]}`),
-  ];
+  const nameWidth = Math.max(...table.map(([name]) => name!.length)) + 3;
+  const rowOf = ({ verdict, failure, requirements }: FaultVariant, row: string) => {
+    // Unless a threshold is missed, the figures of a failed variant can look harmless.
+    const showsFigures =
+      verdict !== 'FAIL' ||
+      isVerbose ||
+      requirements.some((each) => each.verdict === 'missed' && each.limit !== null);
+    const text = showsFigures
+      ? row
+      : row.slice(0, nameWidth) +
+        briefLine(failure!, Math.max(MIN_FAILURE_WIDTH, PAGE_WIDTH - 2 - nameWidth));
+    return `${paint[COLOURS[verdict]](MARKS[verdict])} ${text}`;
+  };
+  return [paint.dim(`  ${head}`), ...variants.map((each, index) => rowOf(each, rows[index]!))];
 }
 
 /** The answer, what qualifies it, then the details. */
 export function sentencesOf({ sentences: [first, ...others], knownFailures }: FaultAnswer): string[] {
-  return [first!, withKnownFailures('', knownFailures).trim(), ...others].filter((text) => text !== '');
+  return [first!, ...knownFailureTexts(knownFailures), ...others];
 }
 
 export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: number): string {
-  const { verdict, variants } = answer;
-  const [first, ...notes] = sentencesOf(answer);
+  const { verdict, variants, knownFailures } = answer;
+  const [result = '', reason, ...notes] = answer.sentences;
+  const { lines: head, rest } = headlineOf({ verdict, result, knownFailures, reason, notes }, paint);
   const failed = variants.filter(({ failure }) => failure !== null);
   const example = failed.find((each) => bordersLimit(each, variants)) ?? failed[0];
   const footer = footerLines({
@@ -61,20 +78,19 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
     next: [example?.command ?? '--html report.html'],
   });
   // Two blank lines, the heads, and a legend of up to two lines.
-  const freeLines = maxLines - footer.length - 5;
-  const head = clampLines(
-    verdictLines(verdict, first!, paint, notes),
-    freeLines - MIN_ROWS,
-    verdictIndent(verdict),
-  );
-  const shown = mainVariants(answer, freeLines - head.length);
+  const freeLines = maxLines - head.length - footer.length - 5;
+  const note = noteLines(rest, freeLines - MIN_ROWS);
+  const shown = mainVariants(answer, freeLines - note.length);
   const hidden =
     shown.length < variants.length ? ` --verbose shows ${variants.length - shown.length} more.` : '';
   const legend = wrap(legendOf(answer) + hidden, PAGE_WIDTH).map((line) => paint.dim(line));
   return [
     ...head,
     '',
-    ...(shown.length === 0 ? [] : [...chartLines(answer, shown, paint), ...legend, '']),
+    ...(shown.length === 0
+      ? []
+      : [...chartLines(answer, shown, paint, maxLines === Infinity), ...legend, '']),
+    ...note,
     ...footer,
   ].join('\n');
 }
