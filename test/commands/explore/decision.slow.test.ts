@@ -107,7 +107,8 @@ describe('with a requirement', () => {
   test('says if the selected variant is worse than the current configuration', async () => {
     const { recommended, sentences } = await answerFor(tradeOff, ['downtime within 1m a year']);
     expect(recommended).toBe('1 s');
-    expect(sentences[1]).toMatch(/worse than the current configuration.*200 more lost writes per year/);
+    expect(sentences[1]).toBe('The cost is more lost writes than today.');
+    expect(sentences[2]).toMatch(/the current configuration.*200 more lost writes per year/);
   });
 
   test('an undecided requirement is never reported as met by all', async () => {

@@ -159,7 +159,7 @@ test.each([unhealthy, () => manifest(inPod('nodeName: big'))])(
   },
 );
 
-test('run names a blocking NetworkPolicy right below its verdict', async () => {
+test('run names a blocking NetworkPolicy right below its verdict, and before the fix', async () => {
   const { out } = await runCli(['run', closedPort(), '--fault', 'crash @master']);
-  expect(out.split('\n\n')[1]).toContain('NetworkPolicy extra');
+  expect(out.split('\n\n')[1]).toMatch(/Caution: The NetworkPolicy extra.*Fix \(/s);
 });
