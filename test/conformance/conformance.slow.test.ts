@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { fisherExact } from '../../src/commands/compare/exactTests.ts';
 import { SCENARIOS } from './compareScenario.ts';
-import { LIBRARY_SCENARIOS } from './recordings.ts';
+import { LIBRARY_SCENARIOS, RECORDED_CLUSTERS } from './recordings.ts';
 import { comparisonOf, defineMeasureTests, defineOrderTests, defineOutageTests } from './scenarioTests.ts';
+import { UNCOVERED, type UncoveredKind } from './uncovered.ts';
 
 defineMeasureTests(SCENARIOS);
 
@@ -34,3 +35,13 @@ test.each([
 
 defineOrderTests(SCENARIOS);
 defineOutageTests(LIBRARY_SCENARIOS);
+
+test('every uncovered result in docs/contributing/conformance.md has a kind and scenario that some test checks', () => {
+  const checked: Readonly<Record<string, readonly string[]>> = {
+    'leader sequence': SCENARIOS,
+    'voter sequence': SCENARIOS,
+    outage: LIBRARY_SCENARIOS,
+    'study failover time': RECORDED_CLUSTERS,
+  } satisfies Record<UncoveredKind, readonly string[]>;
+  expect(UNCOVERED.filter(({ kind, scenario }) => !checked[kind]?.includes(scenario))).toEqual([]);
+});

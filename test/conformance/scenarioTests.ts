@@ -1,4 +1,4 @@
-/** The per-scenario conformance tests, shared by the quick sample and the slow full comparison. */
+/** The per-scenario conformance tests. */
 import { describe, expect, test } from 'vitest';
 import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
 import { compareOutages, mediansAgree } from './compareOutages.ts';
