@@ -1,9 +1,10 @@
-/** Runs every command of the built CLI in every output format, and collects all that it prints and writes. */
+/** Runs every command in every output format, and collects all that it prints and writes. */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
 import { DEFAULT_PRESET, PRESETS } from '../../src/experiment/faults/yearlyRates.ts';
+import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { hasProgram } from '../support/programs.ts';
 import { startNode, stopAllNodes } from '../support/realNodes.ts';
@@ -163,7 +164,14 @@ export function unpacked(page) {
   return [...decode(/id="lab">([^<]+)</g, gunzipSync), ...decode(/#run=([\w-]{40,})/g, inflateRawSync)];
 }
 
-function call(folder, args, input) {
+/** These use signals, sockets or standard input. */
+const NEEDS_PROCESS = ['serve', 'shell', 'snapshot', 'worker'];
+
+async function call(folder, args, input) {
+  if (!NEEDS_PROCESS.includes(args[0])) {
+    const { status, out, err } = await runCli(args, { cwd: folder });
+    return { status, stdout: out, stderr: err };
+  }
   const options = { cwd: folder, maxBuffer: 1 << 28, env: { NO_COLOR: '1' } };
   return new Promise((done) => {
     const child = execFile(process.execPath, [CLI, ...args], options, (error, stdout, stderr) =>
