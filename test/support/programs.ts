@@ -4,6 +4,8 @@ import { existsSync } from 'node:fs';
 
 const CHROMIUM_PATHS = [
   process.env.CHROMIUM ?? '',
+  // The full browser also renders its own window for each test.
+  '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
