@@ -41,7 +41,7 @@ test.each(['example:redis-ha', 'scenario.yaml'])(
     const read = () => readFileSync('examples/redis-ha/redis/redis-replica.conf', 'utf8');
     const before = read();
     const { status, text } = await run(
-      `check ${target} --fix --yes`,
+      `check ${target} --fix --errors-only --yes`,
       writeFiles({ 'scenario.yaml': 'deployment: example:redis-ha\n' }),
     );
     expect(text).toMatch(/cp -R .*examples\/redis-ha/);

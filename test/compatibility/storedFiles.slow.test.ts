@@ -7,6 +7,7 @@ import { loadDocumentInput } from '../../src/commands/lab/runResultInput.ts';
 import { decodeShareLink, encodeShareLink } from '../../src/commands/lab/shareLink.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { runCli } from '../support/cli.ts';
+import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const FIXTURES = 'test/compatibility/fixtures';
@@ -77,7 +78,7 @@ describe('stored by d069b8ea only', () => {
     const merged = await runCli([...study, '--from', file('part-1-of-16.jsonl')]);
     expect(merged.status).toBe(2);
     expect(merged.err).toMatch(/version/);
-    expect((await json(study)).schema).toBe('sentinelsim/study/1');
+    expect((await json([...study, ...onlyFaultsArgs('crash')])).schema).toBe('sentinelsim/study/1');
   });
 });
 

@@ -16,26 +16,33 @@ const SAMPLES = readdirSync('test/deployments').map((name) => {
   return join(folder, parse(readFileSync(join(folder, 'expected.yaml'), 'utf8')).folder ?? '');
 });
 
-/** What the advice on trade-offs depends on. Null if the deployment does not start, so that only `check` runs. */
-function settingsOf(path: string) {
+/** `settings` are what the advice on trade-offs depends on. Null if the deployment does not start, so that only `check` runs. */
+function sampleOf(path: string) {
   try {
-    const { redis, sentinels } = prepare(path).scenario.deployment;
+    const { redis, sentinels, containerSetup } = prepare(path).scenario.deployment;
     const masters = sentinels.flatMap(({ config }) => config.masters);
-    return JSON.stringify({
+    const settings = JSON.stringify({
       hasSeveralReplicas: redis.length > 2,
       hasMinReplicas: redis.some(({ config }) => config.minReplicasToWrite > 0),
       hasSpareSentinel: sentinels.length > 2,
       hasLongDownAfter: masters.some(({ downAfterMs }) => downAfterMs > 10_000),
     });
+    return { path, settings, hasScripts: containerSetup !== undefined };
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;
   }
 }
 
-// Most samples differ only in how they are written. A study takes seconds, so the first of each kind stands for the rest.
-const bySettings = new Map([...EXAMPLES, ...SAMPLES].reverse().map((path) => [settingsOf(path), path]));
-bySettings.delete(null);
+// Most samples differ only in how they are written. A study takes seconds, so one of each kind stands for the rest:
+// if possible one without start scripts, which make a run several times slower.
+const samples = [...EXAMPLES, ...SAMPLES].reverse().flatMap((path) => sampleOf(path) ?? []);
+const bySettings = new Map(
+  [...samples, ...samples.filter(({ hasScripts }) => !hasScripts)].map(({ settings, path }) => [
+    settings,
+    path,
+  ]),
+);
 const TARGETS = [...new Set([...EXAMPLES, ...bySettings.values()])].filter(
   (_, index) => process.env.ALL_ADVICE || index % 4 === 0,
 );

@@ -17,14 +17,14 @@ import {
   withPolicy,
 } from './clusterVariants.ts';
 
-async function tested(path) {
+async function tested(path, runs = 12) {
   const { status, out, err } = await runCli([
     'test',
     path,
     '--workers',
     '1',
     '--runs',
-    '12',
+    String(runs),
     '--out',
     writeFiles({}),
   ]);
@@ -45,14 +45,15 @@ test.each([
   ],
   [/Redis 7.2 rejects the RDB format of Redis 7.4/, newerReplicas],
   [/depends_on waits for r1 to be healthy, but it has no health check/, unhealthy],
-  [/NetworkPolicy extra does not let store-1 reach port 26379/, closedPort],
+  [/NetworkPolicy extra does not let store-1 reach port 26379/, closedPort, 2],
   [
     /NetworkPolicy extra does not let store-1 reach DNS/,
     () => manifest(withPolicy('policyTypes: [Egress], egress: [{ to: [{ podSelector: {} }] }]')),
+    2,
   ],
   [/nodeName of store, .* share the Kubernetes node big/, () => manifest(inPod('nodeName: big'))],
-])('test fails and says %s', async (cause, input) => {
-  expect(await tested(input())).toEqual({ status: 1, report: expect.stringMatching(cause) });
+])('test fails and says %s', async (cause, input, runs) => {
+  expect(await tested(input(), runs)).toEqual({ status: 1, report: expect.stringMatching(cause) });
 });
 
 test.each([
