@@ -90,7 +90,7 @@ describe('sentinelsim alerts', () => {
     const { status, out } = await alerts(['rules.yml', 'examples/redis-ha', '--runs', '1']);
     expect(status).toBe(1);
     expect(out).toMatch(
-      /^FAIL {2}4 of 11 faults can occur without an evaluated alert firing \(1 rule skipped\)\.\n\nFault .*\nsplit /,
+      /^FAIL {2}4 of 11 faults can occur without an evaluated alert firing \(1 rule skipped\)\.\n +Undetected: split, disk, memory and slow\.\n\nFault .*\nsplit /,
     );
     expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
     const others = ['split', 'disk', 'memory', 'slow'].flatMap((name) => ['--except', name]);

@@ -79,7 +79,7 @@ export function rangeSentences(
     .slice(0, 1)
     .map(
       ({ variant }) =>
-        `Confirmed at ${names} with ${pluralize(variant.seeds, 'seed')}${isTest ? ' of test' : ''}. Rarer failures remain possible.`,
+        `Confirmed at ${names} with ${pluralize(variant.seeds, 'seed')}${isTest ? ' of test' : ''}. A rare failure, like a split vote, can remain.`,
     );
   return [
     ...answers.map(([result]) => result!),
