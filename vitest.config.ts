@@ -9,7 +9,7 @@ const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
 
 const LONG_FILE =
-  /\/(advice|conformance|deployments|randomClusters|installed|savedOutputs|manual|page|pageLayout|listedFlags)\.slow\.test\.ts$/;
+  /\/(advice|conformance|deployments|randomClusters|installed|everyOutput|manual|page|pageLayout|exampleDeployment)\.slow\.test\.ts$/;
 
 /** Without cached durations vitest sorts by file size, and a long file that starts last leaves the other cores idle. */
 class LongFilesFirst extends BaseSequencer {
@@ -40,8 +40,13 @@ export default defineConfig({
     isolate: false,
     // Node loads the product itself: in vitest's module runner every use of an import calls a getter, which
     // makes simulations much slower.
-    // The path is absolute because threads inherit it, also in tests that change the working directory.
-    execArgv: ['--import', pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href],
+    execArgv: [
+      '--import',
+      // The path is absolute because threads inherit it, also in tests that change the working directory.
+      pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href,
+      // Fewer simulations are copied by a garbage collection before they end.
+      '--max-semi-space-size=64',
+    ],
     server: { deps: { external: [PRODUCT_FILE] } },
     // The default leaves one core idle.
     maxWorkers: '100%',

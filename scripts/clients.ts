@@ -3,6 +3,7 @@
  * the page is out of date.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
 import { CONFIGURATIONS, DEFAULT_CONFIGURATIONS } from './clients/configurations.ts';
 import { measureAll, measureClients } from './clients/measure.ts';
 import {
@@ -14,6 +15,7 @@ import {
 
 const PAGE = new URL('../docs/reference/clients.md', import.meta.url);
 
+tuneV8ForManyRuns();
 const minReplicasResults = Object.fromEntries(
   MIN_REPLICAS_FAULTS.map((fault) => [
     fault,

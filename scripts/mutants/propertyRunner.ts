@@ -7,6 +7,7 @@
 import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
 import type { ArbitraryRun } from '../../properties/index.ts';
+import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { THROWS } from './outcome.ts';
 import { defaultRuns, plannedRuns } from './plannedRuns.ts';
 
@@ -37,6 +38,7 @@ function violatedProperties(draw: () => ArbitraryRun): string[] {
   }
 }
 
+tuneV8ForManyRuns(true);
 const violated = new Set<string>();
 let runsLeft = Number.POSITIVE_INFINITY;
 const defaultRunCount = Number(process.argv[2]);
