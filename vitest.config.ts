@@ -8,13 +8,21 @@ const SLOW_TESTS = 'test/**/*.slow.test.ts';
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
 
-const LONG_FILE =
-  /\/(advice|conformance|deployments|randomClusters|installed|everyOutput|manual|page|pageLayout|exampleDeployment)\.slow\.test\.ts$/;
+/** In starting order. Those that only simulate come first: V8's code gets slower with each new kind of input. */
+const LONG_FILES = [
+  ...['conformance', 'advisedOptions', 'surprises', 'exampleDeployment', 'plannedRuns', 'randomClusters'],
+  ...['deployments', 'consistency/advice', 'brokenLinks', 'repair/commands', 'everyOutput', 'pageLayout'],
+  ...['manual', 'installed', 'page', 'pageSteps'],
+];
+
+function rank({ moduleId }: TestSpecification): number {
+  const index = LONG_FILES.findIndex((name) => moduleId.endsWith(`/${name}.slow.test.ts`));
+  return index < 0 ? LONG_FILES.length : index;
+}
 
 /** Without cached durations vitest sorts by file size, and a long file that starts last leaves the other cores idle. */
 class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => (LONG_FILE.test(moduleId) ? 0 : 1);
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }

@@ -1,5 +1,5 @@
 /** The per-scenario conformance tests. */
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
 import { compareOutages, mediansAgree } from './compareOutages.ts';
 import { compareScenario, recordedSequences, type ScenarioComparison } from './compareScenario.ts';
@@ -11,6 +11,8 @@ import { formatUncoveredRow, formatUncoveredTime, listedRows } from './uncovered
 const TIMEOUT_MS = 600_000;
 
 const cache = new Map<string, ScenarioComparison>();
+// This module stays loaded for the later test files.
+afterAll(() => cache.clear());
 
 /** Compares a scenario with its recordings once, and caches the result. */
 export function comparisonOf(name: string): ScenarioComparison {
