@@ -3,7 +3,7 @@
  * page.
  */
 
-import { LINT_RULES } from '../../src/analysis/check/allRules.ts';
+import { LINT_RULES } from '../../src/analysis/check/checkRules.ts';
 import { defaultFixOf, NOT_SIMULATED_REASONS } from '../../src/input/lint/rule.ts';
 
 const BEGIN = '<!-- rules -->';

@@ -5,6 +5,7 @@ import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
 import { briefTradeOff } from '../domain/deployment/tradeOffs.ts';
+import { repairSentence } from '../input/lint/repairs/repair.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { asLowerBound, formatList, pluralize } from '../util/text/format.ts';
 import { durationCell } from './measuredValues.ts';
@@ -30,7 +31,7 @@ export const failedTitlesOf = ({ findings }: SearchSummary): string[] =>
   findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? `"${titleOf(check)}"` : []));
 
 function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placementFix?: string): string {
-  const texts = [suspect?.fix.replace(/ If this Redis is a cache.*/, ''), placementFix];
+  const texts = [suspect?.fix, placementFix];
   // The advice on the placement covers servers and Sentinels, and so may repeat the fix of one finding.
   const fix = [...new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []))].join(' ') || undefined;
   const untried = fix === undefined ? '' : ` Not tried: ${fix}`;
@@ -38,11 +39,12 @@ function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placem
     return fix === undefined ? `None was found in ${pluralize(searchRuns, 'run')}.` : `${fix} (Not tried.)`;
   const remaining = failedTitlesOf(result.summary);
   const steps = repairs.flatMap((each) => each.steps ?? []);
+  const editOf = ({ text, steps = [], isByHand }: FailureAdvice['repairs'][number]) =>
+    repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
+  const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
   return [
-    ...repairs.map(
-      ({ text, steps, isByHand }) =>
-        `${text}${isByHand ? ', by hand' : ''}${steps?.includes('enable-aof') ? ' (on running ones, with CONFIG SET first)' : ''}.`,
-    ),
+    ...(general.size === 0 ? [] : [...general, 'One way:']),
+    ...repairs.map(editOf),
     ...new Set(repairs.flatMap(({ move }) => (move === undefined ? [] : briefTradeOff(move)))),
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
       ? ['Back up the data first.']

@@ -5,10 +5,10 @@ import { FORMS } from './forms.ts';
 import { soundLayout, targetsOf } from './layout.ts';
 import { DEFECTS, HARMLESS_CHANGES, type Mutation } from './mutations.ts';
 import {
+  adviceOf,
   errorOfProperties,
   errorsOfCheck,
   otherVerdictsOf,
-  placesOf,
   verdictAfterFix,
   verdictOfTest,
 } from './verdicts.ts';
@@ -50,15 +50,20 @@ test.for(matrixOf(DEFECTS, 22))('fatal: %s, as %s', async ([name, form, path]) =
 const isSimulated = ([name, form]) => DEFECTS[name].refusals?.[form] === undefined;
 
 test.for(matrixOf(DEFECTS, 41).filter(isSimulated))(
-  'test and check name the same line: %s, as %s',
+  'test, check, run and explain name the same line and fix: %s, as %s',
   async ([, , path], { skip }) => {
-    const { causes, errors, findings } = await placesOf(path);
-    skip(errors.length === 0, 'check has no rule for this defect');
-    expect(
-      causes.filter((place) => errors.includes(place)),
-      `${causes} / ${errors}`,
-    ).not.toEqual([]);
-    expect(findings).toEqual(expect.arrayContaining(causes));
+    const { findings, ...reports } = await adviceOf(path);
+    const fatal = findings.filter(({ isFatal }) => isFatal);
+    skip(fatal.length === 0, 'check has no rule for this defect');
+    for (const [command, { places, text }] of Object.entries(reports)) {
+      // These try one fault, which need not show the defect.
+      if (command !== 'test' && places.length === 0) continue;
+      const same = fatal.filter(
+        ({ place, alternatives }) => places.includes(place) && alternatives.some((fix) => text.includes(fix)),
+      );
+      expect(same, `${command}: ${text} / ${JSON.stringify(fatal)}`).not.toEqual([]);
+    }
+    expect(findings.map(({ place }) => place)).toEqual(expect.arrayContaining(reports.test.places));
   },
 );
 

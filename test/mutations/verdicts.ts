@@ -8,6 +8,7 @@ import { search, verdictOfSearch } from '../../src/analysis/search/search.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
+import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
@@ -54,17 +55,33 @@ export const errorsOfCheck = (path: string) =>
     .filter(isError)
     .map(({ rule }) => rule.id);
 
-/** The lines that `test` gives as the cause, and those of the errors and warnings of `check`. */
-export async function placesOf(path: string) {
-  const { out } = await runCli(['test', path, '--workers', '1', '--out', writeFiles({})]);
-  const cause = /^Cause .*?(?=^Fix )/ms.exec(out)?.[0].replace(/\n +/g, '') ?? '';
-  const placeOf = ({ at }) => `${at.file.split('/').slice(-2).join('/')}:${at.line}`;
-  const findings = findingsOf(path).filter(({ severity }) => severity !== 'note');
+/** Lines wrap anywhere in a long path, and the commands end their sentences differently. */
+const squeezed = (text: string) => text.replace(/[\s.]/g, '').toLowerCase();
+
+/** The lines and fixes that `test`, `run` and `explain` give for the cause, and the errors and warnings of `check`. */
+export async function adviceOf(path: string) {
+  const read = async (pattern: RegExp, ...args: string[]) => {
+    const text = pattern.exec((await runCli(args)).out)?.[0].replace(/\n */g, '') ?? '';
+    return {
+      places: [...text.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
+      text: squeezed(text),
+    };
+  };
   return {
-    causes: [...cause.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
-    // A broken link is only a warning if writes go on, but it fails the test.
-    errors: findings.filter((each) => isError(each) || each.consequence?.breaks).map(placeOf),
-    findings: findings.map(placeOf),
+    test: await read(/^Cause .*?^Fix .*?\n(?! )/ms, 'test', path, '--workers', '1', '--out', writeFiles({})),
+    run: await read(/\bFix\s+\(.*?\n(?=\n| +Caution)/s, 'run', path),
+    explain: await read(/(?:Cause:|^Likely cause).*?\n\n/ms, 'explain', path),
+    findings: findingsOf(path)
+      .filter(({ severity }) => severity !== 'note')
+      .map((each) => ({
+        place: `${each.at.file.split('/').slice(-2).join('/')}:${each.at.line}`,
+        // A broken link is only a warning if writes go on, but it fails the test.
+        isFatal: isError(each) || each.consequence?.breaks !== undefined,
+        alternatives: each.fix
+          .replace(/ If this Redis is a cache.*/, '')
+          .split(/ (?:Or|Better:) /)
+          .map((fix) => squeezed(maskPasswords(fix))),
+      })),
   };
 }
 

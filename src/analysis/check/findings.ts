@@ -11,7 +11,7 @@ import { addError, type Problems, throwIfErrors } from '../../util/parsing/probl
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
-import { LINT_RULES } from './allRules.ts';
+import { LINT_RULES } from './checkRules.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
 import { costRankOf, withSeverities } from './severity.ts';
 import { simulateCost } from './simulateCost.ts';

@@ -16,8 +16,8 @@ import { LINE_RULES, PARTLY_JUDGED, WHOLE_FILE_RULES } from '../../input/lint/si
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { capitalize } from '../../util/text/format.ts';
-import { LINT_RULES } from './allRules.ts';
 import { withChangesApplied } from './changedContext.ts';
+import { LINT_RULES } from './checkRules.ts';
 import { bySeverity } from './findings.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
 

@@ -11,7 +11,7 @@ import { capitalizeWord } from '../../util/text/format.ts';
 import { shortList } from '../incidents/diagnosis/notes.ts';
 import type { StateFinding } from '../incidents/liveState/stateFinding.ts';
 import { stateFindings } from '../incidents/liveState/stateFindings.ts';
-import { LINT_RULES } from './allRules.ts';
+import { LINT_RULES } from './checkRules.ts';
 
 const MAX_SHOWN = 4;
 

@@ -7,6 +7,7 @@ import { isNumeric } from '../../../models/network/address.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import {
   helloBlocked,
+  maxClients,
   nodeUnreachable,
   protectedMode,
   renamedCommand,
@@ -32,7 +33,7 @@ import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts'
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { BLOCKER_RULES, failoverObstaclesOf } from '../../input/lint/failoverBlockers.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
-import { createLintContext, nameOf, serversOf } from '../../input/lint/lintContext.ts';
+import { createLintContext, directivePosition, nameOf, serversOf } from '../../input/lint/lintContext.ts';
 import { commandRenamed } from '../../input/lint/rules/commandRenamed.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { defectOf, findAll } from '../../input/lint/runRules.ts';
@@ -126,6 +127,19 @@ function blockerOf(
   if (finding !== undefined)
     return { cause: finding.cause, problem: { why: defectOf(finding), at: finding.at, fix: finding.fix } };
   if (observed === undefined) return null;
+  // Each Sentinel has two connections to a server.
+  const needed = 2 * sentinels.length + group.servers.length - 1;
+  if (
+    own !== undefined &&
+    DISCOVERY_CAUSES.includes(observed.cause) &&
+    own.master.node.config.maxclients < needed
+  ) {
+    const why = `maxclients of ${group.master} is below the ${needed} connections of its Sentinels and replicas`;
+    return {
+      cause: maxClients,
+      problem: { why, at: directivePosition(own.master, 'maxclients'), fix: maxClients.prevention! },
+    };
+  }
   if (DISCOVERY_CAUSES.includes(observed.cause) && hasSentinelRestarted(evidence, group)) return null;
   const { cause, why = cause.title, fix = withNames(cause.fix, group) } = observed;
   return { cause, problem: { why, fix, at: sentinels[0]!.lines?.get(group.name) ?? sentinels[0]!.at } };
@@ -167,7 +181,7 @@ function quorumSymptom(subject: Subject, view: MasterView, { actions, from }: In
       cause: view.answersWithErrors ? sentinelPassword : nodeUnreachable,
       why: `the Sentinels get no valid reply from the master at ${record.host}:${record.port}`,
     };
-    return { ...TOO_FEW_VOTES, causes: [sentinelRights, renamedCommand], observed };
+    return { ...TOO_FEW_VOTES, causes: [sentinelRights, renamedCommand, wrongMasterAddress], observed };
   }
   if (view.peers.length + 1 >= view.quorum) return TOO_FEW_VOTES;
   return {

@@ -1,15 +1,14 @@
 /** The cause and the fix with which a failed `test` ends. */
 
-import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
-import { DATA_LOSS_RULE, NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { defectOf } from '../../input/lint/runRules.ts';
+import { defectOf, fixWithoutRemark } from '../../input/lint/runRules.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
-import { ROOT_CAUSE_RULES } from '../verdict/knownFailures.ts';
+import { findingBehindCheck, fixOutsideCheck } from '../verdict/likelyCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
 import type { Suspect } from './overload.ts';
 import { overloadOf } from './overload.ts';
@@ -21,6 +20,8 @@ import { failedChecksOf, Trials } from './trials.ts';
 interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps'> {
   /** What is wrong in the files as written. Null if only the other repairs make this one necessary. */
   readonly cause: string | null;
+  /** The fix that `check` gives for the cause, if that has other words than this edit. */
+  readonly generalFix?: string | undefined;
   /** Set if `--fix` writes the others, but cannot write this one. */
   readonly isByHand: boolean;
 }
@@ -69,21 +70,6 @@ function findingBehind(
     );
 }
 
-/** The error that can explain the failure of this check. */
-function errorBehind(check: string | undefined, errors: readonly LintFinding[]): LintFinding | undefined {
-  const fitting = errors.filter(
-    ({ rule, consequence }) =>
-      // The clients of a test always ask the Sentinels or the proxy.
-      rule.cause !== clientFixedAddress &&
-      (rule.id === DATA_LOSS_RULE || consequence === 'loses-data') === (check === 'keeps-data'),
-  );
-  return (
-    errors.find(({ rule }) => ROOT_CAUSE_RULES.includes(rule.id)) ??
-    fitting.find(({ cause }) => check === 'takes-over' && cause !== undefined) ??
-    fitting[0]
-  );
-}
-
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
 export async function adviseOnFailure(
   prepared: PreparedRun,
@@ -111,19 +97,33 @@ export async function adviseOnFailure(
   const repairs = setup.stop.aborted ? [] : revision.repairs;
   const result = repairs.length === 0 ? null : await trials.test(revision);
   const isWritable = isForFiles && result !== null && planned !== base && !isPackageFile(context.draft.file);
-  const errorsOf = (each: Revision) => each.findings().filter(({ severity }) => severity === 'error');
-  const errors = errorsOf(base).filter(({ rule }) => errorsOf(revision).some((each) => each.rule === rule));
+  const remaining = base
+    .findings()
+    .filter(({ rule, severity }) =>
+      revision.findings().some((each) => each.rule === rule && each.severity === severity),
+    );
   const failed = failedChecksOf(result ?? before);
-  const asWritten = repairs.map(({ candidate }) => {
-    const [plan, finding] = [candidate.plan(context), findingBehind(candidate, base, revision)];
-    return plan && finding ? { cause: defectOf(finding), at: finding.at } : plan;
-  });
-  const error = errorBehind(failed[0], errors);
+  const asWritten = repairs.map(
+    ({ candidate, text }): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null => {
+      const [plan, finding] = [candidate.plan(context), findingBehind(candidate, base, revision)];
+      if (plan === null || finding === undefined) return plan;
+      const isSameFix = [plan.text, text].some((each) =>
+        finding.fix.toLowerCase().includes(each.toLowerCase()),
+      );
+      return {
+        cause: defectOf(finding),
+        at: finding.at,
+        generalFix: isSameFix ? undefined : fixWithoutRemark(finding),
+      };
+    },
+  );
+  const error = findingBehindCheck(failed[0], remaining);
   return {
     repairs: repairs.map((repair, index) => ({
       ...repair,
       cause: asWritten[index]?.cause ?? null,
       at: (asWritten[index] ?? asWritten.find(Boolean) ?? repair).at,
+      generalFix: asWritten[index]?.generalFix,
       isByHand: isWritable && index >= planned.repairs.length,
     })),
     result,
@@ -133,6 +133,6 @@ export async function adviseOnFailure(
       : null,
     suspect:
       overloadOf(prepared.scenario, failed, error !== undefined) ??
-      (error === undefined ? null : { cause: defectOf(error), at: error.at, fix: error.fix }),
+      (error === undefined ? null : { cause: defectOf(error), at: error.at, fix: fixOutsideCheck(error) }),
   };
 }

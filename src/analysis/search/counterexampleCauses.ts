@@ -2,6 +2,7 @@
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
+import type { Evidence } from '../explain/evidence.ts';
 import { explainRun } from '../explain/explain.ts';
 import type { Finding as Cause } from '../explain/explanation.ts';
 import type { Check } from './searchPlan.ts';
@@ -36,8 +37,12 @@ function isRelevant({ requirement, name }: Check, { kind }: Cause): boolean {
  * The causes that are relevant to a check. Reasons for a missing failover are included only if no failover
  * happened.
  */
-export function findRelevantCauses(check: Check, { prepared, seed }: Counterexample): Cause[] {
-  const all = explainRun(prepared, seed).findings;
+export function findRelevantCauses(
+  check: Check,
+  { prepared, seed }: Counterexample,
+  loadFiles?: Evidence['loadFiles'],
+): Cause[] {
+  const all = explainRun(prepared, seed, loadFiles).findings;
   const isPromoted = all.some(({ kind }) => kind === 'failover');
   return all.filter((cause) => isRelevant(check, cause) && !(isPromoted && cause.kind === 'no-failover'));
 }
@@ -47,9 +52,13 @@ export interface ExplainedCounterexample {
   readonly causes: readonly Cause[];
 }
 
-export function explainCounterexample(check: Check, counterexample: Counterexample): ExplainedCounterexample {
+export function explainCounterexample(
+  check: Check,
+  counterexample: Counterexample,
+  loadFiles: Evidence['loadFiles'],
+): ExplainedCounterexample {
   return {
     document: simulate(counterexample.prepared, counterexample.seed).document,
-    causes: findRelevantCauses(check, counterexample),
+    causes: findRelevantCauses(check, counterexample, loadFiles),
   };
 }

@@ -1,10 +1,9 @@
 /** `sentinelsim explain`: explains logs, a run result, a scenario or a deployment, or looks up an event or a rule. */
 
 import { isatty } from 'node:tty';
-import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
-import { explainRun } from '../../analysis/explain/explain.ts';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
+import { explainRunOfFiles } from '../../analysis/verdict/likelyCause.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -75,7 +74,7 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
   announceLongWork(output, [prepared.scenario], 1);
   const targetArgs = [target, ...loadOptionsToArgs(request)];
   printExplanation(
-    explainRun(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED, lintContextOf),
+    explainRunOfFiles(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED),
     { prepared, targetArgs },
     request,
     output,

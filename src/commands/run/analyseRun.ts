@@ -8,6 +8,7 @@ import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
+import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import type { Footer } from '../../cli/footer.ts';
 import { unreadOptionItems } from '../../cli/footer.ts';
@@ -42,6 +43,7 @@ export function analyseRun(
 ): Omit<ReportContext, 'replay' | 'speed'> {
   const { deployment, clients } = prepared.scenario;
   const isReplaced = hasFailover(result);
+  const noFailover = isReplaced ? [] : noFailoverReasons(prepared, request.seed);
   const own = selectApplications(requested, deployment).filter(({ isOwn }) => isOwn);
   const shown = request.verbose ? [...own, ...otherLibraries(own, deployment)] : own;
   const canCompareLibraries = findWorkingFailover(result) !== undefined;
@@ -69,7 +71,10 @@ export function analyseRun(
       (text) => text !== knownFailures[0]?.text,
     ),
     datasetKeys: prepared.scenario.dataset.keys,
-    noFailover: isReplaced ? [] : noFailoverReasons(prepared, request.seed),
+    noFailover,
+    likelyCause: noFailover.some(({ lasting }) => lasting)
+      ? null
+      : likelyCauseOfRun(prepared, result, podRestarts),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),
     furtherWarnings: () =>

@@ -2,6 +2,7 @@
 
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
+import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
@@ -46,7 +47,7 @@ import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
 import { withNamedProperty } from './namedProperty.ts';
 import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts.ts';
-import { testOutcomeOf } from './report/masterOutcome.ts';
+import { likelyCauseTexts, testOutcomeOf } from './report/masterOutcome.ts';
 import { reportParagraphs } from './report/runReport.ts';
 import { runScreenText } from './report/runScreen.ts';
 import { notableSeeds, type RunSummary, runsSummaryText, summarizeRun } from './report/runsSummary.ts';
@@ -261,8 +262,9 @@ interface Batch extends Required<VerdictContext> {
 function seedIndependentTexts(
   { seed, verbose }: RunRequest,
   prepared: PreparedRun,
-  { first: { document, tests }, runs, podRestarts, verdict }: Batch,
+  { first, runs, podRestarts, verdict }: Batch,
 ) {
+  const { document, tests } = first;
   const { deployment } = prepared.scenario;
   const hasFailures = runs.some(({ unmet }) => unmet.length > 0);
   const needsReasons = hasFailures && tests.length > 0 && deployment.sentinels.length > 0;
@@ -273,15 +275,17 @@ function seedIndependentTexts(
     .filter(({ name, isWatched }) => !isWatched || reasons.some(({ master }) => master === name))
     .map((test) => testOutcomeOf(document, test, reasons))
     .flatMap(({ text, details }) => [text, ...details]);
+  const likelyCause = reasons.length > 0 ? null : likelyCauseOfRun(prepared, first, podRestarts);
   const details = [
     ...scopeTexts(verdict, { tests, podRestarts }),
     ...blockers,
+    ...likelyCauseTexts(likelyCause),
     ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice({ deployment, tests, podRestarts }),
   ];
   return {
     details: withCautions(details, deployment, tests),
-    warnings: configWarningsOf(deployment, tests, reasons, verbose === true),
+    warnings: configWarningsOf({ deployment, tests, noFailover: reasons, likelyCause }, verbose === true),
   };
 }
 

@@ -279,6 +279,7 @@ export const maxClients: Cause = {
   title: 'a node has reached its limit of connections',
   meaning: 'It refuses new connections, including those of replicas and Sentinels.',
   fix: 'Find the source of the connections with CLIENT LIST, or raise maxclients and the open-file limit.',
+  prevention: 'Remove maxclients, or raise it, on every server.',
   sideEffects: ['master-silent', 'replica-silent', 'peer-silent', 'no-link', 'master-down'],
   symptoms: ['client-disconnected'],
   confirmedBy: ['logged', 'too-many-clients'],

@@ -74,6 +74,7 @@ export const masterAddressPrivate: Cause = {
   title: 'Sentinel gives a client an address that the client cannot reach',
   meaning: 'It is a loopback address, or an address or name that exists only inside Docker or Kubernetes.',
   fix: 'Run the client in the network of the servers. Or use addresses that it reaches in sentinel monitor and replica-announce-ip.',
+  prevention: "Announce the host's address and published ports, or do not publish the Sentinel port.",
   symptoms: ['client-cannot-connect'],
   typicalFacts: ['is-named-master'],
   excludedBy: ['is-other-than-master', 'entry-gets-nothing'],

@@ -30,6 +30,7 @@ export const masterRestartedEmpty: Cause = {
   title: 'the master started again without data, and replicas copied that',
   meaning: 'It was back before a failover redirected them, so the full resync deleted their data too.',
   fix: 'Restore a backup. Set appendonly yes (with CONFIG SET first) on a persistent volume, or delay restarts until the failover is done.',
+  prevention: 'Set appendonly yes on every server (on a running one, with CONFIG SET first).',
   symptoms: ['master-restarted'],
   confirmedBy: ['logged'],
 };
@@ -100,6 +101,7 @@ export const requiredReplicaDown: Cause = {
   title: 'a replica that min-replicas-to-write needs is down',
   meaning: 'After a failover, the new master has one replica fewer until the old master is back.',
   fix: 'Bring it back. Keep min-replicas-to-write below the number of replicas, so that one may fail.',
+  prevention: 'Set min-replicas-to-write below the number of replicas, or add a replica.',
   symptoms: ['too-few-replicas'],
   likelyIf: [['replica-is-down']],
   excludedBy: ['replicas-up'],

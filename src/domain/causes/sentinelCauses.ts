@@ -26,7 +26,7 @@ export const majorityLost: Cause = {
   meaning:
     'A failover needs the quorum and the votes of a majority of all known Sentinels. A lower quorum does not replace the majority.',
   fix: 'Start the missing Sentinels, or open the network between them. Run three, on three hosts.',
-  prevention: 'Run three Sentinels with quorum 2.',
+  prevention: 'Run three Sentinels on three separate hosts, with quorum 2.',
   symptoms: ['no-agreement', 'too-few-votes'],
   typicalFacts: ['peers-silent', 'quorum-unreachable'],
   excludedBy: ['quorum-reachable', 'peers-up', 'too-few-known', 'peers-give-errors', 'peers-replaced'],
@@ -39,7 +39,7 @@ export const savedAddressesOutdated: Cause = {
   meaning:
     'Sentinel learns new addresses only through a server that it reaches, so it cannot recover when all have changed.',
   fix: 'Run SENTINEL REMOVE <name> and SENTINEL MONITOR with the current master on each Sentinel. Give the nodes stable addresses.',
-  prevention: 'Give each server and Sentinel a fixed IP (ipv4_address).',
+  prevention: 'Give each server and Sentinel a fixed IP (ipv4_address, or a Service for each pod).',
   symptoms: ['saved-nodes-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
   excludedBy: [
@@ -73,6 +73,8 @@ export const staleSentinels: Cause = {
   meaning:
     'Sentinel never forgets a peer. Each one that returns with a new ID and address raises the majority.',
   fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
+  prevention:
+    'Keep sentinel.conf in a volume. Mount a directory instead of the file, and create the file only if it is missing.',
   symptoms: ['peer-replaced', 'too-few-votes'],
   confirmedBy: ['peers-replaced'],
   typicalFacts: ['peers-silent'],
@@ -154,6 +156,7 @@ export const masterNamedDifferently: Cause = {
   title: 'a replica and Sentinel use different addresses for the master',
   meaning: 'Sentinel takes the replica for misconfigured and reconfigures it, which disconnects its clients.',
   fix: 'Use the same form of the master’s address in replicaof and in sentinel monitor.',
+  prevention: 'Use fixed IPs everywhere.',
   symptoms: ['reconfigured-repeatedly'],
 };
 

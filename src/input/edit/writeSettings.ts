@@ -8,8 +8,9 @@ import { chartValueFor } from '../helm/chartConfig.ts';
 import { configPathOf } from '../lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../lint/lintContext.ts';
 import { podOf } from '../lint/podDetails.ts';
+import { variableFor } from '../lint/repairs/instruction.ts';
 import type { NodeDraft } from '../lint/repairs/repair.ts';
-import { findNodeDraft, missingSettings, nodeDraftsOf, variableFor } from '../lint/repairs/repair.ts';
+import { findNodeDraft, missingSettings, nodeDraftsOf } from '../lint/repairs/repair.ts';
 import { PER_NODE_SETTING } from '../lint/repairs/reverts.ts';
 import {
   addDirective,

@@ -1,12 +1,19 @@
 /** Describes how a fix moves the settings that are trade-offs, and which values `explore` should compare. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
+import { masterNamesDiffer } from '../../domain/causes/sentinelCauses.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { MIN_SENTINELS, sentinelPlacementAdvice } from '../../domain/deployment/placementAdvice.ts';
 import type { Monitor } from './lintContext.ts';
-import { deploymentOf, type LintContext, nameOf, type ReplicationGroup } from './lintContext.ts';
+import {
+  deploymentOf,
+  groupOfMonitor,
+  type LintContext,
+  nameOf,
+  type ReplicationGroup,
+} from './lintContext.ts';
 import { MAX_LAG_SEC, tableRepairs } from './repairs/table.ts';
-import type { SettingAdvice } from './rule.ts';
+import type { Hit, SettingAdvice } from './rule.ts';
 import { findWriteObstacles } from './writeObstacles.ts';
 
 /** The advice to change a numeric setting. Empty if it already has that value. */
@@ -48,13 +55,21 @@ export function adviseEviction(policy: string): SettingAdvice {
 /** The fix for a wrong quorum or too few Sentinels: at least three Sentinels, with a majority as the quorum. */
 export function quorumFix(
   context: LintContext,
-  { master }: Monitor,
+  monitor: Monitor,
   peers: readonly Monitor[],
-): { readonly fix: string; readonly advice: readonly SettingAdvice[] } {
+): Pick<Hit, 'fix' | 'advice' | 'cause' | 'repairs' | 'remark'> {
+  const { master } = monitor;
+  const other = groupOfMonitor(context, monitor)?.monitors.find(
+    (each) => each.master.name !== master.name && peers.every(({ sentinel }) => sentinel !== each.sentinel),
+  );
+  if (other !== undefined && peers.length < MIN_SENTINELS) {
+    const remark = `${nameOf(other.sentinel)} calls the same master ${other.master.name}.`;
+    return { cause: masterNamesDiffer, repairs: [], remark };
+  }
   const sentinelCount = peers.length;
   const quorum = majority(Math.max(sentinelCount, MIN_SENTINELS));
   const advice = adviseValue('quorum', master.quorum, quorum);
-  if (sentinelCount >= MIN_SENTINELS) return { fix: `Set the quorum to ${quorum}.`, advice };
+  if (sentinelCount >= MIN_SENTINELS) return { advice };
   return {
     fix: sentinelPlacementAdvice(deploymentOf(context), {
       sentinels: peers.map(({ sentinel }) => nameOf(sentinel)),
@@ -67,8 +82,8 @@ export function quorumFix(
   };
 }
 
-/** Adds what must change with min-replicas-to-write, so that no single failure stops writes. */
-export function writeFenceFix(context: LintContext, group: ReplicationGroup, fix: string): string {
+/** What must change with min-replicas-to-write, so that no single failure stops writes. */
+export function writeFenceConditions(context: LintContext, group: ReplicationGroup): string | undefined {
   const lost = findWriteObstacles(context, group, { required: () => 1 }).find(
     ({ cause }) => cause === 'min-replicas',
   )?.lost;
@@ -80,5 +95,5 @@ export function writeFenceFix(context: LintContext, group: ReplicationGroup, fix
       ? []
       : [`Keep two servers outside the ${lost.kind} ${lost.name}`]),
   ];
-  return needs.length === 0 ? fix : `${fix} So that it does not block writes: ${needs.join('. ')}.`;
+  return needs.length === 0 ? undefined : `So that it does not block writes: ${needs.join('. ')}.`;
 }

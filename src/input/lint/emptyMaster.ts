@@ -1,7 +1,7 @@
 /** Finds the ways in which the master of a pod may come back without its data. A run must confirm each. */
 
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { capitalize, formatExactMs } from '../../util/text/format.ts';
+import { formatExactMs } from '../../util/text/format.ts';
 import { ENABLE_AOF } from './advice.ts';
 import { hasPersistence } from './dataFolders.ts';
 import type { OutageName } from './findingFault.ts';
@@ -20,14 +20,8 @@ function findUnsafeStorage(
   const name = nameOf(master);
   const { appendonly, save } = master.node.config;
   const needsClaim = folder.kind !== 'persistent';
-  const [aofStep, claimStep] =
-    context.draft.chart === undefined
-      ? ['set appendonly yes on every server', `mount a volume from volumeClaimTemplates at ${folder.path}`]
-      : ['add appendonly yes to commonConfiguration', 'set replica.persistence.enabled: true'];
-  const steps = [...(appendonly ? [] : [aofStep]), ...(needsClaim ? [claimStep] : [])];
-  if (steps.length === 0) return [];
+  if (appendonly && !needsClaim) return [];
   const shared = {
-    fix: `${capitalize(steps.join(', and '))}.`,
     advice: appendonly ? [] : [ENABLE_AOF],
     repairs: ['enable-aof', 'data-volumes'],
     needsProof: true,
@@ -68,8 +62,9 @@ export function findEmptyPodMaster(context: LintContext, group: ReplicationGroup
     .filter((hits) => hits.length > 0);
   const spotCheck = (outage: OutageName, event: string): SimulatedHit => ({
     at: container.at,
-    fix: 'Make the start script keep the data directory, and ask the Sentinels for the master, as in examples/kubernetes.',
-    ...suspected[0],
+    ...(suspected[0] ?? {
+      fix: 'Make the start script keep the data directory, and ask the Sentinels for the master, as in examples/kubernetes.',
+    }),
     message: `If ${event}, data from well before that can be lost.`,
     fault: { outage, group, isSpotCheck: true },
     needsProof: true,

@@ -37,7 +37,8 @@ import {
   type ReplicationGroup,
   serversOf,
 } from './lintContext.ts';
-import { instructionFor, settingOn } from './repairs/repair.ts';
+import { instructionFor } from './repairs/instruction.ts';
+import { settingOn } from './repairs/repair.ts';
 import type { SimulatedHit } from './rule.ts';
 import { type BrokenLinks, sentinelLinksTo } from './writeObstacles.ts';
 
@@ -168,7 +169,7 @@ export function findWrongAnnouncements(
         message: `As a replica, ${name} announces ${address}, where it is not reachable. Sentinel cannot promote it.`,
         cause: wrongAnnouncedAddress,
         fix: isOnlyPortWrong
-          ? instructionFor(context, settingOn([server], 'replica-announce-port', String(listenPort)), name)
+          ? `${instructionFor(context, settingOn([server], 'replica-announce-port', String(listenPort)))}.`
           : `Announce an address and port that reach ${name}.`,
         // The Sentinels keep the monitored address of the first master.
         ...(server !== group.master && { consequence: { breaks: sentinelLinksTo([server]) } }),

@@ -43,8 +43,10 @@ export interface Hit {
   readonly preventsSimulation?: boolean;
   /** Overrides the rule's cause. */
   readonly cause?: Cause;
-  /** An instruction with this deployment's names and values. Without it, the repair or the cause gives the fix. */
+  /** An instruction with this deployment's names and values, for an edit that no repair words. */
   readonly fix?: string | undefined;
+  /** Sentences that follow the fix: a condition, or another way out. */
+  readonly remark?: string | undefined;
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */
@@ -73,6 +75,15 @@ export const NOT_SIMULATED_REASONS = {
   'outside-of-redis': 'It occurs in Docker, a registry or an external network.',
 } as const;
 
+/** Where the general fix stands. A rule cannot reword that of a known cause. */
+type GeneralFix =
+  /** The known cause that a violation is or leads to. `explain` sets the rule's findings against its symptoms. */
+  | { readonly cause: Cause; readonly causes?: never; readonly fix?: never }
+  /** Each hit names one of these. */
+  | { readonly cause?: never; readonly causes: readonly Cause[]; readonly fix?: never }
+  /** A defect that shows in no log or reply has its rule as its only record. */
+  | { readonly cause?: never; readonly causes?: never; readonly fix: string };
+
 interface RuleMetadata {
   readonly id: string;
   readonly severity: Severity;
@@ -80,10 +91,6 @@ interface RuleMetadata {
   readonly when: string;
   /** What the problem costs in an outage. */
   readonly costs: string;
-  /** The known cause that a violation is or leads to. `explain` sets the rule's findings against its symptoms. */
-  readonly cause?: Cause;
-  /** The general fix of a defect that has no cause, or is only one of several ways to its cause. */
-  readonly fix?: string;
   /** The rows of the table of repairs that `--fix` applies. */
   readonly repairs?: readonly RepairId[];
   /** The evidence for the rule: Redis functions, documentation, or rule ids from docs/reference/protocol-rules.md. */
@@ -91,19 +98,21 @@ interface RuleMetadata {
 }
 
 /** A rule whose hits name an outage, which `check` simulates to measure the cost. */
-export interface SimulatedRule extends RuleMetadata {
-  readonly find: (context: LintContext) => readonly SimulatedHit[];
-}
+export type SimulatedRule = RuleMetadata &
+  GeneralFix & {
+    readonly find: (context: LintContext) => readonly SimulatedHit[];
+  };
 
-export interface StaticRule extends RuleMetadata {
-  readonly notSimulated: keyof typeof NOT_SIMULATED_REASONS;
-  readonly find: (context: LintContext) => readonly Hit[];
-}
+export type StaticRule = RuleMetadata &
+  GeneralFix & {
+    readonly notSimulated: keyof typeof NOT_SIMULATED_REASONS;
+    readonly find: (context: LintContext) => readonly Hit[];
+  };
 
 export type LintRule = SimulatedRule | StaticRule;
 
 /** The general fix of a rule, or of a hit that has its own cause. */
 export function defaultFixOf(rule: LintRule, cause = rule.cause, names?: CauseNames): string {
-  if (cause === rule.cause && rule.fix !== undefined) return rule.fix;
-  return withNames(cause!.prevention ?? cause!.fix, names);
+  const causes = cause === undefined ? rule.causes : [cause];
+  return causes?.map(({ prevention, fix }) => withNames(prevention ?? fix, names)).join(' ') ?? rule.fix!;
 }

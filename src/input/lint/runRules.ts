@@ -6,7 +6,7 @@ import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
 import { nameOf } from './lintContext.ts';
 import { isAllowedAt } from './readAllowed.ts';
-import type { RepairCandidate } from './repairs/repair.ts';
+import { type RepairCandidate, repairSentence } from './repairs/repair.ts';
 import { tableRepairs } from './repairs/table.ts';
 import {
   defaultFixOf,
@@ -23,11 +23,13 @@ interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix'> {
   readonly subjects: readonly string[];
 }
 
-export interface LintFinding extends Pick<Hit, 'cause' | 'consequence' | 'allowId' | 'preventsSimulation'> {
+export interface LintFinding
+  extends Pick<Hit, 'cause' | 'remark' | 'consequence' | 'allowId' | 'preventsSimulation'> {
   readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;
   readonly message: string;
+  /** Ends with the remark. */
   readonly fix: string;
   readonly repeats: readonly Repeat[];
   readonly repairs: readonly RepairCandidate[];
@@ -56,10 +58,20 @@ export function defectOf({ message }: Pick<LintFinding, 'message'>): string {
     );
 }
 
-/** The words of the repair, if it only changes settings. `test` and `--fix` print the same ones. */
-function editOf(context: LintContext, [repair, other]: readonly RepairCandidate[]): string | undefined {
-  const plan = other === undefined && repair?.needs.length === 0 ? repair.plan(context) : null;
-  return plan?.operations.every((each) => each.do === 'set') ? `${plan.text}.` : undefined;
+export const fixWithoutRemark = ({ fix, remark }: LintFinding): string =>
+  remark === undefined ? fix : fix.replace(` ${remark}`, '');
+
+/** These take several steps by hand, which the general fix explains. */
+const MULTI_STEP_EDITS: readonly string[] = ['keep-config', 'fix-addresses'];
+
+/** The words of the repairs. `test` and `--fix` print the same ones. */
+function editOf(context: LintContext, repairs: readonly RepairCandidate[]): string | undefined {
+  const plans = repairs.flatMap(({ plan }) => plan(context) ?? []);
+  if (plans.some(({ operations }) => operations.some((each) => MULTI_STEP_EDITS.includes(each.do))))
+    return undefined;
+  // Beside another repair, more nodes are an alternative, which the remark names.
+  const edits = plans.length > 1 ? plans.filter(({ steps }) => !steps?.includes('new-nodes')) : plans;
+  return edits.map(repairSentence).join(' ') || undefined;
 }
 
 /** Returns the findings in the order of `rules`, the suppressed ones too. A hit that needs proof counts only if `isProven` says so. */
@@ -85,7 +97,10 @@ export function findAll(
     const group = fault?.group;
     const repairs = tableRepairs(context, hit.repairs ?? rule.repairs ?? [], group);
     const names = group && { name: group.monitors[0]?.master.name, master: nameOf(group.master) };
-    const fix = hit.fix ?? (cause && editOf(context, repairs)) ?? defaultFixOf(rule, cause, names);
+    // Without a group, the repairs are those of all masters.
+    const isAmbiguous = group === undefined && context.monitorSets.length > 1;
+    const fix =
+      hit.fix ?? (isAmbiguous ? undefined : editOf(context, repairs)) ?? defaultFixOf(rule, cause, names);
     return {
       ...hit,
       ...(cause && { cause }),
@@ -95,7 +110,7 @@ export function findAll(
       repairs,
       repeats: [],
       advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
-      fix: withCompatibleDirectiveNames(servers, fix),
+      fix: withCompatibleDirectiveNames(servers, hit.remark ? `${fix} ${hit.remark}` : fix),
     };
   };
   return rules.flatMap((rule) =>

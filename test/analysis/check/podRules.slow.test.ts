@@ -1,6 +1,6 @@
 /** Tests the rules of `check` on Kubernetes manifests. */
 import { expect, test } from 'vitest';
-import { LINT_RULES } from '../../../src/analysis/check/allRules.ts';
+import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { simulateCost } from '../../../src/analysis/check/simulateCost.ts';

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { withLintRulesTable } from '../../../scripts/check/lintRulesTable.ts';
-import { LINT_RULES } from '../../../src/analysis/check/allRules.ts';
+import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { runRules } from '../../../src/input/lint/runRules.ts';

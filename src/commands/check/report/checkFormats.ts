@@ -1,7 +1,7 @@
 /** Machine-readable output formats of `sentinelsim check`: JSON, SARIF, GitHub annotations and JUnit. */
 
 import { relative, sep } from 'node:path';
-import { LINT_RULES } from '../../../analysis/check/allRules.ts';
+import { LINT_RULES } from '../../../analysis/check/checkRules.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';

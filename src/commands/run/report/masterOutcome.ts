@@ -23,6 +23,9 @@ export function fixText({ at, fix }: PermanentProblem): string {
   return `Fix (${at.file}:${at.line}): ${fix}`;
 }
 
+export const likelyCauseTexts = (cause: PermanentProblem | null = null): string[] =>
+  cause === null ? [] : [`Likely cause: ${cause.why}. ${fixText(cause)}`];
+
 export const isFixText = (text: string): boolean => /\bFix(:| \()/.test(text);
 
 export function testOutcomeOf(

@@ -149,7 +149,7 @@ function notesSections(story: EventContext, context: ReportContext, paint: Paint
     rules.length === 0 ? text : `${text} (${rules.join(', ')})`;
   const warnings = [
     ...notes.filter(({ isRoutine }) => !isRoutine).map(withRules),
-    ...configWarningsOf(context.deployment, context.tests, context.noFailover, true),
+    ...configWarningsOf(context, true),
     ...(context.furtherWarnings?.() ?? []),
   ];
   const routine = notes.filter(({ isRoutine }) => isRoutine).map(withRules);

@@ -22,13 +22,16 @@ export function runScreenText(
   { colour }: ReportOptions,
   maxLines: number,
 ): string {
-  const { deployment, tests, noFailover, footer } = context;
+  const { deployment, likelyCause, footer } = context;
   const paint = createPaint(colour);
   const events = createEventContext(document, deployment);
   const forecasts = context.applications?.() ?? null;
   const warnings = [
-    ...runNotesOf(events).flatMap(({ text, isRoutine }) => (isRoutine ? [] : [text])),
-    ...configWarningsOf(deployment, tests, noFailover, false),
+    // Advice from the events alone would compete with the fix of the cause.
+    ...runNotesOf(events).flatMap(({ text, isRoutine }) =>
+      isRoutine ? [] : likelyCause ? text.replace(/ Fix: .*/, '') : text,
+    ),
+    ...configWarningsOf(context, false),
     ...(context.furtherWarnings?.() ?? []),
   ];
   const sections = [

@@ -21,7 +21,14 @@ import { asLowerBound, capitalize, formatDowntime, pluralize } from '../../../ut
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { podFailureText } from './cornerTexts.ts';
 import { costTexts } from './keyFigures.ts';
-import { fixText, hasFailed, isFixText, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
+import {
+  fixText,
+  hasFailed,
+  isFixText,
+  likelyCauseTexts,
+  type MasterOutcome,
+  testOutcomeOf,
+} from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { withCautions } from './warnings.ts';
@@ -130,6 +137,7 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
     ...scopeTexts(verdict, context),
     ...unexercisedTexts(checks),
     ...outcome.details,
+    ...likelyCauseTexts(context.likelyCause),
     ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice(context),
   ];

@@ -1,6 +1,5 @@
 /** The warnings of a run report, and which of the deployment's diagnostics go where. */
 
-import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { ROOT_CAUSE_RULES } from '../../../analysis/verdict/knownFailures.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { ASSUMED_AWAY_RULES } from '../../../domain/verdict/notChecked.ts';
@@ -11,6 +10,7 @@ import { isAboutReading } from '../../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { isFixText } from './masterOutcome.ts';
+import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
 
@@ -53,19 +53,22 @@ export function withCautions(
 
 /** The lint warnings that the verdict does not already state. With `isVerbose`, all of them with their fixes. */
 export function configWarningsOf(
-  deployment: Deployment | undefined,
-  tests: readonly MasterVerdict[],
-  noFailover: readonly NoFailover[],
+  {
+    deployment,
+    tests,
+    noFailover,
+    likelyCause,
+  }: Pick<ReportContext, 'deployment' | 'tests' | 'noFailover' | 'likelyCause'>,
   isVerbose: boolean,
 ): string[] {
   const isInVerdict = (note: Diagnostic) =>
     isCaution(note, tests) ||
     (note.rule === 'no-sentinel' && tests.length > 0) ||
-    noFailover.some(
-      ({ lasting }) =>
-        lasting?.at.file === note.at.file &&
-        lasting.at.line === note.at.line &&
-        note.message.includes(lasting.why.slice(1)),
+    [likelyCause, ...noFailover.map(({ lasting }) => lasting)].some(
+      (cause) =>
+        cause?.at.file === note.at.file &&
+        cause.at.line === note.at.line &&
+        note.message.includes(cause.why.slice(1)),
     );
   return lintWarningsOf(deployment)
     .filter((note) => isVerbose || !isInVerdict(note))

@@ -1,5 +1,6 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
+import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
 import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
@@ -20,6 +21,7 @@ import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { LintContext } from '../../../input/lint/lintContext.ts';
 import { capitalizeWord, formatNumber, formatTime, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -164,6 +166,9 @@ function fixesOf(
   return advice.length > 0 && check.name !== 'keeps-data' ? advice : [...fixes, ...advice];
 }
 
+const filesOf = ({ space }: SearchPlan): LintContext | null =>
+  space.kind === 'clusters' ? null : lintContextOf(space.base);
+
 /** The whole block. */
 export function counterexampleLines(
   saved: SavedCounterexample,
@@ -172,7 +177,7 @@ export function counterexampleLines(
   tried?: FailureAdvice,
 ): string[] {
   const { finding, counterexample, replayArgs, explainArgs } = saved;
-  const { document, causes } = explainCounterexample(finding.check, counterexample);
+  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOf(plan));
   const command = (label: string, args: readonly string[]) =>
     `  ${label.padEnd(LABEL_WIDTH)}${shellCommand(args)}`;
   const fixes = fixesOf(saved, causes, tried);
@@ -202,7 +207,7 @@ export function briefCounterexampleLines(
   tried?: FailureAdvice,
 ): string[] {
   const { finding, counterexample } = saved;
-  const { document, causes } = explainCounterexample(finding.check, counterexample);
+  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOf(plan));
   const title = titleLines(saved, plan, paint);
   let freeLines = maxLines - title.length;
   if (freeLines < 0) return [];

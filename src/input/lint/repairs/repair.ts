@@ -1,16 +1,14 @@
 /** What a repair is, and what it does to a deployment in memory. `src/input/edit` writes it to files. */
 
-import { bitnamiVariableFor } from '../../../containers/bitnami/directiveVariables.ts';
 import { applyChange } from '../../../domain/deployment/changes.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
 import { hasNodeSetting, placeKeyOf, withNodeSettings } from '../../../domain/deployment/nodeSettings.ts';
 import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
+import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
-import type { NodeOrigin } from '../../compose/containerNodes.ts';
-import { chartValueFor } from '../../helm/chartConfig.ts';
 import type { ReplicationGroup } from '../lintContext.ts';
 import {
   createLintContext,
@@ -21,6 +19,7 @@ import {
   nameOf,
   serversOf,
 } from '../lintContext.ts';
+import { instructionFor, nodesText } from './instruction.ts';
 import type { RepairStep } from './steps.ts';
 
 export type NodeDraft = RedisDraft | SentinelDraft;
@@ -134,6 +133,10 @@ export function repairScopesOf(context: LintContext): RepairScope[] {
 
 export const isUnsafeRepair = ({ steps = [] }: Repair): boolean => steps.length > 0;
 
+/** The repair as a sentence. A server that restarts with the AOF newly on starts empty, so that step cannot wait for `--fix`. */
+export const repairSentence = ({ text, steps }: Pick<Repair, 'text' | 'steps'>): string =>
+  `${text}${steps?.includes('enable-aof') ? ' (on a running one, with CONFIG SET first)' : ''}.`;
+
 export const nodeDraftsOf = ({ draft }: LintContext): NodeDraft[] => [...draft.redis, ...draft.sentinels];
 
 export const findNodeDraft = (context: LintContext, name: string): NodeDraft | undefined =>
@@ -149,25 +152,23 @@ export function missingSettings(context: LintContext, settings: readonly NodeSet
 export const settingOn = (nodes: readonly NodeDraft[], name: string, value: string | null): NodeSetting[] =>
   nodes.map((each) => ({ node: nameOf(each), name, value }));
 
-/** Null if the nodes have these settings. `{nodes}` in the texts stands for those that do not, and so does `{servers}`, unless that is all. */
+/** Null if the nodes have these settings. `{nodes}` in the texts stands for those that do not. `text` defaults to the lines to write. */
 export function settingsRepair(
   context: LintContext,
   wanted: readonly NodeSetting[],
-  details: Omit<Repair, 'at' | 'operations'>,
+  details: Omit<Repair, 'at' | 'operations' | 'text'> & { readonly text?: string },
 ): Repair | null {
   const settings = missingSettings(context, wanted);
   const draft = settings[0] && findNodeDraft(context, settings[0].node);
   if (draft === undefined) return null;
-  const names = [...new Set(settings.map(({ node }) => node))];
-  const named = (text: string) =>
-    text.replace(/\{(nodes|servers)\}/, (_, kind) =>
-      kind === 'servers' && names.length === context.draft.redis.length ? 'all servers' : formatList(names),
-    );
+  const names = formatList([...new Set(settings.map(({ node }) => node))]);
+  const text =
+    details.text?.replace('{nodes}', () => nodesText(context, settings)) ?? instructionFor(context, settings);
   const masters = draft.node.kind === 'sentinel' ? draft.node.config.masters.map(({ name }) => name) : [];
   return {
     ...details,
-    text: named(details.text),
-    cause: named(details.cause),
+    text: withCompatibleDirectiveNames([draft.node.server], text),
+    cause: details.cause.replace('{nodes}', () => names),
     at: directivePosition(draft, placeKeyOf(settings[0]!.name), ...masters),
     operations: [{ do: 'set', settings }],
   };
@@ -216,32 +217,4 @@ export function contextOfDeployment(deployment: Deployment, origin?: LintContext
     ...(conditions && { conditions: { ...origin?.draft.conditions, ...conditions } }),
   };
   return createLintContext(draft, boxes, origin?.compose ?? null);
-}
-
-/** The variable from which Bitnami's image takes a setting. */
-export const variableFor = ({ image }: NodeOrigin, name: string): string | null =>
-  image.vendor === 'bitnami' && image.server !== null
-    ? bitnamiVariableFor(`${name} `, image.server.product)
-    : null;
-
-/** Says where settings are written: in a Helm value, a variable of Bitnami's image, or the config. */
-export function instructionFor(
-  context: LintContext,
-  settings: readonly NodeSetting[],
-  place: string,
-): string {
-  const own = settings.filter(({ node }) => node === settings[0]!.node);
-  const { node, name, value } = own[0]!;
-  const lines = own.map((each) => `${each.name} ${each.value}`);
-  const key = chartValueFor(name);
-  if (context.draft.chart !== undefined)
-    return key ? `Set ${key}: ${value}.` : `Add ${formatList(lines)} under replica.configuration.`;
-  const origin = context.compose?.origins.get(node);
-  const [variable, flags] = [name, '--'].map((each) => origin && variableFor(origin, each));
-  const text = variable
-    ? `${variable}=${value}`
-    : flags
-      ? `${flags}="--${lines.join(' --')}"`
-      : formatList(lines);
-  return `Set ${text} on ${place}.`;
 }

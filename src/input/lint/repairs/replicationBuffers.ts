@@ -31,7 +31,6 @@ export function raiseOutputLimit(scope: RepairScope): Repair | null {
   );
   const value = `${hardMegabytes}mb ${megabytes}mb 60`;
   return settingsRepair(context, settingOn(nodes, 'client-output-buffer-limit replica', value), {
-    text: `Set client-output-buffer-limit replica ${value} on {servers}`,
     cause: `client-output-buffer-limit is too low for the ${formatBytes(bytes)} that are written during a full resync`,
     move: { setting: 'client-output-buffer-limit', direction: 'raise' },
   });
@@ -41,7 +40,6 @@ export function raiseBacklog(scope: RepairScope): Repair | null {
   const megabytes = roundedMegabytes(loadOf(scope) * BACKLOG_SEC);
   const nodes = scope.servers.filter(({ node }) => node.config.replBacklogSizeBytes < megabytes * MEGABYTE);
   return settingsRepair(scope.context, settingOn(nodes, 'repl-backlog-size', `${megabytes}mb`), {
-    text: `Set repl-backlog-size ${megabytes}mb on {servers}`,
     cause: `the backlog holds less than ${BACKLOG_SEC} s of the load`,
     move: { setting: 'repl-backlog-size', direction: 'raise' },
   });

@@ -18,17 +18,19 @@ const NEVER_REMOVED =
 export const PER_NODE_SETTING =
   /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;
 const MASTER_SETTING = /^(?:replicaof|sentinel monitor)/;
+/** Without these, a node logs in as the default user, which usually has every permission. */
+const LOGIN_USER = /^(?:masteruser|sentinel (?:auth|sentinel)-user)/;
 const SECRET = /pass|masterauth|^user |rename-command|loadmodule/;
 /** Timing, buffers and the nodes' own logins. Any other setting may concern data or access. */
 const HARMLESS =
-  /^(?:timeout|hz|tcp-|maxclients|client-output|master(?:auth|user)|repl-(?:timeout|ping|backlog|diskless-sync)|sentinel (?:down-after|failover-timeout|parallel|master-reboot|resolve|auth-|sentinel-|rename|myid|known-|\w+-epoch))/;
+  /^(?:timeout|hz|tcp-|maxclients|client-output|masterauth|repl-(?:timeout|ping|backlog|diskless-sync)|sentinel (?:down-after|failover-timeout|parallel|master-reboot|resolve|auth-pass|sentinel-pass|rename|myid|known-|\w+-epoch))/;
 const ACCESS =
   /^(?:bind|protected-mode|requirepass|user |rename-command|tls-|acl|enable-|unixsocket)|announce|script|read-only/;
 
 function stepsOf(name: string): RepairStep[] {
   if (name === 'appendonly') return ['enable-aof'];
   if (HARMLESS.test(name)) return [];
-  return [ACCESS.test(name) ? 'review-access' : 'review-durability'];
+  return [ACCESS.test(name) || LOGIN_USER.test(name) ? 'review-access' : 'review-durability'];
 }
 
 /** A server that Sentinel cannot reach is never promoted, which hides a failure instead of repairing it. */
@@ -83,7 +85,8 @@ function revertsAmong(all: readonly NodeDraft[]): { size: number; candidate: Rep
     const groups = [...groupBy(having, valueOn).values()];
     const comparable = MASTER_SETTING.test(name) ? having : all;
     const models = PER_NODE_SETTING.test(name) ? [] : groups.map(([first]) => first!);
-    const removals = NEVER_REMOVED.test(name) ? [] : groups.length > 1 ? [...groups, having] : groups;
+    const isKept = NEVER_REMOVED.test(name) || (LOGIN_USER.test(name) && having.length === all.length);
+    const removals = isKept ? [] : groups.length > 1 ? [...groups, having] : groups;
     return [
       ...models.map((model) => ({
         model,

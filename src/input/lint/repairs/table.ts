@@ -14,11 +14,12 @@ import type { ReplicationGroup } from '../lintContext.ts';
 import { areAllNodesKnown, hostAsWritten, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
 import { loginAsReplica, loginAsSentinel } from '../logins.ts';
 import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
+import { podDataFolder } from '../podDetails.ts';
 import { whenModuleRepeats } from '../repeatedModules.ts';
 import { requiredReplicas } from '../writeObstacles.ts';
 import { planAddresses } from './addressPlan.ts';
 import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
-import { instructionFor, missingSettings, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { missingSettings, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import { raiseBacklog, raiseOutputLimit } from './replicationBuffers.ts';
 
 export const DOWN_AFTER_MS = 5000;
@@ -72,7 +73,6 @@ function timeoutRow(
         context,
         perMaster(monitors, directive, () => String(ms)),
         {
-          text: `Set ${directive} to ${ms}`,
           cause: `${directive} is ${presentMs}`,
           move: moveOf(directive, presentMs < ms),
         },
@@ -167,7 +167,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
           servers.some((to) => to !== from && loginAsReplica(from.node, to.node) === null),
       );
       return settingsRepair(context, settingOn(refused, 'masterauth', password), {
-        text: "Set masterauth to the servers' password on {servers}",
+        text: "Set masterauth to the servers' password on {nodes}",
         cause: '{nodes} cannot log in to a new master',
       });
     },
@@ -217,7 +217,6 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       sharesDataWithOtherGroup(context, servers)
         ? null
         : settingsRepair(context, settingOn(servers, 'appendonly', 'yes'), {
-            text: 'Set appendonly yes on {servers}',
             cause: 'the AOF is off on {nodes}',
             steps: ['enable-aof'],
           }),
@@ -235,7 +234,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         context,
         perMaster(monitors, 'monitor', ({ host, port }) => `${host} ${port} ${quorum}`),
         {
-          text: `Set quorum to ${quorum}`,
+          text: `Set the quorum to ${quorum}`,
           cause: `the quorum is ${present} of ${sentinels.length}`,
           move: moveOf('quorum', present < quorum),
         },
@@ -303,9 +302,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         ...settingOn(nodes, 'min-replicas-to-write', '1'),
         ...settingOn(nodes, 'min-replicas-max-lag', String(MAX_LAG_SEC)),
       ];
-      const lines = missingSettings(context, settings).map(({ name, value }) => `${name} ${value}`);
       return settingsRepair(context, settings, {
-        text: `Set ${formatList([...new Set(lines)])}`,
         cause: 'min-replicas-to-write is off on {nodes}',
         move: moveOf('min-replicas-to-write', true),
       });
@@ -318,19 +315,23 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         (each) => requiredReplicas(each) > 0 && each.node.config.minReplicasMaxLagSec > MAX_LAG_SEC,
       );
       return settingsRepair(context, settingOn(nodes, 'min-replicas-max-lag', String(MAX_LAG_SEC)), {
-        text: `Set min-replicas-max-lag to ${MAX_LAG_SEC}`,
         cause: 'min-replicas-max-lag lets a partitioned master accept writes for too long',
         move: moveOf('min-replicas-max-lag', false),
       });
     },
   },
   'data-volumes': {
-    plan: ({ context, servers }) =>
-      keepInVolumes(
-        'data',
-        servers.filter((each) => lacksDataVolume(context, each)),
-        'the data is on no lasting volume',
-      ),
+    plan({ context, servers }) {
+      const nodes = servers.filter((each) => lacksDataVolume(context, each));
+      const repair = keepInVolumes('data', nodes, 'the data is on no lasting volume');
+      const folder = nodes[0] && podDataFolder(context, nodes[0]);
+      if (repair === null || folder === undefined) return repair;
+      const claim = `Mount a volume from volumeClaimTemplates at ${folder.path}`;
+      return {
+        ...repair,
+        text: context.draft.chart === undefined ? claim : 'Set replica.persistence.enabled: true',
+      };
+    },
   },
   'sentinel-config-volumes': {
     plan({ context, sentinels }) {
@@ -372,7 +373,6 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       const nodes = servers.filter(({ node }) => most >= 0 && node.config.minReplicasToWrite > most);
       if (!areAllNodesKnown(context, 'redis')) return null;
       return settingsRepair(context, settingOn(nodes, 'min-replicas-to-write', String(most)), {
-        text: `Set min-replicas-to-write to ${most}`,
         cause: 'min-replicas-to-write leaves no replica to spare on {nodes}',
         move: moveOf('min-replicas-to-write', false),
         steps: most === 0 ? ['review-durability'] : [],
@@ -408,16 +408,4 @@ export function tableRepairs(
         .filter((scope) => group === undefined || (scope.group ?? group) === group)
         .map(({ name }) => candidateOf(id, name)),
     );
-}
-
-/** What a repair of settings would write for these nodes, as the fix of a finding. Undefined if it cannot be planned. */
-export function repairInstruction(
-  id: RepairId,
-  context: LintContext,
-  { servers = [], monitors = [] }: Partial<RepairScope>,
-): string | undefined {
-  const { operations = [] } = REPAIRS[id].plan({ name: '', context, servers, monitors, sentinels: [] }) ?? {};
-  const settings = operations.flatMap((each) => (each.do === 'set' ? each.settings : []));
-  if (settings.length === 0) return undefined;
-  return instructionFor(context, settings, servers.length > 0 ? 'every server' : 'every Sentinel');
 }

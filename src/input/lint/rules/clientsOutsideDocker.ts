@@ -10,7 +10,6 @@ export const clientsOutsideDocker: StaticRule = {
   severity: 'warning',
   when: 'A published Sentinel reports a Docker-internal master address.',
   costs: 'External clients cannot reach the master.',
-  fix: "Announce the host's address and published ports, or do not publish the Sentinel port.",
   source: 'Redis documentation, "Sentinel, Docker, NAT, and possible issues"',
   notSimulated: 'outside-of-redis',
   find: ({ groups, draft, compose }) =>

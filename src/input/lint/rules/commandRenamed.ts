@@ -1,4 +1,9 @@
-import { peerRights } from '../../../domain/causes/accessCauses.ts';
+import {
+  peerRights,
+  renamedCommand,
+  replicaRights,
+  sentinelRights,
+} from '../../../domain/causes/accessCauses.ts';
 import { findMissingPeerPermissions, findMissingPermissions } from '../aclRights.ts';
 import { findRenamedCommands } from '../renamedCommands.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -8,7 +13,7 @@ export const commandRenamed: SimulatedRule = {
   severity: 'error',
   when: 'A command that Sentinel or a replica needs is renamed, or denied by an ACL.',
   costs: 'Failover or replication fails.',
-  fix: 'Add sentinel rename-command, or grant the missing permissions.',
+  causes: [renamedCommand, sentinelRights, replicaRights, peerRights],
   source: 'sentinelInstanceMapCommand; R-NAME-2',
   find: ({ groups }) =>
     groups.flatMap((group) =>

@@ -18,8 +18,6 @@ import {
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { possibleMastersOf } from '../writeObstacles.ts';
 
-const FIX = 'Set appendonly yes on every server (on a running one, with CONFIG SET first).';
-
 /** The owner of a mounted file depends on the host. */
 function mayKeepRole(context: LintContext, server: RedisDraft): boolean {
   const { loss } = configPersistenceOf(context, server);
@@ -67,7 +65,6 @@ export const dataLossOnRestart: SimulatedRule = {
   severity: 'error',
   when: 'A server that is or may become the master can restart without its data, such as without AOF.',
   costs: 'After a quick restart, the replicas resync from stale or empty data.',
-  fix: FIX,
   cause: masterRestartedEmpty,
   repairs: ['enable-aof'],
   source: 'loadDataFromDisk, masterTryPartialResynchronization; R-LOSS-6, R-LOSS-7',
@@ -75,10 +72,10 @@ export const dataLossOnRestart: SimulatedRule = {
     const find = context.draft.kubernetes === undefined ? findServersWithoutAof : findEmptyPodMaster;
     return context.groups
       .flatMap((group) => find(context, group))
-      .map(({ fix = FIX, ...hit }) => ({
+      .map((hit) => ({
         ...hit,
         consequence: 'loses-data',
-        fix: `${fix} ${howToAllowDataLoss(deploymentOf(context), context.draft.isTopology ?? false)}`,
+        remark: howToAllowDataLoss(deploymentOf(context), context.draft.isTopology ?? false),
       }));
   },
 };

@@ -2,7 +2,7 @@ import { masterStalls } from '../../../domain/causes/sentinelCauses.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
-import { DOWN_AFTER_MS, repairInstruction } from '../repairs/table.ts';
+import { DOWN_AFTER_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const downAfterTooShort: SimulatedRule = {
@@ -26,7 +26,6 @@ export const downAfterTooShort: SimulatedRule = {
         {
           at: sentinelOptionPosition(offender, 'down-after-milliseconds'),
           message: `${unitNote}Sentinel marks ${name} as down after only ${formatExactMs(downAfterMs)} without a reply. A slow command or a busy host can cause a false failover.`,
-          fix: repairInstruction('down-after', context, { monitors }),
           advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           fault: { outage: 'stall', group: groupOfMonitor(context, offender) },
         },

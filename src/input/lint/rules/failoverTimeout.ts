@@ -1,7 +1,7 @@
 import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
-import { FAILOVER_TIMEOUT_MS, repairInstruction } from '../repairs/table.ts';
+import { FAILOVER_TIMEOUT_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 /**
@@ -34,7 +34,6 @@ export const failoverTimeout: SimulatedRule = {
             failoverTimeoutMs < MIN_TIMEOUT_MS
               ? `failover-timeout of ${name} is only ${formatExactMs(failoverTimeoutMs)}. The leader often aborts the failover before it has confirmed the promotion.`
               : `If a failover of ${name} fails, Sentinel retries only after ${formatExactMs(2 * failoverTimeoutMs)} (twice failover-timeout).`,
-          fix: repairInstruction('failover-timeout', context, { monitors }),
           advice: adviseValue('failover-timeout', failoverTimeoutMs, FAILOVER_TIMEOUT_MS),
           ...(failoverTimeoutMs < MIN_PROMOTION_MS && { consequence: 'stops-writes' as const }),
           // A long timeout costs nothing unless the first failover attempt fails.

@@ -1,15 +1,15 @@
+import { oldMasterKeptRunning } from '../../../domain/causes/lossCauses.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { adviseWriteFence, writeFenceFix } from '../advice.ts';
+import { adviseWriteFence, writeFenceConditions } from '../advice.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { defaultFixOf } from '../rule.ts';
 
 export const minReplicasMasterOnly: SimulatedRule = {
   id: 'min-replicas-master-only',
   severity: 'warning',
   when: 'min-replicas-to-write is set on the master, but missing on a replica.',
   costs: 'After a failover, a partitioned master accepts writes that are later lost.',
-  fix: 'Set min-replicas-to-write and min-replicas-max-lag on every server.',
+  cause: oldMasterKeptRunning,
   repairs: ['min-replicas'],
   source: 'refreshGoodSlavesCount; R-MINREP-9',
   find: (context) =>
@@ -22,7 +22,7 @@ export const minReplicasMasterOnly: SimulatedRule = {
         {
           at: directivePosition(master, 'min-replicas-to-write'),
           message,
-          fix: writeFenceFix(context, group, defaultFixOf(minReplicasMasterOnly)),
+          remark: writeFenceConditions(context, group),
           advice: adviseWriteFence(unfenced[0]!),
           fault: { outage: 'new-master-partitioned', group, nextMasterCandidates: unfenced.map(nameOf) },
         },

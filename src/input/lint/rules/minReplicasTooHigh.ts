@@ -1,3 +1,7 @@
+import {
+  requiredReplicaDown,
+  minReplicasTooHigh as tooHighCause,
+} from '../../../domain/causes/replicationCauses.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { areAllNodesKnown, directivePosition, nameOf } from '../lintContext.ts';
@@ -9,7 +13,7 @@ export const minReplicasTooHigh: SimulatedRule = {
   severity: 'warning',
   when: 'min-replicas-to-write is at least the number of replicas.',
   costs: 'Losing one replica blocks all writes.',
-  fix: 'Set min-replicas-to-write below the number of replicas, or add a replica.',
+  cause: requiredReplicaDown,
   repairs: ['add-replica', 'lower-min-replicas'],
   source: 'refreshGoodSlavesCount; R-MINREP-8',
   find: (context) =>
@@ -27,7 +31,8 @@ export const minReplicasTooHigh: SimulatedRule = {
         {
           at: directivePosition(server, 'min-replicas-to-write'),
           ...(areAllNodesKnown(context, 'redis') && { consequence: 'stops-writes' }),
-          fix: `Set min-replicas-to-write ${length - 1} on every server, or add ${pluralize(required - length + 1, 'replica')}.`,
+          ...(required > length && { cause: tooHighCause }),
+          remark: `Or add ${pluralize(required - length + 1, 'replica')}.`,
           message:
             required > length
               ? `${cause}. It refuses every write.`

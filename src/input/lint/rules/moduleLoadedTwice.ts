@@ -28,7 +28,7 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   const common = {
     at: directivePosition(first, 'loadmodule'),
     ...(isBundled && {
-      fix: `Delete the saved loadmodule lines before each start. Or bypass the entry point with ${bypass}, and load the modules that you need in the config file.`,
+      remark: `Or bypass the entry point with ${bypass}, and load the modules that you need in the config file.`,
     }),
   };
   if (failing.length > 0) {

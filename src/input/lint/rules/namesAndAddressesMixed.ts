@@ -25,7 +25,7 @@ function findMasterListedTwice(context: LintContext, group: ReplicationGroup): H
     at: monitor.at,
     message: `After a failover, Sentinel lists ${name} twice, by hostname and by IP. The next failover can make it a replica of itself, and min-replicas-to-write then blocks writes.`,
     consequence: 'stops-writes',
-    fix: `${CONTAINER_ADDRESS_ADVICE} Or set announce-hostnames yes on every Sentinel, and replica-announce-ip ${monitor.master.host} on ${name}.`,
+    remark: `Better: ${CONTAINER_ADDRESS_ADVICE}`,
     repairs: ['announce-names'],
   };
 }
@@ -35,7 +35,6 @@ export const namesAndAddressesMixed: StaticRule = {
   severity: 'note',
   when: 'The master is known both by hostname and by IP.',
   costs: 'Sentinel reconfigures the replicas once, or lists a former master twice, which can stop writes.',
-  fix: 'Use fixed IPs everywhere.',
   cause: masterNamedDifferently,
   source: 'sentinelRefreshInstanceInfo; S-ROLE-6',
   notSimulated: 'depends-on-the-line',

@@ -20,17 +20,13 @@ function findEmptyDirs(context: LintContext, group: ReplicationGroup): readonly 
     hasPersistence(server) ? podDataFolder(context, server) : undefined,
   );
   if (!folders.every((folder) => folder?.kind === 'emptyDir')) return [];
-  const { mount, path } = folders[0]!;
+  const { mount } = folders[0]!;
   const message =
     'Every server keeps its data in an emptyDir. All data is lost if all pods are replaced at once.';
   return [
     {
       at: mount!.at,
       message,
-      fix:
-        context.draft.chart === undefined
-          ? `Mount a volume from volumeClaimTemplates at ${path}.`
-          : 'Set replica.persistence.enabled: true.',
       fault: null,
     },
   ];

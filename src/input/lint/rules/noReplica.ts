@@ -1,6 +1,26 @@
 import { noReplicaKnown } from '../../../domain/causes/sentinelCauses.ts';
-import { areAllNodesKnown, hasTruncatedLine, nameOf } from '../lintContext.ts';
+import { formatList } from '../../../util/text/format.ts';
+import {
+  areAllNodesKnown,
+  hasTruncatedLine,
+  type LintContext,
+  nameOf,
+  type ReplicationGroup,
+  serversOf,
+} from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
+
+function standaloneRemark({ draft, groups }: LintContext, own: ReplicationGroup): string | undefined {
+  const used = groups
+    .filter((each) => each === own || each.monitors.length + each.replicas.length > 0)
+    .flatMap(serversOf);
+  const names = draft.redis
+    .filter((each) => !used.includes(each) && each.node.config.replicaof === null)
+    .map(nameOf);
+  return names.length === 0
+    ? undefined
+    : `If that is the purpose of ${formatList(names)}, set replicaof there, which discards their data.`;
+}
 
 export const noReplica: SimulatedRule = {
   id: 'no-replica',
@@ -19,6 +39,7 @@ export const noReplica: SimulatedRule = {
       .map((group) => ({
         at: group.master.node.at,
         message: `${nameOf(group.master)} has no replica to promote, so no failover is possible.`,
+        remark: standaloneRemark(context, group),
         fault: { outage: 'no-failover', group },
       })),
 };

@@ -1,11 +1,11 @@
+import { oldMasterKeptRunning } from '../../../domain/causes/lossCauses.ts';
 import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
-import { adviseWriteFence, writeFenceFix } from '../advice.ts';
+import { adviseWriteFence, writeFenceConditions } from '../advice.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
-import { MAX_LAG_SEC, repairInstruction } from '../repairs/table.ts';
+import { MAX_LAG_SEC } from '../repairs/table.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { defaultFixOf } from '../rule.ts';
 
 /** Minimum time that a failover takes on top of down-after-milliseconds. */
 const FAILOVER_OVERHEAD_MS = 1000;
@@ -20,7 +20,7 @@ export const noWriteFence: SimulatedRule = {
   severity: 'warning',
   when: 'min-replicas-to-write is 0, min-replicas-max-lag outlasts a failover, or a replica is writable.',
   costs: 'A partitioned master or a writable replica accepts writes that are later lost.',
-  fix: 'Set min-replicas-to-write 1 and min-replicas-max-lag 3 on every server.',
+  cause: oldMasterKeptRunning,
   repairs: ['min-replicas', 'max-lag'],
   source: 'refreshGoodSlavesCount; R-MINREP-1',
   find: (context) =>
@@ -51,11 +51,7 @@ export const noWriteFence: SimulatedRule = {
           {
             at: directivePosition(master, directive),
             message,
-            fix: writeFenceFix(
-              context,
-              group,
-              repairInstruction('min-replicas', context, { servers: [master] }) ?? defaultFixOf(noWriteFence),
-            ),
+            remark: writeFenceConditions(context, group),
             advice: adviseWriteFence(master),
             fault,
           },
@@ -72,7 +68,6 @@ export const noWriteFence: SimulatedRule = {
         {
           at: directivePosition(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
           message,
-          fix: repairInstruction('max-lag', context, { servers: [master] }),
           repairs: ['max-lag'] as const,
           advice: adviseWriteFence(master),
           fault,

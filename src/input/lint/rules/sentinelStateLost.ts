@@ -8,7 +8,6 @@ export const sentinelStateLost: SimulatedRule = {
   severity: 'warning',
   when: "Sentinel's config is regenerated at every start, or is a single-file mount (Redis 6.0.9 or later).",
   costs: 'A restarted Sentinel monitors the initial master again, under a new ID.',
-  fix: 'Mount a directory instead of the file, and create the file only if it is missing.',
   cause: staleSentinels,
   repairs: ['sentinel-config-volumes'],
   source: 'rewriteConfigOverwriteFile, sentinelFlushConfig; S-PERSIST-1',
@@ -33,9 +32,6 @@ export const sentinelStateLost: SimulatedRule = {
     return [
       {
         at: first.at,
-        ...(first.loss === 'written-anew' && {
-          fix: 'Keep the file in a volume, and create it only if it is missing.',
-        }),
         fault: {
           outage: 'sentinels-restart',
           group,

@@ -1,3 +1,4 @@
+import { majorityLost } from '../../../domain/causes/sentinelCauses.ts';
 import { quorumFix } from '../advice.ts';
 import { hitsFromDiagnostics } from '../hits.ts';
 import { failedServices, groupOfMonitor, type LintContext, type MonitorSet, nameOf } from '../lintContext.ts';
@@ -26,7 +27,7 @@ export const singleSentinel: SimulatedRule = {
   severity: 'warning',
   when: 'Only one Sentinel monitors the master.',
   costs: 'No failover happens while it is down. Partitioning it can cause a false failover.',
-  fix: 'Run three Sentinels on three separate hosts, with quorum 2.',
+  cause: majorityLost,
   repairs: ['majority-quorum'],
   source: 'Redis documentation, "Fundamental things to know about Sentinel before deploying"',
   find: (context) => {

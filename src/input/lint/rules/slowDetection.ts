@@ -2,7 +2,7 @@ import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { hitsFromDiagnostics, readLineAt } from '../hits.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
-import { DOWN_AFTER_MS, repairInstruction } from '../repairs/table.ts';
+import { DOWN_AFTER_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 import type { BrokenLinks } from '../writeObstacles.ts';
 
@@ -40,7 +40,6 @@ export const slowDetection: SimulatedRule = {
             idle.length > 0
               ? `${offender.sentinel.node.name} waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, and until then does not count for the quorum.`
               : `Sentinel waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, so a failover after a crash takes at least that long.`,
-          fix: repairInstruction('down-after', context, { monitors }),
           advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           ...(idle.length > 0 && { consequence: { breaks } }),
           fault: { outage: 'crash', group: groupOfMonitor(context, offender) },

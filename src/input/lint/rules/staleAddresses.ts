@@ -61,7 +61,6 @@ export const staleAddresses: StaticRule = {
   severity: 'warning',
   when: "Servers or Sentinels are known by their pods' IP addresses.",
   costs: 'Replaced pods stay in the lists of the Sentinels, until no failover is possible.',
-  fix: `${POD_ADDRESS_ADVICE} Give each Sentinel a fixed ID.`,
   cause: savedAddressesOutdated,
   source:
     'sentinelProcessHelloMessage, sentinelRefreshInstanceInfo; Kubernetes documentation, "StatefulSets"',

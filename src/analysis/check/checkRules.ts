@@ -1,0 +1,17 @@
+/** The rules of `check`: those that read the files, and two that need a simulation. */
+
+import { FILE_RULES } from '../../input/lint/allRules.ts';
+import type { LintRule } from '../../input/lint/rule.ts';
+import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
+import { scaledByHand } from '../../input/lint/rules/scaledByHand.ts';
+import { proxyStopsWrites } from './proxyStopsWrites.ts';
+import { slowerThanPromised } from './slowerThanPromised.ts';
+
+const RANKED_BEFORE = new Map<LintRule, LintRule>([
+  [clientNotFollowing, proxyStopsWrites],
+  [scaledByHand, slowerThanPromised],
+]);
+
+export const LINT_RULES: readonly LintRule[] = FILE_RULES.flatMap((rule) =>
+  [RANKED_BEFORE.get(rule) ?? [], rule].flat(),
+);
