@@ -2,6 +2,7 @@
 
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
+import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
@@ -50,7 +51,13 @@ import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts
 import { likelyCauseTexts, testOutcomeOf } from './report/masterOutcome.ts';
 import { reportParagraphs } from './report/runReport.ts';
 import { runScreenText } from './report/runScreen.ts';
-import { notableSeeds, type RunSummary, runsSummaryText, summarizeRun } from './report/runsSummary.ts';
+import {
+  notableSeeds,
+  type RunSummary,
+  runsSummaryText,
+  summarizeRun,
+  worstRunOf,
+} from './report/runsSummary.ts';
 import { unmetMark } from './report/unmetChecks.ts';
 import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
 import { configWarningsOf, isLoadNote, withCautions } from './report/warnings.ts';
@@ -258,8 +265,8 @@ interface Batch extends Required<VerdictContext> {
   readonly verdict: Verdict | null;
 }
 
-/** The paragraphs of a summary that no seed changes: permanent obstacles to a failover, and lint warnings. */
-function seedIndependentTexts(
+/** The paragraphs of a summary besides its figures: their reasons, and lint warnings. */
+function summaryTexts(
   { seed, verbose }: RunRequest,
   prepared: PreparedRun,
   { first, runs, podRestarts, verdict }: Batch,
@@ -277,6 +284,10 @@ function seedIndependentTexts(
     .flatMap(({ text, details }) => [text, ...details]);
   const likelyCause = reasons.length > 0 ? null : likelyCauseOfRun(prepared, first, podRestarts);
   const details = [
+    // The reasons describe a failed master, which a scenario need not have.
+    ...(tests.length === 1 && runs.length > 0 && !hasFailures
+      ? downtimeReasonOfRun(prepared, worstRunOf(runs).seed)
+      : []),
     ...scopeTexts(verdict, { tests, podRestarts }),
     ...blockers,
     ...likelyCauseTexts(likelyCause),
@@ -357,7 +368,7 @@ function printSummary(
   }
   const context = {
     ...batch,
-    ...seedIndependentTexts(request, prepared, batch),
+    ...summaryTexts(request, prepared, batch),
     scenario: prepared.scenario.name,
     isInterrupted,
     replay: (seed: number) => replayCommand(request, seed),

@@ -1,4 +1,6 @@
 /** Runs a study with named faults or a range. */
+
+import { SIMULATED_VERSION } from '../../../domain/deployment/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { checkStatusOf, decideVerdict, type KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
@@ -95,10 +97,13 @@ function commonAssumptions(runs: readonly PreparedRun[]): Assumptions {
   const common = Object.entries(all[0]!).filter(
     ([key]) => distinct(all.map((each) => each[key as keyof Assumptions])).length === 1,
   );
+  const namesVersion = all.some(({ servers }) => servers.length > 0);
   return {
     hosts: null,
     ...Object.fromEntries(common),
-    servers: distinct(all.flatMap(({ servers }) => servers)),
+    servers: namesVersion
+      ? distinct(all.flatMap(({ servers }) => (servers.length > 0 ? servers : SIMULATED_VERSION)))
+      : [],
     clients: distinct(all.flatMap(({ clients }) => clients)),
   };
 }

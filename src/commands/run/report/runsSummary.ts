@@ -299,5 +299,5 @@ function failuresSection(runs: readonly RunSummary[], context: SummaryContext, p
   return { entries, moreLine: moreLineFor('failed check') };
 }
 
-const worstRunOf = (runs: readonly RunSummary[]) =>
+export const worstRunOf = (runs: readonly RunSummary[]) =>
   runs.reduce((a, b) => ((b.figures.downtime ?? 0) > (a.figures.downtime ?? 0) ? b : a));

@@ -7,6 +7,7 @@ import type { SearchFinding, SearchSummary } from '../../../analysis/search/sear
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
+import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
 import { worstCostsOf } from '../../../cli/adviceText.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
@@ -17,7 +18,6 @@ import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
-import { downtimeReasonOf } from './downtimeReason.ts';
 import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
 import { subjectLines } from './subjectRows.ts';
 

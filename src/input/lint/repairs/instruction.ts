@@ -16,7 +16,7 @@ export const variableFor = ({ image }: NodeOrigin, name: string): string | null 
 /** The names of the nodes, unless they are all of their kind. */
 export function nodesText({ draft }: LintContext, settings: readonly NodeSetting[]): string {
   const names = [...new Set(settings.map(({ node }) => node))];
-  const areAll = (all: readonly string[]) => all.length > 1 && all.every((name) => names.includes(name));
+  const areAll = (all: readonly string[]) => all.length > 0 && all.every((name) => names.includes(name));
   if (areAll(draft.redis.map(nameOf))) return 'every server';
   return areAll(draft.sentinels.map(nameOf)) ? 'every Sentinel' : formatList(names);
 }

@@ -1,25 +1,12 @@
 import { noReplicaKnown } from '../../../domain/causes/sentinelCauses.ts';
-import { formatList } from '../../../util/text/format.ts';
-import {
-  areAllNodesKnown,
-  hasTruncatedLine,
-  type LintContext,
-  nameOf,
-  type ReplicationGroup,
-  serversOf,
-} from '../lintContext.ts';
+import { ADD_REPLICAOF } from '../../../domain/deployment/checkStructure.ts';
+import { areAllNodesKnown, hasTruncatedLine, type LintContext, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 
-function standaloneRemark({ draft, groups }: LintContext, own: ReplicationGroup): string | undefined {
-  const used = groups
-    .filter((each) => each === own || each.monitors.length + each.replicas.length > 0)
-    .flatMap(serversOf);
-  const names = draft.redis
-    .filter((each) => !used.includes(each) && each.node.config.replicaof === null)
-    .map(nameOf);
-  return names.length === 0
-    ? undefined
-    : `If that is the purpose of ${formatList(names)}, set replicaof there, which discards their data.`;
+/** A server without `replicaof` is not among the nodes, so only a note tells of it. */
+function standaloneRemark({ problems }: LintContext): string | undefined {
+  const note = problems.find(({ hint }) => hint.startsWith(ADD_REPLICAOF));
+  return note && `Or ${note.hint}, which discards its data.`;
 }
 
 export const noReplica: SimulatedRule = {
@@ -39,7 +26,7 @@ export const noReplica: SimulatedRule = {
       .map((group) => ({
         at: group.master.node.at,
         message: `${nameOf(group.master)} has no replica to promote, so no failover is possible.`,
-        remark: standaloneRemark(context, group),
+        remark: standaloneRemark(context),
         fault: { outage: 'no-failover', group },
       })),
 };

@@ -1,14 +1,15 @@
 /** Says in one line where most of the worst write downtime goes. */
 
-import type { SearchSummary } from '../../../analysis/search/search.ts';
-import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { ROLE_MISMATCH_DELAY_MS } from '../../../domain/deployment/outdatedRoles.ts';
-import type { Gap } from '../../../domain/metrics/writeOutage.ts';
-import { gapsOfAll, longestGap } from '../../../domain/metrics/writeOutage.ts';
-import type { RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
-import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
-import { simulate } from '../../../simulation/run/simulate.ts';
-import { formatDowntime } from '../../../util/text/format.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { ROLE_MISMATCH_DELAY_MS } from '../../domain/deployment/outdatedRoles.ts';
+import type { Gap } from '../../domain/metrics/writeOutage.ts';
+import { gapsOfAll, longestGap } from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import { formatDowntime } from '../../util/text/format.ts';
+import type { SearchSummary } from '../search/search.ts';
 
 type Phase = readonly [reason: string, fromMs: number, toMs: number];
 
@@ -62,9 +63,13 @@ export function downtimeReasonOf({ findings }: SearchSummary): string[] {
     ({ verdict, check }) => verdict === 'falsified' && check.requirement?.expectation.kind !== 'downtime',
   );
   const worst = findings.find(({ check }) => check.name === 'takes-over')?.counterexample;
-  if (hasOtherFailure || !worst) return [];
-  const { scenario } = worst.prepared;
-  const { document } = simulate(worst.prepared, worst.seed);
+  return hasOtherFailure || !worst ? [] : downtimeReasonOfRun(worst.prepared, worst.seed);
+}
+
+/** Empty if no write was delayed. */
+export function downtimeReasonOfRun(prepared: PreparedRun, seed: number): string[] {
+  const { scenario } = prepared;
+  const { document } = simulate(prepared, seed);
   const clients = document.clients.filter(({ name }) =>
     scenario.clients.some((each) => each.name === name && each.at === null),
   );
