@@ -43,8 +43,9 @@ function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placem
     repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
   const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
   return [
+    ...repairs.filter(({ generalFix }) => generalFix === undefined).map(editOf),
     ...(general.size === 0 ? [] : [...general, 'One way:']),
-    ...repairs.map(editOf),
+    ...repairs.filter(({ generalFix }) => generalFix !== undefined).map(editOf),
     ...new Set(repairs.flatMap(({ move }) => (move === undefined ? [] : briefTradeOff(move)))),
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
       ? ['Back up the data first.']

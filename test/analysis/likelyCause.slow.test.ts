@@ -5,6 +5,7 @@ import { FORMS } from '../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../mutations/layout.ts';
 import { DEFECTS } from '../mutations/mutations.ts';
 import { runCli } from '../support/cli.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 function withDefects(...names) {
   const layout = soundLayout();
@@ -26,11 +27,37 @@ test.each([
   for (const command of ['run', 'explain']) expect(await textOf(command, path, ...flags)).toContain(fix);
 });
 
-test('run blames no error that needs another fault', async () => {
-  const others = ['quorum of all Sentinels', 'no persistence on one server'];
-  expect(await textOf('run', withDefects(...others))).not.toContain('Likely cause');
-  const path = withDefects(...others, 'no masterauth on the first master');
-  expect(await textOf('run', path)).toContain('Likely cause: redis-0 has no masterauth.');
+test.each(['no persistence on one server', 'failover-timeout given in seconds'])(
+  'a rejected login is not blamed on: %s',
+  async (other) => {
+    const path = withDefects(other, 'no masterauth on the first master');
+    expect(await textOf('run', path)).toMatch(
+      /Likely cause: redis-0 has no masterauth\. Fix \(\S+redis-0\/redis.conf:\d+\)/,
+    );
+  },
+);
+
+test('lost data is not blamed on a server that did not restart', async () => {
+  const layout = soundLayout();
+  DEFECTS['no persistence on one server'].plant(targetsOf(layout, 2));
+  const text = await textOf('explain', FORMS['config folder'](layout), '--fault', 'down @master for 1s');
+  expect(text).toContain('appendfsync always');
+  expect(text).not.toContain('Likely cause');
+});
+
+test('the fix for Helm values replaces a line that would override a new one', async () => {
+  const folder = writeFiles({
+    'values.yaml': 'sentinel: { enabled: true }\ncommonConfiguration: |\n  appendonly no\n',
+  });
+  expect(await textOf('check', `${folder}/values.yaml`)).toContain(
+    'Replace the present appendonly with appendonly yes',
+  );
+});
+
+test('a fix that names the nodes of one master also refers to the others', async () => {
+  expect(await textOf('check', 'test/deployments/two-masters', '--verbose')).toContain(
+    'Do likewise at the other places.',
+  );
 });
 
 test('run does not take a server without free connections for unreachable', async () => {

@@ -56,7 +56,7 @@ test.for(matrixOf(DEFECTS, 41).filter(isSimulated))(
     const fatal = findings.filter(({ isFatal }) => isFatal);
     skip(fatal.length === 0, 'check has no rule for this defect');
     for (const [command, { places, text }] of Object.entries(reports)) {
-      // These try one fault, which need not show the defect.
+      // These try one fault, which need not show the defect. likelyCause.slow.test.ts has those that it must show.
       if (command !== 'test' && places.length === 0) continue;
       const same = fatal.filter(
         ({ place, alternatives }) => places.includes(place) && alternatives.some((fix) => text.includes(fix)),

@@ -70,7 +70,7 @@ export async function adviceOf(path: string) {
   return {
     test: await read(/^Cause .*?^Fix .*?\n(?! )/ms, 'test', path, '--workers', '1', '--out', writeFiles({})),
     run: await read(/\bFix\s+\(.*?\n(?=\n| +Caution)/s, 'run', path),
-    explain: await read(/(?:Cause:|^Likely cause).*?\n\n/ms, 'explain', path),
+    explain: await read(/(?:Cause:|Likely\s+cause).*?\n\n/ms, 'explain', path),
     findings: findingsOf(path)
       .filter(({ severity }) => severity !== 'note')
       .map((each) => ({

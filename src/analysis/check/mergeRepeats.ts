@@ -20,13 +20,13 @@ export function mergeRepeats(findings: readonly LintFinding[], context: LintCont
     [...new Set(message.match(WORD))].filter((word) => names.has(word));
   const merged = new Map<string, LintFinding>();
   for (const finding of findings) {
-    const { rule, severity, at, message, fix, repairs } = finding;
+    const { rule, severity, at, message, fix, fault, repairs } = finding;
     const key = JSON.stringify([rule.id, severity, withoutNames(message), withoutNames(fix)]);
     const first = merged.get(key);
     if (first === undefined) merged.set(key, finding);
     else {
       const subjects = mentioned(finding).filter((name) => !mentioned(first).includes(name));
-      const repeats = [...first.repeats, { at, message, fix, subjects }];
+      const repeats = [...first.repeats, { at, message, fix, fault, subjects }];
       merged.set(key, { ...first, repeats, repairs: [...first.repairs, ...repairs] });
     }
   }

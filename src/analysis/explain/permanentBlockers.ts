@@ -19,6 +19,7 @@ import type { Cause } from '../../domain/causes/cause.ts';
 import { withNames } from '../../domain/causes/cause.ts';
 import { masterIsReplica } from '../../domain/causes/replicationCauses.ts';
 import {
+  masterNamesDiffer,
   nameNotResolved,
   noReplicaKnown,
   priorityZero,
@@ -169,7 +170,7 @@ function addressSymptom(subject: Subject, host: string): Symptom | null {
 
 const TOO_FEW_VOTES: Symptom = {
   obstacle: 'too-few-votes',
-  causes: [tooFewSentinels, nodeUnreachable, protectedMode],
+  causes: [tooFewSentinels, masterNamesDiffer, nodeUnreachable, protectedMode],
 };
 
 function quorumSymptom(subject: Subject, view: MasterView, { actions, from }: Incident): Symptom {

@@ -107,9 +107,8 @@ export async function adviseOnFailure(
     ({ candidate, text }): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null => {
       const [plan, finding] = [candidate.plan(context), findingBehind(candidate, base, revision)];
       if (plan === null || finding === undefined) return plan;
-      const isSameFix = [plan.text, text].some((each) =>
-        finding.fix.toLowerCase().includes(each.toLowerCase()),
-      );
+      const fixes = [finding, ...finding.repeats].map(({ fix }) => fix.toLowerCase()).join();
+      const isSameFix = [plan.text, text].some((each) => fixes.includes(each.toLowerCase()));
       return {
         cause: defectOf(finding),
         at: finding.at,

@@ -6,14 +6,15 @@ import { restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { nameOf, serversOf } from '../../input/lint/lintContext.ts';
 import { defectOf, fixWithoutRemark, type LintFinding } from '../../input/lint/runRules.ts';
-import { FAILOVER_TIME_STEP, type MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { explainRun } from '../explain/explain.ts';
 import type { Explanation, Finding, PermanentProblem } from '../explain/explanation.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { ROOT_CAUSE_RULES } from './knownFailures.ts';
+import { symptomsOf } from './testSymptoms.ts';
 
 const losesData = ({ rule, consequence }: LintFinding): boolean =>
   rule.id === DATA_LOSS_RULE || consequence === 'loses-data';
@@ -46,62 +47,73 @@ export function findingBehindCheck(
   );
 }
 
-/** The failover test crashes only the master, once. These defects need a lost host or Sentinel, or a second failover. */
-const NEED_OTHER_FAULTS: readonly string[] = [
-  'majority-on-one-machine',
-  'replicas-on-one-machine',
-  'one-machine',
-  'no-anti-affinity',
-  'single-sentinel',
-  'quorum-needs-all',
-  'priority-zero',
-  'names-and-addresses-mixed',
-  'proxy-stops-writes',
-];
-
-function findingBehindTest(
-  { master, heir }: MasterVerdict,
-  findings: readonly LintFinding[],
-): LintFinding | undefined {
-  const own = findings.filter(
-    (each) =>
-      (each.consequence !== undefined || each.fault !== null) &&
-      !NEED_OTHER_FAULTS.includes(each.rule.id) &&
-      (each.fault?.group === undefined || serversOf(each.fault.group).map(nameOf).includes(master)),
-  );
-  return heir === null
-    ? findingBehindCheck(
-        'takes-over',
-        own.filter(({ rule }) => rule.id !== 'min-replicas-too-high'),
-      )
-    : findingBehindCheck('comes-back', own);
+export interface LikelyCause extends PermanentProblem {
+  readonly symptom: string;
+  readonly losesData: boolean;
 }
 
-/** Null unless a finding fits a failed failover test, or the data that a restart has lost. */
+const concerns = ({ fault }: LintFinding, server: string): boolean =>
+  fault?.group === undefined || serversOf(fault.group).map(nameOf).includes(server);
+
+/** A finding about lost data stands for the servers that its fault restarts, and for all of their group without an AOF. */
+function losesDataOf(finding: LintFinding, server: string): boolean {
+  const { group, nextMasterCandidates } = finding.fault ?? {};
+  if (!losesData(finding) || group === undefined) return false;
+  return (
+    (nextMasterCandidates ?? [nameOf(group.master)]).includes(server) ||
+    serversOf(group).some(({ node }) => node.name === server && !node.config.appendonly)
+  );
+}
+
+/** Null unless a finding fits the data that a restart has lost, or a symptom of a failed failover test. */
 export function likelyCauseOfRun(
   prepared: PreparedRun,
   { document, tests }: RunResult,
   podRestarts: readonly PodRestart[] = [],
-): PermanentProblem | null {
-  // A failover that was only slow says nothing about a broken link.
-  const failed = tests.find(
-    ({ isWatched, steps }) =>
-      isWatched &&
-      steps.some(({ verdict, text }) => verdict === false && !text.startsWith(FAILOVER_TIME_STEP)),
-  );
-  const hasLostData =
-    document.clients.some(({ lost }) => lost?.reasons['restarted-with-older-data']) ||
-    podRestarts.some(({ runs }) => runs.some((run) => run.hasLostData));
+): LikelyCause | null {
   // A scenario's own topology has only the settings that its timeline needs.
-  const hasFiles =
-    prepared.isDeployment || prepared.scenario.deployment.redis.some(({ lines }) => lines !== undefined);
-  const context = hasFiles && (failed !== undefined || hasLostData) ? lintContextOf(prepared) : null;
+  if (!prepared.isDeployment && prepared.scenario.deployment.redis.every(({ lines }) => lines === undefined))
+    return null;
+  const hasLostData = document.clients.some(({ lost }) => lost?.reasons['restarted-with-older-data']);
+  const restarted = [
+    ...document.events.flatMap(({ event, node }) => (hasLostData && event === 'ready' ? node : [])),
+    ...podRestarts.flatMap(({ master, runs }) => (runs.some((run) => run.hasLostData) ? master : [])),
+  ];
+  const symptoms = [
+    ...restarted.map((server) => ({
+      text: `${server} restarts with older data`,
+      fits: (finding: LintFinding) => losesDataOf(finding, server),
+    })),
+    ...tests
+      .filter(({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false))
+      .flatMap((test) =>
+        symptomsOf(document, test).map(({ text, defects }) => ({
+          text,
+          fits: (finding: LintFinding) =>
+            (finding.severity === 'error' || breaksLinks(finding)) &&
+            concerns(finding, test.master) &&
+            defects.some((each) => each === finding.cause || each === finding.rule),
+        })),
+      ),
+  ];
+  const context = symptoms.length === 0 ? null : lintContextOf(prepared);
   if (context === null) return null;
-  const { findings } = lintDeployment(context);
-  const finding =
-    (hasLostData ? findings.find(losesData) : undefined) ?? (failed && findingBehindTest(failed, findings));
-  if (finding === undefined) return null;
-  return { why: defectOf(finding), at: finding.at, fix: fixOutsideCheck(finding) };
+  const findings = lintDeployment(context).findings.flatMap((first) => [
+    first,
+    ...first.repeats.map((repeat) => ({ ...first, ...repeat })),
+  ]);
+  for (const { text, fits } of symptoms) {
+    const finding = findings.find(fits);
+    if (finding === undefined) continue;
+    return {
+      symptom: text,
+      why: defectOf(finding),
+      at: finding.at,
+      fix: fixOutsideCheck(finding),
+      losesData: losesData(finding),
+    };
+  }
+  return null;
 }
 
 /** Explains a run with its files at hand. A likely cause replaces the advice on speed and persistence, which knows only the events. */
@@ -115,7 +127,7 @@ export function explainRunOfFiles(prepared: PreparedRun, seed: number): Explanat
   const finding: Finding = {
     kind: 'cause',
     subject: cause.at.file,
-    title: `Likely cause of the failure: ${cause.why} (${cause.at.file}:${cause.at.line})`,
+    title: `${cause.symptom}. Likely cause: ${cause.why} (${lineText(cause.at)})`,
     at: 0,
     until: null,
     steps: [],
@@ -123,7 +135,7 @@ export function explainRunOfFiles(prepared: PreparedRun, seed: number): Explanat
     toChange: [cause.fix.replace(/\.$/, '')],
     unknown: [],
   };
-  const generalFix = restartLossFix(prepared.scenario.deployment);
+  const generalFix = cause.losesData ? restartLossFix(prepared.scenario.deployment) : null;
   const others = explanation.findings.map((each) => ({
     ...each,
     toChange: each.kind === 'failover' ? [] : each.toChange.filter((fix) => fix !== generalFix),

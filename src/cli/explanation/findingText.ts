@@ -1,5 +1,6 @@
 /** Formats one finding of `explain`: its title, steps and notes, 100 columns wide. */
 import { type Finding, type Step, stepSentence } from '../../analysis/explain/explanation.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
@@ -37,7 +38,7 @@ export function notesOf({
     ...(lasting === undefined
       ? []
       : [
-          ...notes('Cause:', [`${lasting.why} (${lasting.at.file}:${lasting.at.line})`]),
+          ...notes('Cause:', [`${lasting.why} (${lineText(lasting.at)})`]),
           ...notes('Fix:', [lasting.fix.replace(/\.$/, '')]),
         ]),
     ...notes('Follows:', follows),

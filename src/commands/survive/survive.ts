@@ -19,6 +19,7 @@ import { measureFault, replayTimelineOf } from '../../experiment/runner/measureF
 import { loginAsReplica } from '../../input/lint/logins.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
 import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
 import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
 import {
@@ -177,7 +178,7 @@ function describePermanentBlocker(
   );
   if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
   const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
-  return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.fix}`;
+  return blocker && `${blocker.why} (${lineText(blocker.at)}). ${blocker.fix}`;
 }
 
 /** Explains why a returning old master cannot replicate from the new master. Null if it can. */

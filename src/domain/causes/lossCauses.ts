@@ -13,7 +13,7 @@ export const oldMasterKeptRunning: Cause = {
   title: 'the old master kept running after it was replaced',
   meaning:
     'Clients that still reached the old master could write to it until it was demoted, unless it stalled.',
-  fix: 'Set min-replicas-to-write 1 and a low min-replicas-max-lag, so that a master without a replica refuses writes.',
+  fix: 'Set min-replicas-to-write 1 and a low min-replicas-max-lag on every server, so that a master without a replica refuses writes.',
 };
 
 export const forcedFailoverLoss: Cause = {

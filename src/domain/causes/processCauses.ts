@@ -29,7 +29,6 @@ export const terminated: Cause = {
   title: 'another program stopped a process with SIGTERM or SHUTDOWN',
   meaning: 'This is not a crash. The sender is usually Kubernetes, Docker, systemd or an operator.',
   fix: 'If nobody meant to stop it, look for a failed probe, an eviction or a start timeout: kubectl describe pod, docker events or journalctl.',
-  prevention: 'Give probes and start timeouts more time than a failover takes.',
   symptoms: ['master-down'],
   confirmedBy: ['logged', 'shut-down'],
   excludedBy: ['kept-running', 'restarted-silently'],

@@ -39,7 +39,7 @@ export const savedAddressesOutdated: Cause = {
   meaning:
     'Sentinel learns new addresses only through a server that it reaches, so it cannot recover when all have changed.',
   fix: 'Run SENTINEL REMOVE <name> and SENTINEL MONITOR with the current master on each Sentinel. Give the nodes stable addresses.',
-  prevention: 'Give each server and Sentinel a fixed IP (ipv4_address in Compose).',
+  prevention: 'Give each server and Sentinel a fixed IP (ipv4_address).',
   symptoms: ['saved-nodes-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
   excludedBy: [

@@ -45,12 +45,6 @@ export function attachFault(hits: readonly Hit[], fault: FindingFault | null): r
   return hits.map((hit) => ({ ...hit, fault }));
 }
 
-/** Returns the trimmed source line at a position, or an empty string if it cannot be read. */
-export function readLineAt({ file, line }: Position): string {
-  const opened = readText(file);
-  return 'text' in opened ? (opened.text.split(/\r?\n/)[line - 1]?.trim() ?? '') : '';
-}
-
 /** Keeps only the first hit of each source line, since several nodes may share a line. */
 export function oncePerLine<Each extends Hit>(hits: readonly Each[]): readonly Each[] {
   const seen = new Set<string>();

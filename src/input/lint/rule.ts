@@ -77,11 +77,11 @@ export const NOT_SIMULATED_REASONS = {
 
 /** Where the general fix stands. A rule cannot reword that of a known cause. */
 type GeneralFix =
-  /** The known cause that a violation is or leads to. `explain` sets the rule's findings against its symptoms. */
+  /** The known cause that a violation is. `explain` sets the rule's findings against its symptoms. */
   | { readonly cause: Cause; readonly causes?: never; readonly fix?: never }
   /** Each hit names one of these. */
   | { readonly cause?: never; readonly causes: readonly Cause[]; readonly fix?: never }
-  /** A defect that shows in no log or reply has its rule as its only record. */
+  /** Any other defect has its rule as its only record. */
   | { readonly cause?: never; readonly causes?: never; readonly fix: string };
 
 interface RuleMetadata {
@@ -91,6 +91,8 @@ interface RuleMetadata {
   readonly when: string;
   /** What the problem costs in an outage. */
   readonly costs: string;
+  /** A known cause that results from the defect, but has other origins and so another fix. */
+  readonly leadsTo?: Cause;
   /** The rows of the table of repairs that `--fix` applies. */
   readonly repairs?: readonly RepairId[];
   /** The evidence for the rule: Redis functions, documentation, or rule ids from docs/reference/protocol-rules.md. */
@@ -113,6 +115,6 @@ export type LintRule = SimulatedRule | StaticRule;
 
 /** The general fix of a rule, or of a hit that has its own cause. */
 export function defaultFixOf(rule: LintRule, cause = rule.cause, names?: CauseNames): string {
-  const causes = cause === undefined ? rule.causes : [cause];
+  const causes = cause === undefined || cause === rule.leadsTo ? rule.causes : [cause];
   return causes?.map(({ prevention, fix }) => withNames(prevention ?? fix, names)).join(' ') ?? rule.fix!;
 }

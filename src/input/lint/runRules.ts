@@ -18,7 +18,7 @@ import {
 } from './rule.ts';
 
 /** Another place at which a finding applies. */
-interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix'> {
+interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix' | 'fault'> {
   /** The nodes, services or masters that only this place is about. */
   readonly subjects: readonly string[];
 }
@@ -93,7 +93,7 @@ export function findAll(
   const canVary = ({ vary }: SettingAdvice) =>
     context.draft.kubernetes === undefined || !vary.some((each) => /^(?:sentinels|replicas)=/.test(each));
   const findingOf = (rule: LintRule, hit: Hit & Partial<SimulatedHit>): LintFinding => {
-    const { severity = rule.severity, cause = rule.cause, fault = null } = hit;
+    const { severity = rule.severity, cause = rule.cause ?? rule.leadsTo, fault = null } = hit;
     const group = fault?.group;
     const repairs = tableRepairs(context, hit.repairs ?? rule.repairs ?? [], group);
     const names = group && { name: group.monitors[0]?.master.name, master: nameOf(group.master) };

@@ -42,8 +42,6 @@ export interface MasterVerdict {
   readonly steps: readonly StepVerdict[];
 }
 
-export const FAILOVER_TIME_STEP = 'failover within';
-
 /** True if the test's client could not write until the old master was restarted. */
 export function isDownUntilRestart(run: RunDocument, { client, backAt }: MasterVerdict): boolean {
   const gaps = run.clients.find(({ name }) => name === client)?.gaps ?? [];

@@ -16,7 +16,6 @@ import type { Cluster } from './cluster.ts';
 import { clusterStateOf, healthProblemsOf } from './clusterHealth.ts';
 import type { FailoverTestPlan } from './failoverTestPlans.ts';
 import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
-import { FAILOVER_TIME_STEP } from './failoverTestVerdicts.ts';
 import { describeHealthProblem } from './finalState.ts';
 import {
   currentMaster,
@@ -177,7 +176,7 @@ export class MasterFailoverTest {
     const took = tookMs === null ? 'no failover' : `${(tookMs / 1000).toFixed(2)} s`;
     return [
       {
-        text: `${FAILOVER_TIME_STEP} ${formatExactMs(withinMs)}`,
+        text: `failover within ${formatExactMs(withinMs)}`,
         verdict: tookMs !== null && tookMs <= withinMs,
         detail: took,
       },

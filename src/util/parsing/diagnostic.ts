@@ -112,3 +112,7 @@ export function formatDiagnostic(diagnostic: Diagnostic): string {
   if (hint !== '') lines.push(`  try       ${hint}`);
   return lines.map(escapeLine).join('\n');
 }
+
+/** The file and line, or the flag that has set a value. */
+export const lineText = ({ file, line }: Position): string =>
+  file.startsWith('--') ? file : `${file}:${line}`;

@@ -162,10 +162,18 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
     },
     'logs in as watchman',
   ],
+  'auth-disabled': [
+    {
+      redis: { r1: ['requirepass secret', 'rename-command AUTH ""'] },
+      sentinel: ['sentinel auth-pass mymaster secret'],
+    },
+    {},
+    'get no valid reply from the master at r1:6379',
+  ],
   'no-free-connection': [
     { redis: everywhere('maxclients 2') },
     {},
-    'get no valid reply from the master at r1:6379',
+    'maxclients of r1 is below the 8 connections',
   ],
   unreachable: [{ redis: everywhere('bind 127.0.0.1') }, {}, 'r3 accept only local connections'],
   'wrong-master-address': [{ host: '127.0.0.1' }, {}, 'port 6379 of 127.0.0.1'],

@@ -35,7 +35,9 @@ test('test finds a fix for a threshold', async () => {
     '--require',
     'downtime within 25s',
   );
-  expect(text).toMatch(/Fix Set down-after-milliseconds to 5000\..* Tried: no check fails/);
+  expect(text).toMatch(
+    /Fix Set sentinel down-after-milliseconds \S+ 5000 on every Sentinel\..* Tried: no check fails/,
+  );
 });
 
 test('test says that it found no fix', async () => {
@@ -89,7 +91,7 @@ test('the command that test suggests writes the repair that test has tried, and 
   const path = passingProject({ options: '', replicas: 1 });
   const before = readFileSync(`${path}/compose.yaml`, 'utf8');
   const { repairs, fixFlags } = JSON.parse(await runTest(path, '--json')).advice;
-  expect(repairs).toMatchObject([{ fix: 'Set appendonly yes on all servers' }]);
+  expect(repairs).toMatchObject([{ fix: 'Set appendonly yes on every server' }]);
   await fix(path, ...fixFlags);
   expect(readFileSync(`${path}/compose.yaml`, 'utf8')).toBe(
     before.replace(/redis-server.*/g, '$& --appendonly yes'),
@@ -98,7 +100,9 @@ test('the command that test suggests writes the repair that test has tried, and 
 
 test('a cause describes the files as written', async () => {
   const text = await runTest(passingProject({ sentinels: 1, quorum: 1 }));
-  expect(text).toMatch(/Cause only \S+ monitors .* Fix Add 2 Sentinels\. Set quorum to 2/);
+  expect(text).toMatch(
+    /Cause only \S+ monitors .* Fix Run three .* One way: Add 2 Sentinels\. Set the quorum to 2/,
+  );
   expect(text).not.toContain('1 of 3');
 });
 
@@ -110,9 +114,7 @@ test('the same mistake is repaired on every node', async () => {
     `${path}/compose.yaml`,
     text.replace(/s\.conf(?=")/g, () => `s.conf --sentinel announce-port ${port++}`),
   );
-  expect(await runTest(path)).toContain(
-    'Remove sentinel announce-port from sentinel-1, sentinel-2 and sentinel-3',
-  );
+  expect(await runTest(path)).toContain('Remove sentinel announce-port from every Sentinel');
 });
 
 test('if the result cannot start, --yes writes only what removes a start error', async () => {
@@ -129,7 +131,7 @@ test('a lone config file gets the repairs of its warnings, marked as untested', 
   const conf = 'sentinel monitor main 10.0.0.1 6379 2\nsentinel down-after-milliseconds main 100\n';
   const path = `${writeFiles({ 'sentinel.conf': conf })}/sentinel.conf`;
   expect(await fix(path, '--errors-only')).toContain('No error has an automatic fix');
-  expect(await fix(path)).toMatch(/Optional .*to 5000 \(untested\)\. Trade-off/);
+  expect(await fix(path)).toMatch(/Optional .*main 5000 on every Sentinel \(untested\)\. Trade-off/);
   expect(readFileSync(path, 'utf8')).toContain('main 5000');
 });
 

@@ -100,7 +100,7 @@ test('1 master, 1 replica, 1 Sentinel with quorum 2: no failover happens, and th
   expect(first!.isSurvived).toBe(false);
   expect(first!.why).toContain('quorum is 2, but only one Sentinel');
   expect(first!.why).toContain('sentinel.conf:3');
-  expect(survival.change!.text).toBe('Set quorum to 1');
+  expect(survival.change!.text).toBe('Set the quorum to 1');
 });
 
 test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot rejoin, and setting masterauth is suggested', async () => {

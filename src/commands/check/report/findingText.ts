@@ -4,9 +4,9 @@ import { dirname, relative } from 'node:path';
 import { positionText } from '../../../cli/positionText.ts';
 import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/tradeOffs.ts';
 import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
-import { readLineAt } from '../../../input/lint/hits.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
+import { readLineAt } from '../../../input/lint/sourceLine.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
@@ -77,7 +77,8 @@ export function findingLines(
   const isCompact = level === 'compact';
   const paragraph = (text: string) => (isCompact ? shorten(wrapKeepingUnits(text)) : wrapKeepingUnits(text));
   const source = level === 'verbose' ? quotedLine(readLineAt(at), message) : '';
-  const fixText = `Fix: ${fix}${fixFlag === null ? '' : ` (${fixFlag})`}`;
+  const again = finding.repeats.some((each) => each.fix !== fix) ? ' Do likewise at the other places.' : '';
+  const fixText = `Fix: ${fix}${again}${fixFlag === null ? '' : ` (${fixFlag})`}`;
   const fixLines = (): readonly string[] => {
     if (advice.length === 0) return paragraph(fixText);
     if (isCompact) {

@@ -3,6 +3,7 @@
 import type { NoFailover, PermanentProblem } from '../../../analysis/explain/explanation.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { formatDowntime, formatExactMs, pluralize } from '../../../util/text/format.ts';
 
 export interface MasterOutcome {
@@ -20,7 +21,7 @@ function crashedText({ master, isPod }: MasterVerdict): string {
 }
 
 export function fixText({ at, fix }: PermanentProblem): string {
-  return `Fix (${at.file}:${at.line}): ${fix}`;
+  return `Fix (${lineText(at)}): ${fix}`;
 }
 
 export const likelyCauseTexts = (cause: PermanentProblem | null = null): string[] =>

@@ -1,9 +1,10 @@
 /** What the reports of a run need besides its run result. */
 
 import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
-import type { NoFailover, PermanentProblem } from '../../../analysis/explain/explanation.ts';
+import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { CornerTest } from '../../../analysis/pods/cornerTests.ts';
 import type { PodRestart } from '../../../analysis/pods/podRestarts.ts';
+import type { LikelyCause } from '../../../analysis/verdict/likelyCause.ts';
 import type { Footer } from '../../../cli/footer.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -27,7 +28,7 @@ export interface ReportContext {
   /** Why no replica was promoted, as determined by `explain`. */
   readonly noFailover: readonly NoFailover[];
   /** A defect that fits the failure, unless `noFailover` proves one. */
-  readonly likelyCause?: PermanentProblem | null;
+  readonly likelyCause?: LikelyCause | null;
   /** By client name: what the client was waiting for during each of its outages. */
   readonly waits?: ReadonlyMap<string, readonly string[]>;
   /** Simulates the client libraries. Slow, so the verbose report calls it after it has printed the verdict. */

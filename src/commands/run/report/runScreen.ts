@@ -27,9 +27,13 @@ export function runScreenText(
   const events = createEventContext(document, deployment);
   const forecasts = context.applications?.() ?? null;
   const warnings = [
-    // Advice from the events alone would compete with the fix of the cause.
-    ...runNotesOf(events).flatMap(({ text, isRoutine }) =>
-      isRoutine ? [] : likelyCause ? text.replace(/ Fix: .*/, '') : text,
+    // The likely cause has a more exact fix than the note on erased replicas.
+    ...runNotesOf(events).flatMap(({ text, isRoutine, rules }) =>
+      isRoutine
+        ? []
+        : likelyCause?.losesData && rules.includes('R-LOSS-7')
+          ? text.replace(/ Fix: .*/, '')
+          : text,
     ),
     ...configWarningsOf(context, false),
     ...(context.furtherWarnings?.() ?? []),

@@ -6,6 +6,7 @@ import { ASSUMED_AWAY_RULES } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
+import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -20,7 +21,7 @@ export function isLoadNote(diagnostic: Diagnostic): boolean {
 }
 
 function sentenceOf({ message, at, rule }: Diagnostic): string {
-  return `${message.replace(` (${rule})`, '').replace(/\.$/, '')} (${at.file}:${at.line}).`;
+  return `${message.replace(` (${rule})`, '').replace(/\.$/, '')} (${lineText(at)}).`;
 }
 
 function isCaution({ rule = '' }: Diagnostic, tests: readonly MasterVerdict[]): boolean {

@@ -1,11 +1,13 @@
 /** Words a change of settings in the notation of the deployment. */
 
 import { bitnamiVariableFor } from '../../../containers/bitnami/directiveVariables.ts';
-import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
+import { type NodeSetting, placeKeyOf } from '../../../domain/deployment/nodeSettings.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { NodeOrigin } from '../../compose/containerNodes.ts';
 import { chartValueFor } from '../../helm/chartConfig.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
+import { readLineAt } from '../sourceLine.ts';
 
 /** The variable from which Bitnami's image takes a setting. */
 export const variableFor = ({ image }: NodeOrigin, name: string): string | null =>
@@ -21,19 +23,31 @@ export function nodesText({ draft }: LintContext, settings: readonly NodeSetting
   return areAll(draft.sentinels.map(nameOf)) ? 'every Sentinel' : formatList(names);
 }
 
-/** Says where settings are written: in a Helm value, a variable of Bitnami's image, or the config. */
-export function instructionFor(context: LintContext, settings: readonly NodeSetting[]): string {
+/** The settings of one node: as a Helm value, a variable of Bitnami's image, or lines of the config. */
+function clauseFor({ draft, compose }: LintContext, settings: readonly NodeSetting[]): string {
   const { node, name, value } = settings[0]!;
-  const lines = [...new Set(settings.map((each) => `${each.name} ${each.value}`))];
-  const key = chartValueFor(name);
-  if (context.draft.chart !== undefined)
-    return key ? `Set ${key}: ${value}` : `Add ${formatList(lines)} under replica.configuration`;
-  const origin = context.compose?.origins.get(node);
+  const lines = settings.map((each) => `${each.name} ${each.value}`);
+  const key = draft.chart && chartValueFor(name);
+  if (key) return `Set ${key}: ${value}`;
+  const origin = compose?.origins.get(node);
   const [variable, flags] = [name, '--'].map((each) => origin && variableFor(origin, each));
-  const text = variable
-    ? `${variable}=${value}`
-    : flags
-      ? `${flags}="--${lines.join(' --')}"`
-      : formatList(lines);
-  return `Set ${text} on ${nodesText(context, settings)}`;
+  if (draft.chart === undefined && !variable && !flags) return `Set ${formatList(lines)}`;
+  // A line that is in effect could override a new value or variable.
+  const present = [...draft.redis, ...draft.sentinels]
+    .find((each) => nameOf(each) === node)
+    ?.places.get(placeKeyOf(name));
+  if (present !== undefined && readLineAt(present.at).includes(`${name} `))
+    return `Replace the present ${name} with ${formatList(lines)}`;
+  if (draft.chart !== undefined) return `Add ${formatList(lines)} under replica.configuration`;
+  return variable ? `Set ${variable}=${value}` : `Set ${flags}="--${lines.join(' --')}"`;
+}
+
+/** One sentence for each set of nodes that need the same edit, without the last full stop. */
+export function instructionFor(context: LintContext, settings: readonly NodeSetting[]): string {
+  const byNode = [...groupBy(settings, ({ node }) => node).values()];
+  return [...groupBy(byNode, (own) => clauseFor(context, own))]
+    .map(([clause, alike]) =>
+      context.draft.chart ? clause : `${clause} on ${nodesText(context, alike.flat())}`,
+    )
+    .join('. ');
 }

@@ -7,7 +7,7 @@ import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
 import { MIN_SENTINELS } from '../../../domain/deployment/placementAdvice.ts';
 import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
-import { formatList, pluralize } from '../../../util/text/format.ts';
+import { formatList, pluralize, spellCount } from '../../../util/text/format.ts';
 import { configPersistenceOf, sharedSentinelIds } from '../configPersistence.ts';
 import { lacksDataVolume, serversSharingData } from '../dataFolders.ts';
 import type { ReplicationGroup } from '../lintContext.ts';
@@ -108,7 +108,7 @@ function addReplicas(scope: RepairScope): Repair | null {
   const { host, port } = group!.monitors[0]!.master;
   if (context.compose !== null && isLoopback(host)) return null;
   return {
-    text: `Add ${MIN_REPLICAS} replicas`,
+    text: `Add ${spellCount(MIN_REPLICAS)} replicas`,
     cause: `${name} has no replica`,
     at,
     operations: [{ do: 'add-nodes', like: name, count: MIN_REPLICAS, replicaOf: { host, port } }],

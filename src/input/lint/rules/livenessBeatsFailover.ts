@@ -14,7 +14,8 @@ export const livenessBeatsFailover: SimulatedRule = {
   severity: 'warning',
   when: "A server's liveness probe gives up before down-after-milliseconds has passed.",
   costs: 'The kubelet stops a busy master before Sentinel can fail over.',
-  cause: terminated,
+  fix: 'Raise failureThreshold, or lower down-after-milliseconds.',
+  leadsTo: terminated,
   source: 'Kubernetes API, Probe; sentinelCheckSubjectivelyDown',
   find: (context) =>
     context.groups.flatMap((group) => {

@@ -12,7 +12,8 @@ export const majorityOnOneMachine: SimulatedRule = {
   severity: 'warning',
   when: 'Without one host or site, the remaining Sentinels lack the quorum or a majority.',
   costs: 'No failover happens while that host or site is down.',
-  cause: majorityLost,
+  fix: 'Spread the Sentinels evenly over at least three hosts or sites.',
+  leadsTo: majorityLost,
   source: 'sentinelGetLeader; S-ELECT-2',
   find: (context) => {
     const units = sitesAndHostsOf(context);

@@ -2,9 +2,10 @@ import { wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
-import { hitsFromDiagnostics, oncePerLine, readLineAt } from '../hits.ts';
+import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import type { LintContext } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
+import { readLineAt } from '../sourceLine.ts';
 import { nodesConfiguredAt } from '../startupFailures.ts';
 import { lacksVotes } from '../writeObstacles.ts';
 

@@ -1,9 +1,10 @@
 import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
-import { hitsFromDiagnostics, readLineAt } from '../hits.ts';
+import { hitsFromDiagnostics } from '../hits.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
 import { DOWN_AFTER_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
+import { readLineAt } from '../sourceLine.ts';
 import type { BrokenLinks } from '../writeObstacles.ts';
 
 const SLOW_THRESHOLD_MS = 20_000;

@@ -61,7 +61,8 @@ export const staleAddresses: StaticRule = {
   severity: 'warning',
   when: "Servers or Sentinels are known by their pods' IP addresses.",
   costs: 'Replaced pods stay in the lists of the Sentinels, until no failover is possible.',
-  cause: savedAddressesOutdated,
+  fix: `${POD_ADDRESS_ADVICE} Give each Sentinel a fixed ID.`,
+  leadsTo: savedAddressesOutdated,
   source:
     'sentinelProcessHelloMessage, sentinelRefreshInstanceInfo; Kubernetes documentation, "StatefulSets"',
   notSimulated: 'needs-manual-recovery',
