@@ -44,7 +44,7 @@ function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placem
   const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
   return [
     ...repairs.filter(({ generalFix }) => generalFix === undefined).map(editOf),
-    ...(general.size === 0 ? [] : [...general, 'One way:']),
+    ...(general.size === 0 ? [] : [...general, 'The tested edit:']),
     ...repairs.filter(({ generalFix }) => generalFix !== undefined).map(editOf),
     ...new Set(repairs.flatMap(({ move }) => (move === undefined ? [] : briefTradeOff(move)))),
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
@@ -53,6 +53,7 @@ function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placem
     remaining.length === 0
       ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : untried}`
       : `Tried, but no fix was found for ${formatList(remaining)}.${untried}`,
+    ...new Set(repairs.flatMap(({ alternative }) => alternative?.replace(/\.$/, ' (not tried).') ?? [])),
   ].join(' ');
 }
 

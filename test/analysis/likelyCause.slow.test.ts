@@ -37,10 +37,17 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
   },
 );
 
-test('lost data is not blamed on a server that did not restart', async () => {
+test('lost data is not blamed on a server that was never the master', async () => {
   const layout = soundLayout();
   DEFECTS['no persistence on one server'].plant(targetsOf(layout, 2));
-  const text = await textOf('explain', FORMS['config folder'](layout), '--fault', 'down @master for 1s');
+  const text = await textOf(
+    'explain',
+    FORMS['config folder'](layout),
+    '--fault',
+    'down @master for 1s',
+    '--fault',
+    'crash redis-2 for 20s',
+  );
   expect(text).toContain('appendfsync always');
   expect(text).not.toContain('Likely cause');
 });

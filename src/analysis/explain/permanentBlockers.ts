@@ -124,10 +124,16 @@ function blockerOf(
     (own !== undefined && failoverObstaclesOf(finding, findings, context, own).includes(obstacle)) ||
     (causes.includes(finding.cause!) &&
       (finding.severity === 'error' || finding.consequence === 'stops-writes'));
-  const finding = findings.filter(isOwn).find(fits);
+  const candidates = findings.filter(isOwn);
+  const hasRestarted =
+    observed !== undefined &&
+    DISCOVERY_CAUSES.includes(observed.cause) &&
+    hasSentinelRestarted(evidence, group);
+  const proven = hasRestarted ? undefined : observed?.cause;
+  const finding = candidates.find(fits) ?? (proven && candidates.find(({ cause }) => cause === proven));
   if (finding !== undefined)
     return { cause: finding.cause, problem: { why: defectOf(finding), at: finding.at, fix: finding.fix } };
-  if (observed === undefined) return null;
+  if (observed === undefined || hasRestarted) return null;
   // Each Sentinel has two connections to a server.
   const needed = 2 * sentinels.length + group.servers.length - 1;
   if (
@@ -141,7 +147,6 @@ function blockerOf(
       problem: { why, at: directivePosition(own.master, 'maxclients'), fix: maxClients.prevention! },
     };
   }
-  if (DISCOVERY_CAUSES.includes(observed.cause) && hasSentinelRestarted(evidence, group)) return null;
   const { cause, why = cause.title, fix = withNames(cause.fix, group) } = observed;
   return { cause, problem: { why, fix, at: sentinels[0]!.lines?.get(group.name) ?? sentinels[0]!.at } };
 }

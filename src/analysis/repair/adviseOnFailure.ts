@@ -1,5 +1,6 @@
 /** The cause and the fix with which a failed `test` ends. */
 
+import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
@@ -8,7 +9,8 @@ import type { LintFinding } from '../../input/lint/runRules.ts';
 import { defectOf, fixWithoutRemark } from '../../input/lint/runRules.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
-import { findingBehindCheck, fixOutsideCheck } from '../verdict/likelyCause.ts';
+import { ROOT_CAUSE_RULES } from '../verdict/knownFailures.ts';
+import { breaksLinks, fixOutsideCheck, losesData } from '../verdict/likelyCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
 import type { Suspect } from './overload.ts';
 import { overloadOf } from './overload.ts';
@@ -22,6 +24,8 @@ interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps'> {
   readonly cause: string | null;
   /** The fix that `check` gives for the cause, if that has other words than this edit. */
   readonly generalFix?: string | undefined;
+  /** The way out that `check` offers without the trade-off of this edit. */
+  readonly alternative?: string | undefined;
   /** Set if `--fix` writes the others, but cannot write this one. */
   readonly isByHand: boolean;
 }
@@ -70,6 +74,27 @@ function findingBehind(
     );
 }
 
+/** A broken link is only a warning while writes go on, but it keeps a node from rejoining. */
+const LINK_CHECKS: readonly (string | undefined)[] = ['takes-over', 'writes-go-on', 'comes-back'];
+
+/** `check` is the name of the check of `test` that has failed. */
+function findingBehindCheck(
+  check: string | undefined,
+  findings: readonly LintFinding[],
+): LintFinding | undefined {
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  const fitting = errors.filter(
+    // The clients of a test always ask the Sentinels or the proxy.
+    (each) => each.rule.cause !== clientFixedAddress && losesData(each) === (check === 'keeps-data'),
+  );
+  return (
+    errors.find(({ rule }) => ROOT_CAUSE_RULES.includes(rule.id)) ??
+    fitting.find(({ cause }) => check === 'takes-over' && cause !== undefined) ??
+    fitting[0] ??
+    (LINK_CHECKS.includes(check) ? findings.find(breaksLinks) : undefined)
+  );
+}
+
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
 export async function adviseOnFailure(
   prepared: PreparedRun,
@@ -104,7 +129,7 @@ export async function adviseOnFailure(
     );
   const failed = failedChecksOf(result ?? before);
   const asWritten = repairs.map(
-    ({ candidate, text }): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null => {
+    ({ candidate, text }): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix' | 'alternative'> | null => {
       const [plan, finding] = [candidate.plan(context), findingBehind(candidate, base, revision)];
       if (plan === null || finding === undefined) return plan;
       const fixes = [finding, ...finding.repeats].map(({ fix }) => fix.toLowerCase()).join();
@@ -112,6 +137,7 @@ export async function adviseOnFailure(
       return {
         cause: defectOf(finding),
         at: finding.at,
+        alternative: plan.move && finding.remark?.startsWith('Or ') ? finding.remark : undefined,
         generalFix: isSameFix ? undefined : fixWithoutRemark(finding),
       };
     },
@@ -123,6 +149,7 @@ export async function adviseOnFailure(
       cause: asWritten[index]?.cause ?? null,
       at: (asWritten[index] ?? asWritten.find(Boolean) ?? repair).at,
       generalFix: asWritten[index]?.generalFix,
+      alternative: asWritten[index]?.alternative,
       isByHand: isWritable && index >= planned.repairs.length,
     })),
     result,

@@ -1,6 +1,5 @@
-/** Selects the finding of `check` that can explain a failure, so that `test`, `run` and `explain` give its place and fix. */
+/** Selects the finding of `check` that can explain a failed run, so that `run` and `explain` give its place and fix. */
 
-import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -13,39 +12,17 @@ import { lintContextOf } from '../check/loadLintContext.ts';
 import { explainRun } from '../explain/explain.ts';
 import type { Explanation, Finding, PermanentProblem } from '../explain/explanation.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
-import { ROOT_CAUSE_RULES } from './knownFailures.ts';
 import { symptomsOf } from './testSymptoms.ts';
 
-const losesData = ({ rule, consequence }: LintFinding): boolean =>
+export const losesData = ({ rule, consequence }: LintFinding): boolean =>
   rule.id === DATA_LOSS_RULE || consequence === 'loses-data';
 
 /** The reports of runs say by themselves how to allow a loss of data. */
 export const fixOutsideCheck = (finding: LintFinding): string =>
   losesData(finding) ? fixWithoutRemark(finding) : finding.fix;
 
-const breaksLinks = ({ consequence }: LintFinding): boolean =>
+export const breaksLinks = ({ consequence }: LintFinding): boolean =>
   typeof consequence === 'object' && 'breaks' in consequence;
-
-/** A broken link is only a warning while writes go on, but it keeps a node from rejoining. */
-const LINK_CHECKS: readonly (string | undefined)[] = ['takes-over', 'writes-go-on', 'comes-back'];
-
-/** `check` is the name of the check of `test` that has failed. */
-export function findingBehindCheck(
-  check: string | undefined,
-  findings: readonly LintFinding[],
-): LintFinding | undefined {
-  const errors = findings.filter(({ severity }) => severity === 'error');
-  const fitting = errors.filter(
-    // The clients of a test always ask the Sentinels or the proxy.
-    (each) => each.rule.cause !== clientFixedAddress && losesData(each) === (check === 'keeps-data'),
-  );
-  return (
-    errors.find(({ rule }) => ROOT_CAUSE_RULES.includes(rule.id)) ??
-    fitting.find(({ cause }) => check === 'takes-over' && cause !== undefined) ??
-    fitting[0] ??
-    (LINK_CHECKS.includes(check) ? findings.find(breaksLinks) : undefined)
-  );
-}
 
 export interface LikelyCause extends PermanentProblem {
   readonly symptom: string;
@@ -75,20 +52,32 @@ export function likelyCauseOfRun(
   if (!prepared.isDeployment && prepared.scenario.deployment.redis.every(({ lines }) => lines === undefined))
     return null;
   const hasLostData = document.clients.some(({ lost }) => lost?.reasons['restarted-with-older-data']);
+  const wasMaster = (server: string, atMs: number): boolean => {
+    const last = document.failovers.findLast(
+      ({ from, to, promotedAt }) => (promotedAt ?? Infinity) < atMs && [from, to].includes(server),
+    );
+    if (last !== undefined) return last.to === server;
+    return prepared.scenario.deployment.redis.some(
+      ({ name, config }) => name === server && config.replicaof === null,
+    );
+  };
   const restarted = [
-    ...document.events.flatMap(({ event, node }) => (hasLostData && event === 'ready' ? node : [])),
+    ...document.events.flatMap(({ event, node, t }) =>
+      hasLostData && event === 'ready' && wasMaster(node, t) ? node : [],
+    ),
     ...podRestarts.flatMap(({ master, runs }) => (runs.some((run) => run.hasLostData) ? master : [])),
   ];
   const symptoms = [
     ...restarted.map((server) => ({
       text: `${server} restarts with older data`,
+      node: server,
       fits: (finding: LintFinding) => losesDataOf(finding, server),
     })),
     ...tests
       .filter(({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false))
       .flatMap((test) =>
-        symptomsOf(document, test).map(({ text, defects }) => ({
-          text,
+        symptomsOf(document, test).map(({ defects, ...symptom }) => ({
+          ...symptom,
           fits: (finding: LintFinding) =>
             (finding.severity === 'error' || breaksLinks(finding)) &&
             concerns(finding, test.master) &&
@@ -102,8 +91,10 @@ export function likelyCauseOfRun(
     first,
     ...first.repeats.map((repeat) => ({ ...first, ...repeat })),
   ]);
-  for (const { text, fits } of symptoms) {
-    const finding = findings.find(fits);
+  for (const { text, node, fits } of symptoms) {
+    const fitting = findings.filter(fits);
+    const finding =
+      fitting.find(({ message }) => message.split(/[.,]? /).some((word) => word === node)) ?? fitting[0];
     if (finding === undefined) continue;
     return {
       symptom: text,

@@ -12,7 +12,7 @@ import {
   wrongAnnouncedAddress,
   wrongMasterAddress,
 } from '../../domain/causes/sentinelCauses.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { LintRule } from '../../input/lint/rule.ts';
 import { failoverTimeout } from '../../input/lint/rules/failoverTimeout.ts';
 import { moduleLoadedTwice } from '../../input/lint/rules/moduleLoadedTwice.ts';
@@ -21,6 +21,7 @@ import { isDownUntilRestart, type MasterVerdict } from '../../simulation/run/fai
 
 export interface TestSymptom {
   readonly text: string;
+  readonly node?: string;
   readonly defects: readonly (Cause | LintRule)[];
 }
 
@@ -53,23 +54,30 @@ export function symptomsOf(document: RunDocument, test: MasterVerdict): TestSymp
   const outdated = document.final.find(
     (view) => 'name' in view && view.name === name && heir !== null && view.master !== heir,
   );
-  const symptom = (evidence: unknown, text: string, defects: TestSymptom['defects']) =>
-    evidence ? [{ text, defects }] : [];
+  const symptom = (
+    evidence: FinalView | boolean | undefined,
+    text: string,
+    defects: TestSymptom['defects'],
+  ): TestSymptom[] => {
+    if (typeof evidence === 'object')
+      return [{ node: evidence.node, text: `${evidence.node} ${text}`, defects }];
+    return evidence ? [{ text, defects }] : [];
+  };
   return [
-    ...symptom(rejected, `${rejected?.node} cannot log in to its master`, [access.replicaPassword]),
-    ...symptom(stopped, `${stopped?.node} is down at the end`, [moduleLoadedTwice]),
+    ...symptom(rejected, 'cannot log in to its master', [access.replicaPassword]),
+    ...symptom(stopped, 'is down at the end', [moduleLoadedTwice]),
     ...symptom(hasTimedOut, 'A promotion is not confirmed in time', [...REFUSED_COMMAND, failoverTimeout]),
     ...symptom(masterCount !== 1, `The run ends with ${masterCount} masters`, [
       masterNamesDiffer,
       ...REFUSED_COMMAND,
       ...NO_CONNECTION,
     ]),
-    ...symptom(unlinked[0], `${unlinked[0]?.node} has no link to its master at the end`, [
+    ...symptom(unlinked[0], 'has no link to its master at the end', [
       access.replicaRights,
       rdbVersion,
       ...NO_CONNECTION,
     ]),
-    ...symptom(left, `${left?.node} still replicates from the old master`, [
+    ...symptom(left, 'still replicates from the old master', [
       access.sentinelPassword,
       wrongAnnouncedAddress,
       ...REFUSED_COMMAND,
@@ -79,7 +87,7 @@ export function symptomsOf(document: RunDocument, test: MasterVerdict): TestSymp
       requiredReplicaDown,
       minReplicasTooHigh,
     ]),
-    ...symptom(outdated, `${outdated?.node} does not report the new master`, [
+    ...symptom(outdated, 'does not report the new master', [
       access.sentinelPassword,
       wrongAnnouncedAddress,
       ...NO_CONNECTION,

@@ -78,11 +78,16 @@ export const NOT_SIMULATED_REASONS = {
 /** Where the general fix stands. A rule cannot reword that of a known cause. */
 type GeneralFix =
   /** The known cause that a violation is. `explain` sets the rule's findings against its symptoms. */
-  | { readonly cause: Cause; readonly causes?: never; readonly fix?: never }
+  | { readonly cause: Cause; readonly causes?: never; readonly fix?: never; readonly leadsTo?: never }
   /** Each hit names one of these. */
-  | { readonly cause?: never; readonly causes: readonly Cause[]; readonly fix?: never }
-  /** Any other defect has its rule as its only record. */
-  | { readonly cause?: never; readonly causes?: never; readonly fix: string };
+  | {
+      readonly cause?: never;
+      readonly causes: readonly Cause[];
+      readonly fix?: never;
+      readonly leadsTo?: never;
+    }
+  /** Any other defect has its rule as its only record. `leadsTo` is a known cause that it can bring about. */
+  | { readonly cause?: never; readonly causes?: never; readonly fix: string; readonly leadsTo?: Cause };
 
 interface RuleMetadata {
   readonly id: string;
@@ -91,8 +96,6 @@ interface RuleMetadata {
   readonly when: string;
   /** What the problem costs in an outage. */
   readonly costs: string;
-  /** A known cause that results from the defect, but has other origins and so another fix. */
-  readonly leadsTo?: Cause;
   /** The rows of the table of repairs that `--fix` applies. */
   readonly repairs?: readonly RepairId[];
   /** The evidence for the rule: Redis functions, documentation, or rule ids from docs/reference/protocol-rules.md. */

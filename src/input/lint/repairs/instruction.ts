@@ -33,13 +33,14 @@ function clauseFor({ draft, compose }: LintContext, settings: readonly NodeSetti
   const [variable, flags] = [name, '--'].map((each) => origin && variableFor(origin, each));
   if (draft.chart === undefined && !variable && !flags) return `Set ${formatList(lines)}`;
   // A line that is in effect could override a new value or variable.
-  const present = [...draft.redis, ...draft.sentinels]
-    .find((each) => nameOf(each) === node)
-    ?.places.get(placeKeyOf(name));
-  if (present !== undefined && readLineAt(present.at).includes(`${name} `))
-    return `Replace the present ${name} with ${formatList(lines)}`;
+  const { places } = [...draft.redis, ...draft.sentinels].find((each) => nameOf(each) === node) ?? {};
+  const present = settings.flatMap((each) => {
+    const at = places?.get(placeKeyOf(each.name))?.at;
+    return at !== undefined && readLineAt(at).includes(`${each.name} `) ? each.name : [];
+  });
+  if (present.length > 0) return `Replace the present ${formatList(present)} with ${formatList(lines)}`;
   if (draft.chart !== undefined) return `Add ${formatList(lines)} under replica.configuration`;
-  return variable ? `Set ${variable}=${value}` : `Set ${flags}="--${lines.join(' --')}"`;
+  return variable ? `Set ${variable}=${value}` : `Add "--${lines.join(' --')}" to ${flags}`;
 }
 
 /** One sentence for each set of nodes that need the same edit, without the last full stop. */
