@@ -3,6 +3,7 @@
 import { clientFixedAddress } from '../../domain/causes/clientCauses.ts';
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
@@ -128,10 +129,17 @@ export async function adviseOnFailure(
       revision.findings().some((each) => each.rule === rule && each.severity === severity),
     );
   const failed = failedChecksOf(result ?? before);
+  const findings = repairs.map(({ candidate }) => findingBehind(candidate, base, revision));
+  // While no failover is possible, a setting that only matters during one cannot have failed the test.
+  const isBlocked = findings.some((each) => each?.severity === 'error' && BLOCKER_RULES.includes(each.rule));
   const asWritten = repairs.map(
-    ({ candidate, text }): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix' | 'alternative'> | null => {
-      const [plan, finding] = [candidate.plan(context), findingBehind(candidate, base, revision)];
-      if (plan === null || finding === undefined) return plan;
+    (
+      { candidate, text },
+      index,
+    ): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix' | 'alternative'> | null => {
+      const [plan, finding] = [candidate.plan(context), findings[index]];
+      if (plan === null) return null;
+      if (finding === undefined) return isBlocked ? { cause: null, at: plan.at } : plan;
       const fixes = [finding, ...finding.repeats].map(({ fix }) => fix.toLowerCase()).join();
       const isSameFix = [plan.text, text].some((each) => fixes.includes(each.toLowerCase()));
       return {
