@@ -62,7 +62,7 @@ export function adviceRows(advice: FailureAdvice, placementFix?: string): (reado
   const { repairs, suspect } = advice;
   const causes = [
     ...repairs.flatMap(({ cause, at }) => (cause === null ? [] : `${cause}${placeText(at)}`)),
-    ...(suspect === null ? [] : [suspect.cause + (suspect.at ? placeText(suspect.at) : '')]),
+    ...(suspect === null ? [] : [suspect.cause + placeText(suspect.at)]),
   ];
   return [
     ...(causes.length === 0 ? [] : [['Cause', [...new Set(causes)].join('; ')] as const]),

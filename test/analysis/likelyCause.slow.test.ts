@@ -27,6 +27,15 @@ test.each([
   for (const command of ['run', 'explain']) expect(await textOf(command, path, ...flags)).toContain(fix);
 });
 
+test.each([
+  [['wait=2'], 'Add 1 replica, or lower wait to 1'],
+  [['load=2mb/s', 'bandwidth=1mb/s'], 'Raise the bandwidth well above the load'],
+])('check, run and explain give one fix for the workload %j', async (changes, fix) => {
+  const args = ['example:basic', ...changes.flatMap((each) => ['--change', each])];
+  expect(await textOf('check', ...args)).toMatch(new RegExp(`^FAIL .*${fix}`));
+  for (const command of ['run', 'explain']) expect(await textOf(command, ...args)).toContain(fix);
+});
+
 test.each(['no persistence on one server', 'failover-timeout given in seconds'])(
   'a rejected login is not blamed on: %s',
   async (other) => {

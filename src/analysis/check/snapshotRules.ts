@@ -79,6 +79,8 @@ const ABOUT_NODES = [
   'majority-on-one-machine',
   'replicas-on-one-machine',
   'version-outdated',
+  'wait-too-high',
+  'load-too-high',
 ];
 const ABOUT_SENTINEL_SETTINGS = [
   'quorum-unreachable',

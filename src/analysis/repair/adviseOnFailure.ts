@@ -8,13 +8,11 @@ import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { defectOf, fixWithoutRemark } from '../../input/lint/runRules.ts';
-import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { type Position, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { ROOT_CAUSE_RULES } from '../verdict/knownFailures.ts';
 import { breaksLinks, fixOutsideCheck, losesData } from '../verdict/likelyCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
-import type { Suspect } from './overload.ts';
-import { overloadOf } from './overload.ts';
 import { deploymentSource, Revision } from './revision.ts';
 import { RepairSelector } from './selection.ts';
 import type { TestResult, TestSetup } from './trials.ts';
@@ -40,7 +38,7 @@ export interface FailureAdvice {
   /** Null if `check` cannot write the repairs, or would not run this test. */
   readonly fixFlags: readonly string[] | null;
   /** A cause that remains, and whose fix has not been tried. */
-  readonly suspect: Suspect | null;
+  readonly suspect: { readonly cause: string; readonly at: Position; readonly fix: string } | null;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -166,7 +164,6 @@ export async function adviseOnFailure(
       ? ['--fix', '--errors-only', ...(planned.repairs.some(isUnsafeRepair) ? ['--unsafe-fixes'] : [])]
       : null,
     suspect:
-      overloadOf(prepared.scenario, failed, error !== undefined) ??
-      (error === undefined ? null : { cause: defectOf(error), at: error.at, fix: fixOutsideCheck(error) }),
+      error === undefined ? null : { cause: defectOf(error), at: error.at, fix: fixOutsideCheck(error) },
   };
 }

@@ -15,8 +15,10 @@ import {
 import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { LintRule } from '../../input/lint/rule.ts';
 import { failoverTimeout } from '../../input/lint/rules/failoverTimeout.ts';
+import { loadTooHigh } from '../../input/lint/rules/loadTooHigh.ts';
 import { moduleLoadedTwice } from '../../input/lint/rules/moduleLoadedTwice.ts';
 import { networkPolicyBlocks } from '../../input/lint/rules/networkPolicyBlocks.ts';
+import { waitTooHigh } from '../../input/lint/rules/waitTooHigh.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 
 export interface TestSymptom {
@@ -45,8 +47,10 @@ export function symptomsOf(document: RunDocument, test: MasterVerdict): TestSymp
   const left = views.find((view) => heir !== null && 'link' in view && view.master === test.master);
   const stopped = views.find((view) => 'down' in view);
   const masterCount = views.filter((view) => 'role' in view && view.role === 'master').length;
-  const lacksReplicas =
-    document.clients.some((each) => each.name === test.client && 'NOREPLICAS' in each.refused) &&
+  const maxOffset = Math.max(...views.map((view) => ('offset' in view ? view.offset : 0)));
+  const lagging = views.find((view) => 'offset' in view && view.offset < maxOffset);
+  const keepsFailingWith = (error: string): boolean =>
+    document.clients.some((each) => each.name === test.client && error in each.refused) &&
     (!isWritable || (heir !== null && isDownUntilRestart(document, test)));
   const hasTimedOut = document.failovers.some(
     ({ master, outcome }) => master === name && outcome === 'replica-timeout',
@@ -83,14 +87,16 @@ export function symptomsOf(document: RunDocument, test: MasterVerdict): TestSymp
       ...REFUSED_COMMAND,
       ...NO_CONNECTION,
     ]),
-    ...symptom(lacksReplicas, 'The master refuses writes for lack of replicas', [
+    ...symptom(keepsFailingWith('NOREPLICAS'), 'The master refuses writes for lack of replicas', [
       requiredReplicaDown,
       minReplicasTooHigh,
     ]),
+    ...symptom(keepsFailingWith('UNCONFIRMED'), 'Too few replicas confirm the writes', [waitTooHigh]),
     ...symptom(outdated, 'does not report the new master', [
       access.sentinelPassword,
       wrongAnnouncedAddress,
       ...NO_CONNECTION,
     ]),
+    ...symptom(lagging, 'is behind its master at the end', [loadTooHigh]),
   ];
 }

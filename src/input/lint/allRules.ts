@@ -25,6 +25,7 @@ import { hostnameNotResolved } from './rules/hostnameNotResolved.ts';
 import { invalidManifest } from './rules/invalidManifest.ts';
 import { invisibleCharacter } from './rules/invisibleCharacter.ts';
 import { livenessBeatsFailover } from './rules/livenessBeatsFailover.ts';
+import { loadTooHigh } from './rules/loadTooHigh.ts';
 import { majorityOnOneMachine } from './rules/majorityOnOneMachine.ts';
 import { masterNotFound } from './rules/masterNotFound.ts';
 import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
@@ -77,6 +78,7 @@ import { staleAddresses } from './rules/staleAddresses.ts';
 import { tlsOneSided } from './rules/tlsOneSided.ts';
 import { versionNotPinned } from './rules/versionNotPinned.ts';
 import { versionOutdated } from './rules/versionOutdated.ts';
+import { waitTooHigh } from './rules/waitTooHigh.ts';
 
 export const FILE_RULES: readonly LintRule[] = [
   invalidManifest,
@@ -112,6 +114,8 @@ export const FILE_RULES: readonly LintRule[] = [
   hookDoesNotFailOver,
   rollingUpdateTooFast,
   minReplicasTooHigh,
+  waitTooHigh,
+  loadTooHigh,
   notChecked,
   settingWithoutEffect,
   scaledByHand,

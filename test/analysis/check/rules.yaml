@@ -382,6 +382,13 @@ rules:
     played: "r2 crashes and restarts after 30 s"
     yes: ["r*/redis.conf: min-replicas-to-write 1 → min-replicas-to-write 2"]
     no: ["r*/redis.conf: min-replicas-max-lag 3 → min-replicas-max-lag 2"]
+  wait-too-high:
+    played: "r2 crashes and restarts after 30 s"
+    yes: ["compose.yaml: allow: → wait: 2 ¶ allow:"]
+    no: ["compose.yaml: allow: → wait: 1 ¶ allow:"]
+  load-too-high:
+    yes: ["compose.yaml: allow: → load: 2mb/s ¶ bandwidth: 1mb/s ¶ allow:"]
+    no: ["compose.yaml: allow: → load: 2mb/s ¶ allow:"]
   min-replicas-master-only:
     played: "r2 is promoted, then its host, with a client on it, is partitioned for 30 s"
     yes: ["r[23]/redis.conf: - min-replicas-to-write 1"]
