@@ -33,7 +33,9 @@ export const failedTitlesOf = ({ findings }: SearchSummary): string[] =>
 function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placementFix?: string): string {
   const texts = [suspect?.fix, placementFix];
   // The advice on the placement covers servers and Sentinels, and so may repeat the fix of one finding.
-  const fix = [...new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []))].join(' ') || undefined;
+  const sentences = new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []));
+  if (result !== null) for (const { text } of repairs) sentences.delete(`${text}.`);
+  const fix = [...sentences].join(' ') || undefined;
   const untried = fix === undefined ? '' : ` Not tried: ${fix}`;
   if (result === null)
     return fix === undefined ? `None was found in ${pluralize(searchRuns, 'run')}.` : `${fix} (Not tried.)`;

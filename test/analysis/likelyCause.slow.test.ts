@@ -36,6 +36,34 @@ test.each([
   for (const command of ['run', 'explain']) expect(await textOf(command, ...args)).toContain(fix);
 });
 
+const FAST_LINK = '{ between: [redis-1, redis-2], bandwidth: 100mb/s }';
+
+test.each([
+  ['wait: 3', [], /^FAIL .*s\.yaml:2:7 error wait-too-high .* No write is ever confirmed/],
+  ['wait: 2', ['--change', 'client=ioredis'], /^WARN .* warning wait-too-high/],
+  ['load: 200mb/s', [], /^FAIL .*s\.yaml:2:7 error load-too-high .* is assumed to carry/],
+  [
+    `load: 2mb/s\nnetwork: { bandwidth: 1mb/s, overrides: [${FAST_LINK}] }`,
+    [],
+    /^WARN .* without an override/,
+  ],
+])('check judges the workload of a scenario: %s %j', async (workload, flags, expected) => {
+  const folder = writeFiles({ 's.yaml': `deployment: example:basic\n${workload}\n` });
+  expect(await textOf('check', `${folder}/s.yaml`, ...flags)).toMatch(expected);
+});
+
+test('test names only the defect that blocks every failover as the cause', async () => {
+  const text = await textOf(
+    'test',
+    withDefects('replicas without replicaof'),
+    '--workers',
+    '1',
+    '--out',
+    writeFiles({}),
+  );
+  expect(text).toMatch(/Cause redis-0 has no replica to promote \S+ Fix/);
+});
+
 test.each(['no persistence on one server', 'failover-timeout given in seconds'])(
   'a rejected login is not blamed on: %s',
   async (other) => {

@@ -55,7 +55,7 @@ test.each([
   [['down-after-milliseconds=40000'], /^PASS .* detection, with down-after-milliseconds 40000 \(4\d\.\d s\)/],
   [
     ['wait=2'],
-    /✓ Failover time.* Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \S+ Fix Add 1 replica/,
+    /✓ Failover time.* Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\) Fix Add 1 replica/,
   ],
   [
     ['load=20mb/s', 'bandwidth=10mb/s'],

@@ -7,12 +7,15 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { createLintContext, deploymentOf, type LintContext } from '../../input/lint/lintContext.ts';
 import { applyChanges } from '../../input/load/applyChanges.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
+
+export const placeOfChange = ({ name, value }: Change): Position => fileStart(`--change ${name}=${value}`);
 
 /** The lines that an override stands for, so that a finding about the setting points at the option. */
 function overriddenLines(node: RedisNode | SentinelNode, { name, value }: Change): [string, ConfLine][] {
   const text = `${name} ${value}`;
-  const at = fileStart(`--change ${name}=${value}`);
+  const at = placeOfChange({ name, value });
   const line: ConfLine = { at, text, words: text.split(' ').map((word) => ({ text: word, column: 1 })) };
   if (node.kind === 'sentinel') return node.config.masters.map((master) => [`${name} ${master.name}`, line]);
   const directive = canonicalDirective(name);

@@ -5,7 +5,7 @@ import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
+import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import {
@@ -24,7 +24,8 @@ import {
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
-import { withChangesApplied } from './changedContext.ts';
+import { child, itemsOf } from '../../util/parsing/yamlTree.ts';
+import { placeOfChange, withChangesApplied } from './changedContext.ts';
 
 /**
  * Turns a load error into a context without nodes, so that a file that Docker Compose rejects becomes a
@@ -60,10 +61,22 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
 
 /** @throws InputError if the path holds neither a deployment nor a scenario. */
 export function loadLintContext(path: string, options: LoadOptions): LintContext {
-  const source = readScenarioSource(path, options) ?? { path, options };
-  return 'draft' in source
-    ? withChangesApplied(createLintContext(source.draft, source.boxes, null), source.options)
-    : loadFiles(source.path, source.options);
+  const source = readScenarioSource(path, options) ?? { path, options, root: undefined };
+  const context =
+    'draft' in source
+      ? withChangesApplied(createLintContext(source.draft, source.boxes, null), source.options)
+      : loadFiles(source.path, source.options);
+  const overrides = child(child(source.root, 'network'), 'overrides');
+  return {
+    ...context,
+    workloadPlaces: new Map([
+      ...(context.workloadPlaces ?? []),
+      ...workloadPlacesOf(child(child(source.root, 'deployment'), 'change')),
+      ...workloadPlacesOf(source.root),
+      ...(options.change ?? []).map((each) => [each.name, placeOfChange(each)] as const),
+    ]),
+    hasBandwidthOverrides: itemsOf(overrides).some((each) => child(each, 'bandwidth')),
+  };
 }
 
 function loadFiles(path: string, options: LoadOptions): LintContext {
@@ -81,6 +94,7 @@ function loadFiles(path: string, options: LoadOptions): LintContext {
   return {
     ...context,
     problems: [...context.problems, ...uniqueDiagnostics(proxied?.problems ?? [])],
+    workloadPlaces: new Map(workloadPlacesOf(files.placement)),
     prepareProxyTest: () =>
       unlessInputError(() => (proxied?.proxies?.length ? prepare(path, { ...options, fault: [] }) : null)),
   };

@@ -113,6 +113,11 @@ function hasSentinelRestarted(evidence: Evidence, { sentinels }: MasterGroup): b
   return starts.some(({ node }) => sentinels.includes(node));
 }
 
+const blockerFrom = (finding: LintFinding): PermanentBlocker => ({
+  cause: finding.cause,
+  problem: { why: defectOf(finding), at: finding.at, fix: finding.fix },
+});
+
 function blockerOf(
   { evidence, group, sentinels }: Subject,
   { obstacle, causes, observed }: Symptom,
@@ -125,15 +130,10 @@ function blockerOf(
     (causes.includes(finding.cause!) &&
       (finding.severity === 'error' || finding.consequence === 'stops-writes'));
   const candidates = findings.filter(isOwn);
-  const hasRestarted =
-    observed !== undefined &&
-    DISCOVERY_CAUSES.includes(observed.cause) &&
-    hasSentinelRestarted(evidence, group);
-  const proven = hasRestarted ? undefined : observed?.cause;
-  const finding = candidates.find(fits) ?? (proven && candidates.find(({ cause }) => cause === proven));
-  if (finding !== undefined)
-    return { cause: finding.cause, problem: { why: defectOf(finding), at: finding.at, fix: finding.fix } };
-  if (observed === undefined || hasRestarted) return null;
+  const finding = candidates.find(fits);
+  if (finding !== undefined) return blockerFrom(finding);
+  if (observed === undefined) return null;
+  if (DISCOVERY_CAUSES.includes(observed.cause) && hasSentinelRestarted(evidence, group)) return null;
   // Each Sentinel has two connections to a server.
   const needed = 2 * sentinels.length + group.servers.length - 1;
   if (
@@ -147,6 +147,8 @@ function blockerOf(
       problem: { why, at: directivePosition(own.master, 'maxclients'), fix: maxClients.prevention! },
     };
   }
+  const ofSameCause = candidates.find(({ cause }) => cause === observed.cause);
+  if (ofSameCause !== undefined) return blockerFrom(ofSameCause);
   const { cause, why = cause.title, fix = withNames(cause.fix, group) } = observed;
   return { cause, problem: { why, fix, at: sentinels[0]!.lines?.get(group.name) ?? sentinels[0]!.at } };
 }

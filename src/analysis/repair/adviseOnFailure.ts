@@ -7,11 +7,16 @@ import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { defectOf, fixWithoutRemark } from '../../input/lint/runRules.ts';
+import {
+  breaksLinks,
+  defectOf,
+  fixOutsideCheck,
+  fixWithoutRemark,
+  losesData,
+} from '../../input/lint/runRules.ts';
 import { type Position, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { ROOT_CAUSE_RULES } from '../verdict/knownFailures.ts';
-import { breaksLinks, fixOutsideCheck, losesData } from '../verdict/likelyCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
 import { deploymentSource, Revision } from './revision.ts';
 import { RepairSelector } from './selection.ts';
@@ -128,8 +133,10 @@ export async function adviseOnFailure(
     );
   const failed = failedChecksOf(result ?? before);
   const findings = repairs.map(({ candidate }) => findingBehind(candidate, base, revision));
-  // While no failover is possible, a setting that only matters during one cannot have failed the test.
-  const isBlocked = findings.some((each) => each?.severity === 'error' && BLOCKER_RULES.includes(each.rule));
+  // If a defect has blocked every failover, the repairs without a finding are for what follows its repair.
+  const isBlocked =
+    before.summary.figures.promotionMs === null &&
+    findings.some((each) => each?.severity === 'error' && BLOCKER_RULES.includes(each.rule));
   const asWritten = repairs.map(
     (
       { candidate, text },

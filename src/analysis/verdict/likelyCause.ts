@@ -1,10 +1,15 @@
 /** Selects the finding of `check` that can explain a failed run, so that `run` and `explain` give its place and fix. */
 
-import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { nameOf, serversOf } from '../../input/lint/lintContext.ts';
-import { defectOf, fixWithoutRemark, type LintFinding } from '../../input/lint/runRules.ts';
+import {
+  breaksLinks,
+  defectOf,
+  fixOutsideCheck,
+  type LintFinding,
+  losesData,
+} from '../../input/lint/runRules.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { lintDeployment } from '../check/findings.ts';
@@ -13,16 +18,6 @@ import { explainRun } from '../explain/explain.ts';
 import type { Explanation, Finding, PermanentProblem } from '../explain/explanation.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { symptomsOf } from './testSymptoms.ts';
-
-export const losesData = ({ rule, consequence }: LintFinding): boolean =>
-  rule.id === DATA_LOSS_RULE || consequence === 'loses-data';
-
-/** The reports of runs say by themselves how to allow a loss of data. */
-export const fixOutsideCheck = (finding: LintFinding): string =>
-  losesData(finding) ? fixWithoutRemark(finding) : finding.fix;
-
-export const breaksLinks = ({ consequence }: LintFinding): boolean =>
-  typeof consequence === 'object' && 'breaks' in consequence;
 
 export interface LikelyCause extends PermanentProblem {
   readonly symptom: string;

@@ -1,4 +1,5 @@
 /** The settings for data and traffic, as `--change`, scenarios and `x-sentinelsim` state them. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { DataWorkload, RunConditions } from '../deployment/deployment.ts';
@@ -109,6 +110,14 @@ export function readWorkload(
     return value === null ? [] : [[field, value] as const];
   });
   return entries.length === 0 ? {} : { conditions: Object.fromEntries(entries) };
+}
+
+/** Where `owner` states each setting, by its name. */
+export function workloadPlacesOf(owner: YamlNode | undefined): [string, Position][] {
+  return Object.entries(WORKLOAD_SETTINGS).flatMap(([key, { name }]): [string, Position][] => {
+    const node = child(owner, key);
+    return node === undefined ? [] : [[name, node.at]];
+  });
 }
 
 /** The keys and values that {@link readWorkload} reads. */

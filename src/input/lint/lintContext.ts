@@ -75,6 +75,10 @@ export interface LintContext {
   /** Diagnostics from loading the files. */
   readonly problems: readonly Diagnostic[];
   readonly compose: ComposeContext | null;
+  /** Where the files or `--change` state `wait`, `load` and the like. */
+  readonly workloadPlaces?: ReadonlyMap<string, Position>;
+  /** True if a scenario gives single links their own bandwidth. */
+  readonly hasBandwidthOverrides?: boolean;
   /** The failover test with a client behind each proxy. Null without proxies, or if the deployment cannot run. */
   readonly prepareProxyTest?: () => PreparedRun | null;
 }

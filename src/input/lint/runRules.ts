@@ -1,5 +1,6 @@
 /** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
+import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
@@ -60,6 +61,16 @@ export function defectOf({ message }: Pick<LintFinding, 'message'>): string {
 
 export const fixWithoutRemark = ({ fix, remark }: LintFinding): string =>
   remark === undefined ? fix : fix.replace(` ${remark}`, '');
+
+export const losesData = ({ rule, consequence }: LintFinding): boolean =>
+  rule.id === DATA_LOSS_RULE || consequence === 'loses-data';
+
+/** The reports of runs say by themselves how to allow a loss of data. */
+export const fixOutsideCheck = (finding: LintFinding): string =>
+  losesData(finding) ? fixWithoutRemark(finding) : finding.fix;
+
+export const breaksLinks = ({ consequence }: LintFinding): boolean =>
+  typeof consequence === 'object' && 'breaks' in consequence;
 
 /** These take several steps by hand, which the general fix explains. */
 const MULTI_STEP_EDITS: readonly string[] = ['keep-config', 'fix-addresses'];

@@ -20,7 +20,7 @@ import { readDataset, readLoadOptions } from './loadScenario.ts';
 import { readTopologyDraft } from './readTopology.ts';
 import { readTopologyScripts } from './topologyScripts.ts';
 
-type ScenarioSource = { readonly options: LoadOptions } & (
+type ScenarioSource = { readonly options: LoadOptions; readonly root: YamlNode } & (
   | { readonly draft: DeploymentDraft; readonly boxes: Deployment['boxes'] }
   | { readonly path: string }
 );
@@ -70,6 +70,7 @@ export function readScenarioSource(path: string, options: LoadOptions): Scenario
     const node = child(root, 'deployment')!;
     const own = readLoadOptions(node, dirname(path));
     return {
+      root,
       path: targetFrom(
         dirname(path),
         node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? ''),
@@ -88,6 +89,7 @@ export function readScenarioSource(path: string, options: LoadOptions): Scenario
   throwIfErrors(problems.filter(({ rule }) => rule === undefined));
   const allowed = [...(draft.allowed ?? []), ...readAllowSettings(set)];
   return {
+    root,
     draft: { ...draftWithServer({ ...draft, ...scripts }, change), allowed },
     boxes,
     options: { ...options, change },

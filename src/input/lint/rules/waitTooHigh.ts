@@ -11,13 +11,18 @@ export const waitTooHigh: SimulatedRule = {
   source: 'waitCommand',
   find: (context) =>
     context.groups.flatMap((group) => {
-      const awaited = context.draft.conditions?.waitReplicas ?? 0;
+      const { waitReplicas: awaited = 0, library } = context.draft.conditions ?? {};
       const left = group.replicas.length - 1;
       if (left < 0 || awaited <= left) return [];
+      const shortage =
+        awaited > group.replicas.length
+          ? `${nameOf(group.master)} has ${group.replicas.length}. No write is ever confirmed`
+          : `the loss of a server leaves ${left}. No write is confirmed while it is down`;
       return {
-        at: group.master.node.at,
-        ...(areAllNodesKnown(context, 'redis') && { consequence: 'stops-writes' }),
-        message: `WAIT ${awaited} needs ${pluralize(awaited, 'replica')}, but the loss of a server leaves ${left}. No write is confirmed while it is down.`,
+        at: context.workloadPlaces?.get('wait') ?? group.master.node.at,
+        // A simulated library sends no WAIT, so this cannot be why its writes stop.
+        ...(library === undefined && areAllNodesKnown(context, 'redis') && { consequence: 'stops-writes' }),
+        message: `WAIT ${awaited} needs ${pluralize(awaited, 'replica')}, but ${shortage}.`,
         fix: `Add ${pluralize(awaited - left, 'replica')}, or lower wait to ${left}, which can lose more writes.`,
         fault: { outage: 'crash', group, nodes: group.replicas.slice(0, 1).map(nameOf) },
       };
