@@ -44,10 +44,12 @@ function fixText({ repairs, result, searchRuns, suspect }: FailureAdvice, placem
   const editOf = ({ text, steps = [], isByHand }: FailureAdvice['repairs'][number]) =>
     repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
   const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
+  const firstWithGeneralFix = repairs.find(({ generalFix }) => generalFix !== undefined);
   return [
-    ...repairs.filter(({ generalFix }) => generalFix === undefined).map(editOf),
-    ...(general.size === 0 ? [] : [...general, 'The tested edit:']),
-    ...repairs.filter(({ generalFix }) => generalFix !== undefined).map(editOf),
+    // The edits keep their order: a higher quorum blocks every failover until the new Sentinels run.
+    ...repairs.flatMap((each) =>
+      each === firstWithGeneralFix ? [...general, 'The tested edit:', editOf(each)] : editOf(each),
+    ),
     ...new Set(repairs.flatMap(({ move }) => (move === undefined ? [] : briefTradeOff(move)))),
     ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
       ? ['Back up the data first.']

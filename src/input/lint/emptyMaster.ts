@@ -61,8 +61,8 @@ export function findEmptyPodMaster(context: LintContext, group: ReplicationGroup
     .map((server) => findUnsafeStorage(context, group, server))
     .filter((hits) => hits.length > 0);
   const spotCheck = (outage: OutageName, event: string): SimulatedHit => ({
-    at: container.at,
     ...(suspected[0] ?? {
+      at: container.at,
       fix: 'Make the start script keep the data directory, and ask the Sentinels for the master, as in examples/kubernetes.',
     }),
     message: `If ${event}, data from well before that can be lost.`,
