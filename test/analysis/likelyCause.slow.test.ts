@@ -45,8 +45,9 @@ test.each([
   [
     `load: 2mb/s\nnetwork: { bandwidth: 1mb/s, overrides: [${FAST_LINK}] }`,
     [],
-    /^WARN .* without an override/,
+    /^WARN .* slowest link carries only 1 MB/,
   ],
+  [`load: 110mb/s\nnetwork: { overrides: [${FAST_LINK}] }`, [], /^WARN .* slowest link carries only 100 MB/],
 ])('check judges the workload of a scenario: %s %j', async (workload, flags, expected) => {
   const folder = writeFiles({ 's.yaml': `deployment: example:basic\n${workload}\n` });
   expect(await textOf('check', `${folder}/s.yaml`, ...flags)).toMatch(expected);

@@ -75,7 +75,9 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
       ...workloadPlacesOf(source.root),
       ...(options.change ?? []).map((each) => [each.name, placeOfChange(each)] as const),
     ]),
-    hasBandwidthOverrides: itemsOf(overrides).some((each) => child(each, 'bandwidth')),
+    overridesBytesPerSecond: itemsOf(overrides).flatMap(
+      (each) => readWorkload(each, []).conditions?.bandwidthBytesPerSecond ?? [],
+    ),
   };
 }
 

@@ -77,8 +77,8 @@ export interface LintContext {
   readonly compose: ComposeContext | null;
   /** Where the files or `--change` state `wait`, `load` and the like. */
   readonly workloadPlaces?: ReadonlyMap<string, Position>;
-  /** True if a scenario gives single links their own bandwidth. */
-  readonly hasBandwidthOverrides?: boolean;
+  /** The bandwidths that a scenario gives to single links. */
+  readonly overridesBytesPerSecond?: readonly number[];
   /** The failover test with a client behind each proxy. Null without proxies, or if the deployment cannot run. */
   readonly prepareProxyTest?: () => PreparedRun | null;
 }

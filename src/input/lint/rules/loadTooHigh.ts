@@ -10,14 +10,21 @@ export const loadTooHigh: StaticRule = {
   fix: 'Raise the bandwidth well above the load, or write less. No buffer size helps.',
   source: 'replicationFeedSlaves',
   notSimulated: 'depends-on-load',
-  find({ groups, workloadPlaces, hasBandwidthOverrides, draft: { conditions = {}, snapshot } }) {
-    const [load, bandwidth] = [conditions.loadBytesPerSecond ?? 0, bandwidthOf(conditions)];
+  find({
+    groups,
+    workloadPlaces,
+    overridesBytesPerSecond: overrides = [],
+    draft: { conditions = {}, snapshot },
+  }) {
+    const load = conditions.loadBytesPerSecond ?? 0;
+    const bandwidth = Math.min(bandwidthOf(conditions), ...overrides);
     const group = groups.find(({ replicas }) => replicas.length > 0);
     if (load < bandwidth || group === undefined) return [];
-    const isAssumed = conditions.bandwidthBytesPerSecond === undefined;
-    // The links of a running cluster, or those with an override, may be faster.
-    const isUncertain = hasBandwidthOverrides || (isAssumed && snapshot !== undefined);
-    const message = `The load is ${formatBytes(load)}/s, but the link to a replica ${isAssumed ? 'is assumed to carry' : 'carries'} only ${formatBytes(bandwidth)}/s${hasBandwidthOverrides ? ' without an override' : ''}. Such a replica never catches up.`;
+    const isAssumed = conditions.bandwidthBytesPerSecond === undefined && !overrides.includes(bandwidth);
+    // No replica need use the slowest link, and a running cluster may have faster links than assumed.
+    const isUncertain = overrides.length > 0 || (isAssumed && snapshot !== undefined);
+    const link = overrides.length > 0 ? 'the slowest link' : 'the link to a replica';
+    const message = `The load is ${formatBytes(load)}/s, but ${link} ${isAssumed ? 'is assumed to carry' : 'carries'} only ${formatBytes(bandwidth)}/s. A replica on that link never catches up.`;
     return [
       {
         at: workloadPlaces?.get('load') ?? group.master.node.at,
