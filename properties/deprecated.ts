@@ -1,19 +1,20 @@
 /** Names that earlier releases exported from `index.ts`. */
+
+export type {
+  /** @deprecated Use `TimingObservation`. */
+  TimingObservation as Observed,
+} from './definition/property.ts';
 export type {
   /** @deprecated Use `EvaluatedRun`. */
   EvaluatedRun as JudgedRun,
   /** @deprecated Use `PropertyResult`. */
   PropertyResult as Judgement,
-} from './checkRun.ts';
+} from './runner/checkRun.ts';
 export {
   /** @deprecated Use `evaluateRun`. */
   evaluateRun as judgeRun,
-} from './checkRun.ts';
-export type {
-  /** @deprecated Use `TimingObservation`. */
-  TimingObservation as Observed,
-} from './property.ts';
+} from './runner/checkRun.ts';
 export {
   /** @deprecated Use `protocolPropertiesOf`. */
   protocolPropertiesOf as lawsOf,
-} from './protocolPropertiesOf.ts';
+} from './runner/protocolPropertiesOf.ts';

@@ -14,20 +14,27 @@ export type { PhaseConstraints } from '../src/experiment/arbitraries/phases.ts';
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
 export type { TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
-export { clusterOf, deploymentOf, faultsAround, phasedClusterOf, phasedRunOf, runOf } from './arbitraries.ts';
-export { type AssertOptions, assertProperty, type Evidence } from './assertProperty.ts';
-export { catalogue } from './catalogue.ts';
+export { defineProperty, type PropertyDefinition, type PropertyScope } from './definition/defineProperty.ts';
+export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './definition/property.ts';
+export * from './deprecated.ts';
+export { observeSentinels } from './records/observeSentinels.ts';
+export { observeServers } from './records/serverRecord.ts';
+export {
+  clusterOf,
+  deploymentOf,
+  faultsAround,
+  phasedClusterOf,
+  phasedRunOf,
+  runOf,
+} from './runner/arbitraries.ts';
+export { type AssertOptions, assertProperty, type Evidence } from './runner/assertProperty.ts';
 export {
   type CheckedRun,
   checkRun,
   type EvaluatedRun,
   evaluateRun,
   type PropertyResult,
-} from './checkRun.ts';
-export { defineProperty, type PropertyDefinition, type PropertyScope } from './defineProperty.ts';
-export * from './deprecated.ts';
-export { propertiesOf } from './propertiesOf.ts';
-export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './property.ts';
-export { protocolPropertiesOf, violationOf } from './protocolPropertiesOf.ts';
-export { observeSentinels } from './records/observeSentinels.ts';
-export { observeServers } from './records/serverRecord.ts';
+} from './runner/checkRun.ts';
+export { propertiesOf } from './runner/propertiesOf.ts';
+export { protocolPropertiesOf, violationOf } from './runner/protocolPropertiesOf.ts';
+export { catalogue } from './subjects/catalogue.ts';

@@ -5,7 +5,7 @@
  */
 
 import { Command, CommanderError } from 'commander';
-import { evaluateProperties } from '../properties/evaluateProperties.ts';
+import { evaluateProperties } from '../properties/runner/evaluateProperties.ts';
 import { saveCounterexamples } from '../src/analysis/search/saveCounterexamples.ts';
 import { search } from '../src/analysis/search/search.ts';
 import type { SearchPlan } from '../src/analysis/search/searchPlan.ts';

@@ -1,7 +1,7 @@
 /** Measures the share of random runs that reach each situation, and writes it to the manual. Usage: `npm run situations`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { runOf } from '../properties/arbitraries.ts';
+import { runOf } from '../properties/runner/arbitraries.ts';
 import { SITUATION_NAMES, SITUATIONS, situationsOf } from '../src/domain/metrics/situations.ts';
 import { defineCluster } from '../src/library/defineCluster.ts';
 import { simulateLazily } from '../src/simulation/run/simulate.ts';

@@ -1,8 +1,8 @@
 /** Shows checkers the messages that processes send and read. */
 import type { Hello, Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
-import { oncePerRun } from '../defineProperty.ts';
-import type { CheckContext } from '../property.ts';
+import { oncePerRun } from '../definition/defineProperty.ts';
+import type { CheckContext } from '../definition/property.ts';
 
 /** `end` belongs to the process that sends or reads. */
 export type MessageHandler = (message: Message, end: End, atMs: number) => void;

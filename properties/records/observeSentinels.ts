@@ -4,11 +4,11 @@ import type { EventName } from '../../models/events.ts';
 import type { End } from '../../models/network/connection.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { type ClusterEvent, readSubscription } from '../../src/library/clusterEvents.ts';
-import { oncePerRun, type PropertyScope } from '../defineProperty.ts';
-import { TICK_MS } from '../tickTolerance.ts';
+import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
 import type { MasterRecord } from './masterRecord.ts';
 import { onMessage } from './messages.ts';
 import { isRecorded, RECORDED_EVENTS, SentinelRecord } from './sentinelRecord.ts';
+import { TICK_MS } from './tickTolerance.ts';
 
 /** One Sentinel, and one of its masters. */
 export interface View {

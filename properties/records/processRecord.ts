@@ -1,6 +1,6 @@
 /** When a process could not keep its timers, as the engine knows it. */
 import type { Process } from '../../src/engine/worldState.ts';
-import type { CheckContext } from '../property.ts';
+import type { CheckContext } from '../definition/property.ts';
 
 export const NEVER = Number.NEGATIVE_INFINITY;
 

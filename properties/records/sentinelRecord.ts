@@ -12,12 +12,12 @@ import type { SimulationEvent } from '../../src/engine/world.ts';
 import type { ClusterEvent } from '../../src/library/clusterEvents.ts';
 import { haveAddressesChanged } from '../../src/simulation/run/addressResolution.ts';
 import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
-import type { CheckContext } from '../property.ts';
-import { TICK_MS } from '../tickTolerance.ts';
+import type { CheckContext } from '../definition/property.ts';
 import { LinkRecord } from './linkRecord.ts';
 import { ABORTS, FAILOVER_STEPS, MasterRecord, type Vote } from './masterRecord.ts';
 import { isOpen, onMessage } from './messages.ts';
 import { NEVER, ProcessRecord } from './processRecord.ts';
+import { TICK_MS } from './tickTolerance.ts';
 
 /** After these, the configuration no longer describes the Sentinel or its peers. */
 const RECONFIGURATIONS = [

@@ -2,8 +2,8 @@
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
 import type { RedisConfig } from '../../models/redis/config.ts';
-import { oncePerRun, type PropertyScope } from '../defineProperty.ts';
-import type { CheckContext } from '../property.ts';
+import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
+import type { CheckContext } from '../definition/property.ts';
 import { isOpen, onMessage } from './messages.ts';
 import { NEVER, ProcessRecord } from './processRecord.ts';
 

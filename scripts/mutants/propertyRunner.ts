@@ -4,9 +4,9 @@
  * the first to violate.
  */
 
-import { catalogue } from '../../properties/catalogue.ts';
-import { checkRun } from '../../properties/checkRun.ts';
 import type { ArbitraryRun } from '../../properties/index.ts';
+import { checkRun } from '../../properties/runner/checkRun.ts';
+import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { THROWS } from './outcome.ts';
 import { defaultRuns, plannedRuns } from './plannedRuns.ts';

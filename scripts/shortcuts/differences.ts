@@ -1,6 +1,6 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
 
-import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
+import { evaluateProperties, subjectProperties } from '../../properties/runner/evaluateProperties.ts';
 import { judgeCase, judgeRun, judgeSingleFault } from '../../src/analysis/search/judgeRun.ts';
 import { checksOf } from '../../src/analysis/search/searchPlan.ts';
 import { type AlertRunResult, createAlertWorker } from '../../src/commands/alerts/alertWorker.ts';

@@ -3,9 +3,9 @@
  * how many runs to try.
  */
 
-import { catalogue } from '../../properties/catalogue.ts';
-import { subjectProperties, toSearchProperty } from '../../properties/evaluateProperties.ts';
-import type { Property as CataloguedProperty } from '../../properties/property.ts';
+import type { Property as CataloguedProperty } from '../../properties/definition/property.ts';
+import { subjectProperties, toSearchProperty } from '../../properties/runner/evaluateProperties.ts';
+import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { turnsFor } from '../analysis/search/judgeRun.ts';
 import type { PropertyInfo, SearchPlan } from '../analysis/search/searchPlan.ts';
 import { FAULT_NAMES } from '../domain/scenario/faultTable.ts';

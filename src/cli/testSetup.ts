@@ -1,6 +1,6 @@
 /** How `test` and `check --fix` run the test, and what qualifies its verdict. */
 
-import { evaluateProperties } from '../../properties/evaluateProperties.ts';
+import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
 import type { TestResult, TestSetup } from '../analysis/repair/trials.ts';
 import type { OwnLibraryResult } from '../analysis/search/ownLibraries.ts';
 import { searchWithOwnLibraries } from '../analysis/search/ownLibraries.ts';

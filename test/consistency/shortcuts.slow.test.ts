@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
+import { evaluateProperties, subjectProperties } from '../../properties/runner/evaluateProperties.ts';
 import {
   compareSurvive,
   compareTest,

@@ -1,7 +1,7 @@
 /** What `test`, `propertiesOf` and `check --fix` make of a deployment, computed in this process. */
 import fc from 'fast-check';
-import { evaluateProperties } from '../../properties/evaluateProperties.ts';
 import { propertiesOf } from '../../properties/index.ts';
+import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { search, verdictOfSearch } from '../../src/analysis/search/search.ts';

@@ -1,8 +1,8 @@
 /** Test helper that checks the property catalogue on random runs. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { catalogue } from '../../properties/catalogue.ts';
-import { checkRun } from '../../properties/checkRun.ts';
+import { checkRun } from '../../properties/runner/checkRun.ts';
+import { catalogue } from '../../properties/subjects/catalogue.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 
 const properties = catalogue.filter(({ holds }) => holds);

@@ -6,9 +6,9 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../properties/catalogue.ts';
-import { checkRun } from '../../properties/checkRun.ts';
-import { violationOf } from '../../properties/protocolPropertiesOf.ts';
+import { checkRun } from '../../properties/runner/checkRun.ts';
+import { violationOf } from '../../properties/runner/protocolPropertiesOf.ts';
+import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { explainRun, whyNoFailover } from '../../src/analysis/explain/explain.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { phasedRunOf } from '../../src/experiment/arbitraries/phases.ts';

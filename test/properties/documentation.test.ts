@@ -1,9 +1,9 @@
 /** Checks that docs/reference/properties.md matches the property catalogue. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../properties/catalogue.ts';
-import { PRECONDITIONS } from '../../properties/preconditions.ts';
-import type { Property } from '../../properties/property.ts';
+import { PRECONDITIONS } from '../../properties/definition/preconditions.ts';
+import type { Property } from '../../properties/definition/property.ts';
+import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { describeProperty } from '../../src/commands/test/report/describeProperty.ts';
 
 const PAGE = 'docs/reference/properties.md';

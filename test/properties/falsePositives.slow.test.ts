@@ -4,8 +4,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../properties/catalogue.ts';
-import { checkRun } from '../../properties/checkRun.ts';
+import { checkRun } from '../../properties/runner/checkRun.ts';
+import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { defineCluster, parseScenario, prepare } from '../../src/index.ts';
 
 const FOLDER = 'test/properties/falsePositives';

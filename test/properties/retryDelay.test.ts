@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkRun } from '../../properties/checkRun.ts';
-import { retryDelay } from '../../properties/failoverTiming.ts';
+import { checkRun } from '../../properties/runner/checkRun.ts';
+import { retryDelay } from '../../properties/subjects/failover/failoverTiming.ts';
 import { parseScenario } from '../../src/input/load/loadScenario.ts';
 
 const SCENARIO = `

@@ -1,7 +1,7 @@
 /** Checks the property catalogue on a few runs, as an extra test against Stryker's mutants. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../../properties/catalogue.ts';
-import { checkRun } from '../../../properties/checkRun.ts';
+import { checkRun } from '../../../properties/runner/checkRun.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { plannedRuns } from '../plannedRuns.ts';
 
 const RUNS = 12;

@@ -5,10 +5,10 @@ import type { RunResult } from '../../simulation/run/simulate.ts';
 /** Adds the property's verdict to the expectations. Null unless the scenario names a built-in protocol property. */
 export async function withNamedProperty(prepared: PreparedRun, result: RunResult): Promise<RunResult | null> {
   if (prepared.scenario.property === undefined) return null;
-  const { catalogue } = await import('../../../properties/catalogue.ts');
+  const { catalogue } = await import('../../../properties/subjects/catalogue.ts');
   const property = catalogue.find(({ name }) => name === prepared.scenario.property);
   if (property === undefined) return null;
-  const { evaluateRun } = await import('../../../properties/checkRun.ts');
+  const { evaluateRun } = await import('../../../properties/runner/checkRun.ts');
   const { document } = result;
   const { violation, witnessed } = evaluateRun(prepared, document.seed, [property]).judgements[0]!.verdict;
   const expectation =

@@ -1,6 +1,6 @@
 /** `sentinelsim test`: searches for failing runs, saves the counterexamples and prints the results. */
 
-import { catalogue } from '../../../properties/catalogue.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { prepareDespiteFailedStarts } from '../../analysis/check/failedStarts.ts';
 import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
 import type { TestSetup } from '../../analysis/repair/trials.ts';

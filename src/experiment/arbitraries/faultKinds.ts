@@ -101,7 +101,7 @@ export type GeneratedPrecondition = 'always' | 'unattended' | 'calm';
 /**
  * The fault kinds that a run may use under each precondition. Many properties are checked only in runs
  * without operator commands, full disks or DNS failures (`unattended`), or with nothing but crashes and
- * restarts (`calm`). See `properties/preconditions.ts`.
+ * restarts (`calm`). See `properties/definition/preconditions.ts`.
  */
 export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, readonly FaultKind[]>> = {
   always: [...FAULT_KINDS, ...POD_KINDS],

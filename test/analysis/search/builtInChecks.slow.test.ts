@@ -1,7 +1,7 @@
 /** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { evaluateProperties } from '../../../properties/evaluateProperties.ts';
+import { evaluateProperties } from '../../../properties/runner/evaluateProperties.ts';
 import { type SearchOptions, search } from '../../../src/analysis/search/search.ts';
 import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
 import type { TestRequest } from '../../../src/commands/test/arguments.ts';

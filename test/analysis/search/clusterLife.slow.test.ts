@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { propertiesOf } from '../../../properties/propertiesOf.ts';
+import { propertiesOf } from '../../../properties/runner/propertiesOf.ts';
 import { judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';

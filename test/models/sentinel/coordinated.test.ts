@@ -1,7 +1,7 @@
 /** Valkey 9's failovers on 1 master, 2 replicas and 3 Sentinels. Except for 9.0.0, the outcomes are those of a real 9.1.0. */
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../../properties/catalogue.ts';
-import { checkRun } from '../../../properties/checkRun.ts';
+import { checkRun } from '../../../properties/runner/checkRun.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { createEventContext } from '../../../src/analysis/explain/eventContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { runNotesOf } from '../../../src/commands/run/report/runNotes.ts';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../../properties/catalogue.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { MUTANTS } from '../../../scripts/mutants/allMutants.ts';
 import { applyMutant, readMutatedFile } from '../../../scripts/mutants/applyMutant.ts';
 import { MIN_CAUGHT_FRACTION } from '../../../scripts/mutants/outcome.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../../../properties/catalogue.ts';
-import { checkRun } from '../../../properties/checkRun.ts';
+import { checkRun } from '../../../properties/runner/checkRun.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { plannedRuns } from '../../../scripts/mutants/plannedRuns.ts';
 
 const properties = catalogue.filter(({ holds }) => holds);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../../properties/catalogue.ts';
-import { checkRun } from '../../../properties/checkRun.ts';
+import { checkRun } from '../../../properties/runner/checkRun.ts';
+import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { stepSentence } from '../../../src/analysis/explain/explanation.ts';
 import { failoverTimeMs, promotionsOf, runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';

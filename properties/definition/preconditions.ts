@@ -1,0 +1,96 @@
+/**
+ * Preconditions under which a property can be checked, with their descriptions. Except on pods, each depends
+ * only on the scenario, so it is decided before the run.
+ */
+
+import type { EventName } from '../../models/events.ts';
+import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import {
+  type Action,
+  type NetworkPlan,
+  type Scenario,
+  startsNodes,
+} from '../../src/domain/scenario/scenario.ts';
+import { convergenceMs } from '../../src/domain/scenario/timeSpans.ts';
+import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
+
+export const PRECONDITIONS = {
+  always: 'Under any fault or command.',
+  unattended:
+    'Until the first operator command, full disk or DNS fault. Every Sentinel must be able to write its config file. With container scripts, until one restarts a Sentinel, or a pod or container begins to stop or restarts.',
+  calm: 'Until the first action other than a crash, host down or start. The network must lose no packets. On pods, until a pod or container begins to stop or restarts.',
+  healed: 'After all faults are repaired and the cluster has had time to converge.',
+} as const;
+
+export type Precondition = keyof typeof PRECONDITIONS;
+
+const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
+const CRASH_AND_START_ACTIONS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
+
+function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
+  return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
+}
+
+export function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
+  return nodes.every(({ configFile }) => configFile === 'writable');
+}
+
+function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {
+  const endsUs = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
+  return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * convergenceMs(deployment);
+}
+
+/**
+ * Time at which the precondition stops holding, in microseconds after time zero. 0 if it never holds,
+ * infinity if it holds throughout.
+ */
+export function preconditionEndUs(precondition: Precondition, scenario: Scenario): number {
+  const { timeline, network, deployment } = scenario;
+  const firstActionUs = (breaksPrecondition: (verb: Action) => boolean) =>
+    timeline.find(({ verb }) => breaksPrecondition(verb))?.atUs ?? Number.POSITIVE_INFINITY;
+  // A start script may write a new config file, without the Sentinel's id and epoch.
+  const hasScriptedSentinels = deployment.sentinels.some(({ name }) => isScriptedNode(deployment, name));
+  switch (precondition) {
+    case 'always':
+      return Number.POSITIVE_INFINITY;
+    case 'unattended':
+      return haveWritableConfigs(deployment.sentinels)
+        ? firstActionUs(
+            (verb) => OPERATOR_ACTIONS.has(verb.do) || (startsNodes(verb) && hasScriptedSentinels),
+          )
+        : 0;
+    case 'calm':
+      return isLossless(network) ? firstActionUs((verb) => !CRASH_AND_START_ACTIONS.has(verb.do)) : 0;
+    case 'healed':
+      return hasTimeToConverge(scenario) ? Number.POSITIVE_INFINITY : 0;
+  }
+}
+
+/**
+ * True if the `unattended` precondition holds for the whole run: no operator command, full disk or DNS
+ * failure, every Sentinel can write its config file, and there are no pods.
+ */
+export function isUnattended(scenario: Scenario): boolean {
+  return (
+    scenario.deployment.kubernetes === undefined &&
+    preconditionEndUs('unattended', scenario) === Number.POSITIVE_INFINITY
+  );
+}
+
+/** After these events a pod's hooks or start scripts run, which may send any command and rewrite any file. */
+const POD_SCRIPT_EVENTS: ReadonlySet<EventName> = new Set([
+  'pod-terminating',
+  'pod-evicted',
+  'probe-failed',
+  'pod-started',
+  'container-restarted',
+]);
+
+/** Returns the events that end the precondition during a run, which the scenario alone does not tell. */
+export function eventsThatEnd(
+  precondition: Precondition,
+  { deployment }: Scenario,
+): ReadonlySet<EventName> | null {
+  const isAffected = precondition === 'unattended' || precondition === 'calm';
+  return isAffected && deployment.kubernetes !== undefined ? POD_SCRIPT_EVENTS : null;
+}

@@ -1,0 +1,167 @@
+/** The arbitraries as the library exports them: they take any target, and check their constraints. */
+
+import type fc from 'fast-check';
+import type { Deployment } from '../../src/domain/deployment/deployment.ts';
+import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { RANDOM_WINDOW_MS } from '../../src/domain/scenario/timeSpans.ts';
+import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
+import * as clusters from '../../src/experiment/arbitraries/clusters.ts';
+import {
+  FAULT_GROUPS,
+  FAULT_KINDS,
+  POD_KINDS,
+  withoutGroups,
+} from '../../src/experiment/arbitraries/faultKinds.ts';
+import * as timelines from '../../src/experiment/arbitraries/faultTimelines.ts';
+import * as phases from '../../src/experiment/arbitraries/phases.ts';
+import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
+import * as topologies from '../../src/experiment/arbitraries/topologies.ts';
+import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
+import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
+import {
+  aBoolean,
+  aWholeNumber,
+  checkOptions,
+  expecting,
+  isRecord,
+  listOf,
+  type OptionChecks,
+  oneOf,
+  type ValueCheck,
+  warnOnce,
+  withLenientOptions,
+} from '../../src/util/parsing/options.ts';
+
+const KNOWN_KINDS = [...FAULT_KINDS, ...POD_KINDS, ...Object.keys(FAULT_GROUPS)];
+const COUNTS = {
+  kinds: listOf(oneOf('kind of fault', KNOWN_KINDS), false),
+  minFaults: aWholeNumber(),
+  maxFaults: aWholeNumber(),
+};
+const FAULTS: OptionChecks<timelines.FaultConstraints> = {
+  ...COUNTS,
+  untilMs: aWholeNumber(),
+  heals: aBoolean,
+};
+const RUN: OptionChecks<clusters.RunConstraints> = {
+  ...FAULTS,
+  durationMs: aWholeNumber(),
+  atEvents: aBoolean,
+};
+const PHASES: OptionChecks<phases.PhaseConstraints> = {
+  ...COUNTS,
+  chaosMs: aWholeNumber(),
+  quietMs: aWholeNumber(),
+};
+
+const aRange = expecting(
+  'a range such as { min: 1, max: 3 }',
+  (value) => isRecord(value) && Number(value.min) >= 0 && Number(value.min) <= Number(value.max),
+);
+
+const TOPOLOGY: OptionChecks<topologies.TopologyConstraints> = {
+  masters: aRange,
+  replicas: aRange,
+  sentinels: aRange,
+  downAfterMs: listOf(aWholeNumber(1), false),
+  failoverTimeoutMs: listOf(aWholeNumber(1), false),
+};
+
+/** Without a bound, fast-check draws billions of nodes, so an invalid topology cannot be a mere warning. */
+function onRandomCluster<Value>(
+  caller: string,
+  constraints: topologies.TopologyConstraints,
+  checks: Record<string, ValueCheck>,
+  build: () => Value,
+): Value {
+  const { masters, replicas, sentinels } = constraints ?? {};
+  checkOptions(caller, { masters, replicas, sentinels }, TOPOLOGY);
+  return withLenientOptions(caller, constraints, { ...TOPOLOGY, ...checks }, build);
+}
+
+function onTarget<Value>(
+  caller: string,
+  target: ClusterTarget,
+  constraints: timelines.FaultConstraints,
+  checks: Record<string, ValueCheck>,
+  build: (prepared: PreparedRun) => Value,
+): Value {
+  const prepared = loadTarget(target, caller);
+  const { deployment } = prepared.scenario;
+  warnOfKnownFailures(notCheckedOf(deployment));
+  return withLenientOptions(caller, constraints, checks, () => {
+    const { kinds, minFaults } = constraints;
+    const impossible = (kinds ?? []).filter(
+      (word) => !withoutGroups([word]).some((kind) => timelines.canHappen(kind, deployment)),
+    );
+    const text = `${caller}: the fault ${impossible.join(', ')} cannot happen to this deployment.`;
+    if (minFaults && impossible.length === kinds?.length) throw new TypeError(text);
+    if (impossible.some((word) => KNOWN_KINDS.includes(word))) warnOnce(text);
+    return build(prepared);
+  });
+}
+
+/** A fault that begins after the end of the run would not count towards `minFaults`. */
+function withinRun<Constraints extends clusters.RunConstraints>(
+  caller: string,
+  constraints: Constraints,
+): Constraints {
+  const { minFaults, durationMs = Infinity, untilMs = RANDOM_WINDOW_MS } = constraints;
+  if (untilMs <= durationMs) return constraints;
+  if (minFaults && constraints.untilMs === undefined)
+    return { ...constraints, untilMs: Math.floor(durationMs / 2) };
+  warnOnce(
+    `${caller}: untilMs (${untilMs}) is above durationMs (${durationMs}), so some faults never happen.`,
+  );
+  return constraints;
+}
+
+/** Runs of one cluster with random faults, network, clients and seed. */
+export function runOf(
+  target: ClusterTarget,
+  constraints: clusters.RunConstraints = {},
+): fc.Arbitrary<ArbitraryRun> {
+  return onTarget('runOf', target, constraints, RUN, (prepared) =>
+    clusters.runOf(prepared, withinRun('runOf', constraints)),
+  );
+}
+
+/** Runs of one cluster in three phases: faults, their repair, and quiet. */
+export function phasedRunOf(
+  target: ClusterTarget,
+  constraints: phases.PhaseConstraints = {},
+): fc.Arbitrary<ArbitraryRun> {
+  return onTarget('phasedRunOf', target, constraints, PHASES, (prepared) =>
+    phases.phasedRunOf(prepared, constraints),
+  );
+}
+
+/** Timelines of overlapping faults and their repairs. */
+export function faultsAround(
+  target: ClusterTarget,
+  constraints: timelines.FaultConstraints = {},
+): fc.Arbitrary<TimelineEntry[]> {
+  return onTarget('faultsAround', target, constraints, FAULTS, ({ scenario }) =>
+    timelines.faultsAround(scenario.deployment, constraints),
+  );
+}
+
+/** Runs with a random topology, configuration, network, clients, timeline and seed. */
+export function clusterOf(constraints: clusters.ClusterConstraints = {}): fc.Arbitrary<ArbitraryRun> {
+  return onRandomCluster('clusterOf', constraints, RUN, () =>
+    clusters.clusterOf(withinRun('clusterOf', constraints)),
+  );
+}
+
+/** Three-phase runs of random clusters. */
+export function phasedClusterOf(
+  constraints: phases.PhaseConstraints & topologies.TopologyConstraints = {},
+): fc.Arbitrary<ArbitraryRun> {
+  return onRandomCluster('phasedClusterOf', constraints, PHASES, () => phases.phasedClusterOf(constraints));
+}
+
+/** Deployments with a random topology and configuration. */
+export function deploymentOf(constraints: topologies.TopologyConstraints = {}): fc.Arbitrary<Deployment> {
+  return onRandomCluster('deploymentOf', constraints, {}, () => topologies.deploymentOf(constraints));
+}

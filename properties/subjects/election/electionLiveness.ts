@@ -1,0 +1,141 @@
+/** Liveness properties: a candidate with enough votes is elected, and the other Sentinels learn of its promotion. */
+
+import { defineProperty } from '../../definition/defineProperty.ts';
+import { REPLY_LIFETIME_MS } from '../../records/masterRecord.ts';
+import { observeSentinels, type SentinelObserver, type View } from '../../records/observeSentinels.ts';
+import { NEVER } from '../../records/processRecord.ts';
+import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
+import { roundTripMs } from '../../world/clusterQueries.ts';
+import { countVotes } from './voting.ts';
+
+export const majorityElects = defineProperty({
+  name: 'majority-elects',
+  statement: 'A candidate votes, and is elected as soon as it has received enough votes.',
+  precondition: 'unattended',
+  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  parameters: ['quorum'],
+  formula: `one ${TICK_TEXT}`,
+  exercisedWhen: 'an election took place',
+  rules: ['S-ELECT-1', 'S-ELECT-2', 'S-ELECT-3'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    scope.on('+elected-leader', scope.markExercised);
+    sentinels.always((view) => {
+      const { sentinel, master } = view;
+      const { node, nowMs, clockChangedMs } = sentinel;
+      if (
+        master.step.value !== '+try-failover' ||
+        !sentinel.isSteady ||
+        nowMs - master.step.sinceMs <= TICK_MS
+      )
+        return;
+      const votes = countVotes(
+        view,
+        ({ sinceMs, repliedMs }) =>
+          clockChangedMs < sinceMs && nowMs - sinceMs > TICK_MS && nowMs - repliedMs < REPLY_LIFETIME_MS,
+      );
+      scope.assert(master.vote.epoch >= master.attemptEpoch, `${node} did not vote in its own election`);
+      scope.assert(
+        votes < master.votesNeeded,
+        `${node} was not elected with ${votes} of ${master.votesNeeded} needed votes`,
+      );
+    });
+  },
+});
+
+function connectedPeers(sentinels: SentinelObserver, { sentinel, master }: View): View[] {
+  return sentinels
+    .viewsOf(master.config.name)
+    .filter(({ sentinel: peer }) => master.nodes.has(peer.node) && sentinel.linkTo(peer.node).isConnected);
+}
+
+/** Two attempts that start within this interval count as rivals: each may miss the other's vote request. */
+const RIVAL_WINDOW_MS = 1000;
+
+export const loneCandidate = defineProperty({
+  name: 'lone-candidate-elected',
+  statement:
+    'An unopposed candidate is elected promptly if it reaches enough Sentinels that have not yet voted.',
+  precondition: 'calm',
+  assumptions: [
+    'within the limit, no timeline action occurs and no Sentinel switches master, votes for another candidate, or learns of a higher epoch or a new Sentinel; unopposed means no other attempt within 1 s',
+  ],
+  parameters: ['quorum'],
+  formula: `2 × ${TICK_TEXT} + 2 × round-trip time`,
+  exercisedWhen: 'an unopposed candidate could reach enough voters',
+  rules: ['S-START-5', 'S-ASK-3', 'S-VOTE-1', 'S-VOTE-3', 'S-ELECT-1', 'S-ELECT-2'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    let lastAttemptMs = NEVER;
+    /** The attempt that is being timed. Null once it has ended, or something has interfered. */
+    let attempt: { node: string; epoch: number; atMs: number; limitMs: number } | null = null;
+    const cancel = () => {
+      attempt = null;
+    };
+    sentinels.on('+try-failover', ({ node, epoch, atMs }, view) => {
+      const voters = connectedPeers(sentinels, view).filter(
+        ({ sentinel, master }) =>
+          master.vote.epoch < epoch && sentinel.epoch <= epoch && master.address === view.master.address,
+      );
+      if (atMs - lastAttemptMs <= RIVAL_WINDOW_MS || voters.length + 1 < view.master.votesNeeded) return;
+      const tripMs = Math.max(
+        0,
+        ...voters.map(({ sentinel }) => roundTripMs(scope.cluster, node, sentinel.node)),
+      );
+      const started = { node, epoch, atMs, limitMs: 2 * TICK_MS + 2 * tripMs };
+      attempt = started;
+      scope.at(atMs + started.limitMs + 1, () => {
+        if (attempt === started)
+          scope.fail(
+            `${node} was not elected in time, although ${voters.length} of its peers could vote for it`,
+          );
+      });
+    });
+    scope.on('+try-failover', ({ node, atMs }) => {
+      if (attempt?.node !== node) cancel();
+      lastAttemptMs = atMs;
+    });
+    scope.on('+elected-leader', ({ node, atMs }) => {
+      if (attempt?.node === node)
+        scope.assertAtMost(atMs - attempt.atMs, attempt.limitMs, `${node} was elected too late`);
+    });
+    scope.on('+new-epoch', ({ epoch }) => attempt !== null && epoch > attempt.epoch && cancel());
+    scope.on('+vote-for-leader', ({ candidate }) => candidate !== attempt?.node && cancel());
+    scope.on(['+sentinel', '+elected-leader', '+switch-master'], cancel);
+    scope.afterAction(cancel);
+  },
+});
+
+export const switchFollowed = defineProperty({
+  name: 'switch-followed',
+  statement:
+    'Once the leader confirms a promotion, every Sentinel that it reaches promptly switches to the new master.',
+  precondition: 'calm',
+  assumptions: [
+    'no timeline action occurs within the limit; the leader awaits no reply on the connection, which would delay its hello (S-PERIOD-6); the receiving Sentinel runs no failover of its own',
+  ],
+  formula: `2 × ${TICK_TEXT} + round-trip time`,
+  exercisedWhen: 'the leader could reach another Sentinel after a promotion',
+  rules: ['S-PERIOD-7', 'S-HELLO-2', 'S-HELLO-10', 'S-SWITCH-1'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    let interruptions = 0;
+    const highestEpochs = new Map<string, number>();
+    scope.afterAction(() => interruptions++);
+    sentinels.on('+promoted-slave', ({ node, master: name, subject, epoch, atMs }, view) => {
+      const before = ++interruptions;
+      if (epoch <= (highestEpochs.get(name) ?? 0)) return;
+      highestEpochs.set(name, epoch);
+      for (const { sentinel: peer, master } of connectedPeers(sentinels, view)) {
+        if (master.step.value !== null || view.sentinel.awaitsReplyFrom(peer.node)) continue;
+        scope.at(atMs + 2 * TICK_MS + roundTripMs(scope.cluster, node, peer.node), () => {
+          if (interruptions === before)
+            scope.assert(
+              master.node === subject,
+              `${peer.node} did not learn in time that ${node} promoted ${subject}`,
+            );
+        });
+      }
+    });
+  },
+});

@@ -1,0 +1,181 @@
+/** Properties of failure detection: how often Sentinel sends PING, and when it marks a node as down. */
+import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
+import { formatTime } from '../../../src/util/text/format.ts';
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { MasterRecord } from '../../records/masterRecord.ts';
+import { isOpen } from '../../records/messages.ts';
+import { observeSentinels, type View } from '../../records/observeSentinels.ts';
+import { NEVER } from '../../records/processRecord.ts';
+import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
+import { ASK_PERIOD_MS } from './quorum.ts';
+
+/** S-PERIOD-5. */
+const pingPeriodMs = ({ config }: MasterRecord): number => Math.min(config.downAfterMs, 1000);
+/** A master that reports the replica role gets two INFO periods more (S-SDOWN-5). */
+const WRONG_ROLE_MS = 20_000;
+
+/** The earliest time from which down-after-milliseconds may count. `NEVER` if the messages do not show it. */
+function unresponsiveFromMs({ sentinel, master }: View, node: string): number {
+  const { isAmbiguous, silentFromMs, replicaSinceMs } = sentinel.linkTo(node);
+  const isMaster = node === master.node;
+  const wrongRoleMs = (isMaster ? replicaSinceMs : null) ?? Infinity;
+  if (isAmbiguous || (isMaster && master.config.masterRebootDownAfterMs > 0)) return NEVER;
+  return sentinel.clockChangedMs < Math.min(silentFromMs, wrongRoleMs)
+    ? Math.min(silentFromMs, wrongRoleMs + WRONG_ROLE_MS)
+    : NEVER;
+}
+
+export const sdownWithin = defineProperty({
+  name: 'sdown-within',
+  statement:
+    'SDOWN follows down-after-milliseconds without a valid reply, never earlier and at most one timer tick later.',
+  precondition: 'unattended',
+  assumptions: [
+    'other limits apply to a master that reports the replica role or has rebooted (S-SDOWN-5)',
+    'the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump',
+    'on pods, only the lower limit is checked',
+  ],
+  parameters: ['down-after-milliseconds'],
+  formula: `down-after-milliseconds < time without a valid reply ≤ down-after-milliseconds + ${TICK_TEXT}`,
+  exercisedWhen: 'a Sentinel logged +sdown for an unresponsive node',
+  rules: ['S-SDOWN-1', 'S-SDOWN-5', 'S-SDOWN-9', 'S-TIMER-2'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    sentinels.on('+sdown', ({ node, subject, role, atMs }, view) => {
+      if (view.master.nodes.get(subject)?.role !== role) return;
+      const silentMs = atMs - unresponsiveFromMs(view, subject);
+      if (Number.isFinite(silentMs))
+        scope.assert(
+          silentMs >= view.master.config.downAfterMs,
+          () => `${node} marked ${subject} as down after only ${formatTime(silentMs)}`,
+        );
+    });
+    // The address of a Service can lead to another pod with each connection.
+    if (scope.cluster.scenario.deployment.kubernetes !== undefined) return;
+    sentinels.always(({ sentinel, master }) => {
+      const { downAfterMs } = master.config;
+      for (const [node, { sdown, knownSinceMs }] of master.nodes) {
+        const { isAmbiguous, unansweredSinceMs } = sentinel.linkTo(node);
+        if (sdown.value || isAmbiguous || unansweredSinceMs === null) continue;
+        const sinceMs = Math.max(unansweredSinceMs, knownSinceMs);
+        if (scope.nowMs() - sinceMs > downAfterMs)
+          sentinels.assertNotOverdue(sentinel, sinceMs, downAfterMs, `mark ${node} as down`);
+      }
+    });
+  },
+});
+
+export const pingsInTime = defineProperty({
+  name: 'pings-in-time',
+  statement: 'A valid reply to PING ends SDOWN, and the next PING follows within one period.',
+  precondition: 'unattended',
+  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  parameters: ['down-after-milliseconds'],
+  formula: `min(down-after-milliseconds, 1 s) + ${TICK_TEXT}`,
+  exercisedWhen: 'a node answered a PING',
+  rules: ['S-PERIOD-5', 'S-PING-3', 'S-SDOWN-7'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    sentinels.always((view) => {
+      const { sentinel, master } = view;
+      for (const [node, { role, sdown }] of master.nodes) {
+        const link = sentinel.linkTo(node);
+        if (
+          !link.isConnected ||
+          link.unansweredSinceMs !== null ||
+          (role !== 'sentinel' && !(isOpen(link.subscription) && link.subscribedMs < link.validReplyMs))
+        )
+          continue;
+        if (link.congestedUntilMs < link.validReplyMs)
+          sentinels.assertNotOverdue(
+            sentinel,
+            link.validReplyMs,
+            pingPeriodMs(master),
+            `send PING to ${node}`,
+          );
+        if (
+          sdown.value &&
+          scope.nowMs() - unresponsiveFromMs(view, node) < master.config.downAfterMs &&
+          (role !== 'master' || link.replicaSinceMs === null)
+        )
+          sentinels.assertNotOverdue(
+            sentinel,
+            Math.max(link.validReplyMs, link.roleChangedMs),
+            0,
+            `end the SDOWN of ${node}`,
+          );
+      }
+    });
+  },
+});
+
+/** How long ago the Sentinel must have marked a crashed node as down. Negative if it still has time. */
+function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: View, node: string): number {
+  const process = cluster.processByName.has(node) ? processOf(cluster, node) : null;
+  const { isAmbiguous, validReplyMs } = sentinel.linkTo(node);
+  if (process?.status !== 'down' || isAmbiguous || !sentinel.isSteadyFor(TICK_MS)) return NEVER;
+  const sinceMs = Math.max(
+    (process.stoppedAtUs - zeroUs) / 1000,
+    validReplyMs,
+    master.nodes.get(node)!.knownSinceMs,
+  );
+  return sentinel.nowMs - sinceMs - master.config.downAfterMs - pingPeriodMs(master) - 2 * TICK_MS;
+}
+
+export const deadAreDown = defineProperty({
+  name: 'dead-are-down',
+  statement: 'Every Sentinel that knows a crashed node marks it as down (SDOWN) in time.',
+  precondition: 'calm',
+  assumptions: ['the state is checked once a second'],
+  parameters: ['down-after-milliseconds'],
+  formula: `down-after-milliseconds + min(down-after-milliseconds, 1 s) + 2 × ${TICK_TEXT}`,
+  exercisedWhen: 'a node was down for longer than the limit',
+  rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-SDOWN-5', 'S-PERIOD-5', 'S-PING-1'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    sentinels.always((view) => {
+      for (const [node, { sdown }] of view.master.nodes)
+        if (overdueMs(scope, view, node) > 0)
+          scope.assert(sdown.value, `${view.sentinel.node} did not mark ${node} as down (SDOWN) in time`);
+    });
+  },
+});
+
+export const odownWithin = defineProperty({
+  name: 'odown-within',
+  statement:
+    'A Sentinel marks a crashed master as ODOWN in time if it is connected to a quorum that sees it down.',
+  precondition: 'calm',
+  assumptions: ['the state is checked once a second'],
+  parameters: ['down-after-milliseconds', 'quorum'],
+  formula: 'the limit of dead-are-down + 2 × ask-period (1 s)',
+  exercisedWhen: 'a Sentinel logged +odown or reached the limit',
+  rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-PERIOD-5', 'S-ASK-4', 'S-ODOWN-1'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    const agreementMs = 2 * ASK_PERIOD_MS;
+    scope.on('+odown', scope.markExercised);
+    sentinels.always((view) => {
+      const { sentinel, master } = view;
+      if (overdueMs(scope, view, master.node) <= agreementMs) return;
+      const agreeing = sentinels.viewsOf(master.config.name).filter((peer) => {
+        const link = sentinel.linkTo(peer.sentinel.node);
+        const sinceMs = Math.max(
+          link.connectedMs,
+          master.nodes.get(peer.sentinel.node)?.knownSinceMs ?? Infinity,
+        );
+        return (
+          link.isConnected &&
+          scope.nowMs() - sinceMs > agreementMs &&
+          peer.master.address === master.address &&
+          overdueMs(scope, peer, master.node) > agreementMs
+        );
+      });
+      if (agreeing.length + 1 >= master.config.quorum)
+        scope.assert(
+          master.odown.value,
+          `${sentinel.node} did not mark ${master.config.name} as ODOWN in time`,
+        );
+    });
+  },
+});

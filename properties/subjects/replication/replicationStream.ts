@@ -1,0 +1,179 @@
+/** Properties of the replication stream: the choice of a resync, output buffers, and what reaches a replica. */
+import type { Message, StreamItem } from '../../../models/commands.ts';
+import type { End } from '../../../models/network/connection.ts';
+import { SOCKET_BUFFER_BYTES } from '../../../models/network/throughput.ts';
+import type { RedisState, Replica } from '../../../models/redis/state.ts';
+import type { Process } from '../../../src/engine/worldState.ts';
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import { onMessage } from '../../records/messages.ts';
+
+/** The backlog and a connection exceed their sizes by at most two blocks of 16 kB. */
+const SLACK_BYTES = 32_768;
+
+const bytesOf = (items: readonly StreamItem[]): number => items.reduce((sum, { bytes }) => sum + bytes, 0);
+const stateOf = ({ state }: Process) => state as RedisState | null;
+
+function onEachServer(
+  check: (scope: PropertyScope, server: Process, index: number) => void,
+): (scope: PropertyScope) => void {
+  return (scope) => {
+    const { world, scenario } = scope.cluster;
+    for (const index of scenario.deployment.redis.keys()) check(scope, world.state.processes[index]!, index);
+  };
+}
+
+function checkResyncKind(scope: PropertyScope, server: Process, index: number): void {
+  let request: Message | null = null;
+  const assertKind = (isPartial: boolean) => {
+    if (request?.kind !== 'PSYNC') return;
+    const { replId, replId2, secondOffset, offset, backlog } = stateOf(server)!;
+    const isSameHistory =
+      request.replId === replId || (request.replId === replId2 && request.offset <= secondOffset);
+    const gapBytes = offset + 1 - request.offset;
+    const isCovered = backlog !== null && gapBytes >= 0 && gapBytes <= backlog.histlen;
+    scope.assert(
+      isPartial === (isSameHistory && isCovered),
+      `${server.name} chose a ${isPartial ? 'partial' : 'full'} resync for ${isSameHistory ? 'its own' : 'another'} history, a gap of ${gapBytes} bytes and a backlog of ${backlog?.histlen ?? 0}`,
+    );
+  };
+  onMessage(scope, index, 'read', (message) => {
+    request = message;
+  });
+  onMessage(scope, index, 'sent', ({ kind }) => kind === 'continue' && assertKind(true));
+  scope.on('full-resync-needed', (_, { process }) => process === index && assertKind(false));
+}
+
+/** Judges a backlog that has been written to since the last second, because only a write trims it. */
+function checkBacklogSize(scope: PropertyScope, server: Process): void {
+  let last = { backlog: {}, firstOffset: 0, offset: 0, sizeBytes: 0, wasTooLarge: false };
+  scope.everySecond(() => {
+    const state = stateOf(server);
+    if (!state?.backlog) return;
+    const {
+      backlog,
+      offset,
+      config: { replBacklogSizeBytes: sizeBytes },
+      replicas,
+    } = state;
+    const { histlen, firstOffset } = backlog;
+    const maxBytes = sizeBytes + SLACK_BYTES + (backlog.items[backlog.head]?.bytes ?? 0);
+    const isTooLarge = histlen > maxBytes && replicas.every(({ buffer }) => buffer.length === 0);
+    const isTooSmall = histlen < sizeBytes && firstOffset > last.firstOffset;
+    const isComparable = backlog === last.backlog && sizeBytes === last.sizeBytes && offset > last.offset;
+    if (isComparable && (isTooSmall || (isTooLarge && last.wasTooLarge)))
+      scope.fail(
+        `the backlog of ${server.name} holds ${histlen} bytes, but repl-backlog-size is ${sizeBytes}`,
+      );
+    last = { backlog, firstOffset, offset, sizeBytes, wasTooLarge: isTooLarge };
+  });
+}
+
+export const partialResyncIfCovered = defineProperty({
+  name: 'partial-resync-if-covered',
+  statement:
+    'A resync is partial exactly if the histories match and the backlog covers the gap. A full backlog holds repl-backlog-size bytes.',
+  assumptions: ['the backlog may be larger while it holds the output buffer of a replica'],
+  parameters: ['repl-backlog-size'],
+  formula:
+    'partial ⇔ (same ID, or the previous ID up to the promotion) and 0 ≤ master offset − replica offset ≤ bytes in the backlog',
+  exercisedWhen: 'a master answered PSYNC',
+  rules: ['R-PSYNC-1', 'R-BKLG-1', 'R-BKLG-3'],
+  check: onEachServer((scope, server, index) => {
+    checkResyncKind(scope, server, index);
+    checkBacklogSize(scope, server);
+  }),
+});
+
+/** Redis counts whole seconds, and looks at a buffer only when it adds to it. */
+const SOFT_LIMIT_SLACK_SEC = 3;
+
+function checkOutputLimit(scope: PropertyScope, server: Process): void {
+  const seen = new Map<Replica, { bytes: number; limits: string; overSoftSec: number }>();
+  // An action can set the clock.
+  scope.afterAction(() => seen.clear());
+  scope.everySecond(() => {
+    const state = stateOf(server);
+    for (const replica of state?.replicas ?? []) {
+      const [last, bytes] = [seen.get(replica), bytesOf(replica.buffer) - SOCKET_BUFFER_BYTES];
+      seen.delete(replica);
+      if (bytes <= 0) continue;
+      const { config, traits } = state!;
+      const { hardBytes, softBytes: soft, softSeconds } = config.outputBufferLimits.replica;
+      const softBytes = soft && Math.max(soft, traits.raisesSoftLimit ? config.replBacklogSizeBytes : 0);
+      const maxBytes = Math.max(
+        hardBytes || Infinity,
+        traits.copiesStreamPerReplica ? 0 : config.replBacklogSizeBytes,
+      );
+      const limits = `${maxBytes} ${softBytes} ${softSeconds}`;
+      const hasGrown = last?.limits === limits && bytes > last.bytes;
+      const overSoftSec = hasGrown && softBytes > 0 && last.bytes > softBytes ? last.overSoftSec + 1 : 0;
+      seen.set(replica, { bytes, limits, overSoftSec });
+      if (hasGrown)
+        scope.assert(
+          bytes < maxBytes && overSoftSec <= softSeconds + SOFT_LIMIT_SLACK_SEC,
+          `${server.name} keeps a replica with ${bytes} bytes in its output buffer, against the limits ${limits}`,
+        );
+    }
+  });
+}
+
+export const outputBufferWithinLimit = defineProperty({
+  name: 'output-buffer-within-limit',
+  statement: 'The output buffer of a connected replica never stays above client-output-buffer-limit.',
+  assumptions: ['a growing buffer is checked once a second, without the 4 MB that the kernel may hold'],
+  parameters: ['client-output-buffer-limit', 'repl-backlog-size'],
+  formula:
+    'buffer < hard limit (since Redis 7.0 at least repl-backlog-size), and above the soft limit for at most its seconds + 3',
+  exercisedWhen: 'the output buffer of a replica grew for a second, which needs a load',
+  rules: ['R-OBUF-1', 'R-OBUF-3'],
+  check: onEachServer(checkOutputLimit),
+});
+
+function checkDelivery(scope: PropertyScope, server: Process, index: number): void {
+  const { processes } = scope.cluster.world.state;
+  const unreadBytes = new Map<End, number>();
+  scope.afterAction(() => unreadBytes.clear());
+  onMessage(scope, index, 'sent', (message, end) => {
+    if (message.kind !== 'stream' || processes[end.peer.process]?.status !== 'stopped') return;
+    const bytes = (unreadBytes.get(end) ?? 0) + bytesOf(message.items);
+    unreadBytes.set(end, bytes);
+    scope.assert(
+      bytes <= SOCKET_BUFFER_BYTES + SLACK_BYTES,
+      `${server.name} has sent ${bytes} bytes to a paused replica`,
+    );
+  });
+  // Each connection starts at the offset that its handshake names.
+  const deliveredOffsets = new Map<End, number>();
+  onMessage(
+    scope,
+    index,
+    'sent',
+    (message, end) => message.kind === 'PSYNC' && deliveredOffsets.set(end, message.offset - 1),
+  );
+  onMessage(scope, index, 'read', (message, end) => {
+    if (message.kind === 'fullresync') deliveredOffsets.set(end, message.offset);
+    else if (message.kind === 'stream' && deliveredOffsets.has(end))
+      deliveredOffsets.set(end, deliveredOffsets.get(end)! + bytesOf(message.items));
+  });
+  scope.everySecond(() => {
+    const state = stateOf(server);
+    if (state?.link.phase !== 'connected' || state.link.syncSent) return;
+    const delivered = deliveredOffsets.get(server.ends[state.link.connection!]!);
+    if (delivered !== undefined)
+      scope.assert(
+        state.offset <= delivered,
+        `${server.name} is at offset ${state.offset}, but has received only ${delivered}`,
+      );
+  });
+}
+
+export const onlyDeliveredData = defineProperty({
+  name: 'only-delivered-data',
+  statement:
+    'A replica has only what was delivered to it, and a paused one is sent no more than its connection holds.',
+  assumptions: ['offsets are compared once a second, on connections whose handshake the checker has seen'],
+  formula: 'replica offset ≤ offset of the handshake + bytes received; bytes sent to a paused replica ≤ 4 MB',
+  exercisedWhen: 'a replica resynced or was paused',
+  rules: ['R-OFF-3', 'R-FLOW-1'],
+  check: onEachServer(checkDelivery),
+});

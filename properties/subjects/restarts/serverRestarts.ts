@@ -1,0 +1,257 @@
+/** Properties of Redis server restarts: a server keeps its role and its persisted data. */
+import type { RedisState } from '../../../models/redis/index.ts';
+import type { Keyspace } from '../../../models/redis/keyspace.ts';
+import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
+import { hasContainer } from '../../../src/simulation/run/scriptedNodes.ts';
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import { forEachServer } from '../../world/clusterQueries.ts';
+import { createRestartDetector, type Restart, targetMatcher } from './restartTracking.ts';
+
+type ReplicaOf = RedisState['config']['replicaof'];
+
+const formatRole = (replicaof: ReplicaOf) =>
+  replicaof === null ? 'a master' : `a replica of ${replicaof.host}`;
+
+function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
+  return one?.host === other?.host && one?.port === other?.port;
+}
+
+/**
+ * The servers, as the timeline names them, whose config file may not match their role, because an operator
+ * sent REPLICAOF or the disk was full.
+ */
+function targetsWithUnsavedRole({ timeline }: Scenario) {
+  return timeline.flatMap(({ verb }) => {
+    if (verb.do === 'disk') return [verb.target];
+    const isRoleChange = verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '');
+    return isRoleChange ? [verb.target] : [];
+  });
+}
+
+function checkRole(scope: PropertyScope): void {
+  const { scenario } = scope.cluster;
+  const mayHaveUnsavedRole = targetMatcher(scope, targetsWithUnsavedRole(scenario));
+  const checkRestart = ({ process, node, before, after }: Restart) => {
+    const isWritable = before.configFile === 'writable';
+    if (hasContainer(scenario.deployment, node) || (isWritable && mayHaveUnsavedRole(node))) return;
+    scope.markExercised();
+    const expectedRole = isWritable
+      ? before.config.replicaof
+      : scenario.deployment.redis[process]!.config.replicaof;
+    const role = after.config.replicaof;
+    if (!isSameRole(role, expectedRole))
+      scope.fail(`${node} restarted as ${formatRole(role)} instead of ${formatRole(expectedRole)}`);
+  };
+  const onReady = createRestartDetector(scope, checkRestart);
+  scope.on('ready', (_, raw) => onReady(raw));
+}
+
+export const restartKeepsTheRole = defineProperty({
+  name: 'restart-keeps-the-role',
+  statement:
+    'A server restarts in its last role, or in its configured role if it cannot rewrite its config file.',
+  assumptions: [
+    'a server with a writable config file is checked only if no operator sends it REPLICAOF and its disk is never full',
+    'not checked for a server in a pod or with a start script, which chooses its role',
+  ],
+  exercisedWhen: 'a server restarted',
+  rules: ['R-ROLE-6', 'R-LOSS-5', 'R-LOSS-14'],
+  check: checkRole,
+});
+
+/** Size of a data set. Writes are sequential, so a smaller data set is a prefix of a larger one. */
+interface DataSize {
+  readonly keys: number;
+  readonly populated: number;
+}
+
+const EMPTY: DataSize = { keys: 0, populated: 0 };
+
+const sizeOf = ({ map, populatedKeys }: Keyspace): DataSize => ({ keys: map.size, populated: populatedKeys });
+
+/** Minimum age of a write at a power loss for it to be certainly fsynced (R-AOF-3). */
+const FSYNC_DELAY_SEC = 2;
+
+/**
+ * Tracks a lower bound on the data in a server's RDB and AOF files, by sampling the server once per simulated
+ * second (a probe).
+ */
+class PersistedData {
+  /** Size of the last RDB file. */
+  #rdbSize: DataSize = EMPTY;
+  /** Size at the last probe at which no child process was writing. */
+  #idleSize: DataSize = EMPTY;
+  /**
+   * True if the server had a replication id and offset at the last probe without a child process. Its next
+   * RDB must then contain them (R-RST-1).
+   */
+  #hasPosition = false;
+  /** Sizes at the latest probes of this incarnation, one second apart, newest first. */
+  #recentSizes: DataSize[] = [];
+  hasLostPower = false;
+  wasClockSetBack = false;
+
+  probe(state: RedisState): void {
+    if (state.load !== null) return;
+    const size = sizeOf(state.keyspace);
+    if (state.child === null) {
+      this.#idleSize = size;
+      this.#hasPosition = hasReplicationPosition(state);
+    }
+    // After a failed AOF write the data reaches the disk only later, so the earlier samples no longer show
+    // what is on disk.
+    if (!state.persistence.aofWriteOk) this.#recentSizes = [];
+    else if (this.#recentSizes.unshift(size) > FSYNC_DELAY_SEC + 1) this.#recentSizes.pop();
+  }
+
+  /**
+   * Records an RDB save, which began after the last probe without a child process. Returns false if the file
+   * lacks a replication id and offset that it should have.
+   */
+  recordSave({ disk }: RedisState): boolean {
+    this.#rdbSize = this.#idleSize;
+    return !this.#hasPosition || (disk.rdb !== null && disk.rdb.repl !== null);
+  }
+
+  /** Records a full resync. R-RDB-2: the received file becomes the RDB file. */
+  recordFullResync({ keyspace, config }: RedisState, diskWritable: boolean): void {
+    this.#idleSize = sizeOf(keyspace);
+    this.#rdbSize = diskWritable && config.replDisklessLoad === 'disabled' ? this.#idleSize : EMPTY;
+    this.#recentSizes = [];
+  }
+
+  /**
+   * Records a restart. The RDB file still holds `restoredSize`; the server may hold more, written by clients
+   * during the load.
+   */
+  recordRestart({ keyspace, config }: RedisState, restoredSize: DataSize): void {
+    this.#idleSize = sizeOf(keyspace);
+    if (!config.appendonly) this.#rdbSize = restoredSize;
+    this.#recentSizes = [];
+    this.#hasPosition = false;
+    this.hasLostPower = false;
+    this.wasClockSetBack = false;
+  }
+
+  /** The minimum data that the server must have after the restart. */
+  guaranteedSize(before: RedisState, after: RedisState): DataSize {
+    // During the load of a full resync the files are in an intermediate state (R-AOF-6, R-FULL-8).
+    if (before.load !== null) return EMPTY;
+    if (after.config.appendonly) return this.#guaranteedByAof(before);
+    return savedOnShutdown(before) ? sizeOf(before.keyspace) : this.#rdbSize;
+  }
+
+  #guaranteedByAof({ config, persistence, keyspace }: RedisState): DataSize {
+    const { aof, aofWriteOk } = persistence;
+    if (!config.appendonly || aof === 'wait-rewrite' || !aofWriteOk) return EMPTY;
+    if (!this.hasLostPower || config.appendfsync === 'always') return sizeOf(keyspace);
+    return config.appendfsync === 'everysec' && !this.wasClockSetBack
+      ? (this.#recentSizes[FSYNC_DELAY_SEC] ?? EMPTY)
+      : EMPTY;
+  }
+}
+
+/** True for a master with a backlog, or a replica with a backlog that is or was connected (R-RST-1). */
+function hasReplicationPosition({ config, link, backlog }: RedisState): boolean {
+  if (backlog === null || config.replicaof === null) return backlog !== null;
+  return link.phase === 'connected' || link.cached !== null;
+}
+
+/** True if the server shut down gracefully with a final save (R-SHUT-3). */
+function savedOnShutdown({ exited, shutdown, config, persistence }: RedisState): boolean {
+  const { lastSaveOk, aofWriteOk } = persistence;
+  return (
+    exited &&
+    lastSaveOk &&
+    aofWriteOk &&
+    shutdown.phase !== 'none' &&
+    (shutdown.save ?? config.save.length > 0)
+  );
+}
+
+/** Counts how many of the first keys of `expected`, up to the given size, are missing. */
+function countMissingKeys(
+  { map, populatedKeys }: Keyspace,
+  expected: Keyspace,
+  { keys, populated }: DataSize,
+): number {
+  let count = Math.max(0, populated - populatedKeys);
+  let remaining = keys;
+  for (const key of expected.map.keys()) {
+    if (remaining-- <= 0) break;
+    if (!map.has(key)) count++;
+  }
+  return count;
+}
+
+function checkData(scope: PropertyScope): void {
+  const { cluster } = scope;
+  const { network, machines, processes } = cluster.world.state;
+  const { redis } = cluster.scenario.deployment;
+  const isRestored = targetMatcher(
+    scope,
+    cluster.scenario.timeline.flatMap(({ verb }) => (verb.do === 'restore' ? [verb.target] : [])),
+  );
+  const persisted = redis.map(() => new PersistedData());
+  const clockOffsetsUs = machines.map(({ clockOffsetUs }) => clockOffsetUs);
+  const checkRestart = ({ process, node, before, after }: Restart) => {
+    const data = persisted[process]!;
+    const size = data.guaranteedSize(before, after);
+    data.recordRestart(after, size);
+    if (
+      isRestored(node) ||
+      hasContainer(cluster.scenario.deployment, node) ||
+      size.keys + size.populated === 0
+    )
+      return;
+    scope.markExercised();
+    const missingCount = countMissingKeys(after.keyspace, before.keyspace, size);
+    if (missingCount > 0) scope.fail(`${node} restarted without ${missingCount} of the keys on its disk`);
+  };
+  const onReady = createRestartDetector(scope, checkRestart);
+  scope.on(['ready', 'saved-rdb', 'full-resync-done'], (_, raw) => {
+    const { event, process, node } = raw;
+    if (event === 'ready') {
+      onReady(raw);
+      return;
+    }
+    const { state, machine } = processes[process]!;
+    const data = persisted[process]!;
+    if (event === 'full-resync-done') {
+      data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
+    } else if (!data.recordSave(state as RedisState)) {
+      scope.fail(`${node} saved its data without its replication ID and offset`);
+    }
+  });
+  scope.everySecond(() => {
+    forEachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
+  });
+  scope.afterAction(() => {
+    for (let process = 0; process < redis.length; process++) {
+      const { machine } = processes[process]!;
+      if (network.off[machine] === true) persisted[process]!.hasLostPower = true;
+      if (machines[machine]!.clockOffsetUs < clockOffsetsUs[machine]!)
+        persisted[process]!.wasClockSetBack = true;
+    }
+    machines.forEach(({ clockOffsetUs }, machine) => {
+      clockOffsetsUs[machine] = clockOffsetUs;
+    });
+  });
+}
+
+export const restartKeepsTheData = defineProperty({
+  name: 'restart-keeps-the-data',
+  statement:
+    'A restarted server has every key in its AOF (after power loss, every fsynced key) or last RDB file. RDB files include the replication ID and offset.',
+  assumptions: [
+    'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
+    'fsyncs are fast (R-AOF-2)',
+    'not checked for a server in a pod or with a start script, whose files may not survive',
+  ],
+  parameters: ['appendonly', 'appendfsync', 'save'],
+  formula:
+    'power loss may lose the last 2 s of writes with appendfsync everysec, and none with always; an RDB file (save, full resync or shutdown) may lack the last 1 s before it',
+  exercisedWhen: 'a server restarted with data on its disk',
+  rules: ['R-AOF-2', 'R-AOF-3', 'R-AOF-6', 'R-AOF-7', 'R-AOF-9', 'R-RDB-1', 'R-RDB-2', 'R-RST-1', 'R-SHUT-3'],
+  check: checkData,
+});
