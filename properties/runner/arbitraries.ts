@@ -16,7 +16,8 @@ import {
 import * as timelines from '../../src/experiment/arbitraries/faultTimelines.ts';
 import * as phases from '../../src/experiment/arbitraries/phases.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
-import * as topologies from '../../src/experiment/arbitraries/topologies.ts';
+import type * as topologies from '../../src/experiment/arbitraries/topologies.ts';
+import * as variations from '../../src/experiment/arbitraries/variations.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import {
@@ -163,5 +164,5 @@ export function phasedClusterOf(
 
 /** Deployments with a random topology and configuration. */
 export function deploymentOf(constraints: topologies.TopologyConstraints = {}): fc.Arbitrary<Deployment> {
-  return onRandomCluster('deploymentOf', constraints, {}, () => topologies.deploymentOf(constraints));
+  return onRandomCluster('deploymentOf', constraints, {}, () => variations.deploymentOf(constraints));
 }

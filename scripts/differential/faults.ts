@@ -10,7 +10,7 @@ import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { entryValue } from '../../src/domain/scenario/timelineSyntax.ts';
 import type { FaultKind } from '../../src/experiment/arbitraries/faultKinds.ts';
 import { faultsAround } from '../../src/experiment/arbitraries/faultTimelines.ts';
-import { deploymentOf } from '../../src/experiment/arbitraries/topologies.ts';
+import { commonDeploymentOf } from '../../src/experiment/arbitraries/topologies.ts';
 import { topologyValue } from '../../src/input/scenarioWriter/writeTopology.ts';
 import { healthProblemsOf } from '../../src/simulation/run/clusterHealth.ts';
 import { SECOND_US } from '../../src/util/time.ts';
@@ -38,7 +38,7 @@ const FAULTS_MS = 10_000;
 const SECOND_FAULT_US = 20 * SECOND_US;
 const RECOVERY_US = 18 * SECOND_US;
 
-const deployments = deploymentOf({
+const deployments = commonDeploymentOf({
   masters: { min: 1, max: 1 },
   replicas: { min: 1, max: 3 },
   sentinels: { min: 2, max: 5 },

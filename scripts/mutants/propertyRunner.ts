@@ -8,8 +8,8 @@ import type { ArbitraryRun } from '../../properties/index.ts';
 import { checkRun } from '../../properties/runner/checkRun.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
+import { defaultRuns } from './defaultRuns.ts';
 import { THROWS } from './outcome.ts';
-import { defaultRuns, plannedRuns } from './plannedRuns.ts';
 
 /**
  * Properties that are not checked here, because they test the determinism of the engine rather than the
@@ -18,8 +18,8 @@ import { defaultRuns, plannedRuns } from './plannedRuns.ts';
 const ENGINE_PROPERTIES = ['same-seed-same-run', 'nothing-before-its-cause', 'forks-start-the-same'];
 /** Number of further runs after the first violation, to find other properties that catch the mutant. */
 const RUNS_AFTER_FIRST_VIOLATION = 25;
-/** Event budget: ten times what all planned runs need with the unmodified models. */
-const MAX_EVENTS = 80_000_000;
+/** Event budget: several times what the runs need with the unmodified models. */
+const MAX_EVENTS = 200_000_000;
 
 let remainingProperties = catalogue.filter(({ name, holds }) => holds && !ENGINE_PROPERTIES.includes(name));
 let events = 0;
@@ -41,9 +41,7 @@ function violatedProperties(draw: () => ArbitraryRun): string[] {
 tuneV8ForManyRuns(true);
 const violated = new Set<string>();
 let runsLeft = Number.POSITIVE_INFINITY;
-const defaultRunCount = Number(process.argv[2]);
-const runs = defaultRunCount > 0 ? defaultRuns(defaultRunCount) : plannedRuns().map((run) => () => run);
-for (const run of runs) {
+for (const run of defaultRuns(Number(process.argv[2]) || undefined)) {
   const newlyViolated = violatedProperties(run).filter((name) => !violated.has(name));
   for (const name of newlyViolated) violated.add(name);
   remainingProperties = remainingProperties.filter(({ name }) => !violated.has(name));

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
-import { plannedRuns } from '../plannedRuns.ts';
+import { defaultRuns } from '../defaultRuns.ts';
 
 const RUNS = 12;
 const properties = catalogue.filter(({ name, holds }) => holds && name !== 'same-seed-same-run');
 
-test('no property is violated in the first planned runs', () => {
-  for (const { prepared, seed } of plannedRuns().slice(0, RUNS)) {
+test('no property is violated in the first default runs', () => {
+  for (const { prepared, seed } of defaultRuns(RUNS).map((draw) => draw())) {
     for (const { property, verdict } of checkRun(prepared, seed, properties).judgements) {
       expect(verdict.violation, property.name).toBeNull();
     }

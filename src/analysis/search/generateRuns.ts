@@ -4,84 +4,54 @@
 
 import fc from 'fast-check';
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
-import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import {
-  convergenceDurationUs,
-  defaultDurationUs,
-  extendedRunLength,
-  RANDOM_WINDOW_MS,
-  randomFaultScale,
-} from '../../domain/scenario/timeSpans.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { defaultDurationUs, RANDOM_WINDOW_MS, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
-import { buildRunFaults, eventPlans } from '../../experiment/arbitraries/eventFaults.ts';
-import { faultPlans } from '../../experiment/arbitraries/faultTimelines.ts';
+import { faultKindsFor } from '../../experiment/arbitraries/faultKinds.ts';
+import { runPlans } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { withRandomFaults } from '../../experiment/arbitraries/randomRun.ts';
 import { caseAt, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 
-const CONVERGENCE_RUN_INTERVAL = 8;
-
-/**
- * True for every eighth run. Such a run repairs all its faults and lasts long enough to check that the
- * cluster converges afterwards.
- */
-function isConvergenceRun(index: number): boolean {
-  return index % CONVERGENCE_RUN_INTERVAL === CONVERGENCE_RUN_INTERVAL - 1;
-}
-
-function extendedTo(durationUsOf: (scenario: Scenario) => number, run: ArbitraryRun): ArbitraryRun {
-  const { scenario } = run.prepared;
-  return {
-    ...run,
-    prepared: { ...run.prepared, scenario: { ...scenario, ...extendedRunLength(scenario, durationUsOf) } },
-  };
-}
-
-/**
- * Adds faults to the scenario's timeline. If the user gave a deployment instead of a scenario, the faults
- * replace its default timeline, the built-in failover test.
- */
-function withFaults(
-  { base, kinds }: RandomFaultSpace,
-  seed: number,
-  faults: readonly TimelineEntry[],
-): ArbitraryRun {
-  const { scenario, isDeployment, path } = base;
-  const baseTimeline = isDeployment && kinds.length > 0 ? [] : scenario.timeline;
-  const timeline = [...baseTimeline, ...faults];
-  return { prepared: { scenario: { ...scenario, timeline }, isDeployment: false, path }, seed };
-}
-
+/** The faults join a scenario's timeline, and replace that of a deployment, which is the built-in failover test. */
 function randomFaultRuns(
-  space: RandomFaultSpace,
+  { kinds, maxFaults, base }: RandomFaultSpace,
   seed: number,
-  heals: boolean,
+  mustHeal: boolean,
   corner: Corner | null,
 ): fc.Arbitrary<ArbitraryRun> {
-  const { kinds, maxFaults, base } = space;
-  const faultless = withFaults(space, seed, []);
-  if (kinds.length === 0) return fc.constant(faultless);
-  const { deployment, durationUs } = base.scenario;
+  const toRun = (scenario: Scenario) => ({
+    prepared: { scenario, isDeployment: false, path: base.path },
+    seed,
+  });
+  const { deployment, durationUs, timeline } = base.scenario;
+  if (kinds.length === 0)
+    return fc.constant(toRun({ ...base.scenario, timeline: timeline.toSorted((a, b) => a.atUs - b.atUs) }));
   const hasOwnDuration = !base.isDeployment && durationUs !== defaultDurationUs(base.scenario);
   const untilMs = Math.max(
     1000,
     Math.min(RANDOM_WINDOW_MS * randomFaultScale(deployment), Math.floor(durationUs / 2000)),
   );
-  const constraints = { kinds, maxFaults, heals, ...(hasOwnDuration && { untilMs }) };
-  const scenario = { ...faultless.prepared.scenario, deployment: inCorner(deployment, corner) };
-  return fc.tuple(faultPlans(constraints), eventPlans).map(([plan, eventPlan]) => {
-    const run = withFaults(space, seed, buildRunFaults(scenario, seed, plan, eventPlan, constraints));
-    if (heals) return extendedTo(convergenceDurationUs, run);
-    return hasOwnDuration ? run : extendedTo(defaultDurationUs, run);
+  const constraints = {
+    maxFaults,
+    ...(kinds.length < faultKindsFor(deployment).length && { kinds }),
+    ...(mustHeal && { heals: true }),
+    ...(hasOwnDuration && { untilMs }),
+  };
+  const scenario = {
+    ...base.scenario,
+    deployment: inCorner(deployment, corner),
+    timeline: base.isDeployment ? [] : timeline,
+  };
+  return runPlans(constraints).map((plan) => {
+    // Only a run that heals may outlast a stated duration, to show that the cluster recovers.
+    const stated = hasOwnDuration && !plan.heals && { durationMs: durationUs / 1000 };
+    return toRun(withRandomFaults(scenario, seed, plan, { ...constraints, ...stated }));
   });
 }
 
-function randomClusterRuns(index: number): fc.Arbitrary<ArbitraryRun> {
-  if (!isConvergenceRun(index)) return clusterOf();
-  return clusterOf({ heals: true }).map((run) => extendedTo(convergenceDurationUs, run));
-}
-
-/** Each corner gets one in this many runs with random faults. Coprime to the interval of convergence runs. */
+/** Each corner gets one in this many runs with random faults. */
 const CORNER_INTERVAL = 7;
 
 /** Null if the seed draws the times of the cluster, as it does for a scenario with a timeline. */
@@ -99,17 +69,8 @@ export function runArbitraryOf(plan: SearchPlan, index: number): fc.Arbitrary<Ar
     const faultCase = caseAt(space, index, seed + index);
     return fc.constant(singleFaultRun(space.base, faultCase, faultCase.seed, false));
   }
-  const corner = cornerOfRandomRun(plan, index);
-  const runs =
-    space.kind === 'clusters'
-      ? randomClusterRuns(index)
-      : randomFaultRuns(space, seed + index, plan.questions.length > 0 || isConvergenceRun(index), corner);
-  return runs.map(({ prepared, ...rest }) => {
-    // Sort like a scenario file, so that a saved counterexample replays the same run.
-    const timeline = [...prepared.scenario.timeline].sort((a, b) => a.atUs - b.atUs);
-    const deployment = inCorner(prepared.scenario.deployment, corner);
-    return { ...rest, prepared: { ...prepared, scenario: { ...prepared.scenario, deployment, timeline } } };
-  });
+  if (space.kind === 'clusters') return clusterOf();
+  return randomFaultRuns(space, seed + index, plan.questions.length > 0, cornerOfRandomRun(plan, index));
 }
 
 /** Hashes a seed to the 32 bits that fast-check takes, so that consecutive seeds are uncorrelated. */

@@ -3,6 +3,7 @@
  */
 
 import { lookUp } from '../../../models/lookUp.ts';
+import { cloneRedisConfig } from '../../../models/redis/config.ts';
 import {
   canonicalDirective,
   describeDirective,
@@ -71,7 +72,7 @@ function withDirective(deployment: Deployment, { name, value }: Change): ChangeR
   for (const node of deployment.redis) {
     const refusal = refuseUnknownDirective(node.server, name);
     if (refusal !== null) return refusal;
-    const config = { ...node.config, unmodelled: { ...node.config.unmodelled } };
+    const config = cloneRedisConfig(node.config);
     const error = words === null ? 'Unbalanced quotes' : setDirective(config, name, words);
     if (error !== null) return refuseChange(`Redis refuses the value: '${error}'`, describeDirective(name));
     redis.push({ ...node, config });
@@ -142,4 +143,28 @@ export function applyChange(deployment: Deployment, requested: Change): ChangeRe
   return MASTER_DIRECTIVES.includes(normalized.name)
     ? withMasterDirective(deployment, normalized)
     : withDirective(deployment, normalized);
+}
+
+/** Applies a directive, or the version, to one node. */
+export function applyNodeChange(deployment: Deployment, node: string, change: Change): ChangeResult {
+  const isMeant = ({ name }: RedisNode | SentinelNode) => name === node;
+  const [redis, sentinels] = [deployment.redis.filter(isMeant), deployment.sentinels.filter(isMeant)];
+  const ofSentinels = ['quorum', ...MASTER_DIRECTIVES];
+  const isServer = redis.length > 0;
+  const isOwn = isServer ? canonicalDirective(change.name) !== null : ofSentinels.includes(change.name);
+  if (!isOwn && change.name !== SERVER)
+    return refuseChange(
+      `${change.name} is not a setting of one ${isServer ? 'server' : 'Sentinel'}`,
+      `${SERVER} or ${isServer ? 'a directive of redis.conf' : `one of ${ofSentinels.join(', ')}`}`,
+    );
+  const result = applyChange({ ...deployment, redis, sentinels }, change);
+  if ('refusal' in result) return result;
+  const changed = result.deployment;
+  return {
+    deployment: {
+      ...changed,
+      redis: deployment.redis.map((each) => (isMeant(each) ? changed.redis[0]! : each)),
+      sentinels: deployment.sentinels.map((each) => (isMeant(each) ? changed.sentinels[0]! : each)),
+    },
+  };
 }

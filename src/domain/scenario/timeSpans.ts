@@ -143,11 +143,11 @@ export function defaultDurationUs(scenario: Scenario, awaited: Recovery = 'timel
   return Math.max(1000 * MIN_RUN_MS, endUs + 1000 * recoveryMs(scenario, awaited, endUs / 1000));
 }
 
-/** Long enough for the `convergence` property, unless that takes over ten minutes. */
-export function convergenceDurationUs(scenario: Scenario): number {
+/** Long enough for the `convergence` property, unless that takes over `maxMs`. */
+export function convergenceDurationUs(scenario: Scenario, maxMs = MAX_FAULT_MS): number {
   const { timeline, deployment } = scenario;
   const lastMs = Math.ceil(Math.max(0, ...timeline.map(entryEndUs)) / 1000);
-  const limitMs = Math.max(MAX_FAULT_MS - lastMs, WAITS_MS.extended(deployment));
+  const limitMs = Math.max(maxMs - lastMs, WAITS_MS.extended(deployment));
   const repairMs = podRepairMs({ begin: timeline.map(({ verb }) => verb) }, deployment);
   return (
     1000 *

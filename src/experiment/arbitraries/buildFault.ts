@@ -8,11 +8,20 @@ import { SECOND_MS } from '../../util/time.ts';
 import { buildCommandFault } from './commandFaults.ts';
 import type { FaultDraft } from './faultDrafts.ts';
 import type { FaultKind } from './faultKinds.ts';
-import { entryAt, type FaultTargets, faultTargetsOf, pickWrapping, US_PER_MS } from './faultTargets.ts';
+import {
+  entryAt,
+  type FaultAim,
+  type FaultTargets,
+  faultTargetsOf,
+  pickAimed,
+  pickWrapping,
+  US_PER_MS,
+} from './faultTargets.ts';
 
 const NODE_ROLES: readonly Role[] = ['@master', '@leader', '@replicas', '@sentinels'];
 /** One in this many targets is a role instead of a node name. */
 const ROLE_TARGET_INTERVAL = 4;
+const OTHER_CONTAINERS = 9;
 
 /**
  * Picks a node, or sometimes a role such as `@master`, which is resolved to nodes when the action is applied.
@@ -72,14 +81,22 @@ function lookupUs(extra: number): number {
 }
 
 /** The timeline entries of one fault, in time order. */
-export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deployment): TimelineEntry[] {
+export function buildFault(
+  kind: FaultKind,
+  draft: FaultDraft,
+  deployment: Deployment,
+  aim?: FaultAim,
+): TimelineEntry[] {
   const targets = faultTargetsOf(deployment);
   const forUs = draft.forMs * US_PER_MS;
-  const node = pickNodeOrRole(targets, draft);
-  const groups: readonly [Target, Target] = [
-    pickWrapping(targets.nodesAndGroups, draft.node),
-    pickWrapping(targets.nodesAndGroups, draft.other),
+  const node = aim ? [aim.node] : pickNodeOrRole(targets, draft);
+  const peers = aim?.peers?.filter((name) => name !== aim.node) ?? [];
+  const sides: readonly [Target, Target] = [
+    aim ? node : pickWrapping(targets.nodesAndGroups, draft.node),
+    peers.length > 0 ? peers : pickWrapping(targets.nodesAndGroups, draft.other),
   ];
+  const isReversed = aim !== undefined && kind === 'cut-one-way' && draft.extra % 2 === 1;
+  const groups = isReversed ? ([sides[1], sides[0]] as const) : sides;
   const singleEntry = (action: Action) => [entryAt(draft.atMs, action)];
   switch (kind) {
     case 'kill-master':
@@ -90,6 +107,13 @@ export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deplo
     case 'power-off':
     case 'drain':
       return downAndRestart(kind, groups[0], draft, targets);
+    case 'new-address': {
+      const target = [pickAimed(targets.nodes, draft.node, aim)];
+      return [
+        entryAt(draft.atMs, { do: 'kill', target }),
+        entryAt(draft.atMs + draft.forMs, { do: 'start', target, others: OTHER_CONTAINERS }),
+      ];
+    }
     case 'heal':
       return singleEntry({ do: kind, groups: draft.extra % 2 === 0 ? null : groups });
     case 'network':
@@ -99,10 +123,17 @@ export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deplo
     case 'clock': {
       // Pods share the clock of their Kubernetes node.
       const target = targets.hasPods ? [pickWrapping([...targets.boxes.keys()], draft.node)] : node;
-      return singleEntry({ do: kind, target, byUs: (draft.extra - 400) * 10 * US_PER_MS });
+      // Most jumps are close to the trigger of TILT mode, and some are beyond the other timers.
+      const stepMs = draft.other % 5 === 4 ? 100 : 10;
+      return singleEntry({ do: kind, target, byUs: (draft.extra - 400) * stepMs * US_PER_MS });
     }
     case 'disk':
-      return singleEntry({ do: kind, target: [pickWrapping(targets.nodes, draft.node)], full: true, forUs });
+      return singleEntry({
+        do: kind,
+        target: [pickAimed(targets.nodes, draft.node, aim)],
+        full: true,
+        forUs,
+      });
     case 'names':
       return singleEntry({
         do: kind,
@@ -111,12 +142,12 @@ export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deplo
         forUs,
       });
     case 'restore':
-      return restoreFromBackup(pickWrapping(targets.servers, draft.node), draft);
+      return restoreFromBackup(pickAimed(targets.servers, draft.node, aim), draft);
     default:
       return isActionName(kind)
         ? singleEntry(
             createSimpleAction(kind, { processes: node, machines: groups[0], pairs: groups }, forUs),
           )
-        : buildCommandFault(kind, draft, deployment, targets);
+        : buildCommandFault(kind, draft, deployment, targets, aim);
   }
 }

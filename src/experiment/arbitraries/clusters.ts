@@ -7,21 +7,17 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { defaultDurationUs, RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
+import { RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
 import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
-import { buildRunFaults, eventPlans } from './eventFaults.ts';
-import { type FaultConstraints, faultPlans } from './faultTimelines.ts';
+import { runPlans } from './faultTimelines.ts';
 import { networkArbitrary, networkOf } from './networks.ts';
 import { type ArbitraryRun, type ClusterOrigin, clusterOriginOf, printableRun } from './printableRun.ts';
-import { deploymentOf, type TopologyConstraints } from './topologies.ts';
+import { type RunConstraints, withRandomFaults } from './randomRun.ts';
+import type { TopologyConstraints } from './topologies.ts';
+import { deploymentOf } from './variations.ts';
 import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 
-export interface RunConstraints extends FaultConstraints {
-  /** Simulated time after time zero. Default: until the cluster has had time to recover, and at least 60,000. */
-  readonly durationMs?: number;
-  /** If false, all faults begin at random times, and none at a step of a failover. Default: true. */
-  readonly atEvents?: boolean;
-}
+export type { RunConstraints };
 
 export interface ClusterConstraints extends TopologyConstraints, RunConstraints {}
 
@@ -51,7 +47,7 @@ function runArbitrary(
   constraints: RunConstraints,
   origin: ClusterOrigin,
 ): fc.Arbitrary<ArbitraryRun> {
-  const { durationMs, atEvents = true } = constraints;
+  const { durationMs } = constraints;
   // The default window grows with the timers, but must stay within a stated duration.
   const fitted =
     durationMs === undefined
@@ -60,32 +56,28 @@ function runArbitrary(
           ...constraints,
           untilMs: constraints.untilMs ?? Math.max(RANDOM_WINDOW_MS, Math.floor(durationMs / 2)),
         };
-  return fc
-    .record({
-      // No seed is simpler than another, so seeds do not shrink.
-      seed: fc.noShrink(fc.nat(MAX_SEED)),
-      network: networkArbitrary,
-      load: workloadArbitrary,
-      deployment: deployments,
-      faults: faultPlans(fitted),
-      eventPlan: atEvents ? eventPlans : fc.constant(null),
-    })
-    .map(({ faults, eventPlan, deployment, load, seed, network: networkDraft }) => {
-      const clients = buildClients(deployment, load);
-      const plan = {
-        network: networkOf(deployment, networkDraft, faults.precondition === 'calm'),
-        clients,
-        dataset: datasetOf(load),
-      };
-      const base = toScenario({ deployment, ...plan });
-      const scenario = { ...base, timeline: buildRunFaults(base, seed, faults, eventPlan, fitted) };
-      const durationUs = durationMs === undefined ? defaultDurationUs(scenario) : 1000 * durationMs;
-      return printableRun(
-        { scenario: { ...scenario, durationUs }, isDeployment: false, path: '(arbitrary)' },
-        seed,
-        origin,
-      );
-    });
+  const choices = fc.record({
+    // No seed is simpler than another, so seeds do not shrink.
+    seed: fc.noShrink(fc.nat(MAX_SEED)),
+    network: networkArbitrary,
+    load: workloadArbitrary,
+    deployment: deployments,
+    faults: runPlans(fitted),
+  });
+  return fc.noBias(choices).map(({ faults, deployment, load, seed, network: networkDraft }) => {
+    const clients = buildClients(deployment, load);
+    const plan = {
+      network: networkOf(deployment, networkDraft, faults.precondition === 'calm'),
+      clients,
+      dataset: datasetOf(load),
+    };
+    const base = toScenario({ deployment, ...plan });
+    return printableRun(
+      { scenario: withRandomFaults(base, seed, faults, fitted), isDeployment: false, path: '(arbitrary)' },
+      seed,
+      origin,
+    );
+  });
 }
 
 /**

@@ -2,14 +2,18 @@
 
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { servicePortOf } from '../../../models/tls.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { operatorCredentials } from '../../domain/deployment/credentials.ts';
+import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
+import { isVersionAtLeast, serverHas } from '../../domain/deployment/versions.ts';
 import type { Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
 import type { FaultDraft } from './faultDrafts.ts';
 import type { FaultKind } from './faultKinds.ts';
-import { entryAt, type FaultTargets, pickWrapping } from './faultTargets.ts';
+import { entryAt, type FaultAim, type FaultTargets, pickAimed, pickWrapping } from './faultTargets.ts';
+import { pickSetting, SENTINEL_VALUES, SERVER_VALUES } from './settingValues.ts';
 
 const MAX_SLEEP_MS = 8000;
+const MAX_WAIT_US = 120_000_000;
 
 type CommandKind = Extract<
   FaultKind,
@@ -24,32 +28,16 @@ type CommandKind = Extract<
   | 'reset'
   | 'remove'
   | 'crash-after'
+  | 'client-pause'
+  | 'wait'
+  | 'handover'
+  | 'bad-auth'
+  | 'sentinel-config'
 >;
 
-const SERVER_SETTINGS: readonly (readonly [string, string])[] = [
-  ['min-replicas-to-write', '1'],
-  ['min-replicas-to-write', '0'],
-  ['min-replicas-to-write', '2'],
-  ['min-replicas-max-lag', '3'],
-  ['replica-priority', '0'],
-  ['replica-priority', '10'],
-  ['appendonly', 'yes'],
-  ['appendonly', 'no'],
-  ['save', ''],
-  ['repl-backlog-size', '16384'],
-];
-
-const SENTINEL_SETTINGS: readonly (readonly [string, string])[] = [
-  ['down-after-milliseconds', '1000'],
-  ['down-after-milliseconds', '8000'],
-  ['failover-timeout', '5000'],
-  ['failover-timeout', '20000'],
-  ['parallel-syncs', '2'],
-  ['quorum', '1'],
-  ['quorum', '2'],
-];
-
-const SAVE_COMMANDS = [['BGSAVE'], ['BGREWRITEAOF'], ['SAVE']] as const;
+/** The first rows of `SERVER_VALUES` matter most to a failover, so they get half of the commands. */
+const MAIN_SERVER_VALUES = SERVER_VALUES.slice(0, 6);
+const SAVE_COMMANDS = [['BGSAVE'], ['BGREWRITEAOF'], ['SAVE'], ['CONFIG', 'REWRITE']] as const;
 const CLIENT_TYPES = ['normal', 'replica', 'master', 'pubsub'] as const;
 const SIMULATED_FAILURES = ['crash-after-election', 'crash-after-promotion'] as const;
 
@@ -82,17 +70,30 @@ function rootMasterOf(server: string, { redis, aliases }: Deployment): string {
 }
 
 /**
- * Picks the new master from the server's own group. Replicating from another group would merge the two, and
+ * The host and port of another server of the same group. Replicating from another group would merge the two, and
  * Sentinel never separates them again.
  */
-function replicaofCommand(server: string, draft: FaultDraft, deployment: Deployment): string[] {
+function otherServerOf(
+  server: string,
+  draft: FaultDraft,
+  deployment: Deployment,
+  aim?: FaultAim,
+): string[] | null {
   const root = rootMasterOf(server, deployment);
   const others = deployment.redis.filter(
     ({ name }) => name !== server && rootMasterOf(name, deployment) === root,
   );
-  if (draft.extra % 2 === 0 || others.length === 0) return ['REPLICAOF', 'NO', 'ONE'];
-  const { name, config } = pickWrapping(others, draft.other);
-  return ['REPLICAOF', name, String(servicePortOf(config))];
+  if (others.length === 0) return null;
+  const { name, config } =
+    others.find(({ name }) => aim?.peers?.includes(name)) ?? pickWrapping(others, draft.other);
+  return [name, String(servicePortOf(config))];
+}
+
+/** A directive with a wrong and the right value. It is the user where there is a password, which stays out of the timeline. */
+function wrongCredentialOf({ config }: RedisNode): [name: string, wrong: string, right: string] {
+  return config.masterauth === ''
+    ? ['masterauth', 'a-wrong-password', '']
+    : ['masteruser', 'unknown-user', config.masteruser];
 }
 
 /** The timeline entries of one command fault. */
@@ -101,33 +102,102 @@ export function buildCommandFault(
   draft: FaultDraft,
   deployment: Deployment,
   targets: FaultTargets,
+  aim?: FaultAim,
 ): TimelineEntry[] {
-  const server: Target = [pickWrapping(targets.servers, draft.node)];
-  const sentinel: Target = [pickWrapping(targets.sentinels, draft.node)];
-  const master = pickWrapping(monitoredMastersOf(deployment), draft.other);
+  const server: Target = [pickAimed(targets.servers, draft.node, aim)];
+  const sentinel: Target = [pickAimed(targets.sentinels, draft.node, aim)];
+  const serverNode = deployment.redis.find(({ name }) => name === server[0])!;
+  const sentinelNode = deployment.sentinels.find(({ name }) => name === sentinel[0]);
+  const masters = monitoredMastersOf(deployment);
+  const master = masters.find(({ name }) => name === aim?.masterName) ?? pickWrapping(masters, draft.other);
+  const otherServer = otherServerOf(serverNode.name, draft, deployment, aim);
+  const isForAll = draft.node % 3 === 2;
+  const undo = (target: Target, ...words: string[]) =>
+    entryAt(draft.atMs + draft.forMs, { do: 'command', target, words });
   const send = (target: Target, ...words: string[]) => entryAt(draft.atMs, { do: 'command', target, words });
   const restart = (target: Target) => entryAt(draft.atMs + draft.forMs, { do: 'start', target });
   switch (kind) {
     case 'sleep':
       return [send(server, 'DEBUG', 'SLEEP', String(Math.min(draft.forMs, MAX_SLEEP_MS) / SECOND_MS))];
-    case 'failover':
-      return [send(sentinel, 'SENTINEL', 'FAILOVER', master.name)];
+    case 'failover': {
+      const isCoordinated = draft.extra % 2 === 1 && serverHas(sentinelNode!.server, 'coordinatedFailover');
+      return [send(sentinel, 'SENTINEL', 'FAILOVER', master.name, ...(isCoordinated ? ['COORDINATED'] : []))];
+    }
+    case 'handover': {
+      const forced = otherServer !== null && draft.extra % 3 === 2 ? ['TO', ...otherServer, 'FORCE'] : [];
+      return [send(aim ? server : ['@master'], 'FAILOVER', ...forced, 'TIMEOUT', String(draft.forMs))];
+    }
     case 'shutdown': {
-      const down = send(server, 'SHUTDOWN', draft.extra % 2 === 0 ? 'NOSAVE' : 'SAVE', 'NOW');
+      const now = isVersionAtLeast(serverNode.server, '7.0') ? ['NOW'] : [];
+      const down = send(server, 'SHUTDOWN', draft.extra % 2 === 0 ? 'NOSAVE' : 'SAVE', ...now);
       return draft.staysDown ? [down] : [down, restart(server)];
     }
     case 'save':
       return [send(server, ...pickWrapping(SAVE_COMMANDS, draft.extra))];
     case 'client-kill':
+      if (aim && aim.node === sentinel[0]) return [send(sentinel, 'CLIENT', 'KILL', 'TYPE', 'normal')];
       return [send(server, 'CLIENT', 'KILL', 'TYPE', pickWrapping(CLIENT_TYPES, draft.extra))];
-    case 'config-set':
-      return [send(server, 'CONFIG', 'SET', ...pickWrapping(SERVER_SETTINGS, draft.extra))];
-    case 'replicaof':
-      return [send(server, ...replicaofCommand(server[0]!, draft, deployment))];
-    case 'set':
+    case 'client-pause':
       return [
-        send(sentinel, 'SENTINEL', 'SET', master.name, ...pickWrapping(SENTINEL_SETTINGS, draft.extra)),
+        send(server, 'CLIENT', 'PAUSE', String(draft.forMs), ...(draft.extra % 2 === 0 ? [] : ['WRITE'])),
       ];
+    case 'wait': {
+      const { user, password } = operatorCredentials(serverNode);
+      const login = [
+        ...(user === null ? [] : ['--user', user]),
+        ...(password === null ? [] : ['-a', password]),
+      ];
+      const timeoutMs = draft.other % 2 === 0 ? 0 : draft.forMs;
+      const invocation = {
+        words: ['-p', String(serverNode.config.port), ...login],
+        input: `SET awaited-${draft.pick} 1\nWAIT ${1 + (draft.extra % targets.servers.length)} ${timeoutMs}\n`,
+        patienceUs: MAX_WAIT_US,
+      };
+      return [entryAt(draft.atMs, { do: 'redis-cli', target: server, ...invocation })];
+    }
+    case 'config-set': {
+      const setting = pickSetting(draft.other % 2 === 0 ? MAIN_SERVER_VALUES : SERVER_VALUES, draft.extra);
+      // With a priority of 0 everywhere, no failover could follow.
+      return [
+        send(
+          isForAll && setting[0] !== 'replica-priority' ? targets.servers : server,
+          'CONFIG',
+          'SET',
+          ...setting,
+        ),
+      ];
+    }
+    case 'bad-auth': {
+      const [name, wrong, right] = wrongCredentialOf(serverNode);
+      return [
+        send(server, 'CONFIG', 'SET', name, wrong),
+        send(server, 'CLIENT', 'KILL', 'TYPE', 'master'),
+        undo(server, 'CONFIG', 'SET', name, right),
+      ];
+    }
+    case 'replicaof':
+      return [send(server, 'REPLICAOF', ...((draft.extra % 3 > 0 && otherServer) || ['NO', 'ONE']))];
+    case 'set': {
+      const target = isForAll ? targets.sentinels : sentinel;
+      const set = ['SENTINEL', 'SET', master.name];
+      if (draft.other % 6 < 5) return [send(target, ...set, ...pickSetting(SENTINEL_VALUES, draft.extra))];
+      // Every server refuses to change its role meanwhile.
+      const rename = [...set, 'rename-command', 'SLAVEOF'];
+      return [
+        send(target, ...rename, 'UNKNOWN'),
+        undo(target, ...rename, master.renamedCommands.SLAVEOF ?? 'SLAVEOF'),
+      ];
+    }
+    case 'sentinel-config': {
+      if (draft.extra % 3 === 0) return [send(sentinel, 'SENTINEL', 'FLUSHCONFIG')];
+      const { port, announcePort, announceHostnames } = sentinelNode!.config;
+      const [name, changed, original] =
+        draft.extra % 3 === 1
+          ? ['announce-port', String(port + 100), String(announcePort)]
+          : ['announce-hostnames', announceHostnames ? 'no' : 'yes', announceHostnames ? 'yes' : 'no'];
+      const set = ['SENTINEL', 'CONFIG', 'SET', name];
+      return [send(sentinel, ...set, changed), undo(sentinel, ...set, original)];
+    }
     case 'reset':
       return [send(sentinel, 'SENTINEL', 'RESET', master.name)];
     case 'remove':

@@ -3,179 +3,222 @@
  * simulation finds their times. A fault changes nothing before it, so the resulting plain timeline hits the same steps.
  */
 
-import fc from 'fast-check';
-import type { EventName } from '../../../models/events.ts';
-import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
-import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { promptFailoverMs, retryMs } from '../../domain/scenario/timeSpans.ts';
+import type { Action, Scenario, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { promptFailoverMs, retryMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
 import type { SimulationEvent } from '../../engine/world.ts';
 import { createEventConverter } from '../../simulation/run/eventRecorder.ts';
 import { nodeNamingOf } from '../../simulation/run/lazyRunResult.ts';
-import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { currentMaster } from '../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
-import { buildFault } from './buildFault.ts';
-import { type FaultDraft, type FaultPlan, faultKindOf } from './faultDrafts.ts';
-import { pickWrapping, US_PER_MS } from './faultTargets.ts';
 import {
-  buildFaultTimeline,
-  completeTimeline,
-  type FaultConstraints,
-  MIN_FAULT_MS,
-  scaledDraftsOf,
-  usableKindsOf,
-} from './faultTimelines.ts';
+  FAILOVER_STEPS,
+  type FailoverStep,
+  MASTER_FAULT_KINDS,
+  type Party,
+  SENTINEL_EVENTS,
+} from './failoverSteps.ts';
+import type { FaultKind } from './faultKinds.ts';
+import { type FaultAim, pickWrapping, US_PER_MS } from './faultTargets.ts';
+import { briefMs, type FaultBuilder, type RunFault } from './faultTimelines.ts';
 
-const OUTAGE_KINDS = ['kill', 'isolate', 'pause', 'power-off'] as const;
-type OutageKind = (typeof OUTAGE_KINDS)[number];
-
-interface Trigger {
-  readonly event: EventName;
-  /** The Sentinel that emits the event, or the replica that it is about. */
-  readonly target: 'sentinel' | 'replica';
-  /** Used if the run allows it. Default: any outage. */
-  readonly kind?: OutageKind;
-  /** Set if the attempt may fail, so that the master must stay down until the next one. */
-  readonly needsRetry?: true;
+interface AimedFault {
+  readonly draft: RunFault;
+  readonly step: FailoverStep;
 }
 
-/** Shrinking moves towards the first. */
-const TRIGGERS: readonly Trigger[] = [
-  { event: '+switch-master', target: 'replica' },
-  { event: '+promoted-slave', target: 'replica' },
-  { event: '+elected-leader', target: 'sentinel', kind: 'kill', needsRetry: true },
-  { event: '+elected-leader', target: 'sentinel', needsRetry: true },
-  { event: '+selected-slave', target: 'replica', needsRetry: true },
-  { event: '+odown', target: 'sentinel', kind: 'isolate', needsRetry: true },
-  { event: '+vote-for-leader', target: 'sentinel', needsRetry: true },
-];
+/** The nodes that the parties of a step stand for. */
+type Roles = { readonly master: string } & Partial<
+  Record<'emitter' | 'subject' | 'successor', string | undefined>
+>;
 
-/** The first fault of the run takes the master down, and the next ones wait for `triggers`. */
-export interface EventPlan {
-  readonly triggers: readonly Trigger[];
-  /** The last partition that has begun by then heals when the first Sentinel votes for another. */
-  readonly healsDuringVote: boolean;
+function nodesOf(party: Party, roles: Roles, { servers, sentinels }: MasterGroup, pick: number): Target {
+  if (party === 'sentinels') return sentinels;
+  if (party !== 'replica' && party !== 'sentinel') return [roles[party] ?? roles.master];
+  const all = party === 'replica' ? servers : sentinels;
+  const others = all.filter((name) => !Object.values(roles).includes(name));
+  return [pickWrapping(others.length > 0 ? others : all, pick)];
 }
 
-/** Null for a run whose faults all begin at random times. */
-export const eventPlans: fc.Arbitrary<EventPlan | null> = fc.noBias(
-  fc.option(
-    fc.record({
-      triggers: fc.array(fc.constantFrom(...TRIGGERS), { minLength: 1, maxLength: 2 }),
-      healsDuringVote: fc.constantFrom(false, false, false, true),
-    }),
-    { freq: 3 },
-  ),
-);
-
-function outageEntries(kind: OutageKind, node: string, { forMs, staysDown }: FaultDraft): TimelineEntry[] {
-  const [target, forUs] = [[node], forMs * US_PER_MS];
-  if (kind === 'isolate' || kind === 'pause') return [{ atUs: 0, verb: { do: kind, target, forUs } }];
-  const down: TimelineEntry = { atUs: 0, verb: { do: kind, target } };
-  return staysDown ? [down] : [down, { atUs: forUs, verb: { do: 'start', target } }];
-}
-
-/** Undefined if the event names an address that belongs to no server. */
-function targetOf(
-  { target }: Trigger,
-  raw: SimulationEvent,
-  { cluster, zeroUs }: Simulation,
-): string | undefined {
-  if (target === 'sentinel') return raw.node;
-  const { message } = createEventConverter(nodeNamingOf(cluster), zeroUs)(raw);
-  const host = raw.event === '+switch-master' ? parseSwitch(message).to : parseInstance(message).host;
+/** Undefined if the event names no server. */
+function subjectOf(raw: SimulationEvent, { cluster, zeroUs }: Simulation): string | undefined {
+  const { host } = parseInstance(createEventConverter(nodeNamingOf(cluster), zeroUs)(raw).message);
   return cluster.scenario.deployment.redis.find(({ name }) => name === host)?.name;
 }
 
 /** Advances the simulation, and yields each event with the first time at which an action can follow it. */
-function* eventsUntil(simulation: Simulation, endUs: number): Generator<[SimulationEvent, number]> {
+function* eventsUntil(simulation: Simulation, endUs: () => number): Generator<[SimulationEvent, number]> {
   const { bus, cluster, zeroUs } = simulation;
   const pending: SimulationEvent[] = [];
   bus.on('announce', (raw) => pending.push(raw));
-  while (cluster.world.nextUs - zeroUs < endUs) {
+  while (cluster.world.nextUs - zeroUs < endUs()) {
     simulation.runTo(cluster.world.nextUs - zeroUs);
     for (let raw = pending.shift(); raw !== undefined; raw = pending.shift())
-      yield [raw, Math.min(endUs, Math.max(raw.atUs - zeroUs, simulation.nowUs) + 1)];
+      yield [raw, Math.min(endUs(), Math.max(raw.atUs - zeroUs, simulation.nowUs) + 1)];
   }
 }
 
-/** The faults to add to the timeline of `scenario`, for this seed. */
-export function buildRunFaults(
+/** Null for a fault that cannot be ended early. */
+function repairOf(fault: Action): Action | null {
+  if (fault.do === 'kill' || fault.do === 'power-off') return { do: 'start', target: fault.target };
+  if (fault.do === 'pause') return { do: 'resume', target: fault.target };
+  return fault.do === 'isolate' ? { do: 'rejoin', target: fault.target } : null;
+}
+
+/** The first fault makes a master fail, and most of the others are aimed at the failover that follows. */
+class FailoverFaults {
+  readonly #entries: TimelineEntry[] = [];
+  readonly #scenario: Scenario;
+  readonly #seed: number;
+  readonly #builder: FaultBuilder;
+  readonly #group: MasterGroup;
+  readonly #failoverMs: number;
+  readonly #untilMs: number;
+  #simulation: Simulation | null = null;
+  #lastBeginUs = 0;
+
+  constructor(scenario: Scenario, seed: number, builder: FaultBuilder, group: MasterGroup) {
+    this.#scenario = scenario;
+    this.#seed = seed;
+    this.#builder = builder;
+    this.#group = group;
+    this.#failoverMs = promptFailoverMs(scenario.deployment);
+    this.#untilMs = builder.constraints.untilMs ?? Infinity;
+  }
+
+  build(first: RunFault, others: readonly RunFault[], kind: FaultKind): TimelineEntry[] {
+    const builder = this.#builder;
+    const steps = FAILOVER_STEPS.filter(({ kinds }) => builder.allowed(kinds).length > 0);
+    const aimed: AimedFault[] = [];
+    for (const draft of others) {
+      if (draft.step === null || steps.length === 0) this.#add(builder.randomFault(draft));
+      else aimed.push({ draft, step: pickWrapping(steps, draft.step) });
+    }
+    const early = aimed.filter(({ step }) => step.events === null);
+    const waiting = aimed.filter(({ step }) => step.events !== null);
+    // A replica is too stale for promotion after ten times down-after-milliseconds without its master.
+    const leadMsOf = ({ draft }: AimedFault) =>
+      300 + 3 * draft.other + (draft.extra % 6 === 5 ? Math.min(60_000, 12 * this.#group.downAfterMs) : 0);
+    const maxLeadMs = Math.max(0, ...early.map(leadMsOf));
+    const startMs = Math.max(0, Math.min(Math.max(first.atMs, maxLeadMs), this.#untilMs - this.#failoverMs));
+    const roles = { master: this.#masterAt(Math.max(0, startMs - maxLeadMs) * US_PER_MS) };
+    for (const fault of early) {
+      const leadMs = Math.min(startMs, leadMsOf(fault));
+      this.#addAimed(fault, (startMs - leadMs) * US_PER_MS, roles, leadMs);
+    }
+    const retryDelayMs = waiting.some(({ step }) => step.needsRetry) ? retryMs(this.#scenario.deployment) : 0;
+    // A master that restarts at once is replaced only if it then loads for long enough.
+    const isReboot = first.length === 'brief' && first.extra % 2 === 1;
+    const forMs = first.forMs + (isReboot ? 0 : this.#failoverMs + retryDelayMs);
+    const { sentinels } = this.#group;
+    // Sentinels disagree about a master that only some of them reach.
+    const peers = first.other % 2 === 0 ? sentinels : sentinels.slice(first.node % sentinels.length);
+    const outage = this.#addFault(kind, { ...first, forMs }, startMs * US_PER_MS, {
+      node: roles.master,
+      peers,
+    });
+    this.#followFailover(waiting, roles, outage, forMs);
+    return this.#entries;
+  }
+
+  #followFailover(waiting: AimedFault[], first: Roles, outage: TimelineEntry, outageMs: number): void {
+    const { repairStep } = this.#builder.plan;
+    let repair = repairStep === null ? null : repairOf(outage.verb);
+    if (waiting.length === 0 && repair === null) return;
+    const limitedUs = (atUs: number) => Math.min(atUs, this.#untilMs * US_PER_MS);
+    // The old master is demoted and resyncs only after its return.
+    const waitUs = (outageMs + WAITS_MS.restart()) * US_PER_MS;
+    let [roles, fromUs, votes] = [first, outage.atUs, 0];
+    const simulation = this.#trial();
+    for (const [raw, atUs] of eventsUntil(simulation, () => limitedUs(fromUs + waitUs))) {
+      if (atUs <= fromUs) continue;
+      if (raw.event === '+selected-slave') roles = { ...roles, successor: subjectOf(raw, simulation) };
+      // The first vote is the candidate's own.
+      if (raw.event === '+vote-for-leader' && ++votes === 1) continue;
+      if (repair !== null && raw.event === pickWrapping(SENTINEL_EVENTS, repairStep!)) {
+        this.#add([{ atUs, verb: repair }]);
+        repair = null;
+      }
+      const count = 1 + waiting.findIndex(({ step }) => step.isNextFailover) || waiting.length;
+      const due = waiting
+        .slice(0, count)
+        .find(({ step, draft }) => pickWrapping(step.events!, draft.step! >> 8) === raw.event);
+      if (due !== undefined) {
+        const { step, draft } = due;
+        waiting.splice(waiting.indexOf(due), 1);
+        const delayMs = draft.node % 3 === 0 ? 0 : draft.atMs % (step.withinMs ?? 1);
+        const beginUs = limitedUs(atUs + delayMs * US_PER_MS);
+        this.#addAimed(due, beginUs, { ...roles, emitter: raw.node, subject: subjectOf(raw, simulation) });
+        if (step.isNextFailover)
+          [roles, fromUs, votes] = [{ master: roles.successor ?? roles.master }, beginUs, 0];
+      }
+      if (waiting.length === 0 && repair === null) return;
+    }
+    // A fault whose event has not come still counts. It begins after the others, so that it does not move their steps.
+    const lastUs = Math.max(fromUs + this.#failoverMs * US_PER_MS, this.#lastBeginUs);
+    for (const { draft } of waiting) {
+      const atMs = Math.min(this.#untilMs, Math.ceil(lastUs / US_PER_MS) + (draft.atMs % this.#failoverMs));
+      this.#entries.push(...this.#builder.randomFault({ ...draft, atMs }));
+    }
+  }
+
+  #addAimed({ draft, step }: AimedFault, atUs: number, roles: Roles, leadMs = 0): void {
+    const node = nodesOf(step.target, roles, this.#group, draft.node)[0]!;
+    const peers = step.peer && nodesOf(step.peer, { ...roles, subject: node }, this.#group, draft.other);
+    const sized =
+      step.length === 'brief'
+        ? { ...draft, forMs: briefMs(draft), staysDown: false }
+        : { ...draft, forMs: draft.forMs + (step.length === 'failover' ? leadMs + this.#failoverMs : 0) };
+    this.#addFault(this.#builder.kindOf(draft, step.kinds), sized, atUs, { node, peers });
+  }
+
+  #addFault(kind: FaultKind, draft: RunFault, atUs: number, aim: FaultAim): TimelineEntry {
+    const entries = this.#builder.fault(kind, draft, atUs, { ...aim, masterName: this.#group.name });
+    this.#lastBeginUs = Math.max(this.#lastBeginUs, atUs);
+    this.#add(entries);
+    return entries[0]!;
+  }
+
+  #add(entries: readonly TimelineEntry[]): void {
+    this.#entries.push(...entries);
+    for (const entry of entries) this.#simulation?.add(entry);
+  }
+
+  #masterAt(atUs: number): string {
+    const { master, name, servers } = this.#group;
+    if ([...this.#scenario.timeline, ...this.#entries].every((entry) => entry.atUs >= atUs)) return master;
+    this.#trial().runTo(atUs - 1);
+    const reported = currentMaster(this.#trial().cluster, name);
+    return servers.find((server) => server === reported) ?? master;
+  }
+
+  #trial(): Simulation {
+    const timeline = [...this.#scenario.timeline, ...this.#entries].sort((a, b) => a.atUs - b.atUs);
+    this.#simulation ??= new Simulation(
+      prepareScenario({ ...this.#scenario, timeline, durationUs: Infinity }),
+      this.#seed,
+    );
+    return this.#simulation;
+  }
+}
+
+/** The faults to add to the timeline of `scenario`, for this seed. Null if the plan cannot cause a failover. */
+export function faultsAtFailover(
   scenario: Scenario,
   seed: number,
-  plan: FaultPlan,
-  eventPlan: EventPlan | null,
-  constraints: FaultConstraints,
-): TimelineEntry[] {
-  const { deployment } = scenario;
-  const kinds = usableKindsOf(deployment, plan, constraints);
-  const outageKinds = OUTAGE_KINDS.filter((kind) => kinds.includes(kind));
-  const [first, ...others] = scaledDraftsOf(deployment, plan, constraints);
-  if (eventPlan === null || first === undefined || outageKinds.length === 0)
-    return buildFaultTimeline(deployment, plan, constraints);
-
-  const { untilMs = Infinity, heals } = constraints;
-  const randomFault = (draft: FaultDraft) =>
-    buildFault(faultKindOf(draft, plan.weights, kinds), draft, deployment);
-  const waiting = eventPlan.triggers
-    .slice(0, others.length)
-    .map((trigger, index) => ({ trigger, draft: others[index]! }));
-  const faults = others.slice(waiting.length).flatMap(randomFault);
-  const timeline = [...scenario.timeline, ...faults].sort((a, b) => a.atUs - b.atUs);
-  const needsTrial = timeline.length > 0 || waiting.length > 0 || eventPlan.healsDuringVote;
-  const simulation = needsTrial
-    ? new Simulation(prepareScenario({ ...scenario, timeline, durationUs: Infinity }), seed)
-    : null;
-  const add = (entry: TimelineEntry) => {
-    faults.push(entry);
-    simulation?.add(entry);
-  };
-  const limited = (forMs: number, atMs: number) =>
-    Math.max(MIN_FAULT_MS, Math.min(forMs, heals ? Math.floor(untilMs - atMs) : Infinity));
-  const partitioned: string[] = [];
-  const addOutage = (
-    node: string,
-    atUs: number,
-    minMs: number,
-    draft: FaultDraft,
-    preferred?: OutageKind,
-  ) => {
-    const kind = outageKinds.find((each) => each === preferred) ?? pickWrapping(outageKinds, draft.extra);
-    const forMs = limited(minMs + draft.forMs, atUs / US_PER_MS);
-    if (kind === 'isolate') partitioned.push(node);
-    for (const entry of outageEntries(kind, node, { ...draft, forMs }))
-      add({ ...entry, atUs: atUs + entry.atUs });
-  };
-
-  const failoverMs = promptFailoverMs(deployment);
-  const startMs = Math.max(0, Math.min(first.atMs, untilMs - failoverMs));
-  const endMs = Math.min(untilMs, startMs + failoverMs);
-  const extraMs = waiting.some(({ trigger }) => trigger.needsRetry) ? retryMs(deployment) : 0;
-  simulation?.runTo(startMs * US_PER_MS - 1);
-  const master = (simulation && currentMaster(simulation.cluster)) ?? firstMaster(deployment);
-  addOutage(master, startMs * US_PER_MS, failoverMs + extraMs, first);
-  if (simulation === null) return completeTimeline(deployment, faults, constraints);
-  let votes = 0;
-  for (const [raw, atUs] of eventsUntil(simulation, endMs * US_PER_MS)) {
-    // The first vote is the candidate's own.
-    if (raw.event === '+vote-for-leader' && ++votes === 1) continue;
-    if (
-      raw.event === '+vote-for-leader' &&
-      votes === 2 &&
-      eventPlan.healsDuringVote &&
-      partitioned.length > 0
-    )
-      add({ atUs, verb: { do: 'rejoin', target: partitioned.slice(-1) } });
-    const due = waiting.find(({ trigger }) => trigger.event === raw.event);
-    const node = due && targetOf(due.trigger, raw, simulation);
-    if (due === undefined || node === undefined) continue;
-    waiting.splice(waiting.indexOf(due), 1);
-    addOutage(node, atUs, due.trigger.target === 'replica' ? failoverMs : 0, due.draft, due.trigger.kind);
-  }
-  // A fault whose event has not come still counts towards `minFaults`.
-  const late = waiting.flatMap(({ draft }) =>
-    randomFault({ ...draft, atMs: endMs, forMs: limited(draft.forMs, endMs) }),
+  builder: FaultBuilder,
+): TimelineEntry[] | null {
+  const [first, ...others] = builder.drafts;
+  const kinds = builder.allowed(MASTER_FAULT_KINDS);
+  const groups = masterGroupsOf(scenario.deployment).filter(({ sentinels }) => sentinels.length > 0);
+  if (first === undefined || kinds.length === 0 || groups.length === 0) return null;
+  // The clients write to the first master.
+  const group = pickWrapping(groups, first.extra % 4 === 3 ? first.node : 0);
+  return new FailoverFaults(scenario, seed, builder, group).build(
+    first,
+    others,
+    builder.kindOf(first, kinds),
   );
-  return completeTimeline(deployment, [...faults, ...late], constraints);
 }

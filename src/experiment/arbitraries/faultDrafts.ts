@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { RANDOM_FAULT_MS } from '../../domain/scenario/timeSpans.ts';
-import { FAULT_KINDS, type FaultKind, type GeneratedPrecondition } from './faultKinds.ts';
+import type { FaultKind } from './faultKinds.ts';
 
 /**
  * The numbers that define one fault; all shrink towards 0. `pick` selects the kind, `node` and `other` the
@@ -16,18 +16,6 @@ export interface FaultDraft {
   readonly staysDown: boolean;
 }
 
-/** A fault plan: the random choices from which the fault timeline of one run is built. */
-export interface FaultPlan {
-  readonly drafts: readonly FaultDraft[];
-  /** Swarm testing: each run has its own weight per fault kind, and a weight of 0 excludes the kind. */
-  readonly weights: readonly number[];
-  /**
-   * Restricts the fault kinds of the run, so that it exercises the properties that are checked only under
-   * this precondition (see `KINDS_BY_PRECONDITION`).
-   */
-  readonly precondition: GeneratedPrecondition;
-}
-
 const MAX_PICK = 9999;
 /** Generated more often than other kinds, because most properties concern what follows a master crash. */
 const FAVORED_KIND: FaultKind = 'kill-master';
@@ -39,7 +27,7 @@ function timeMsArbitrary(maxMs: number): fc.Arbitrary<number> {
     .map(([ms, seconds]) => Math.min(maxMs, seconds * 1000 + ms));
 }
 
-function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
+export function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
   // After each successful shrink, fast-check retries the earlier fields, so the fields that are hardest to
   // shrink come last.
   return fc.record({
@@ -50,32 +38,6 @@ function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
     pick: fc.nat(MAX_PICK),
     forMs: timeMsArbitrary(RANDOM_FAULT_MS),
     atMs: timeMsArbitrary(untilMs),
-  });
-}
-
-/**
- * Generates the random choices for one run's faults: up to `maxFaults` faults that begin in `0 .. untilMs`,
- * and a weight for each of `kindCount` fault kinds.
- */
-export function faultPlanArbitrary(
-  kindCount: number,
-  untilMs: number,
-  maxFaults: number,
-  minFaults = 0,
-): fc.Arbitrary<FaultPlan> {
-  // Counterexamples do not show the weights, so they need not shrink.
-  const weights = fc.noShrink(
-    fc.array(fc.constantFrom(0, 1, 2, 8), { minLength: kindCount, maxLength: kindCount }),
-  );
-  // A precondition excludes fault kinds. So if the caller has selected specific kinds, use only `always`,
-  // which excludes none.
-  const preconditions: GeneratedPrecondition[] =
-    kindCount === FAULT_KINDS.length ? ['always', 'always', 'unattended', 'calm'] : ['always'];
-  const precondition = fc.noShrink(fc.constantFrom(...preconditions));
-  return fc.record({
-    precondition,
-    weights,
-    drafts: fc.array(faultDraftArbitrary(untilMs), { minLength: minFaults, maxLength: maxFaults }),
   });
 }
 

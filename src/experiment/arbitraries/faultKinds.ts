@@ -25,6 +25,17 @@ export const OPERATOR_KINDS = [
   'reset',
   'remove',
   'crash-after',
+  'client-pause',
+  /** A write, and then WAIT on the same connection. */
+  'wait',
+  /** The FAILOVER command of a server. */
+  'handover',
+  /** A replica has wrong credentials for a while, so it accepts REPLICAOF but cannot sync. */
+  'bad-auth',
+  /** SENTINEL CONFIG SET and FLUSHCONFIG. */
+  'sentinel-config',
+  /** A node restarts while other containers start, which take its address if that is dynamic. */
+  'new-address',
 ] as const;
 
 const KINDS = [
@@ -78,42 +89,19 @@ export const POD_KINDS: readonly FaultKind[] = POD_ACTION_NAMES;
 export function faultKindsFor({ kubernetes }: Deployment): readonly FaultKind[] {
   return kubernetes === undefined
     ? FAULT_KINDS
-    : [...POD_KINDS, ...FAULT_KINDS.filter((kind) => kind !== 'restore')];
+    : [...POD_KINDS, ...FAULT_KINDS.filter((kind) => kind !== 'restore' && kind !== 'new-address')];
 }
 
-const CRASH_KINDS: readonly FaultKind[] = ['kill-master', 'kill', 'power-off', 'start'];
-const TRANSIENT_KINDS: readonly FaultKind[] = [
-  'pause',
-  'isolate',
-  'cut',
-  'cut-one-way',
-  'stop',
-  'network',
-  'clock',
-  'resume',
-  'rejoin',
-  'heal',
-  'link',
-];
+export const ALL_KINDS: readonly FaultKind[] = [...FAULT_KINDS, ...POD_KINDS];
 
-export type GeneratedPrecondition = 'always' | 'unattended' | 'calm';
-
-/**
- * The fault kinds that a run may use under each precondition. Many properties are checked only in runs
- * without operator commands, full disks or DNS failures (`unattended`), or with nothing but crashes and
- * restarts (`calm`). See `properties/definition/preconditions.ts`.
- */
-export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, readonly FaultKind[]>> = {
-  always: [...FAULT_KINDS, ...POD_KINDS],
-  unattended: [...CRASH_KINDS, ...TRANSIENT_KINDS],
-  calm: CRASH_KINDS,
-};
+/** The kinds that end the precondition `unattended`, without which Sentinel may never converge. */
+export const ATTENDED_KINDS: readonly FaultKind[] = [...OPERATOR_KINDS, 'disk', 'names', 'sleep'];
 
 /** The words that stand for several kinds, or for a kind with another name. */
 export const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
   ...Object.fromEntries(
     [...FAULT_BY_WORD]
-      .filter(([word]) => !KINDS_BY_PRECONDITION.always.some((kind) => kind === word))
+      .filter(([word]) => !ALL_KINDS.some((kind) => kind === word))
       .map(([word, { kinds }]) => [word, kinds]),
   ),
   operator: OPERATOR_KINDS,

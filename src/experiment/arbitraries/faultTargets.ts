@@ -16,6 +16,19 @@ export interface FaultTargets {
   readonly hasPods: boolean;
 }
 
+/** Replaces the drawn targets of a fault, where the kind can hit such a node. */
+export interface FaultAim {
+  readonly node: string;
+  /** The other side of a partition, or the argument of REPLICAOF. */
+  readonly peers?: Target | undefined;
+  readonly masterName?: string;
+}
+
+/** The node that the fault is aimed at if it is among `names`, or else the drawn one. */
+export function pickAimed(names: readonly string[], index: number, aim: FaultAim | undefined): string {
+  return names.find((name) => name === aim?.node) ?? pickWrapping(names, index);
+}
+
 export function faultTargetsOf(deployment: Deployment): FaultTargets {
   const { redis, sentinels, kubernetes } = deployment;
   const boxes = groupsOf(deployment);

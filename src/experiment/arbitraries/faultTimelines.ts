@@ -1,20 +1,23 @@
 /** Arbitraries for fault timelines on a given deployment. */
 
-import type fc from 'fast-check';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import fc from 'fast-check';
+import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { addressPoolsOf } from '../../domain/deployment/placement.ts';
+import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { RANDOM_WINDOW_MS, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { buildFault } from './buildFault.ts';
-import { type FaultDraft, type FaultPlan, faultKindOf, faultPlanArbitrary } from './faultDrafts.ts';
+import { type FaultDraft, faultDraftArbitrary, faultKindOf } from './faultDrafts.ts';
 import {
-  FAULT_KINDS,
+  ALL_KINDS,
+  ATTENDED_KINDS,
   type FaultGroup,
   type FaultKind,
   faultKindsFor,
-  KINDS_BY_PRECONDITION,
   withoutGroups,
 } from './faultKinds.ts';
-import { healingEntries } from './healing.ts';
+import { type FaultAim, US_PER_MS } from './faultTargets.ts';
+import { healingEntries, withNestedNetworkChanges } from './healing.ts';
 
 export { FAULT_KINDS, type FaultKind } from './faultKinds.ts';
 
@@ -23,18 +26,18 @@ export interface FaultConstraints {
   readonly kinds?: readonly (FaultKind | FaultGroup)[];
   /** Faults begin in `0 .. untilMs`. Default: 30,000, or a multiple for a down-after above 10 s. */
   readonly untilMs?: number;
-  /** Default: 0, so some runs have no fault. */
+  /** Default: 1. */
   readonly minFaults?: number;
-  /** Default: 5. */
+  /** Default: 7. */
   readonly maxFaults?: number;
   /**
    * If true, all faults end soon after `untilMs`, and a quiet period follows. By default, killed nodes may
-   * stay down.
+   * stay down, and without `kinds` any fault may stay.
    */
   readonly heals?: boolean;
 }
 
-const DEFAULT_MAX_FAULTS = 5;
+const DEFAULT_MAX_FAULTS = 7;
 export const MIN_FAULT_MS = 50;
 export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
   'failover',
@@ -42,14 +45,11 @@ export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
   'reset',
   'remove',
   'crash-after',
+  'sentinel-config',
 ]);
 
 /** These only end other faults, so they cannot count towards `minFaults`. */
 const REPAIR_KINDS: readonly FaultKind[] = ['start', 'resume', 'rejoin', 'heal'];
-
-function kindsOf({ kinds = FAULT_KINDS }: FaultConstraints): readonly FaultKind[] {
-  return withoutGroups(kinds);
-}
 
 export function canHappen(kind: FaultKind, deployment: Deployment): boolean {
   return (
@@ -57,77 +57,162 @@ export function canHappen(kind: FaultKind, deployment: Deployment): boolean {
   );
 }
 
-/**
- * Generates the random choices for a run's faults. {@link buildFaultTimeline} turns them into a timeline for
- * any deployment.
- */
-export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPlan> {
+/** Long enough for a process to be gone, and too short for most Sentinels to mark it as down. */
+export const briefMs = ({ forMs }: FaultDraft): number => forMs % 700;
+
+const LENGTHS = [
+  'plain',
+  'plain',
+  'plain',
+  'plain',
+  'plain',
+  'brief',
+  'brief',
+  'detection',
+  'detection',
+  'long',
+] as const;
+
+export interface RunFault extends FaultDraft {
+  /** `detection` is close to down-after-milliseconds, and `long` can outlast the default repl-timeout. */
+  readonly length: (typeof LENGTHS)[number];
+  /** Selects the step of a failover at which the fault begins. Null: a random time. */
+  readonly step: number | null;
+}
+
+/** The random choices of a run. They do not depend on the deployment, so they stay the same while that shrinks. */
+export interface RunPlan {
+  readonly drafts: readonly RunFault[];
+  /** Swarm testing: each run has its own weight for each kind, and 0 turns the kind off. */
+  readonly weights: readonly number[];
+  /** Turns all of {@link ATTENDED_KINDS} off. */
+  readonly isUnattended: boolean;
+  /** The first fault makes a master fail. */
+  readonly hasFailover: boolean;
+  /** Selects the step of that failover at which the master returns early. */
+  readonly repairStep: number | null;
+  /** All faults end. */
+  readonly heals: boolean;
+  /** From 0 to 99. The runs with the lowest have a quiet phase. */
+  readonly quietRank: number;
+}
+
+/** High, because few clusters have dynamic addresses. */
+const NEW_ADDRESS_WEIGHT = 8;
+
+export function runPlans(constraints: FaultConstraints): fc.Arbitrary<RunPlan> {
   const {
+    kinds,
+    heals,
     untilMs = RANDOM_WINDOW_MS,
-    minFaults = 0,
+    minFaults = Math.min(1, constraints.maxFaults ?? 1),
     maxFaults = Math.max(minFaults, DEFAULT_MAX_FAULTS),
   } = constraints;
   if (minFaults > maxFaults)
     throw new RangeError(`minFaults (${minFaults}) is above maxFaults (${maxFaults}).`);
-  return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults, minFaults);
-}
-
-/** The kinds that a run may use. Sentinel commands are left out if the deployment has no Sentinels. */
-export function usableKindsOf(
-  deployment: Deployment,
-  { precondition }: FaultPlan,
-  constraints: FaultConstraints,
-): FaultKind[] {
-  return kindsOf(constraints).filter(
-    (kind) =>
-      canHappen(kind, deployment) &&
-      KINDS_BY_PRECONDITION[precondition].includes(kind) &&
-      !(constraints.minFaults && REPAIR_KINDS.includes(kind)),
+  const pick = fc.noShrink(fc.nat());
+  const fault = fc
+    .tuple(fc.option(pick, { freq: 4 }), fc.constantFrom(...LENGTHS), faultDraftArbitrary(untilMs))
+    .map(([step, length, draft]) => ({ ...draft, step, length }));
+  return fc.noBias(
+    fc.record({
+      isUnattended: fc.noShrink(fc.constantFrom(false, false, kinds === undefined)),
+      weights: fc.noShrink(fc.tuple(...ALL_KINDS.map(() => fc.constantFrom(0, 0, 1, 1, 3)))),
+      quietRank: fc.noShrink(fc.nat(99)),
+      heals: heals === undefined ? fc.boolean() : fc.constant(heals),
+      hasFailover: fc.constantFrom(false, true, true, true),
+      repairStep: fc.oneof({ withCrossShrink: true }, { weight: 5, arbitrary: fc.constant(null) }, pick),
+      drafts: fc.array(fault, { minLength: minFaults, maxLength: maxFaults, size: 'max' }),
+    }),
   );
 }
 
-function windowMsOf(deployment: Deployment, { untilMs }: FaultConstraints): number {
-  return untilMs ?? RANDOM_WINDOW_MS * randomFaultScale(deployment);
-}
+/** Turns the choices of a plan into timeline entries for one deployment. */
+export class FaultBuilder {
+  readonly plan: RunPlan;
+  readonly constraints: FaultConstraints;
+  /** With times that follow the deployment's timers. */
+  readonly drafts: readonly RunFault[];
+  readonly #deployment: Deployment;
+  readonly #kinds: readonly FaultKind[];
 
-/** Drafts are drawn without the deployment, so their times are scaled to its timers afterwards. */
-export function scaledDraftsOf(
-  deployment: Deployment,
-  { drafts }: FaultPlan,
-  constraints: FaultConstraints,
-): FaultDraft[] {
-  const { untilMs, heals = false } = constraints;
-  const scale = randomFaultScale(deployment);
-  return drafts.map((draft) => {
-    const atMs = untilMs === undefined ? draft.atMs * scale : draft.atMs;
-    const maxMs = heals ? windowMsOf(deployment, constraints) - atMs : Infinity;
-    const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs * scale, maxMs));
-    return { ...draft, atMs, forMs, staysDown: draft.staysDown && !heals };
-  });
-}
+  constructor(deployment: Deployment, plan: RunPlan, constraints: FaultConstraints) {
+    this.plan = plan;
+    this.constraints = constraints;
+    this.#deployment = deployment;
+    this.#kinds = withoutGroups(constraints.kinds ?? faultKindsFor(deployment)).filter(
+      (kind) =>
+        canHappen(kind, deployment) &&
+        !(plan.isUnattended && ATTENDED_KINDS.includes(kind)) &&
+        !(constraints.minFaults && REPAIR_KINDS.includes(kind)),
+    );
+    this.drafts = this.#kinds.length === 0 ? [] : plan.drafts.map((draft) => this.#scaled(draft));
+  }
 
-/** Adds the repairs of `heals`, and sorts like a scenario file, so that a saved run replays the same. */
-export function completeTimeline(
-  deployment: Deployment,
-  faults: readonly TimelineEntry[],
-  constraints: FaultConstraints,
-): TimelineEntry[] {
-  const repairs = constraints.heals ? healingEntries(faults, windowMsOf(deployment, constraints)) : [];
-  return [...faults, ...repairs].sort((a, b) => a.atUs - b.atUs);
-}
+  allowed(kinds: readonly FaultKind[]): FaultKind[] {
+    return kinds.filter((kind) => this.#kinds.includes(kind));
+  }
 
-/** Builds a timeline deterministically from the random choices in a `FaultPlan`. */
-export function buildFaultTimeline(
-  deployment: Deployment,
-  plan: FaultPlan,
-  constraints: FaultConstraints,
-): TimelineEntry[] {
-  const kinds = usableKindsOf(deployment, plan, constraints);
-  if (kinds.length === 0) return [];
-  const faults = scaledDraftsOf(deployment, plan, constraints).flatMap((draft) =>
-    buildFault(faultKindOf(draft, plan.weights, kinds), draft, deployment),
-  );
-  return completeTimeline(deployment, faults, constraints);
+  /** One of `candidates` must be allowed. */
+  kindOf(draft: FaultDraft, candidates: readonly FaultKind[]): FaultKind {
+    const kinds = this.allowed(candidates);
+    return faultKindOf(
+      draft,
+      kinds.map((kind) => this.#weightOf(kind)),
+      kinds,
+    );
+  }
+
+  fault(kind: FaultKind, draft: FaultDraft, atUs: number, aim?: FaultAim): TimelineEntry[] {
+    const { heals, kinds, untilMs = Infinity } = this.constraints;
+    const maxMs = heals ? Math.floor(untilMs - atUs / US_PER_MS) : Infinity;
+    const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs, maxMs));
+    const stays = draft.staysDown && kinds === undefined;
+    return buildFault(kind, { ...draft, atMs: 0, forMs }, this.#deployment, aim).map(
+      ({ atUs: afterUs, verb }) => ({
+        atUs: atUs + afterUs,
+        verb: stays && 'forUs' in verb ? ({ ...verb, forUs: null } as Action) : verb,
+      }),
+    );
+  }
+
+  randomFault(draft: FaultDraft): TimelineEntry[] {
+    const faults = this.#kinds.filter((kind) => !REPAIR_KINDS.includes(kind));
+    const kinds = draft === this.drafts[0] && faults.length > 0 ? faults : this.#kinds;
+    const aim = draft.other % 7 > 4 ? { node: firstMaster(this.#deployment) } : undefined;
+    return this.fault(this.kindOf(draft, kinds), draft, draft.atMs * US_PER_MS, aim);
+  }
+
+  randomFaults(): TimelineEntry[] {
+    return this.drafts.flatMap((draft) => this.randomFault(draft));
+  }
+
+  /** Sorts the faults, and adds the repairs of a run that heals. */
+  complete(faults: readonly TimelineEntry[]): TimelineEntry[] {
+    const sorted = withNestedNetworkChanges(faults.toSorted((a, b) => a.atUs - b.atUs));
+    return this.plan.heals ? [...sorted, ...healingEntries(sorted)] : sorted;
+  }
+
+  #weightOf(kind: FaultKind): number {
+    if (kind !== 'new-address') return this.plan.weights[ALL_KINDS.indexOf(kind)]!;
+    return addressPoolsOf(this.#deployment).length > 0 ? NEW_ADDRESS_WEIGHT : 0;
+  }
+
+  #scaled(draft: RunFault): RunFault {
+    const scale = randomFaultScale(this.#deployment);
+    const lengthsMs = {
+      plain: draft.forMs * scale,
+      brief: briefMs(draft),
+      detection: Math.max(0, maxMasterSetting(this.#deployment, 'downAfterMs') - 1000) + (draft.forMs % 2500),
+      long: draft.forMs * Math.max(4, scale),
+    };
+    return {
+      ...draft,
+      atMs: this.constraints.untilMs === undefined ? draft.atMs * scale : draft.atMs,
+      forMs: lengthsMs[draft.length],
+      staysDown: draft.staysDown && !this.plan.heals,
+    };
+  }
 }
 
 /**
@@ -138,6 +223,14 @@ export function faultsAround(
   deployment: Deployment,
   constraints: FaultConstraints = {},
 ): fc.Arbitrary<TimelineEntry[]> {
-  const all = { ...constraints, kinds: constraints.kinds ?? faultKindsFor(deployment) };
-  return faultPlans(all).map((plan) => buildFaultTimeline(deployment, plan, all));
+  const {
+    heals = false,
+    kinds = faultKindsFor(deployment),
+    untilMs = RANDOM_WINDOW_MS * randomFaultScale(deployment),
+  } = constraints;
+  const stated = { ...constraints, heals, kinds, untilMs };
+  return runPlans(stated).map((plan) => {
+    const builder = new FaultBuilder(deployment, plan, stated);
+    return builder.complete(builder.randomFaults());
+  });
 }

@@ -4,8 +4,8 @@
  */
 
 import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
-import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { entryEndUs } from '../../domain/scenario/timeSpans.ts';
 import { entryAt, US_PER_MS } from './faultTargets.ts';
 
 /**
@@ -20,18 +20,18 @@ export const HEALING_MS = 40_000;
 function targetsLeftDown({ verb }: TimelineEntry): readonly string[] {
   const isCommand = verb.do === 'command';
   const isFatalCommand = isCommand && (verb.words[0] === 'SHUTDOWN' || verb.words[1] === 'SIMULATE-FAILURE');
-  return 'target' in verb && (isFatalCommand || isEndedByStart(verb.do)) ? verb.target : [];
+  // A replica exits if it cannot write to its disk.
+  return 'target' in verb && (isFatalCommand || verb.do === 'disk' || isEndedByStart(verb.do))
+    ? verb.target
+    : [];
 }
 
 function mayStopLate({ do: actionName }: Action): boolean {
-  return actionName === 'stop' || actionName === 'command';
+  return actionName === 'stop' || actionName === 'command' || actionName === 'disk';
 }
 
-/**
- * The fewest entries that undo everything the timeline's faults may leave behind, given that all faults are
- * over at `atMs`.
- */
-export function healingEntries(timeline: readonly TimelineEntry[], atMs: number): TimelineEntry[] {
+/** Starts the nodes that the faults may have left down, once all of those are over. */
+export function healingEntries(timeline: readonly TimelineEntry[]): TimelineEntry[] {
   const lastStartUs = new Map<string, number>();
   for (const { atUs, verb } of timeline) {
     if (verb.do === 'start') for (const name of verb.target) lastStartUs.set(name, atUs);
@@ -41,17 +41,19 @@ export function healingEntries(timeline: readonly TimelineEntry[], atMs: number)
     targetsLeftDown(each).filter((name) => (lastStartUs.get(name) ?? Number.NEGATIVE_INFINITY) < each.atUs),
   );
   const down = [...new Set([...notRestarted, ...lateStops])].filter((name) => !name.startsWith('@'));
-  const lastUs = timeline.reduce((latest, { atUs }) => Math.max(latest, atUs), atMs * US_PER_MS);
-  const healMs = Math.ceil(lastUs / US_PER_MS);
-  const networkChanges = timeline.filter(({ verb }) => verb.do === 'network').length;
-  return [
-    ...(down.length === 0
-      ? []
-      : [entryAt(lateStops.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })]),
-    // If network change B begins during change A and outlasts it, the end of B restores A's conditions for
-    // good. So reset the network.
-    ...(networkChanges < 2
-      ? []
-      : [entryAt(healMs, { do: 'network', conditions: DEFAULT_CONDITIONS, between: null, forUs: null })]),
-  ];
+  if (down.length === 0) return [];
+  const healMs = Math.ceil(Math.max(...timeline.map(entryEndUs)) / US_PER_MS);
+  return [entryAt(lateStops.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })];
+}
+
+/** A network change restores what it found. One that outlasted an earlier change would bring that back for good. */
+export function withNestedNetworkChanges(sorted: readonly TimelineEntry[]): TimelineEntry[] {
+  const endsUs: number[] = [];
+  return sorted.map((entry) => {
+    const { atUs, verb } = entry;
+    if (verb.do !== 'network' || verb.forUs === null) return entry;
+    const endUs = Math.min(atUs + verb.forUs, ...endsUs.filter((us) => us > atUs + 1).map((us) => us - 1));
+    endsUs.push(endUs);
+    return { atUs, verb: { ...verb, forUs: endUs - atUs } };
+  });
 }

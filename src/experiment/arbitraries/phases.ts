@@ -29,7 +29,6 @@ const QUIET_MS = 130_000;
 function constraintsOf({ chaosMs = CHAOS_MS, quietMs = QUIET_MS, ...faults }: PhaseConstraints) {
   return {
     ...faults,
-    atEvents: false,
     heals: true,
     untilMs: chaosMs,
     durationMs: chaosMs + HEALING_MS + quietMs,

@@ -28,14 +28,34 @@ export interface TopologyConstraints {
   readonly replicas?: CountRange;
   /** Default: 1 to 9. */
   readonly sentinels?: CountRange;
-  /** The values to choose from for `down-after-milliseconds`. Default: 1 to 10 s. */
+  /** The values to choose from for `down-after-milliseconds`. Default: 100 ms to 30 s. */
   readonly downAfterMs?: readonly number[];
-  /** The values to choose from for `failover-timeout`. Default: 3 to 30 s. */
+  /** The values to choose from for `failover-timeout`. Default: 500 ms to 3 min. */
   readonly failoverTimeoutMs?: readonly number[];
 }
 
 const NO_POSITION = { file: '(arbitrary)', line: 1, column: 1 };
 const MASTER_NAMES = ['mymaster', 'second', 'third'] as const;
+
+/** Repeats each value by its weight. Large clusters and extreme timers are rare, because they cost the most. */
+const weighted = (...rows: (readonly [weight: number, ...values: number[]])[]): number[] =>
+  rows.flatMap(([weight, ...values]) => values.flatMap((value) => Array<number>(weight).fill(value)));
+
+const DOWN_AFTER_MS = weighted([6, 5000, 1000, 2000, 3000], [2, 10_000, 700, 400], [1, 200, 100, 30_000]);
+const FAILOVER_TIMEOUT_MS = weighted(
+  [20, 5000, 3000, 12_000],
+  [8, 15_000, 1500],
+  [4, 500, 30_000],
+  [1, 180_000],
+);
+const MASTER_COUNTS = weighted([16, 1], [3, 2], [1, 3]);
+const REPLICA_COUNTS = weighted([1, 0], [4, 1], [14, 2], [10, 3], [2, 4], [1, 5, 6]);
+const SENTINEL_COUNTS = weighted([4, 1, 2], [32, 3], [8, 4, 5], [1, 6, 7, 8, 9]);
+
+/** Shrinks to lower counts. */
+function countOf(range: CountRange | undefined, defaults: readonly number[]): fc.Arbitrary<number> {
+  return range ? fc.integer(range) : fc.nat(defaults.length - 1).map((index) => defaults[index]!);
+}
 
 interface ServerSettings {
   readonly priorities: readonly number[];
@@ -48,15 +68,19 @@ interface ServerSettings {
 }
 
 interface SentinelSettings {
-  readonly quorum: number;
+  /** Null for a majority. */
+  readonly quorum: number | null;
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly parallelSyncs: number;
 }
 
 const serverSettings: fc.Arbitrary<ServerSettings> = fc.record({
-  priorities: fc.array(fc.constantFrom(100, 100, 100, 50, 1, 0), { minLength: 7, maxLength: 7 }),
-  minReplicas: fc.nat(2),
+  priorities: fc.array(fc.constantFrom(100, 100, 100, 100, 100, 100, 100, 50, 1, 0), {
+    minLength: 7,
+    maxLength: 7,
+  }),
+  minReplicas: fc.constantFrom(0, 0, 0, 0, 1, 1, 1, 2),
   maxLagSec: fc.constantFrom(10, 5, 2, 1),
   backlogBytes: fc.constantFrom(1_048_576, 16_384, 65_536),
   appendonly: fc.boolean(),
@@ -65,13 +89,12 @@ const serverSettings: fc.Arbitrary<ServerSettings> = fc.record({
 });
 
 function sentinelSettings(constraints: TopologyConstraints): fc.Arbitrary<SentinelSettings> {
-  const { downAfterMs = [5000, 1000, 3000, 10_000], failoverTimeoutMs = [10_000, 3000, 5000, 30_000] } =
-    constraints;
+  const { downAfterMs = DOWN_AFTER_MS, failoverTimeoutMs = FAILOVER_TIMEOUT_MS } = constraints;
   return fc.record({
-    quorum: fc.nat(8),
+    quorum: fc.option(fc.nat(8), { freq: 2 }),
     downAfterMs: fc.constantFrom(...downAfterMs),
     failoverTimeoutMs: fc.constantFrom(...failoverTimeoutMs),
-    parallelSyncs: fc.integer({ min: 1, max: 3 }),
+    parallelSyncs: fc.constantFrom(1, 1, 2, 3),
   });
 }
 
@@ -113,7 +136,7 @@ function createMonitoredMaster(
       MASTER_NAMES[index]!,
       serverName(index, 0),
       6379,
-      1 + (settings.quorum % sentinels),
+      1 + ((settings.quorum ?? sentinels >> 1) % sentinels),
     ),
     downAfterMs: settings.downAfterMs,
     failoverTimeoutMs: settings.failoverTimeoutMs,
@@ -148,18 +171,14 @@ function assignHostGroups(names: readonly string[], groupCount: number): Deploym
   );
 }
 
-/** Deployments that shrink to few nodes, no host groups and common settings. */
-export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrary<Deployment> {
-  const {
-    masters = { min: 1, max: 3 },
-    replicas = { min: 0, max: 6 },
-    sentinels = { min: 1, max: 9 },
-  } = constraints;
+/** Deployments of the default version, in which only the layout and the most common settings vary. */
+export function commonDeploymentOf(constraints: TopologyConstraints): fc.Arbitrary<Deployment> {
+  const { masters, replicas, sentinels } = constraints;
   return fc
     .record({
-      masters: fc.integer(masters),
-      replicas: fc.array(fc.integer(replicas), { minLength: 3, maxLength: 3 }),
-      sentinels: fc.integer(sentinels),
+      masters: countOf(masters, MASTER_COUNTS),
+      replicas: fc.array(countOf(replicas, REPLICA_COUNTS), { minLength: 3, maxLength: 3 }),
+      sentinels: countOf(sentinels, SENTINEL_COUNTS),
       boxes: fc.integer({ min: 1, max: 3 }),
       servers: serverSettings,
       settings: sentinelSettings(constraints),
@@ -187,7 +206,7 @@ export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrar
         name: 'arbitrary',
         redis,
         sentinels: sentinelNodes,
-        boxes: plan.boxes === 1 ? new Map() : assignHostGroups(names, plan.boxes),
+        boxes: plan.boxes === 1 ? new Map() : assignHostGroups(names, Math.min(plan.boxes, names.length)),
         aliases: new Map(),
         addresses: new Map(),
         containers: false,

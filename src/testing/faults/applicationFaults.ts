@@ -1,6 +1,6 @@
 /** Random faults for application code. Most hit a master, and every one ends, so that a correct body can finish. */
 
-import type fc from 'fast-check';
+import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PodActionName } from '../../domain/scenario/actionSyntax.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -8,8 +8,8 @@ import { applicationFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { buildFault } from '../../experiment/arbitraries/buildFault.ts';
 import {
   type FaultDraft,
+  faultDraftArbitrary,
   faultKindOf,
-  faultPlanArbitrary,
 } from '../../experiment/arbitraries/faultDrafts.ts';
 import {
   FAULT_KINDS,
@@ -149,7 +149,14 @@ function build(kind: ApplicationFaultKind, draft: FaultDraft, space: FaultSpace)
 export function applicationFaults(space: FaultSpace): fc.Arbitrary<TimelineEntry[]> {
   const { deployment, kinds, fromMs, untilMs, maxFaults } = space;
   const stretch = applicationFaultScale(deployment);
-  return faultPlanArbitrary(kinds.length, untilMs - fromMs, maxFaults)
+  return fc
+    .record({
+      // Counterexamples do not show the weights of the kinds, so they need not shrink.
+      weights: fc.noShrink(
+        fc.array(fc.constantFrom(0, 1, 2, 8), { minLength: kinds.length, maxLength: kinds.length }),
+      ),
+      drafts: fc.array(faultDraftArbitrary(untilMs - fromMs), { minLength: 0, maxLength: maxFaults }),
+    })
     .filter(({ drafts }) => drafts.length > 0)
     .map(({ drafts, weights }) =>
       drafts

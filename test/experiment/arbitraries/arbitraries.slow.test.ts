@@ -33,10 +33,8 @@ test('generates every timeline action, targeting nodes, host groups and roles', 
   const timelines = fc
     .sample(shortClusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
-  // `redis-cli` actions are generated as `command` actions instead, and the deployment has no pods.
-  const actionNames = Object.keys(actionSchemas()).filter(
-    (name) => name !== 'redis-cli' && !isPodAction(name),
-  );
+  // The deployment has no pods.
+  const actionNames = Object.keys(actionSchemas()).filter((name) => !isPodAction(name));
   expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(actionNames));
   const targets = new Set(
     timelines.flatMap(({ verb }) =>
