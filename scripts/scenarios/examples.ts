@@ -83,6 +83,7 @@ export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: strin
     'mapping',
     'Services, each with the [options](clients.md) that it passes to its client library.',
   ],
+  require: ['list', 'The [thresholds](checks.md#thresholds) of the project. `--require` adds to them.'],
   promise: [
     'duration',
     'The write downtime that you accept after a master crash. `check` warns if it is exceeded.',

@@ -1,5 +1,6 @@
 /** Describes the faults of a run in a few words, for the table and the verdict of `sentinelsim test`. */
 
+import { isNamedFaultRun } from '../analysis/search/namedFaultRuns.ts';
 import type { SearchFinding } from '../analysis/search/search.ts';
 import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import type { Counterexample } from '../analysis/search/searchTasks.ts';
@@ -79,7 +80,8 @@ export function faultSummary(scenario: Scenario): string {
 
 /** The failover before time zero that a counterexample starts from, if any. */
 export function earlierFailoverOf({ index }: Counterexample, { space }: SearchPlan) {
-  const faultCase = space.kind === 'single' ? space.cases[index % space.cases.length]! : null;
+  const faultCase =
+    space.kind === 'single' && !isNamedFaultRun(index) ? space.cases[index % space.cases.length]! : null;
   return faultCase?.isAfterFailover ? faultCase.failover : null;
 }
 
@@ -115,6 +117,7 @@ export function failureText(finding: SearchFinding, plan: SearchPlan): string {
   const { check, counterexample, atPercentile } = finding;
   const fault = counterexampleSummary(counterexample!, plan);
   if (atPercentile !== null) return `"${check.name}" is not met: ${percentileText(finding)}`;
+  if (check.requirement?.faults) return `"${check.name}" is not met: ${counterexample!.violation}`;
   if (check.requirement !== null || check.property !== null)
     return `"${check.name}" is not met when ${fault}: ${counterexample!.violation}`;
   const broken = check.name === 'keeps-data' ? null : brokenClusterText(plan);

@@ -49,6 +49,7 @@ export function searchOptionsOf(
   return {
     runs,
     isAdaptive: isAdaptive(settings),
+    namedFaultSeeds: timeMs === null ? settings.runs : undefined,
     timeMs,
     processes,
     ...(processes === null && { inProcessMs: inProcessMsFor(cpuMs) }),

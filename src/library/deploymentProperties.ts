@@ -70,7 +70,9 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
     const failure = findFailure(suite, check);
     return {
       failure,
-      isExercised: failure !== undefined || ofTest().some(({ verdict }) => verdict.witnessed),
+      isExercised:
+        failure !== undefined ||
+        ofTest()[check.requirement?.faults ? 'every' : 'some'](({ verdict }) => verdict.witnessed),
     };
   });
   const generated = new WeakMap<ArbitraryRun, RunVerdict>();
@@ -90,7 +92,7 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
   let unnumberedRuns = 0;
   // An arbitrary does not learn the number of the run, so it could only draw faults at random.
   property.generate = (random, runId = unnumberedRuns++) => {
-    const isExtra = runId >= Math.max(runs.count, DEFAULT_NUM_RUNS);
+    const isExtra = !check.requirement?.faults && runId >= Math.max(runs.count, DEFAULT_NUM_RUNS);
     const result =
       outcome().failure ??
       (isExtra ? runs.at(check, runId, random.nextInt(1, MAX_SEED)) : ofTest()[runId % ofTest().length]!);

@@ -5,6 +5,7 @@ import {
   type TimingDependence,
   timingDependenceOf,
 } from '../../domain/deployment/timingCorners.ts';
+import { isNamedFaultRun } from './namedFaultRuns.ts';
 import { checksOf, type SearchPlan, titleOf } from './searchPlan.ts';
 import type { RunOutcome } from './tally.ts';
 
@@ -20,7 +21,10 @@ export class CornerTally {
 
   add({ index, verdicts }: RunOutcome): void {
     const { space } = this.#plan;
-    const corner = space.kind === 'single' ? space.cases[index % space.cases.length]!.corner : null;
+    const corner =
+      space.kind === 'single' && !isNamedFaultRun(index)
+        ? space.cases[index % space.cases.length]!.corner
+        : null;
     if (corner === null) return;
     for (const [checkIndex, { violation }] of verdicts.entries())
       if (violation !== null) this.#failsIn[checkIndex]!.add(corner);

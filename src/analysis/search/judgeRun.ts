@@ -52,10 +52,13 @@ interface ObservedExperiment {
   readonly propertyVerdicts: ReturnType<PropertyEvaluator> | undefined;
 }
 
+const expectationsOnEachRun = (requirements: readonly Requirement[]) =>
+  requirements.flatMap(({ expectation, faults }) => (faults ? [] : expectation));
+
 function start({ prepared, seed }: ArbitraryRun, checks: RunChecks, stopsEarly: boolean): ObservedExperiment {
   const scenario = {
     ...prepared.scenario,
-    expect: checks.requirements.map(({ expectation }) => expectation),
+    expect: expectationsOnEachRun(checks.requirements),
   };
   const experiment = new Experiment({ ...prepared, scenario }, seed);
   const names = checks.properties.map(({ name }) => name);
@@ -144,15 +147,17 @@ function withOutcome(judged: JudgedRun, { requirements }: RunChecks, hasFailedOn
 
 /** False if a requirement needs all repetitions: they weigh in a percentile, and nothing warns of an event. */
 export const allowsSampling = (requirements: readonly Requirement[]): boolean =>
-  requirements.every(({ percentile, expectation }) => percentile === null && limitOf(expectation) !== null);
+  requirements.every(
+    ({ percentile, expectation, faults }) => faults || (percentile === null && limitOf(expectation) !== null),
+  );
 
 /** Requirements on events or keys need the whole run. */
 export const allowsEarlyStop = ({ requirements }: RunChecks): boolean =>
-  requirements.every(({ expectation }) => limitOf(expectation) !== null);
+  expectationsOnEachRun(requirements).every((expectation) => limitOf(expectation) !== null);
 
 /** Identical nodes take turns wherever repetitions may be left out. */
 export const turnsFor = (requirements: readonly Requirement[]): PlanningOptions =>
-  allowsSampling(requirements) ? { turnsUnder: requirements.map(({ expectation }) => expectation) } : {};
+  allowsSampling(requirements) ? { turnsUnder: expectationsOnEachRun(requirements) } : {};
 
 /**
  * If a built-in check fails, the run is repeated with time for a second failover attempt and for recovery, and only

@@ -93,6 +93,7 @@ function isReplayedByTarget(space: RandomFaultSpace, finding: SearchFinding): bo
   const isBuiltIn = finding.check.property === null && finding.check.requirement === null;
   return (
     space.kinds.length === 0 &&
+    !finding.check.requirement?.faults &&
     (space.hasOwnClients || space.base.isDeployment) &&
     !(isBuiltIn && hasFailed(finding))
   );

@@ -14,6 +14,7 @@ import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { CornerTally } from './cornerTally.ts';
 import { allowsSampling } from './judgeRun.ts';
+import { defaultNamedFaultSeeds, isNamedFaultRun, namedFaultIndexes } from './namedFaultRuns.ts';
 import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
 import {
   type Counterexample,
@@ -43,7 +44,7 @@ export interface SearchFinding {
 export interface SearchSummary {
   /** Number of finished runs. */
   readonly runs: number;
-  /** The same, with the repetitions that were left out as needless. */
+  /** The same, with the repetitions that were left out as needless, and without the runs of named faults. */
   readonly coveredRuns: number;
   readonly simulatedMs: number;
   /** Wall-clock time of the runs, without shrinking. */
@@ -70,6 +71,8 @@ export interface SearchOptions {
   readonly runs: number;
   /** Leaves out the needless repetitions of single faults. `runs` must be the number of cases. */
   readonly isAdaptive?: boolean;
+  /** The runs of each fault that a threshold names. They come first, and in addition to `runs`. */
+  readonly namedFaultSeeds?: number | undefined;
   /** No new run starts after this time. Null: no limit. */
   readonly timeMs: number | null;
   /** Number of worker processes. Null: one per core. */
@@ -86,6 +89,7 @@ export interface SearchOptions {
   readonly skipsShrinking?: boolean;
   /** Called once, for the first run that fails a check, while the search goes on. */
   readonly onFailure?: (finding: SearchFinding) => void;
+  readonly onOutcome?: (outcome: RunOutcome) => void;
   /** Called after every task with the number of finished runs and a short status text. */
   readonly progress: (runs: number, note: string) => void;
 }
@@ -115,6 +119,8 @@ async function* outcomesOf(
   async function* play(tasks: Iterable<SearchTask>): AsyncGenerator<RunOutcome> {
     for await (const result of workers.results(tasks, stop)) if ('outcome' in result) yield result.outcome;
   }
+  const named = namedFaultIndexes(requirements, options.namedFaultSeeds);
+  if (named.length > 0) yield* play(named.map((index) => ({ do: 'play', index })));
   if (space.kind !== 'single' || !options.isAdaptive || !allowsSampling(requirements))
     return yield* play(simulationTasks(options));
   const sampler = new CaseSampler(space.base.scenario.deployment);
@@ -168,7 +174,7 @@ function shrinkTasks(
 
 type CheckResult = Omit<SearchFinding, 'counterexample'>;
 
-function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): CheckResult {
+function checkResultOf(check: Check, tallies: Tallies, checkIndex: number, minWitnesses = 1): CheckResult {
   const tally = tallies.of(checkIndex);
   const percentile = check.requirement?.percentile ?? null;
   const ranked = percentile === null ? null : tallies.percentile(checkIndex, percentile);
@@ -182,10 +188,7 @@ function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): Chec
     tally,
     atPercentile: ranked,
     ...measured,
-    verdict:
-      tally.witnesses < Math.max(1, check.requirement?.appliesToEveryRun ? tallies.runs : 0)
-        ? 'not tested'
-        : 'held',
+    verdict: tally.witnesses < Math.max(1, minWitnesses) ? 'not tested' : 'held',
   };
 }
 
@@ -220,6 +223,8 @@ export async function search(
           ? -1
           : (outcome?.verdicts ?? []).findIndex(({ violation }) => violation !== null);
       if (outcome !== null) for (const each of [tallies, corners]) each.add(outcome);
+      if (outcome !== null) options.onOutcome?.(outcome);
+      if (outcome === null || !isNamedFaultRun(outcome.index)) coveredRuns++;
       if (checkIndex >= 0 && options.onFailure !== undefined) {
         const result = workers.runInProcess({
           do: 'shrink',
@@ -234,11 +239,16 @@ export async function search(
             counterexample: result.found,
           });
       }
-      progress(++coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
+      progress(coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
       if (checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0)) break;
     }
     const runsEndedAt = performance.now();
-    const verdicts = checks.map((check, checkIndex) => checkResultOf(check, tallies, checkIndex));
+    const { namedFaultSeeds = defaultNamedFaultSeeds(plan.requirements) } = options;
+    const minWitnessesOf = ({ requirement }: Check) =>
+      requirement?.faults ? namedFaultSeeds : requirement?.appliesToEveryRun ? coveredRuns : 1;
+    const verdicts = checks.map((check, index) =>
+      checkResultOf(check, tallies, index, minWitnessesOf(check)),
+    );
     const tasks = verdicts.flatMap((verdict, checkIndex) =>
       options.omitsWorstRuns && verdict.verdict !== 'falsified'
         ? []

@@ -17,6 +17,7 @@ import {
   withTimeline,
 } from './judgeRun.ts';
 import { masterFaultOf } from './masterFaults.ts';
+import { isNamedFaultRun, judgeNamedFault } from './namedFaultRuns.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 import { simplifyTimeline } from './simplifyTimeline.ts';
 import { subjectFiguresOf } from './subjectFigures.ts';
@@ -60,6 +61,7 @@ type EvaluablePlan = SearchPlan & RunChecks;
 
 function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<JudgedCase> {
   const { space, seed } = plan;
+  if (isNamedFaultRun(index) && 'base' in space) return judgeNamedFault(space.base, plan, index, seed);
   return space.kind === 'single'
     ? judgeCase(space.base, caseAt(space, index, seed + index), plan)
     : judgeRun(generateRun(plan, index), plan, 'stopsEarly' in space && allowsEarlyStop(plan));
@@ -72,6 +74,8 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
   try {
     const { run, outcome, verdicts, document, simulatedMs, scriptAssumptions } = judgeRunAt(plan, index);
     latestRuns.set(plan, { index, run, verdicts });
+    if (isNamedFaultRun(index))
+      return { index, faults: 1, verdicts, simulatedMs, scriptAssumptions, reached: situationsOf(document) };
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
     const figures = plan.questions.length > 0 && {
       figures: subjectFiguresOf(document, run.prepared.scenario),
@@ -129,10 +133,11 @@ function shrink(
     const run = generateRun(plan, index);
     return !reproduces(run) || reproduces(withTimeline(run, []));
   };
-  if (tries === 0 || plan.space.kind === 'single' || needsWholeTimeline()) {
+  const isMinimal = plan.space.kind === 'single' || isNamedFaultRun(index);
+  if (tries === 0 || isMinimal || needsWholeTimeline()) {
     const latest = latestRuns.get(fullPlan);
     const { run, verdicts } = latest?.index === index ? latest : judgeRunAt(fullPlan, index);
-    const shrinks = plan.space.kind === 'single' ? 0 : null;
+    const shrinks = isMinimal ? 0 : null;
     const { prepared, seed } = run;
     const { violation, violatedAtMs } = verdicts[checkIndex]!;
     return { checkIndex, index, shrinks, violation, violatedAtMs, seed, prepared };

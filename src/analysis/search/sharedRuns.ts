@@ -13,6 +13,7 @@ import { isAsLoaded } from '../../input/load/prepare.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
 import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
+import { isNamedFaultRun, judgeNamedFault, namedFaultIndexes, namedFaultsAt } from './namedFaultRuns.ts';
 import { type Check, checksOf } from './searchPlan.ts';
 import { assessSplitVote, splitVoteFailures } from './splitVote.ts';
 
@@ -84,7 +85,7 @@ export class SharedRuns {
   }
 
   all(check: Check): RunVerdict[] {
-    return Array.from(this.#neededRuns(), (index) => this.at(check, index));
+    return Array.from(this.#neededRuns(check), (index) => this.at(check, index));
   }
 
   /** The first run that violates the check, or the one at its percentile if that does. */
@@ -98,7 +99,7 @@ export class SharedRuns {
       );
       return ranked?.verdict.violation === null ? undefined : ranked;
     }
-    for (const index of this.#neededRuns())
+    for (const index of this.#neededRuns(check))
       if (this.at(check, index).verdict.violation !== null) return this.at(check, index);
     return undefined;
   }
@@ -111,7 +112,11 @@ export class SharedRuns {
       : splitVoteFailures(assessSplitVote(this.#base, requirements, FIRST_SEED));
   }
 
-  *#neededRuns(): Generator<number> {
+  *#neededRuns({ requirement }: Check): Generator<number> {
+    if (requirement?.faults)
+      return yield* namedFaultIndexes(this.checks.flatMap((each) => each.requirement ?? [])).filter(
+        (index) => String(namedFaultsAt(this.#runChecks.requirements, index)) === String(requirement.faults),
+      );
     const sampler = new CaseSampler(this.#base.scenario.deployment);
     for (let index = 0; index < this.count; index++) {
       const faultCase = this.#allowsSampling ? this.plan()?.cases[index] : undefined;
@@ -125,9 +130,11 @@ export class SharedRuns {
     const key = `${index} ${seed}`;
     if (this.#cache.has(key)) return this.#cache.get(key)!;
     const plan = this.plan();
-    const { run, verdicts, outcome, scriptAssumptions }: JudgedRun & CachedRun = plan
-      ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
-      : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
+    const { run, verdicts, outcome, scriptAssumptions }: JudgedRun & CachedRun = isNamedFaultRun(index)
+      ? judgeNamedFault(this.#base, this.#runChecks, index, FIRST_SEED)
+      : plan
+        ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
+        : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
     for (const text of scriptAssumptions) this.scriptAssumptions.add(text);
     if (this.#cache.size < this.count + MAX_CACHED_RUNS) this.#cache.set(key, { run, verdicts, outcome });
     return { run, verdicts, outcome };

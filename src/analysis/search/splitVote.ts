@@ -97,8 +97,11 @@ function leastCost(downtimeMs: number, requirements: readonly Requirement[]): Co
 }
 
 /** A split vote only delays the failover, and percentiles are those of the ordinary runs. */
-const limitsTime = ({ expectation, percentile }: Requirement): boolean =>
-  ['downtime', 'failover'].includes(expectation.kind) && percentile === null && limitOf(expectation) !== null;
+const limitsTime = ({ expectation, percentile, faults }: Requirement): boolean =>
+  !faults &&
+  ['downtime', 'failover'].includes(expectation.kind) &&
+  percentile === null &&
+  limitOf(expectation) !== null;
 
 /** False for a threshold on the client of another master. */
 function appliesTo({ servers }: MasterGroup, { expectation }: Requirement, scenario: Scenario): boolean {

@@ -222,6 +222,8 @@ export interface Deployment {
   readonly pinned?: readonly PinnedApplication[];
   /** The ids of the rules of `check` that the user allows. Omitted if there are none. */
   readonly allow?: readonly string[];
+  /** The thresholds of `x-sentinelsim.require`. Omitted if there are none. */
+  readonly require?: readonly { readonly text: string; readonly at: Position }[];
   /** Warnings and notes from loading, such as unmodelled directives and skipped services. */
   readonly notes: readonly Diagnostic[];
 }

@@ -56,6 +56,7 @@ export interface DeploymentDraft
   /** Set if the nodes are defined in a scenario. */
   readonly isTopology?: true;
   readonly allowed?: readonly AllowedRule[];
+  readonly require?: Deployment['require'];
   readonly problems: Problems;
   readonly conditions?: RunConditions;
 }

@@ -27,6 +27,7 @@ export function serializeCluster(scenario: Scenario): string {
       redis: redis.map(withoutPosition),
       sentinels: sentinels.map(withoutPosition),
       libraries: undefined,
+      require: undefined,
       notes: [],
     },
   });

@@ -18,6 +18,8 @@ export interface Requirement {
   readonly isYearly?: boolean;
   /** True if the user has chosen the faults, so that it applies to every run, as it does in `run`. */
   readonly appliesToEveryRun?: boolean;
+  /** The faults after `when`, as for `--fault`. It then applies only to runs of its own. */
+  readonly faults?: readonly string[];
 }
 
 /** The upper limit of a requirement, in ms or as a count. Null if it has none. */
@@ -39,10 +41,11 @@ export function limitOf(expectation: Expectation): number | null {
 
 /** A generated fault need not call for a failover, and may take a client down with its host. */
 export function evaluateRequirement(
-  { expectation, percentile, appliesToEveryRun }: Requirement,
+  { expectation, percentile, appliesToEveryRun, faults }: Requirement,
   run: RunDocument,
   scenario: Scenario,
 ): PropertyVerdict {
+  if (faults !== undefined) return { violation: null, witnessed: false };
   const {
     held,
     observed,

@@ -17,6 +17,8 @@ export interface ParsedRequirement extends Condition {
   readonly isNamedByClient?: boolean;
   /** The text of the same requirement for one client. */
   readonly textFor: (client: string) => string;
+  /** For `CONDITION when FAULT and FAULT`. `column` is that of the first fault. */
+  readonly when?: { readonly condition: string; readonly faults: readonly string[]; readonly column: number };
 }
 
 export const SUBJECTS = ['failover', 'failovers', 'downtime', 'lostWrites', 'fullResyncs', 'inSync'] as const;
@@ -67,6 +69,32 @@ export const requireOption = (text: string): string => `--require "${text}"`;
 
 /** The only reader of a requirement's text. Returns null and adds an error to `problems` if it is invalid. */
 export function parseRequirement(text: string, problems: Problems = []): ParsedRequirement | null {
+  const when = /\swhen(?:\s+|$)/i.exec(text);
+  const condition = text.slice(0, when?.index);
+  const file = requireOption(text);
+  const parsed = parseCondition(condition, file, problems);
+  if (when === null || parsed === null) return parsed;
+  const column = when.index + when[0].length + 1;
+  const faults = text
+    .slice(column - 1)
+    .trim()
+    .split(/\s+and(?:\s+|$)/i);
+  if (parsed.isYearly || faults.includes('')) {
+    const message = parsed.isYearly ? 'a yearly threshold cannot name a fault' : 'the fault is missing';
+    addError(problems, { file, line: 1, column }, message, {
+      expected: 'a threshold such as: no failover when pause @master for 2s',
+    });
+    return null;
+  }
+  return {
+    ...parsed,
+    isNamedByClient: false,
+    textFor: (client) => parsed.textFor(client) + text.slice(when.index),
+    when: { condition: condition.trim(), faults, column },
+  };
+}
+
+function parseCondition(text: string, file: string, problems: Problems): ParsedRequirement | null {
   const all = mergeKeywords(tokenize(text));
   const percentile = parsePercentile(all[0]);
   const isYearly = isWord(all.at(-1), 'a year');
@@ -83,7 +111,7 @@ export function parseRequirement(text: string, problems: Problems = []): ParsedR
   const reportError = (token: Token | undefined, message: string, allowed: readonly string[]) => {
     const column = token?.column ?? text.trimEnd().length + 1;
     const hint = token === undefined || allowed.length === 0 ? '' : typoSuggestion(token.text, allowed);
-    addError(problems, { file: requireOption(text), line: 1, column }, message, {
+    addError(problems, { file, line: 1, column }, message, {
       found: token?.text ?? 'the end of the text',
       expected: `${allowed.length === 0 ? 'a requirement' : allowed.join(', ')}, as in: ${EXAMPLES}`,
       hint: hint.startsWith('did you mean') ? hint : '',

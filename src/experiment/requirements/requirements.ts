@@ -2,12 +2,22 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { readExpectations } from '../../domain/scenario/readExpectations.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
-import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { isInputError, type Position } from '../../util/parsing/diagnostic.ts';
+import {
+  addError,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+  toInputError,
+} from '../../util/parsing/problems.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
 import { child, itemsOf, readYaml, toPlain } from '../../util/parsing/yamlTree.ts';
+import { withTestClients } from '../faults/testClients.ts';
 import { limitOf, type Requirement } from './evaluateRequirement.ts';
+import { underNamedFaults } from './namedFaults.ts';
 import { parseRequirement, requireOption, SUBJECTS } from './parseRequirement.ts';
 
 /**
@@ -78,7 +88,7 @@ function expectedThresholds(
 /** @throws InputError if a requirement limits a yearly figure. */
 export function assertNotYearly(texts: readonly string[]): void {
   const problems: Problems = [];
-  for (const text of texts.filter((each) => parseRequirement(each)?.isYearly))
+  for (const text of texts.filter(isYearlyThreshold))
     addError(
       problems,
       fileStart(requireOption(text)),
@@ -91,19 +101,56 @@ export function assertNotYearly(texts: readonly string[]): void {
   throwIfErrors(problems);
 }
 
-/** The thresholds from a scenario's `expect` list, followed by the requirements in `texts`. */
+/** Calls `read`, and reports its errors at `at`. */
+function reportingAt(at: Position, read: () => unknown): void {
+  try {
+    read();
+  } catch (error) {
+    throw isInputError(error) ? toInputError(error.diagnostics.map((each) => ({ ...each, at }))) : error;
+  }
+}
+
+/** @throws InputError if a threshold or its fault is invalid. */
+function readFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
+  const { deployment, clients } = base.scenario;
+  const requirements = readRequirements(
+    [...new Set(texts)],
+    deployment,
+    clients.map(({ name }) => name),
+  );
+  for (const text of texts) {
+    const when = parseRequirement(text)?.when;
+    if (when)
+      reportingAt({ file: requireOption(text), line: 1, column: when.column }, () =>
+        underNamedFaults(base, when.faults),
+      );
+  }
+  return requirements;
+}
+
+/** Those of `x-sentinelsim.require`. They are meant for the faults of `test`, and not for any timeline. */
+export function projectThresholdsOf(base: PreparedRun): string[] {
+  const stated = hasTimeline(base) ? [] : (base.scenario.deployment.require ?? []);
+  for (const { text, at } of stated) reportingAt(at, () => readFor(withTestClients(base), [text]));
+  return stated.map(({ text }) => text);
+}
+
+export const isYearlyThreshold = (text: string): boolean => parseRequirement(text)?.isYearly === true;
+
+/** The thresholds from a scenario's `expect` list, then those of the project, then those in `texts`. */
 export function collectRequirements(
   base: PreparedRun,
   texts: readonly string[],
   scope: RequirementScope = {},
 ): Requirement[] {
   assertNotYearly(texts);
-  const { deployment, clients } = base.scenario;
-  const names = clients.map(({ name }) => name);
-  const read = (all: readonly string[]) => readRequirements([...new Set(all)], deployment, names);
+  const all = [...projectThresholdsOf(base).filter((text) => !isYearlyThreshold(text)), ...texts];
   const requirements = [
     ...expectedThresholds(base, scope),
-    ...read(read(texts).flatMap((each) => textsByClient(each, base))),
+    ...readFor(
+      base,
+      readFor(base, all).flatMap((each) => textsByClient(each, base)),
+    ),
   ];
   return scope.isOwnTimeline
     ? requirements.map((each) => ({ ...each, appliesToEveryRun: true }))
@@ -119,7 +166,7 @@ function readRequirement(text: string, context: RequirementContext, problems: Pr
   const file = requireOption(text);
   const parsed = parseRequirement(text, problems);
   if (parsed === null) return [];
-  const { yaml, percentile, isYearly, columnOf } = parsed;
+  const { yaml, percentile, isYearly, columnOf, when } = parsed;
   const yamlProblems: Problems = [];
   const root = readYaml(`[${yaml}]`, file, yamlProblems);
   const [expectation] =
@@ -136,5 +183,7 @@ function readRequirement(text: string, context: RequirementContext, problems: Pr
     });
     return [];
   }
-  return [{ text: text.trim(), yaml, expectation, percentile, isYearly }];
+  return [
+    { text: text.trim(), yaml, expectation, percentile, isYearly, ...(when && { faults: when.faults }) },
+  ];
 }

@@ -17,6 +17,7 @@ const KEYS = [
   'clientOptions',
   'hosts',
   'promise',
+  'require',
   'run',
   'siteLatency',
   'sites',

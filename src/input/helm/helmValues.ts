@@ -29,7 +29,8 @@ const NODES_MAX = 50;
 
 function noteUnsimulatedValues(values: ChartValues, problems: Problems): void {
   for (const [key, { keyAt }] of entriesOf(child(values.root, 'x-sentinelsim')))
-    if (key !== 'allow') addWarning(problems, keyAt, `x-sentinelsim.${key} has no effect on Helm values`);
+    if (key !== 'allow' && key !== 'require')
+      addWarning(problems, keyAt, `x-sentinelsim.${key} has no effect on Helm values`);
   reportUnsimulatedValues(values, problems);
 }
 

@@ -1,4 +1,5 @@
 /** Reads Helm values, and the releases of Flux and Argo CD, as deployments. */
+
 import { basename, dirname, resolve } from 'node:path';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -13,6 +14,7 @@ import { isKustomization, type ManifestFile } from '../kubernetes/manifestFiles.
 import { definesRedis } from '../kubernetes/relatedManifests.ts';
 import { readAllowKey } from '../lint/readAllowed.ts';
 import { hasPatches, overlaysOf } from './overlays.ts';
+import { readProjectThresholds } from './projectThresholds.ts';
 
 interface HelmSource {
   readonly name: string;
@@ -24,7 +26,10 @@ export function readHelm(file: string, { file: more = [] }: LoadOptions, notes: 
   const root = mergeValuesFiles([file, ...more], notes);
   const name = basename(resolve(dirname(file)));
   const allowed = readAllowKey(child(child(root, 'x-sentinelsim'), 'allow'));
-  const draft = readHelmValues(root, file);
+  const draft = {
+    ...readHelmValues(root, file),
+    require: readProjectThresholds(child(root, 'x-sentinelsim')),
+  };
   return { name, draft: { ...draft, allowed, problems: [...notes, ...draft.problems] }, containers: true };
 }
 

@@ -79,6 +79,7 @@ import type { FoundDeployment } from './foundDeployment.ts';
 import { readHelm, readRelease } from './helmSources.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { dockerfileOf } from './imageFiles.ts';
+import { readProjectThresholds } from './projectThresholds.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
@@ -369,6 +370,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
   throwIfErrors(problems);
   const containerSetup = compose ? scriptedContainersOf(compose.nodes.origins, draft) : ofPods;
   const ids = sharedSentinelIds(context);
+  const require = unchecked.require ?? readProjectThresholds(compose?.project.extension);
   const deployment: Deployment = {
     name,
     redis: redis.map(({ node, places }) => ({ ...node, lines: directivePositionsOf(places) })),
@@ -392,6 +394,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     ...(pinned.length === 0 ? {} : { pinned }),
     ...(proxies.length === 0 ? {} : { proxies }),
     ...allowField(draft.allowed),
+    ...(require.length > 0 && { require }),
     notes: uniqueDiagnostics([...problems, ...uncheckedContainersOf(context)]),
   };
   // Remove nodes that do not start from the networks as well.

@@ -139,7 +139,7 @@ function statisticsText(
       : shrinks === 0
         ? faults
         : `shrunk ${pluralize(shrinks, 'time')} to ${faults}`;
-  return `${frequency} · seed ${plan.space.kind === 'single' ? counterexample.seed : plan.seed + index}, ${shrunk}`;
+  return `${frequency} · seed ${plan.space.kind === 'single' || finding.check.requirement?.faults ? counterexample.seed : plan.seed + index}, ${shrunk}`;
 }
 
 function block(label: string, texts: readonly string[]): string[] {

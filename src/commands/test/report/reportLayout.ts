@@ -72,11 +72,14 @@ export function speedText(search: SearchSummary): string {
 }
 
 function footerOf(
-  { runs, timingDependence }: SearchSummary,
+  { runs, coveredRuns, timingDependence }: SearchSummary,
   { space, seed }: SearchPlan,
   next: readonly string[],
 ): string[] {
-  const seeds = runs < 2 || space.kind === 'single' ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
+  const seeds =
+    coveredRuns < 2 || space.kind === 'single'
+      ? `seed ${seed}`
+      : `seeds ${seed} to ${seed + coveredRuns - 1}`;
   const method = `${pluralize(runs, 'run')}, ${seeds}`;
   if (space.kind === 'clusters')
     return [...labelledRow('Assumes', ['random clusters', method]), ...nextRow(next)];
