@@ -24,7 +24,13 @@ export const PRECONDITIONS = {
 
 export type Precondition = keyof typeof PRECONDITIONS;
 
-const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
+const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set([
+  'command',
+  'redis-cli',
+  'disk',
+  'names',
+  'recreate',
+]);
 const CRASH_AND_START_ACTIONS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
 
 function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {

@@ -34,6 +34,9 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
   'crash-container': '{ at: 0s, crash-container: "@master" }',
   'delete-pod': '{ at: 0s, delete-pod: "@master" }',
   drain: '{ at: 0s, drain: "@master" }',
+  restart: '{ at: 0s, restart: all }',
+  recreate: '{ at: 0s, recreate: all }',
+  'rolling-restart': '{ at: 0s, rolling-restart: all }',
   rollout: '{ at: 0s, rollout: "@master" }',
 };
 

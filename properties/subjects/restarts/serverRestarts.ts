@@ -18,11 +18,11 @@ function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
 
 /**
  * The servers, as the timeline names them, whose config file may not match their role, because an operator
- * sent REPLICAOF or the disk was full.
+ * sent REPLICAOF or recreated their containers, or the disk was full.
  */
 function targetsWithUnsavedRole({ timeline }: Scenario) {
   return timeline.flatMap(({ verb }) => {
-    if (verb.do === 'disk') return [verb.target];
+    if (verb.do === 'disk' || verb.do === 'recreate') return [verb.target];
     const isRoleChange = verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '');
     return isRoleChange ? [verb.target] : [];
   });
@@ -190,7 +190,9 @@ function checkData(scope: PropertyScope): void {
   const { redis } = cluster.scenario.deployment;
   const isRestored = targetMatcher(
     scope,
-    cluster.scenario.timeline.flatMap(({ verb }) => (verb.do === 'restore' ? [verb.target] : [])),
+    cluster.scenario.timeline.flatMap(({ verb }) =>
+      verb.do === 'restore' || verb.do === 'recreate' ? [verb.target] : [],
+    ),
   );
   const persisted = redis.map(() => new PersistedData());
   const clockOffsetsUs = machines.map(({ clockOffsetUs }) => clockOffsetUs);

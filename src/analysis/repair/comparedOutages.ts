@@ -2,7 +2,7 @@
 
 import { mountOf } from '../../containers/containerFiles.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import { configPathOf } from '../../input/lint/configPersistence.ts';
+import { configPathOf } from '../../input/compose/lifecycles.ts';
 import type { FindingFault, OutageName } from '../../input/lint/findingFault.ts';
 import { type LintContext, nameOf, type ReplicationGroup } from '../../input/lint/lintContext.ts';
 import { podOf } from '../../input/lint/podDetails.ts';

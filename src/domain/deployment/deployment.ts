@@ -52,6 +52,21 @@ export interface RestartPolicy {
   readonly retriesMax: number;
 }
 
+/** What `docker compose down` and `up` do to a node. By default it keeps its files, and waits for nobody. */
+export interface ComposeLifecycle {
+  /** `to-job`: the file is in a volume, but a one-off service overwrites it. */
+  readonly losesConfig?: 'with-container' | 'to-job' | undefined;
+  readonly losesData?: true | undefined;
+  /** Their paths in the container. */
+  readonly anonymousVolumes?: readonly string[] | undefined;
+  /** The nodes that it waits for. A role stands for a health check that passes only in that role. */
+  readonly dependsOn?: Readonly<Record<string, 'started' | 'running' | 'master' | 'replica'>> | undefined;
+  /** Set if Docker repeats a failed start. */
+  readonly isRestarted?: true | undefined;
+  /** Set if another container sends it settings, which only the first start simulates. */
+  readonly isSetUpByJob?: true | undefined;
+}
+
 export interface RedisNode extends ServerResources {
   readonly kind: 'redis';
   /** The hostname: the Compose service name, or the node's name in the scenario. */
@@ -71,6 +86,7 @@ export interface RedisNode extends ServerResources {
   readonly server?: ServerVersion;
   /** Time from SIGTERM to SIGKILL in a graceful stop (Compose `stop_grace_period`), in ms. */
   readonly stopGraceMs: number;
+  readonly lifecycle?: ComposeLifecycle;
   /** Where the input files define the node. */
   readonly at: Position;
   readonly lines?: DirectivePositions;
@@ -85,6 +101,7 @@ export interface SentinelNode {
   readonly neverStarts?: true;
   readonly server?: ServerVersion;
   readonly stopGraceMs: number;
+  readonly lifecycle?: ComposeLifecycle;
   readonly at: Position;
   readonly lines?: DirectivePositions;
 }

@@ -13,6 +13,7 @@ import { parseCli } from '../redis-cli/cliOptions.ts';
 import { isEndedByStart } from './actionMeaning.ts';
 import { ACTION_SUMMARIES } from './actionSummaries.ts';
 import { conditionsValue, type LinkConditions, readConditions, readDurationUs } from './networkConditions.ts';
+import { ALL_NODES } from './operations.ts';
 import { readGroups, readTarget, type ScenarioNames, type Target, targetValue } from './targets.ts';
 import {
   argumentSchema,
@@ -69,6 +70,9 @@ interface ActionParameters {
   'delete-pod': { readonly target: Target };
   drain: Shutdown;
   rollout: { readonly target: Target };
+  restart: { readonly target: Target };
+  recreate: { readonly target: Target };
+  'rolling-restart': { readonly target: Target };
 }
 
 export type ActionName = keyof ActionParameters;
@@ -126,6 +130,17 @@ const BETWEEN_GROUPS: ActionSyntax<{ readonly groups: TargetPair }> = {
 };
 
 const textOf = (value: YamlNode) => (value.kind === 'scalar' ? value.text : '');
+
+const OPERATION: ActionSyntax<{ readonly target: Target }> = {
+  schema: () =>
+    z.union([targetSchema, z.literal(true)], { error: 'expected all, a node or a list of nodes' }),
+  read: (value, names) => ({
+    target: itemsOf(value).flatMap((item) =>
+      ['all', 'true', ALL_NODES].includes(textOf(item)) ? ALL_NODES : readTarget(item, names, 'processes'),
+    ),
+  }),
+  write: ({ target }) => targetValue(target.map((word) => (word === ALL_NODES ? 'all' : word))),
+};
 
 /** Returns an error message if the redis-cli options are invalid or not simulated, otherwise null. */
 function cliProblem(args: readonly string[]): string | null {
@@ -287,6 +302,9 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
   'delete-pod': onTarget('processes'),
   drain: onTarget('processes'),
   rollout: onTarget('processes'),
+  restart: OPERATION,
+  recreate: OPERATION,
+  'rolling-restart': OPERATION,
 };
 
 export const ACTION_NAMES = Object.keys(SYNTAX) as readonly ActionName[];

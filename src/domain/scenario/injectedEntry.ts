@@ -6,6 +6,7 @@ import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
 import type { ActionName } from './actionSyntax.ts';
 import type { FaultName } from './faultTable.ts';
+import { isOperation } from './operations.ts';
 import type { TimelineEntry } from './scenario.ts';
 import type { ScenarioNames } from './targets.ts';
 import { readTimeline } from './timelineSyntax.ts';
@@ -34,7 +35,8 @@ export function readInjectedEntry(
   names: Omit<ScenarioNames, 'problems'>,
   source: string,
 ): TimelineEntry {
-  const entry = isRecord(value) ? { ...value, at: value.at ?? '0s' } : value;
+  const full = typeof value === 'string' && isOperation(value) ? { [value]: 'all' } : value;
+  const entry = isRecord(full) ? { ...full, at: full.at ?? '0s' } : full;
   const problems: Problems = [];
   const root = readYaml(JSON.stringify([entry], withUnit), source, problems);
   const [parsed] = readTimeline(root ?? undefined, { ...names, problems });

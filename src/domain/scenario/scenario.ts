@@ -11,6 +11,7 @@ import { isEndedByStart } from './actionMeaning.ts';
 import type { Action } from './actionSyntax.ts';
 import type { CheckName } from './checkNames.ts';
 import type { NetworkPlan } from './networkConditions.ts';
+import { isOperation } from './operations.ts';
 
 export type { LinkConditions, NetworkOverride, NetworkPlan } from './networkConditions.ts';
 export type { Role, Target } from './targets.ts';
@@ -80,9 +81,13 @@ export function actionDurationUs(action: Action): number | null {
   return 'forUs' in action ? (action.forUs ?? null) : null;
 }
 
-/** True for `start`, and for an action such as `kill` whose duration ends with one. */
+/** True for `start`, for an operation, and for an action such as `kill` whose duration ends with one. */
 export function startsNodes(action: Action): boolean {
-  return action.do === 'start' || (isEndedByStart(action.do) && actionDurationUs(action) !== null);
+  return (
+    action.do === 'start' ||
+    isOperation(action.do) ||
+    (isEndedByStart(action.do) && actionDurationUs(action) !== null)
+  );
 }
 
 interface CountBounds {

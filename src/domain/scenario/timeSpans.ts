@@ -2,6 +2,7 @@
 
 import { type Deployment, maxMasterSetting } from '../deployment/deployment.ts';
 import { podRepairMs } from '../deployment/pods.ts';
+import { isOperation, platformOf } from './operations.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
 import { hasDataOrLoad, resyncWaitMs } from './snapshotCosts.ts';
 
@@ -131,12 +132,26 @@ export function entryEndUs({ atUs, verb }: TimelineEntry): number {
   );
 }
 
+/** A rolling restart gives each node at least this long, in which the Sentinels exchange a hello. */
+export const OPERATION_PAUSE_MS = 3000;
+
+/** How long the platform may work on an action: to replace pods, or to take the steps of an operation. */
+export function platformWorkMs({ verb }: TimelineEntry, scenario: Scenario): number {
+  const { deployment } = scenario;
+  if (!isOperation(verb.do)) return podRepairMs({ begin: [verb] }, deployment);
+  if (platformOf(deployment) === 'pods') return podRepairMs({ begin: [{ do: 'rollout' }] }, deployment);
+  const { redis, sentinels } = deployment;
+  const resyncsMs = verb.do === 'rolling-restart' ? redis.length * recoveryMs(scenario, 'restart') : 0;
+  return [...redis, ...sentinels].reduce(
+    (sum, { stopGraceMs }) => sum + stopGraceMs + OPERATION_PAUSE_MS,
+    resyncsMs,
+  );
+}
+
 /** Until the actions, rolling updates and hooks have ended, and the cluster has had time to recover. */
 export function defaultDurationUs(scenario: Scenario, awaited: Recovery = 'timeline'): number {
   const endsUs = scenario.timeline.map(
-    (entry) =>
-      entryEndUs(entry) +
-      1_000_000 * Math.ceil(podRepairMs({ begin: [entry.verb] }, scenario.deployment) / 1000),
+    (entry) => entryEndUs(entry) + 1_000_000 * Math.ceil(platformWorkMs(entry, scenario) / 1000),
   );
   if (endsUs.length === 0) return 1000 * MIN_RUN_MS;
   const endUs = Math.max(0, ...endsUs);
@@ -148,7 +163,7 @@ export function convergenceDurationUs(scenario: Scenario, maxMs = MAX_FAULT_MS):
   const { timeline, deployment } = scenario;
   const lastMs = Math.ceil(Math.max(0, ...timeline.map(entryEndUs)) / 1000);
   const limitMs = Math.max(maxMs - lastMs, WAITS_MS.extended(deployment));
-  const repairMs = podRepairMs({ begin: timeline.map(({ verb }) => verb) }, deployment);
+  const repairMs = Math.max(0, ...timeline.map((entry) => platformWorkMs(entry, scenario)));
   return (
     1000 *
     (lastMs + repairMs + resyncWaitMs(scenario, lastMs) + Math.min(limitMs, convergenceMs(deployment) + 1000))

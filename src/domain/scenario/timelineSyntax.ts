@@ -57,7 +57,7 @@ const WITHOUT_PODS: Readonly<Record<PodActionName, string>> = {
   'crash-container': 'kill, then start',
   'delete-pod': 'stop, then start',
   drain: 'stop, then start, for the nodes of a host',
-  rollout: 'stop, then start, for one node after the other',
+  rollout: 'rolling-restart',
 };
 
 function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null {

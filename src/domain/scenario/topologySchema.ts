@@ -112,6 +112,29 @@ const containerSchema = () =>
       z.enum(['tmpfs', 'memory']),
       'Set this if its files take memory. A `tmpfs` is also empty at each start.',
     ),
+    lifecycle: optionalKey(
+      z.strictObject({
+        losesConfig: optionalKey(
+          z.enum(['with-container', 'to-job']),
+          'The config file is in no volume, or a one-off service overwrites it.',
+        ),
+        losesData: optionalKey(z.literal(true), 'The data folder is in no volume.'),
+        anonymousVolumes: optionalKey(
+          z.array(z.string()),
+          'The paths of the volumes that go with the container.',
+        ),
+        dependsOn: optionalKey(
+          z.record(z.string(), z.enum(['started', 'running', 'master', 'replica'])),
+          'The nodes that start first, each with the state that it must reach.',
+        ),
+        isRestarted: optionalKey(z.literal(true), 'Docker repeats a failed start.'),
+        isSetUpByJob: optionalKey(
+          z.literal(true),
+          'Another container sends it settings at each start of the project.',
+        ),
+      }),
+      'What `recreate` does to these nodes. Default: they keep their files, and start together.',
+    ),
     neverStarts: optionalKey(z.literal(true), 'Set this if the process never runs.'),
     told: optionalKey(
       z.enum(['once', 'at-each-start', 'by-sentinels']),

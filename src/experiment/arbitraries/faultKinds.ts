@@ -1,4 +1,5 @@
 /** The kinds of random faults. */
+
 import { lookUp } from '../../../models/lookUp.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
@@ -9,6 +10,7 @@ import {
   type PodActionName,
 } from '../../domain/scenario/actionSyntax.ts';
 import { FAULT_BY_WORD, type FaultWord } from '../../domain/scenario/faultTable.ts';
+import { isOperation, type OperationName } from '../../domain/scenario/operations.ts';
 
 /** Faults that only an operator's command causes. */
 export const OPERATOR_KINDS = [
@@ -65,15 +67,15 @@ const KINDS = [
 
 /**
  * Timeline actions that also serve as fault kinds: all but `command` and `redis-cli`, which need a command
- * line, and those that need pods.
+ * line, those that need pods, and the operations.
  */
-type ActionKind = Exclude<ActionName, CommandAction | PodActionName>;
+type ActionKind = Exclude<ActionName, CommandAction | PodActionName | OperationName>;
 type CommandAction = 'command' | 'redis-cli';
 const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
 export type FaultKind = (typeof KINDS)[number] | ActionKind | PodActionName;
 
 const isActionKind = (name: ActionName): name is ActionKind =>
-  !COMMAND_ACTIONS.includes(name) && !isPodAction(name);
+  !COMMAND_ACTIONS.includes(name) && !isPodAction(name) && !isOperation(name);
 
 /**
  * All fault kinds without pods, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`

@@ -27,10 +27,15 @@ const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
 /** These mean something, so they cannot be swapped. */
 const RESERVED = /^(?:\d{1,3}|127\..*|0\.0\.0\.0|localhost)$/;
 
-/** Without source positions. */
+/** Without source positions, and without what matters only to operations, which take no turns. */
 const jsonOf = (fact: unknown, ignored: readonly string[] = []): string =>
   JSON.stringify(fact, (key, value) => {
-    if (key === 'lines' || (key === 'at' && typeof value === 'object') || ignored.includes(key))
+    if (
+      key === 'lines' ||
+      key === 'lifecycle' ||
+      (key === 'at' && typeof value === 'object') ||
+      ignored.includes(key)
+    )
       return undefined;
     return value instanceof Map || value instanceof Set ? [...value] : value;
   });

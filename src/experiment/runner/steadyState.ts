@@ -64,6 +64,7 @@ export function isSteady(simulation: Simulation): boolean {
   const { deployment, clients } = cluster.scenario;
   const growthBytes = BYTES_PER_WRITE * remainingWritesOf(simulation);
   return (
+    !simulation.timeline.isOperating &&
     arePeriodicChecksSteady(simulation) &&
     runningRedis(cluster).every(({ state }) => isServerSteady(state, growthBytes)) &&
     (deployment.kubernetes === undefined ? areNodesSteady(simulation) : arePodsSteady(simulation)) &&

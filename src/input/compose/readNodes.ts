@@ -30,6 +30,7 @@ import {
 } from './extraHosts.ts';
 import { withIntendedAddresses } from './intendedAddresses.ts';
 import { intendedServers } from './intendedServers.ts';
+import { withLifecycle } from './lifecycles.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';
 import { findGlobalMode } from './parser/countAndStopGrace.ts';
 import { reportPortConflicts } from './portConflicts.ts';
@@ -232,8 +233,11 @@ export function readNodes(
   for (const [index, candidate] of candidates.entries()) {
     collect(candidate, starts[index]!, servers[index] ?? [], project, collected);
   }
-  const { sentinels, origins } = collected;
-  const redis = collected.redis.map((each) => redisAsMonitored(each, sentinels));
+  const { origins } = collected;
+  const sentinels = collected.sentinels.map((each) => withLifecycle(each, origins, services));
+  const redis = collected.redis.map((each) =>
+    redisAsMonitored(withLifecycle(each, origins, services), sentinels),
+  );
   const placed = collected.placed.map((each) => ({
     ...each,
     announced: each.announced && announcedAsMonitored(each.announced, sentinels),

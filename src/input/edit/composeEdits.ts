@@ -10,7 +10,7 @@ import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.t
 import { child } from '../../util/parsing/yamlTree.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
-import { configPathOf } from '../lint/configPersistence.ts';
+import { configPathOf } from '../compose/lifecycles.ts';
 import { allServicesOf, type LintContext } from '../lint/lintContext.ts';
 import { freeAddressesOf } from '../lint/repairs/addressPlan.ts';
 import type { AddNodes, AddressPlan, NodeDraft } from '../lint/repairs/repair.ts';

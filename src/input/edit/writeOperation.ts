@@ -3,8 +3,8 @@
 import { mountOf } from '../../containers/containerFiles.ts';
 import { groupBy } from '../../util/sorted.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
+import { configPathOf } from '../compose/lifecycles.ts';
 import { dataPathOf } from '../compose/serverToNode.ts';
-import { configPathOf } from '../lint/configPersistence.ts';
 import type { LintContext } from '../lint/lintContext.ts';
 import type { NodeDraft, RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
 import { findNodeDraft, isUnsafeRepair } from '../lint/repairs/repair.ts';

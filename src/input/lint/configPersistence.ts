@@ -3,14 +3,12 @@
  * restart.
  */
 
-import { posix } from 'node:path';
-import { hostPath, mountOf, realPath } from '../../containers/containerFiles.ts';
+import { hostPath, mountOf } from '../../containers/containerFiles.ts';
 import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { fileStart } from '../../util/parsing/problems.ts';
+import { configPathOf } from '../compose/lifecycles.ts';
 import { isSpread } from '../compose/parser/swarm.ts';
-import type { NodeOrigin } from '../compose/readNodes.ts';
 import { isWritableByServer } from './fileOwnership.ts';
 import { directivePosition, type LintContext } from './lintContext.ts';
 import { podConfigFile } from './podDetails.ts';
@@ -37,13 +35,6 @@ export interface ConfigPersistence {
   readonly loss: RewriteLoss | null;
   /** The position to report, such as the mount that causes the loss. */
   readonly at: Position;
-}
-
-/** Returns the path of a server's config file inside its container. Null if it has none. */
-export function configPathOf({ server }: NodeOrigin): string | null {
-  const { configPath } = parseServerCommandLine(server.words, fileStart(''));
-  if (configPath === null || configPath === '-') return null;
-  return realPath(server.files, posix.resolve(server.folder, configPath));
 }
 
 /**

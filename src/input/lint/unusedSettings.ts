@@ -1,4 +1,5 @@
 /** Finds environment variables and config files that are passed to a node but never read. */
+
 import { basename } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { isSentinelCommand } from '../../containers/serverCommandLine.ts';
@@ -10,9 +11,9 @@ import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind, readText, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
+import { configPathOf } from '../compose/lifecycles.ts';
 import { findProgramUsedAsConfig } from '../compose/programAsConfigFile.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { configPathOf } from './configPersistence.ts';
 import { findRedisCliHealthCheck } from './healthChecks.ts';
 import { oncePerLine } from './hits.ts';
 import type { ComposeContext } from './lintContext.ts';

@@ -14,6 +14,7 @@ import {
   STANDARD_FAULT_WORDS,
 } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
+import { isOperation, OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { defaultDurationUs, extendedRunLength } from '../../domain/scenario/timeSpans.ts';
 import { clientBesideMaster, failoverTestScenario } from '../../simulation/run/failoverTest.ts';
@@ -102,10 +103,11 @@ function entryValueOf(text: string, deployment: Deployment, isOnlyFault: boolean
   const action = isFaultName(kind) ? FAULTS[kind].action : kind;
   if (!isActionName(action))
     reject(`unknown fault ${kind}`, {
-      expected: `one of ${STANDARD_FAULT_WORDS.join(', ')}`,
+      expected: `one of ${[...STANDARD_FAULT_WORDS, ...OPERATION_NAMES].join(', ')}`,
       hint: typoSuggestion(kind, [...FAULT_BY_WORD.keys(), ...ACTION_NAMES]),
     });
   const groups = words.filter((word) => word !== 'from').map((word) => word.split(','));
+  if (groups.length === 0 && isOperation(kind)) return { ...times, [kind]: 'all' };
   if (groups.length === 0) reject(`${faultWord} needs a target`);
   const sides = () =>
     groups.length > 1 ? groups : [groups[0], otherNodesOf(groups[0]!, deployment, mayRolesHaveMoved)];

@@ -1,7 +1,7 @@
 /** Reads and writes the `containers:` and `server:` sections of a scenario's topology. */
 
 import type { Told } from '../../../models/redis/spec.ts';
-import type { RestartPolicy, ServerResources } from '../../domain/deployment/deployment.ts';
+import type { ComposeLifecycle, RestartPolicy, ServerResources } from '../../domain/deployment/deployment.ts';
 import {
   DEFAULT_STOP_GRACE_MS,
   type Deployment,
@@ -20,7 +20,7 @@ import { durationText, parseDuration } from '../../util/text/durations.ts';
 /** The properties of a node that are not part of its Redis configuration. */
 export type ContainerSettings = Pick<
   RedisNode | SentinelNode,
-  'configFile' | 'server' | 'stopGraceMs' | 'neverStarts'
+  'configFile' | 'server' | 'stopGraceMs' | 'neverStarts' | 'lifecycle'
 > &
   Pick<RedisNode, 'told' | 'addedModules'> &
   ServerResources;
@@ -63,12 +63,14 @@ function readContainer(node: YamlNode): ContainerSettings {
   const grace = childText(node, 'stopGrace');
   const told = childText(node, 'told') as Told | undefined;
   const modules = child(node, 'addedModules');
+  const lifecycle = child(node, 'lifecycle');
   return {
     configFile: (childText(node, 'configFile') as FileMount | undefined) ?? DEFAULT_SETTINGS.configFile,
     stopGraceMs: grace === undefined ? DEFAULT_SETTINGS.stopGraceMs : parseDuration(grace)! / 1000,
     ...(image === undefined ? {} : { server: parseServerName(image)! }),
     ...(told === undefined ? {} : { told }),
     ...readResources(node),
+    ...(lifecycle && { lifecycle: toPlain(lifecycle) as ComposeLifecycle }),
     ...(modules && { addedModules: toPlain(modules) as string[] }),
     ...(child(node, 'neverStarts') && { neverStarts: true }),
   };
@@ -150,6 +152,7 @@ export function containersValue(deployment: Deployment): Record<string, unknown>
       ...(node.kind === 'redis' && node.addedModules && { addedModules: node.addedModules }),
       ...(node.kind === 'redis' && resourcesValue(node)),
       ...(neverStarts && { neverStarts }),
+      ...(node.lifecycle && { lifecycle: node.lifecycle }),
     };
     const key = JSON.stringify(settings);
     const group = groups.get(key) ?? { nodes: [], ...settings };

@@ -41,6 +41,10 @@ function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
 /** The effect on a node that runs in no pod. For those that do, see `applyPodAction`. */
 const needsPod = () => {};
 
+function hasSteps(): never {
+  throw new Error('an operation takes several steps, which only a timeline can apply');
+}
+
 const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   kill: (cluster, [names = []]) => effects.kill(cluster, names),
   stop: (cluster, [names = []]) => effects.stop(cluster, names),
@@ -85,6 +89,9 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   'delete-pod': needsPod,
   drain: needsPod,
   rollout: needsPod,
+  restart: hasSteps,
+  recreate: hasSteps,
+  'rolling-restart': hasSteps,
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */

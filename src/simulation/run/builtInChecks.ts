@@ -16,6 +16,7 @@ import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
 import { CHECK_STATEMENTS } from '../../domain/scenario/checkNames.ts';
+import { isOperation } from '../../domain/scenario/operations.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
@@ -86,8 +87,15 @@ function isEffectiveStart(action: RunAction, index: number, actions: readonly Ru
   return action.do === 'start' && action.args.some((node) => previousOn(node)?.do !== 'start');
 }
 
+/** An operation leaves no node down on purpose, and its own downtime is planned. */
+const endsWithOperation = (timeline: readonly TimelineEntry[]): boolean =>
+  isOperation(timeline.at(-1)?.verb.do ?? '');
+
 function faultsEndMs(run: CheckedRun, { timeline, durationUs, deployment }: Scenario): number {
-  if (run.final.some((view) => 'down' in view && isLeftDown(view.node, run, deployment)))
+  if (
+    !endsWithOperation(timeline) &&
+    run.final.some((view) => 'down' in view && isLeftDown(view.node, run, deployment))
+  )
     return durationUs / 1000;
   const endOf = ({ atUs, verb }: TimelineEntry) =>
     atUs + ('forUs' in verb ? (verb.forUs ?? durationUs - atUs) : 0);
@@ -118,6 +126,7 @@ function findOutageAt(
   atMs: number,
   { run, writers, faultAt, overAt, scenario }: RunFacts,
 ): Outage | undefined {
+  if (atMs < run.durationMs && endsWithOperation(scenario.timeline)) return undefined;
   // After a split vote, a scenario with a permanent fault may end before Sentinel tries again.
   if (overAt >= run.durationMs && countElections(run).split > 0) return undefined;
   const toleratedMs = toleratedOutageMs(scenario.deployment);

@@ -3,8 +3,9 @@
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
 import { groupsOf } from '../../domain/deployment/placement.ts';
-import { serverBehind } from '../../domain/deployment/proxy.ts';
+import { proxyInstancesOf, serverBehind } from '../../domain/deployment/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
+import { ALL_NODES } from '../../domain/scenario/operations.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
 import type { Process } from '../../engine/worldState.ts';
 import { reportedNodeAt } from './addressResolution.ts';
@@ -112,6 +113,10 @@ function resolveWord({ cluster, recorder }: SimulationContext, word: string): re
       return runningRedis(cluster)
         .filter(({ state }) => redisView(state).role === 'replica')
         .map(({ name }) => name);
+    case ALL_NODES:
+      return [...redis, ...sentinels, ...proxyInstancesOf(cluster.scenario.deployment)].map(
+        ({ name }) => name,
+      );
     case '@sentinels':
       return sentinels.map(({ name }) => name);
     case '@leader': {

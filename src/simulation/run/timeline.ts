@@ -3,6 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import { isOperation } from '../../domain/scenario/operations.ts';
 import {
   type Action,
   actionDurationUs,
@@ -14,6 +15,7 @@ import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { resolveTarget } from './nodeRoles.ts';
+import { beginOperation } from './operationSteps.ts';
 import { affectedPods, nodesOfPodAction } from './podActions.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
@@ -88,23 +90,48 @@ export class Timeline {
 
   #at(atUs: number, act: () => void): void {
     const generation = this.#generation;
-    const { bus } = this.#context.cluster.world;
     this.#context.at(atUs, () => {
-      if (generation !== this.#generation) return;
-      bus.emit('acting');
-      act();
-      bus.emit('acted');
+      if (generation === this.#generation) this.#act(act);
     });
   }
 
-  #begin(entry: TimelineEntry, delayUs: number): void {
+  #act(act: () => void): void {
+    const { bus } = this.#context.cluster.world;
+    bus.emit('acting');
+    act();
+    bus.emit('acted');
+  }
+
+  #apply(verb: Action, delayUs = 0): AppliedAction {
     const { cluster } = this.#context;
-    const { verb } = entry;
     const groups = resolveGroups(this.#context, verb);
     const atUs = cluster.world.nowUs - delayUs;
     const applied = { atUs, verb, groups, result: applyAction(cluster, groups, verb) };
-    this.#started.set(entry, applied);
     this.#applied.push(applied);
+    return applied;
+  }
+
+  #begin(entry: TimelineEntry, delayUs: number): void {
+    const { verb } = entry;
+    if (!isOperation(verb.do)) {
+      this.#started.set(entry, this.#apply(verb, delayUs));
+      return;
+    }
+    const context = this.#context;
+    const { cluster, zeroUs } = context;
+    const groups = resolveGroups(context, verb);
+    this.#started.set(entry, { atUs: cluster.world.nowUs, verb, groups, result: {} });
+    beginOperation(verb.do, groups[0]!, {
+      cluster,
+      apply: (step) => this.#act(() => this.#apply(step)),
+      after: (us, act) => context.at(cluster.world.nowUs - zeroUs + us, act),
+      finish: () => this.#ended.add(entry),
+    });
+  }
+
+  /** True while an operation has steps left. */
+  get isOperating(): boolean {
+    return [...this.#started.keys()].some((entry) => isOperation(entry.verb.do) && !this.#ended.has(entry));
   }
 
   #end(entry: TimelineEntry): void {

@@ -1,7 +1,8 @@
 import { unreachableSince } from '../../domain/metrics/outageStart.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { isOperation } from '../../domain/scenario/operations.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
-import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
+import { entryEndUs, platformWorkMs, promptFailoverMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
 import { isReplacingPods } from '../kubernetes/podReplacement.ts';
 
 type Run = Pick<RunDocument, 'actions' | 'events' | 'final' | 'failovers'>;
@@ -25,12 +26,23 @@ function isFailoverDue(run: Run, { deployment, durationUs }: Scenario): boolean 
   );
 }
 
+function mayBeOperating({ actions }: Run, scenario: Scenario): boolean {
+  const endAt = scenario.durationUs / 1000;
+  return (
+    actions.some(({ t }) => t > endAt - WAITS_MS.restart()) &&
+    scenario.timeline.some(
+      (entry) => isOperation(entry.verb.do) && entry.atUs / 1000 + platformWorkMs(entry, scenario) > endAt,
+    )
+  );
+}
+
 /** Completes "the run ends …". Null if the run is not cut short. */
 export function unfinishedPartOf(run: Run, scenario: Scenario): string | null {
   const { timeline, durationUs } = scenario;
   if (timeline.length === 0) return null;
   if (timeline.some(({ atUs }) => atUs > durationUs)) return 'before its last action';
   if (timeline.some((entry) => entryEndUs(entry) > durationUs)) return 'before its last fault does';
+  if (mayBeOperating(run, scenario)) return 'while nodes are still being restarted';
   if (isReplacingPods(run, scenario)) return 'while pods are still being replaced';
   return isFailoverDue(run, scenario) ? 'before the Sentinels can replace the master' : null;
 }

@@ -7,6 +7,7 @@ import type { ActionMeaning } from '../../scenario/actionMeaning.ts';
 import type { Action, ActionName, ActionOf, PodActionName } from '../../scenario/actionSyntax.ts';
 import { rateText } from '../../scenario/byteRates.ts';
 import type { LinkConditions } from '../../scenario/networkConditions.ts';
+import { ALL_NODES, type OperationName } from '../../scenario/operations.ts';
 import type { RunAction } from '../runDocument.ts';
 
 /** The node names that an action applies to: one group, two for a link, or none for all nodes. */
@@ -47,6 +48,23 @@ function podFault<V extends ActionOf<PodActionName>>(
   return {
     instruction: ({ target }) => `${instruction} ${formatList(target)}`,
     meanings: [{ effect: 'fault', endedBy: null, ...meaning }],
+  };
+}
+
+/** A run result has the steps of an operation, such as `stop` and `start`, in its place. */
+function operation<V extends ActionOf<OperationName>>(verb: string, plainText: string): ActionDescription<V> {
+  return {
+    instruction: ({ target }) => `${verb} ${target.includes(ALL_NODES) ? 'all nodes' : formatList(target)}`,
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: null,
+        description: plainText,
+        plainText,
+        meanwhile: 'was restarted',
+        brief: 'restart',
+      },
+    ],
   };
 }
 
@@ -247,6 +265,9 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     meanwhile: 'got a rolling update',
     brief: 'rollout',
   }),
+  restart: operation('restart', 'is restarted'),
+  recreate: operation('recreate', 'is recreated'),
+  'rolling-restart': operation('start a rolling restart of', 'gets a rolling restart'),
 };
 
 function conditionsText({

@@ -1,6 +1,7 @@
 /** Formats timeline entries as text for people. */
 
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
+import { ALL_NODES } from '../../scenario/operations.ts';
 import { actionDurationUs, type TimelineEntry } from '../../scenario/scenario.ts';
 import { actionDescriptionOf } from './actionDescriptions.ts';
 
@@ -25,6 +26,7 @@ export function plainFaultText(entry: TimelineEntry): string {
   if (verb.do === 'command') return verb.words.join(' ');
   const plainText = actionDescriptionOf(verb).meanings[0].plainText;
   if (plainText === undefined || !('target' in verb)) return timelineEntryText(entry);
+  if (verb.target.includes(ALL_NODES)) return `all nodes ${toPluralVerb(plainText)}`;
   const forUs = actionDurationUs(verb);
   const verbPhrase = verb.target.length === 1 ? plainText : toPluralVerb(plainText);
   return `${formatList(verb.target)} ${verbPhrase}${forUs === null ? '' : ` for ${formatExactMs(forUs / 1000)}`}`;

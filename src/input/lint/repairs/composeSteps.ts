@@ -6,10 +6,10 @@ import { formatList } from '../../../util/text/format.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { composeCommand, invocationOf } from '../../compose/composeCommand.ts';
 import type { ComposeInvocation, ComposeProject, ComposeService } from '../../compose/composeProject.ts';
+import { configPathOf } from '../../compose/lifecycles.ts';
 import { isForSwarm } from '../../compose/parser/swarm.ts';
 import { dataPathOf } from '../../compose/serverToNode.ts';
 import { buildsOf, withDefaultTag } from '../../compose/serviceImages.ts';
-import { configPathOf } from '../configPersistence.ts';
 import { lacksDataVolume } from '../dataFolders.ts';
 import { type ComposeContext, type LintContext, nameOf } from '../lintContext.ts';
 

@@ -1,0 +1,32 @@
+/** The routine operations: timeline actions that stop nodes and start them again, as their platform does. */
+import type { Deployment } from '../deployment/deployment.ts';
+
+export const OPERATION_NAMES = ['restart', 'recreate', 'rolling-restart'] as const;
+export type OperationName = (typeof OPERATION_NAMES)[number];
+
+export const isOperation = (name: string): name is OperationName =>
+  OPERATION_NAMES.includes(name as OperationName);
+
+/** The target that a scenario writes as `all`. */
+export const ALL_NODES = '@all';
+
+/** The code of a failed operation among the known failures, and the id that allows it. */
+export const SURVIVES_RESTARTS = 'survives-restarts';
+
+export const isRestartRequirement = (text: string): boolean =>
+  /^survives?[\s-]+restarts?$/i.test(text.trim());
+
+export type Platform = 'hosts' | 'containers' | 'pods';
+
+export function platformOf({ kubernetes, containers }: Deployment): Platform {
+  return kubernetes !== undefined ? 'pods' : containers ? 'containers' : 'hosts';
+}
+
+/** A noun phrase. */
+export function operationText(name: OperationName, platform: Platform): string {
+  if (name === 'rolling-restart') return 'a rolling restart';
+  if (platform === 'hosts') return 'a restart of all nodes';
+  if (platform === 'pods')
+    return name === 'restart' ? 'scaling to zero and back' : 'the deletion of all pods';
+  return name === 'restart' ? 'a restart of all containers' : 'docker compose down and up';
+}

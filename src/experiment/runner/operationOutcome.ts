@@ -1,0 +1,160 @@
+/** Runs one operation until the cluster is back, or has had all the time that it could need. */
+
+import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
+import { hasLostEarlierWrites } from '../../domain/metrics/earlierWrites.ts';
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { CheckName } from '../../domain/scenario/checkNames.ts';
+import { platformOf } from '../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ClientPlan, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { platformWorkMs, recoveryMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
+import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { clusterStateOf, hasExtraMaster, isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
+import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { currentMaster } from '../../simulation/run/nodeRoles.ts';
+import { finalViews } from '../../simulation/run/nodeViews.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
+import { SECOND_US } from '../../util/time.ts';
+import { replicationRootOf } from '../faults/testClients.ts';
+import { hasRecentAck } from './clientProbes.ts';
+import type { Experiment } from './experiment.ts';
+import { isSteady } from './steadyState.ts';
+
+export interface OperationFailure {
+  readonly outcome: BadOutcome;
+  /** A clause that can precede "after a restart". */
+  readonly text: string;
+  /** The state at the end, as a clause. */
+  readonly state: string;
+  /** The built-in check that the run fails. */
+  readonly check: CheckName;
+  readonly run: { readonly prepared: PreparedRun; readonly seed: number };
+}
+
+const STEP_US = 2 * SECOND_US;
+
+function isWritable({ cluster }: Simulation): boolean {
+  return cluster.scenario.clients.every((client) =>
+    writeRecordsOf(cluster, client).some((record) => hasRecentAck(cluster, record, SECOND_US)),
+  );
+}
+
+function isWorking(simulation: Simulation): boolean {
+  const { cluster, timeline } = simulation;
+  return !timeline.isOperating && isWritable(simulation) && isHealthy(cluster);
+}
+
+/** Runs to just before time zero, or until the cluster is healthy and takes writes. False if it never is. */
+export function waitUntilWorking(experiment: Experiment): boolean {
+  const { simulation } = experiment;
+  simulation.runTo(-1);
+  if (!isWorking(simulation)) experiment.runUntil({ stepUs: STEP_US, stopWhen: () => isWorking(simulation) });
+  return isWorking(simulation);
+}
+
+/** The time limit counts from the last step of the operation. */
+function runUntilBack(experiment: Experiment, entry: TimelineEntry): void {
+  const { simulation } = experiment;
+  const { scenario } = simulation.cluster;
+  const { deployment } = scenario;
+  const waitUs = 1000 * recoveryMs(scenario, 'extended');
+  const workUs = 1000 * platformWorkMs(entry, scenario);
+  simulation.endAt(entry.atUs + workUs + (deployment.redis.length + deployment.sentinels.length) * waitUs);
+  experiment.runUntil({
+    fromUs: entry.atUs,
+    stepUs: STEP_US,
+    stopWhen: () => !simulation.timeline.isOperating,
+  });
+  simulation.endAt(simulation.nowUs + waitUs + (platformOf(deployment) === 'pods' ? workUs : 0));
+  let brokenUs = simulation.nowUs;
+  const stopWhen = (): boolean => {
+    if (!isWorking(simulation)) brokenUs = simulation.nowUs;
+    const workingMs = (simulation.nowUs - brokenUs) / 1000;
+    return workingMs > 0 && (isSteady(simulation) || workingMs >= WAITS_MS.timeline(deployment));
+  };
+  experiment.runUntil({ stepUs: STEP_US, stopWhen });
+}
+
+/** A cache may come back empty. So may the containers of a user who has accepted that they have no volumes. */
+function mustKeepData(client: ClientPlan, scenario: Scenario, { verb }: TimelineEntry): boolean {
+  const { deployment } = scenario;
+  const replaces = verb.do === 'recreate' || (verb.do === 'restart' && platformOf(deployment) === 'pods');
+  if (allowsDataLoss(deployment) || (replaces && deployment.allow?.includes('no-data-volume'))) return false;
+  const roots = replicationRootsOf(deployment);
+  return deployment.redis.some(
+    ({ name, config }) =>
+      roots.get(name) === replicationRootOf(scenario, client) &&
+      (config.appendonly || config.save.length > 0),
+  );
+}
+
+/** How many other Sentinels each Sentinel knows, and whether it knows a replica. */
+function membershipOf({ cluster }: Simulation, { name }: MasterGroup): string {
+  return finalViews(cluster)
+    .flatMap((view) =>
+      'configEpoch' in view && view.name === name ? [view.sentinels, view.replicas > 0] : [],
+    )
+    .join();
+}
+
+/** Crashes the master. If no replica takes over, the run goes on to the master's return. */
+function failsOver(experiment: Experiment, { name }: MasterGroup): boolean {
+  const { simulation } = experiment;
+  const { cluster, nowUs } = simulation;
+  const master = currentMaster(cluster, name)!;
+  const forUs = 1000 * recoveryMs(cluster.scenario, 'thirdAttempt');
+  const isReplaced = () => currentMaster(cluster, name) !== master;
+  simulation.endAt(nowUs + forUs + 2 * STEP_US);
+  simulation.add({ atUs: nowUs + STEP_US, verb: { do: 'kill', target: [master], forUs } });
+  experiment.runUntil({ stepUs: STEP_US, stopWhen: isReplaced });
+  return isReplaced();
+}
+
+export function judgeOperation(
+  experiment: Experiment,
+  entry: TimelineEntry,
+): OperationFailure | { readonly downtimeMs: number } {
+  const { simulation } = experiment;
+  const { cluster, seed } = simulation;
+  const { scenario } = cluster;
+  const groups = masterGroupsOf(scenario.deployment);
+  const before = groups.map((group) => membershipOf(simulation, group));
+  simulation.add(entry);
+  runUntilBack(experiment, entry);
+  const run = simulation.said;
+  const fail = (outcome: BadOutcome, check: CheckName, text: string, state: string): OperationFailure => {
+    simulation.endAt(simulation.nowUs);
+    return { outcome, check, text, state, run: { prepared: simulation.prepared, seed } };
+  };
+  const keepers = run.clients.filter((_, index) => mustKeepData(scenario.clients[index]!, scenario, entry));
+  if (hasLostEarlierWrites(keepers, entry.atUs / 1000))
+    return fail(
+      'data-lost',
+      'keeps-data',
+      'persisted data is lost',
+      'the master lacks keys that were written before',
+    );
+  if (!isWorking(simulation)) {
+    const state =
+      describeUnhealthyState({ ...clusterStateOf(cluster), events: run.events }, scenario.deployment) ??
+      'the nodes look healthy, but the client cannot write';
+    if (!isWritable(simulation)) return fail('writes-stop', 'writes-go-on', 'writes do not resume', state);
+    return hasExtraMaster(run, scenario.deployment)
+      ? fail('two-masters', 'comes-back', 'two masters remain', state)
+      : fail('never-in-sync', 'comes-back', 'not all nodes rejoin', state);
+  }
+  const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
+  // Sentinels that have lost or doubled their peers look healthy until they are needed.
+  const changed = groups.find((group, index) => membershipOf(simulation, group) !== before[index]);
+  return changed === undefined || failsOver(experiment, changed)
+    ? { downtimeMs }
+    : fail(
+        'writes-stop',
+        'writes-go-on',
+        'no failover is possible',
+        'the Sentinels no longer know the same peers and replicas',
+      );
+}

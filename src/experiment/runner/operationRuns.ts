@@ -1,0 +1,186 @@
+/** Runs the routine operations, before and after a healed failover, and judges whether the cluster comes back. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { addressPoolsOf } from '../../domain/deployment/placement.ts';
+import { podsOf } from '../../domain/deployment/pods.ts';
+import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
+import {
+  ALL_NODES,
+  OPERATION_NAMES,
+  type OperationName,
+  platformOf,
+} from '../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Target } from '../../domain/scenario/scenario.ts';
+import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { rolloutTargetsOf } from '../faults/podFaults.ts';
+import { withTestClients } from '../faults/testClients.ts';
+import { Experiment } from './experiment.ts';
+import { type FirstFailover, findFirstFailovers } from './firstFailovers.ts';
+import { judgeOperation, type OperationFailure, waitUntilWorking } from './operationOutcome.ts';
+import { singleFaultRun } from './singleFaults.ts';
+import { hasHadTurn, symmetryOf } from './takingTurns.ts';
+
+export interface OperationCase {
+  readonly operation: OperationName;
+  readonly isAfterFailover: boolean;
+}
+
+export interface OperationResult extends OperationCase {
+  /** Zero if the cluster did not work before it, no failover healed, or a job would take part. */
+  runs: number;
+  /** The longest of the runs that came back. */
+  downtimeMs: number;
+  failure: OperationFailure | null;
+}
+
+export interface OperationResults {
+  readonly results: readonly OperationResult[];
+  readonly failovers: readonly FirstFailover[];
+  readonly scriptAssumptions: readonly string[];
+}
+
+interface OperationOptions {
+  /** The failovers that an earlier analysis has found. */
+  readonly failovers?: readonly FirstFailover[] | undefined;
+  readonly cases?: readonly OperationCase[];
+  readonly stopsAtFirstFailure?: boolean;
+}
+
+/** How often an operation is tried if its containers race for their addresses, or its pods for their start. */
+const RACE_TRIES = 3;
+/** The time of a start decides the draws of its race. */
+const TRY_OFFSET_US = 370_000;
+
+export const isSetUpByJob = ({ redis, sentinels }: Deployment): boolean =>
+  [...redis, ...sentinels].some(({ lifecycle }) => lifecycle?.isSetUpByJob);
+
+export function operationCasesOf(deployment: Deployment): OperationCase[] {
+  const names = OPERATION_NAMES.filter((name) =>
+    name === 'rolling-restart'
+      ? targetsOf(name, deployment, null).length > 0
+      : name === 'restart' || platformOf(deployment) !== 'hosts',
+  );
+  return [false, true].flatMap((isAfterFailover) =>
+    names.map((operation) => ({ operation, isAfterFailover })),
+  );
+}
+
+/** The target of each try. Hosts have no order of their own, so the master, the replicas and the Sentinels each start first once. */
+function targetsOf(operation: OperationName, deployment: Deployment, promoted: string | null): Target[] {
+  if (operation === 'rolling-restart') {
+    const target = platformOf(deployment) === 'pods' ? rolloutTargetsOf(deployment).flat() : [ALL_NODES];
+    return target.length === 0 ? [] : [target];
+  }
+  if (isSetUpByJob(deployment)) return [];
+  if (platformOf(deployment) !== 'hosts') {
+    const isRace =
+      addressPoolsOf(deployment).length > 0 ||
+      (operation === 'recreate' &&
+        [...podsOf(deployment).values()].some(({ workload }) => workload.podManagement === 'Parallel'));
+    return Array.from({ length: isRace ? RACE_TRIES : 1 }, () => [ALL_NODES]);
+  }
+  const masters = masterGroupsOf(deployment).map(
+    ({ master, servers }) => servers.find((name) => name === promoted) ?? master,
+  );
+  const replicas = deployment.redis.flatMap(({ name }) => (masters.includes(name) ? [] : name));
+  const sentinels = deployment.sentinels.map(({ name }) => name);
+  return [
+    [masters, replicas, sentinels],
+    [replicas, sentinels, masters],
+    [sentinels, replicas, masters],
+  ].map((order) => [...order.flat(), ...proxyInstancesOf(deployment).map(({ name }) => name)]);
+}
+
+/** Applications restart too, so the generic clients stand in for their libraries. */
+function withGenericClients({ path, scenario: { failoverTest: _, ...scenario } }: PreparedRun): PreparedRun {
+  const base = withTestClients({
+    path,
+    isDeployment: true,
+    scenario: { ...scenario, timeline: [], expect: [] },
+  });
+  const clients = base.scenario.clients.filter(({ measuresLossOnly }) => !measuresLossOnly);
+  return { ...base, scenario: { ...base.scenario, clients } };
+}
+
+/** One failover to each replica that differs from the others, in its settings or in what its container keeps. */
+function healedFailovers(
+  { scenario }: PreparedRun,
+  seed: number,
+  known: readonly FirstFailover[],
+): FirstFailover[] {
+  const { deployment } = scenario;
+  const symmetry = symmetryOf(scenario, []);
+  const lifecycleOf = (node: string) =>
+    JSON.stringify(deployment.redis.find(({ name }) => name === node)?.lifecycle);
+  const found: FirstFailover[] = [];
+  const isCovered = (replica: string, reached: readonly string[] = []): boolean => {
+    const masters = [...reached, ...found.map(({ promoted }) => promoted!)];
+    return hasHadTurn(
+      replica,
+      masters.filter((each) => lifecycleOf(each) === lifecycleOf(replica)),
+      symmetry,
+    );
+  };
+  const add = (failovers: readonly FirstFailover[]): void => {
+    for (const each of failovers)
+      if (each.recoveredUs !== null && !isCovered(each.promoted!)) found.push(each);
+  };
+  add(known);
+  for (const group of masterGroupsOf(deployment))
+    add(findFirstFailovers(scenario, group, seed, { isCovered, onAttempt() {} }));
+  return found;
+}
+
+/** The operations after one failover, or after none, share their start-up. */
+export function runOperations(
+  prepared: PreparedRun,
+  seed: number,
+  options: OperationOptions = {},
+): OperationResults {
+  const base = withGenericClients(prepared);
+  const { deployment } = base.scenario;
+  const { cases = operationCasesOf(deployment), stopsAtFirstFailure = false } = options;
+  const results = cases.map((each): OperationResult => ({ ...each, runs: 0, downtimeMs: 0, failure: null }));
+  const failovers = cases.some(({ isAfterFailover }) => isAfterFailover)
+    ? healedFailovers(base, seed, options.failovers ?? [])
+    : [];
+  const assumptions = new Set<string>();
+  const isOpen = (result: OperationResult) =>
+    (stopsAtFirstFailure ? results : [result]).every(({ failure }) => failure === null);
+  for (const failover of [...failovers, null]) {
+    const isAfterFailover = failover !== null;
+    const due = results.filter((each) => each.isAfterFailover === isAfterFailover && isOpen(each));
+    if (due.length === 0) continue;
+    const start = singleFaultRun(
+      base,
+      { fault: { begin: [], end: [] }, corner: null, failover, isAfterFailover },
+      seed,
+      false,
+    );
+    const experiment = new Experiment(start.prepared, start.seed);
+    const { simulation } = experiment;
+    if (!waitUntilWorking(experiment)) continue;
+    const rewind = simulation.checkpoint();
+    for (const result of due)
+      for (const [index, target] of targetsOf(
+        result.operation,
+        deployment,
+        failover?.promoted ?? null,
+      ).entries()) {
+        if (!isOpen(result)) break;
+        const entry = {
+          atUs: simulation.nowUs + 1 + index * TRY_OFFSET_US,
+          verb: { do: result.operation, target },
+        };
+        const outcome = judgeOperation(experiment, entry);
+        result.runs++;
+        if ('downtimeMs' in outcome) result.downtimeMs = Math.max(result.downtimeMs, outcome.downtimeMs);
+        else result.failure = outcome;
+        for (const text of scriptAssumptionsOf(simulation.cluster.world)) assumptions.add(text);
+        rewind();
+      }
+  }
+  return { results, failovers, scriptAssumptions: [...assumptions].sort() };
+}

@@ -1,0 +1,247 @@
+/**
+ * The steps of a routine operation. Each waits for the one before, so they cannot be planned in advance. The progress
+ * is in the arguments of scheduled calls and never in a variable, so that a simulation can be rewound.
+ */
+
+import { type RedisDisk, redisView } from '../../../models/redis/index.ts';
+import type { SentinelDisk } from '../../../models/sentinel/index.ts';
+import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
+import { type OperationName, type Platform, platformOf } from '../../domain/scenario/operations.ts';
+import type { Action } from '../../domain/scenario/scenario.ts';
+import { OPERATION_PAUSE_MS, recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import { SECOND_US } from '../../util/time.ts';
+import { runtimeOf } from '../containers/containerRuntime.ts';
+import { kubeletOf } from '../kubernetes/kubelet.ts';
+import type { NodeNames } from './actionEffects.ts';
+import type { Cluster } from './cluster.ts';
+import { isHealthy } from './clusterHealth.ts';
+import { processOf, runningRedis } from './nodeRoles.ts';
+import { isScriptedNode } from './scriptedNodes.ts';
+
+interface OperationHost {
+  readonly cluster: Cluster;
+  apply(step: Action): void;
+  after(us: number, act: () => void): void;
+  finish(): void;
+}
+
+type Procedure = (host: OperationHost, nodes: NodeNames, done: () => void) => void;
+
+/** About what Docker takes to stop or start a container. */
+const STEP_US = 500_000;
+const START_RETRIES = 3;
+
+function waitFor(host: OperationHost, isMet: () => boolean, next: () => void, leftUs = Infinity): void {
+  host.after(STEP_US, () => (isMet() || leftUs <= 0 ? next() : waitFor(host, isMet, next, leftUs - STEP_US)));
+}
+
+function inTurn(nodes: NodeNames, step: (node: string, next: () => void) => void, done: () => void): void {
+  if (nodes.length === 0) done();
+  else step(nodes[0]!, () => inTurn(nodes.slice(1), step, done));
+}
+
+const patienceUs = ({ scenario }: Cluster): number => 1000 * recoveryMs(scenario, 'failoverAndRepair');
+
+function lifecycleOf({ scenario: { deployment } }: Cluster, node: string): ComposeLifecycle {
+  return [...deployment.redis, ...deployment.sentinels].find(({ name }) => name === node)?.lifecycle ?? {};
+}
+
+function hasExited(cluster: Cluster, node: string): boolean {
+  return isScriptedNode(cluster.scenario.deployment, node)
+    ? !runtimeOf(cluster.world).isRunning(node)
+    : processOf(cluster, node).status === 'down';
+}
+
+function roleOf(cluster: Cluster, node: string): string | undefined {
+  const server = runningRedis(cluster).find(({ name }) => name === node);
+  return server && redisView(server.state).role;
+}
+
+const stopAll: Procedure = (host, nodes, done) => {
+  host.apply({ do: 'stop', target: nodes });
+  waitFor(host, () => nodes.every((node) => hasExited(host.cluster, node)), done);
+};
+
+/** Docker's controller repeats the failed starts of scripts. This does so for the other containers. */
+function retryStarts(host: OperationHost, nodes: NodeNames, done: () => void, left = START_RETRIES): void {
+  const { cluster } = host;
+  host.after(SECOND_US, () => {
+    const target = nodes.filter(
+      (node) =>
+        lifecycleOf(cluster, node).isRestarted &&
+        !isScriptedNode(cluster.scenario.deployment, node) &&
+        hasExited(cluster, node),
+    );
+    if (target.length === 0 || left === 0) return done();
+    host.apply({ do: 'start', target });
+    retryStarts(host, nodes, done, left - 1);
+  });
+}
+
+/** Starts each container once it may. Those that still may not after `limitUs` without progress stay down. */
+function startWhen(
+  host: OperationHost,
+  nodes: NodeNames,
+  mayStart: (node: string, pending: NodeNames) => boolean,
+  done: () => void,
+  limitUs?: number,
+): void {
+  const startNext = (pending: NodeNames): void => {
+    const ready = () => pending.filter((node) => mayStart(node, pending));
+    const start = () => {
+      const target = ready();
+      const rest = pending.filter((node) => !target.includes(node));
+      if (target.length > 0) host.apply({ do: 'start', target });
+      if (target.length > 0 && rest.length > 0) startNext(rest);
+      else
+        retryStarts(
+          host,
+          nodes.filter((node) => !rest.includes(node)),
+          done,
+        );
+    };
+    waitFor(host, () => ready().length > 0, start, limitUs);
+  };
+  startNext(nodes);
+}
+
+/** `docker compose restart` ignores `depends_on`. */
+const restartContainers: Procedure = (host, nodes, done) => {
+  host.apply({ do: 'stop', target: nodes });
+  startWhen(host, nodes, (node) => hasExited(host.cluster, node), done);
+};
+
+function removeContainer(cluster: Cluster, node: string): void {
+  const { world, scenario } = cluster;
+  const { losesConfig, losesData, anonymousVolumes = [] } = lifecycleOf(cluster, node);
+  if (isScriptedNode(scenario.deployment, node)) {
+    const runtime = runtimeOf(world);
+    const { mounts } = scenario.deployment.containerSetup!.containers.find(({ name }) => name === node)!;
+    runtime.syncFiles();
+    if (losesConfig === 'to-job') runtime.revertConfig(node);
+    runtime.clearLayer(node);
+    for (const { volume, target } of mounts)
+      if (anonymousVolumes.includes(target)) runtime.clearVolume(volume);
+    return;
+  }
+  const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
+  if (losesConfig) Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
+  if (losesData && 'rdb' in disk) Object.assign(disk, { rdb: null, aof: null });
+}
+
+/** `down` stops a container after those that depend on it, and `up` starts it before them. */
+const recreateContainers: Procedure = (host, nodes, done) => {
+  const { cluster } = host;
+  const needsOf = (node: string) =>
+    Object.entries(lifecycleOf(cluster, node).dependsOn ?? {}).filter(([name]) => nodes.includes(name));
+  const mayStart = (node: string, pending: NodeNames) =>
+    needsOf(node).every(([name, until]) => {
+      if (pending.includes(name)) return false;
+      if (until === 'running') return processOf(cluster, name).status === 'running';
+      return until === 'started' || until === roleOf(cluster, name);
+    });
+  const stopNext = (running: NodeNames): void => {
+    const needed = running.filter((node) => running.flatMap(needsOf).some(([name]) => name === node));
+    // A topology can state a cycle.
+    const later = needed.length < running.length ? needed : [];
+    stopAll(
+      host,
+      running.filter((node) => !later.includes(node)),
+      () => {
+        if (later.length > 0) return stopNext(later);
+        for (const node of nodes) removeContainer(cluster, node);
+        startWhen(host, nodes, mayStart, done, patienceUs(cluster));
+      },
+    );
+  };
+  stopNext(nodes);
+};
+
+const restartInOrder: Procedure = (host, nodes, done) => {
+  const start = (node: string, next: () => void) => {
+    host.apply({ do: 'start', target: [node] });
+    host.after(SECOND_US, next);
+  };
+  stopAll(host, nodes, () => inTurn(nodes, start, done));
+};
+
+const restartOneByOne: Procedure = (host, nodes, done) => {
+  const { cluster } = host;
+  const rankOf = (node: string) => [undefined, 'replica', 'master'].indexOf(roleOf(cluster, node));
+  const restart = (node: string, next: () => void) =>
+    stopAll(host, [node], () => {
+      host.apply({ do: 'start', target: [node] });
+      host.after(1000 * OPERATION_PAUSE_MS, () =>
+        waitFor(host, () => isHealthy(cluster), next, patienceUs(cluster)),
+      );
+    });
+  inTurn(
+    nodes.toSorted((a, b) => rankOf(a) - rankOf(b)),
+    restart,
+    done,
+  );
+};
+
+/** With `OrderedReady`, a StatefulSet ends a pod only after all those with a higher ordinal. */
+const scaleToZeroAndBack: Procedure = (host, nodes, done) => {
+  const { world, scenario } = host.cluster;
+  const podOf = (node: string) => podOfNode(scenario.deployment, node);
+  const exists = (node: string) =>
+    kubeletOf(world)!
+      .podStatuses()
+      .some(({ name }) => name === podOf(node)?.pod.name);
+  const waitsFor = (node: string, other: string): boolean => {
+    const [own, peer] = [podOf(node), podOf(other)];
+    if (own === undefined || peer === undefined) return false;
+    const { kind, podManagement, pods } = own.workload;
+    return (
+      kind === 'StatefulSet' &&
+      podManagement === 'OrderedReady' &&
+      pods.indexOf(peer.pod) > pods.indexOf(own.pod)
+    );
+  };
+  const stopNext = (running: NodeNames): void => {
+    const later = running.filter((node) => running.some((other) => waitsFor(node, other)));
+    const target = running.filter((node) => !later.includes(node));
+    host.apply({ do: 'stop', target });
+    waitFor(
+      host,
+      () => !target.some(exists),
+      () => {
+        if (later.length > 0) return stopNext(later);
+        host.apply({ do: 'start', target: nodes });
+        done();
+      },
+    );
+  };
+  stopNext(nodes);
+};
+
+const byKubernetes =
+  (name: 'delete-pod' | 'rollout'): Procedure =>
+  (host, target, done) => {
+    host.apply({ do: name, target });
+    done();
+  };
+
+const PROCEDURES: Readonly<Record<Platform, Record<OperationName, Procedure>>> = {
+  hosts: { restart: restartInOrder, recreate: restartInOrder, 'rolling-restart': restartOneByOne },
+  containers: {
+    restart: restartContainers,
+    recreate: recreateContainers,
+    'rolling-restart': restartOneByOne,
+  },
+  pods: {
+    restart: scaleToZeroAndBack,
+    recreate: byKubernetes('delete-pod'),
+    'rolling-restart': byKubernetes('rollout'),
+  },
+};
+
+export function beginOperation(name: OperationName, targets: NodeNames, host: OperationHost): void {
+  const { scenario, processByName } = host.cluster;
+  const nodes = targets.filter((node) => processByName.has(node));
+  if (nodes.length === 0) host.finish();
+  else host.after(0, () => PROCEDURES[platformOf(scenario.deployment)][name](host, nodes, host.finish));
+}
