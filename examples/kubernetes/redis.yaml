@@ -72,6 +72,8 @@ metadata: { name: redis }
 spec:
   serviceName: redis
   replicas: 3
+  # In order, after a failover, pod 0 would wait for its master, and the master's pod for pod 0.
+  podManagementPolicy: Parallel
   # Gives the Sentinels time to find each new pod, before a rolling update replaces the master.
   minReadySeconds: 20
   selector: { matchLabels: { app: redis } }

@@ -13,7 +13,7 @@ import { durationCell } from './measuredValues.ts';
 import { fileText } from './positionText.ts';
 import { labelledText } from './screen.ts';
 
-const placeText = ({ file, line }: Position): string =>
+export const placeText = ({ file, line }: Position): string =>
   file === '' ? '' : file.startsWith('--') ? ` (${file})` : ` (${fileText(file)}:${line})`;
 
 /** The worst write downtime and lost writes. */

@@ -1,5 +1,6 @@
 /** The parts that all terminal reports share: the verdict, and the limit on their length. */
 
+import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../domain/verdict/verdict.ts';
 import { capitalizeWord } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
@@ -60,7 +61,7 @@ export function briefLine(text: string, width: number): string {
 interface HeadlineParts {
   readonly verdict: Verdict | null;
   readonly result: string;
-  /** In a WARN, the first of these always gets the second line. A failed start comes before the result. */
+  /** In a WARN, the first of these always gets the second line. A failed start or operation comes before the result. */
   readonly knownFailures?: readonly KnownFailure[] | undefined;
   /** Gets the second line if that is free, in brief if necessary. */
   readonly reason?: string | undefined;
@@ -83,12 +84,26 @@ export function headlineOf(
   const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
   const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
   const width = PAGE_WIDTH - indent.length;
-  const [failure = '', ...more] = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
-  const lead = knownFailures.find(isStartFailure)?.text ?? result;
+  const operation = knownFailures
+    .slice(0, 1)
+    .find(
+      ({ code, required }) =>
+        code === SURVIVES_RESTARTS &&
+        (verdict === 'WARN' || required === (verdict === 'FAIL' ? 'failed' : 'unexercised')),
+    );
+  const texts = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
+  const lead = (knownFailures.find(isStartFailure) ?? operation)?.text ?? result;
+  // A failed operation changes places with the result.
+  const [failure = '', ...more] =
+    operation === undefined ? texts : [verdict === 'INCONCLUSIVE' ? '' : result, ...texts.slice(1)];
   const [shown, cut] = splitToFit(lead, width, failure === '' ? 2 : 1);
-  const paragraphs = [failure, more.join(' '), lead === result ? '' : result, reason, ...notes].filter(
-    (text) => text !== '',
-  );
+  const paragraphs = [
+    failure,
+    more.join(' '),
+    lead === result || operation ? '' : result,
+    reason,
+    ...notes,
+  ].filter((text) => text !== '');
   const [next = ''] = paragraphs;
   const fits = wrapKeepingUnits(next, width).length === 1;
   const showsNext = failure !== '' || (shown.length === 1 && cut === '' && (fits || reason !== ''));

@@ -9,6 +9,7 @@ import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { turnsFor } from '../analysis/search/judgeRun.ts';
 import type { PropertyInfo, SearchPlan } from '../analysis/search/searchPlan.ts';
 import { FAULT_NAMES } from '../domain/scenario/faultTable.ts';
+import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../domain/scenario/preparedRun.ts';
 import {
@@ -183,10 +184,11 @@ function propertiesToCheck({ property, laws }: TestSettings, { scenario }: Prepa
  * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
  */
 export function buildSearchPlan(
-  request: TestSettings,
+  settings: TestSettings,
   prepared: PreparedRun,
   onPlanning?: PlanningOptions['onPlanning'],
 ): SearchPlan {
+  const request = { ...settings, require: settings.require.filter((text) => !isRestartRequirement(text)) };
   const properties = propertiesToCheck(request, prepared);
   const space = searchSpaceOf(request, prepared, onPlanning);
   const { base } = space;
@@ -194,6 +196,7 @@ export function buildSearchPlan(
   return {
     space,
     seed: request.seed,
+    ...(settings.require.some(isRestartRequirement) && { requiresRestarts: true }),
     questions: checksProperties(request)
       ? []
       : builtInChecksFor(base.scenario.deployment).map(({ name }) => name),

@@ -11,12 +11,14 @@ import { DEFAULT_RUNS } from '../analysis/search/sharedRuns.ts';
 import { splitVoteFailures, splitVoteOfSearch } from '../analysis/search/splitVote.ts';
 import { libraryFailure } from '../analysis/verdict/clientFailures.ts';
 import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
+import { operationFailures, withOperationFailures } from '../analysis/verdict/operationFailures.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../domain/scenario/workload.ts';
 import { startFailuresOf } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { inProcessMsFor } from '../experiment/pool/workers.ts';
+import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
 import { interruptibly } from '../util/interruptibly.ts';
 import { LIMITS } from '../util/limits.ts';
 import { currentFileOverrides, withFileOverrides } from '../util/parsing/readFiles.ts';
@@ -75,7 +77,22 @@ export function testSetupOf(
   return setup;
 }
 
+/** In a cluster that fails a built-in check, the operations would mostly show that defect again. */
+function operationsOf(base: PreparedRun, { plan, summary }: TestResult): OperationResults | null {
+  const { space, seed, requiresRestarts } = plan;
+  const isSound = summary.findings.every(
+    ({ verdict, check }) => verdict !== 'falsified' || check.requirement !== null,
+  );
+  if (summary.interrupted || startFailuresOf(base.scenario.deployment).length > 0) return null;
+  if (!requiresRestarts && !(space.kind === 'single' && isSound)) return null;
+  const cases = space.kind === 'single' ? space.cases : [];
+  return runOperations(base, seed, {
+    failovers: [...new Set(cases.flatMap(({ failover }) => failover ?? []))],
+  });
+}
+
 interface Qualifications {
+  readonly operations: OperationResults | null;
   readonly ownLibraries: readonly OwnLibraryResult[];
   readonly assessed: ReturnType<typeof splitVoteOfSearch>;
   readonly knownFailures: readonly KnownFailure[];
@@ -97,6 +114,10 @@ export async function qualifyResult(
       )
     : [];
   const assessed = await interruptibly(() => splitVoteOfSearch(plan, summary));
+  const operations = await interruptibly(() => operationsOf(base, { plan, summary }));
+  const ofOperations =
+    operations === null ? [] : operationFailures(operations, base.scenario.deployment, plan.requiresRestarts);
+  const scriptAssumptions = [...summary.scriptAssumptions, ...(operations?.scriptAssumptions ?? [])];
   const failures = [
     ...ownLibraries.flatMap(({ application, failure }) =>
       failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
@@ -110,10 +131,13 @@ export async function qualifyResult(
   const knownFailures =
     hasPassed || (plan.space.kind === 'single' && !summary.interrupted)
       ? await interruptibly(() =>
-          withFileOverrides(files, () =>
-            knownFailuresOf(base, { failures, scriptAssumptions: summary.scriptAssumptions }),
-          ),
+          withFileOverrides(files, () => knownFailuresOf(base, { failures, scriptAssumptions })),
         )
       : startFailuresOf(base.scenario.deployment);
-  return { ownLibraries, assessed, knownFailures };
+  return {
+    operations,
+    ownLibraries,
+    assessed,
+    knownFailures: withOperationFailures(knownFailures, ofOperations),
+  };
 }

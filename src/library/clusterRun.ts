@@ -3,6 +3,7 @@
 import type { EventName } from '../../models/events.ts';
 import type { FinalView, RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
+import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { actionDurationUs } from '../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
@@ -88,8 +89,13 @@ export class ClusterRun {
   }
 
   /** Adds a fault or any other timeline entry. It takes effect when the run advances. */
-  inject(entry: RunEntry): void {
-    if (entry?.at !== undefined && durationUs(entry.at, 'run.inject: at') === 0 && this.nowMs > 0)
+  inject(entry: RunEntry | OperationName): void {
+    if (
+      typeof entry !== 'string' &&
+      entry?.at !== undefined &&
+      durationUs(entry.at, 'run.inject: at') === 0 &&
+      this.nowMs > 0
+    )
       throw new RangeError('run.inject: at: time zero has passed. Leave it out to act now.');
     injectEntry(
       this.#simulation,

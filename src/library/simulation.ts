@@ -1,7 +1,9 @@
 /** `Simulation` and `simulate` as the library exports them: they take any target, and check their arguments. */
+
 import type { FinalView } from '../domain/runResult/runDocument.ts';
 import { ACTION_NAMES } from '../domain/scenario/actionSyntax.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
+import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import { type ClusterTarget, loadTarget } from '../input/load/clusterTarget.ts';
@@ -40,7 +42,7 @@ export class Simulation extends CoreSimulation {
    * as the simulation advances: at its `at`, or else at once, but not before time zero.
    * @throws InputError if the entry is invalid, and RangeError if its time has passed.
    */
-  inject(entry: InjectedEntry): void {
+  inject(entry: InjectedEntry | OperationName): void {
     injectEntry(this, entry, 'simulation.inject');
   }
 

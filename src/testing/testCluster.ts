@@ -4,6 +4,7 @@ import type { EventName } from '../../models/events.ts';
 import { groupsOf } from '../domain/deployment/placement.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
+import type { OperationName } from '../domain/scenario/operations.ts';
 import { injectEntry } from '../simulation/run/injectEntry.ts';
 import { currentMaster } from '../simulation/run/nodeRoles.ts';
 import { durationUs, unknownName } from '../util/parsing/options.ts';
@@ -29,7 +30,7 @@ export interface TestCluster extends MasterSettings {
   /** The node that most Sentinels report as the master now. Default: of the first master name. */
   currentMaster(masterName?: string): string | null;
   /** Adds a fault or any other timeline entry. */
-  inject(entry: InjectedEntry): void;
+  inject(entry: InjectedEntry | OperationName): void;
   sleep(duration: Duration): Promise<void>;
   /** Resolves with the next event of this name, such as `+switch-master`. */
   waitFor(event: EventName | (string & {}) | readonly EventName[], options?: WaitOptions): Promise<RunEvent>;

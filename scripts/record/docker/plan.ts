@@ -3,6 +3,9 @@
 const CURRENT_MASTER =
   'for c in $SERVERS; do docker exec -e REDISCLI_AUTH=$PASSWORD $c redis-cli role 2>&1 | grep -qx master && echo $c; done';
 
+/** A crash of the master, its return, and the time at which the cluster has healed. */
+export const EARLIER_FAILOVER = { downS: 15, healedS: 40 } as const;
+
 export const DOCKER_FAULTS = {
   stop: { durationS: 75, commands: 'docker stop $MASTER; sleep 30; docker start $MASTER' },
   /** Unlike `docker kill`, this leaves the restart policy in force. */
@@ -17,6 +20,13 @@ export const DOCKER_FAULTS = {
   },
   restart: { durationS: 90, commands: 'docker compose restart' },
   'down-up': { durationS: 90, commands: 'docker compose down; docker compose up -d' },
+  /** These two follow `EARLIER_FAILOVER`, and are compared with the timeline action `operation`. */
+  'failover-restart': { durationS: 60, commands: 'docker compose restart', operation: 'restart' },
+  'failover-down-up': {
+    durationS: 60,
+    commands: 'docker compose down; docker compose up -d || true',
+    operation: 'recreate',
+  },
   'second-failure': {
     durationS: 180,
     commands: `docker kill $MASTER; sleep 30; docker start $MASTER; sleep 49; new=$(${CURRENT_MASTER})

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cpuWaitMs } from '../sandbox/cpuPressure.ts';
-import { DOCKER_FAULTS, type DockerRecording, type RunPlan, variablesOf } from './plan.ts';
+import { DOCKER_FAULTS, type DockerRecording, EARLIER_FAILOVER, type RunPlan, variablesOf } from './plan.ts';
 import { observe, run, writeProject } from './project.ts';
 
 const NXDOMAIN = 3;
@@ -26,6 +26,8 @@ function serveUpstreamDns(): void {
   });
 }
 
+const readLogs = (): Promise<string> => run('docker', 'compose', 'logs', '-t', '--no-color');
+
 async function settle(): ReturnType<typeof observe> {
   await sleep(14_000 + Math.random() * 5000);
   for (let attempt = 0; attempt < 15; attempt++, await sleep(3000)) {
@@ -39,6 +41,16 @@ async function record(network: string): Promise<DockerRecording> {
   const { commands, durationS } = DOCKER_FAULTS[fault];
   await run(...IN_TURN, 'docker', 'compose', 'up', '-d');
   Object.assign(process.env, variablesOf(plan, (await settle()).containerOf, network));
+  if ('operation' in DOCKER_FAULTS[fault]) {
+    const { downS, healedS } = EARLIER_FAILOVER;
+    await run(
+      'bash',
+      '-c',
+      `docker kill $MASTER; sleep ${downS}; docker start $MASTER; sleep ${healedS - downS}`,
+    );
+  }
+  // `down` removes the logs of the earlier failover.
+  const earlierLog = fault === 'failover-down-up' ? await readLogs() : '';
   const [settledMs, waitedMs] = [Date.now(), cpuWaitMs()];
   const lock = commands.startsWith('docker compose') ? IN_TURN : [];
   const zeroMs = Number.parseInt(await run(...lock, 'bash', '-c', `date +%s%3N; ${commands}`), 10);
@@ -50,7 +62,7 @@ async function record(network: string): Promise<DockerRecording> {
   const timesMs = [...acks.map(([, time]) => Number(time)), endMs];
   const gapsMs = timesMs.slice(1).map((toMs, index) => (toMs > zeroMs ? toMs - timesMs[index]! : 0));
   const { keys, isHealthy } = await observe(plan);
-  const log = await run('docker', 'compose', 'logs', '-t', '--no-color');
+  const log = earlierLog + (await readLogs());
   writeFileSync('containers.log', log);
   return {
     fault,

@@ -1,10 +1,12 @@
 /** What the recorder's programs pass to each other. */
 
-export const POD_FAULTS = ['crash', 'deletion', 'rollout', 'pause', 'drain'] as const;
+export const POD_FAULTS = ['crash', 'deletion', 'rollout', 'pause', 'drain', 'recreation'] as const;
 export type PodFault = (typeof POD_FAULTS)[number];
 
 export const PAUSE_S = 40;
 export const CORDON_S = 30;
+/** In a `recreation`, all pods are deleted this long after that of the master. */
+export const HEALED_S = 45;
 /** A run ends between these times, once the cluster has been healthy for `CALM_S`. */
 export const DURATIONS_S: Readonly<Record<PodFault, readonly [min: number, max: number]>> = {
   crash: [30, 120],
@@ -12,6 +14,7 @@ export const DURATIONS_S: Readonly<Record<PodFault, readonly [min: number, max: 
   rollout: [45, 600],
   pause: [55, 150],
   drain: [45, 180],
+  recreation: [75, 150],
 };
 export const CALM_S = 10;
 /** `node.sh` starts a DNS server for each. */

@@ -7,7 +7,16 @@ import { cpuWaitMs } from '../sandbox/cpuPressure.ts';
 import { callApi, pathOf } from './api.ts';
 import { install, startWriter } from './install.ts';
 import { Observer } from './observer.ts';
-import { CALM_S, CORDON_S, DURATIONS_S, PAUSE_S, type PodFault, type RawRun, type RunPlan } from './plan.ts';
+import {
+  CALM_S,
+  CORDON_S,
+  DURATIONS_S,
+  HEALED_S,
+  PAUSE_S,
+  type PodFault,
+  type RawRun,
+  type RunPlan,
+} from './plan.ts';
 
 const MAX_START_S = 240;
 
@@ -25,6 +34,11 @@ const FAULTS: Readonly<Record<PodFault, (pod: string) => unknown>> = {
     callApi('PATCH', `${pathOf('StatefulSet', namespace, 'apps/v1')}/${workloadOf(pod)}`, {
       spec: { template: { metadata: { annotations: { restarted: 'yes' } } } },
     }),
+  async recreation(pod) {
+    await callApi('DELETE', podPath(pod));
+    await sleep(HEALED_S * 1000);
+    await Promise.all(plan.servers.map((each) => callApi('DELETE', podPath(each))));
+  },
   async pause(pod) {
     const pid = observer.serverPid(pod);
     process.kill(pid, 'SIGSTOP');

@@ -1,10 +1,13 @@
 /** Chooses what `check --fix` writes: the plan that `test` advises, and then the repairs of the warnings. */
 
+import { runOperations } from '../../experiment/runner/operationRuns.ts';
 import { fixFlagFor } from '../../input/edit/writeOperation.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import { isOperationFailure } from '../verdict/operationFailures.ts';
+import { findRemedies } from './adviseOnOperations.ts';
 import { type FoundRepairs, findPlan, findRepairs, type RepairGoal } from './findRepairs.ts';
 import type { Revision } from './revision.ts';
 import type { WithheldRepair } from './selection.ts';
@@ -42,6 +45,18 @@ function unwritableIn(revision: Revision, findings: readonly LintFinding[]): Wit
   );
 }
 
+const OPERATION_SEED = 1;
+
+/** No rule reports some of the defects that only an operation shows. */
+async function operationRepairsOf(revision: Revision, trials: Trials): Promise<RepairCandidate[]> {
+  if (!(await trials.knownFailures(revision)).some(isOperationFailure)) return [];
+  const prepared = revision.prepared()!;
+  const operations = runOperations(prepared, OPERATION_SEED);
+  return revision
+    .read(() => findRemedies(prepared, revision.context, operations, OPERATION_SEED))
+    .flatMap(({ repairs }) => repairs);
+}
+
 export async function fixDeployment(
   base: Revision,
   options: FixOptions,
@@ -73,6 +88,8 @@ export async function fixDeployment(
     withheld.push(...repairs.map((repair) => ({ repair, reason: 'it needs --unsafe-fixes' })));
   }
   let revision = options.errorsOnly ? planned : await step(planned, 'findings');
+  const forOperations = options.errorsOnly ? [] : await operationRepairsOf(revision, trials);
+  if (forOperations.length > 0) revision = await step(revision, forOperations);
   if (options.yes && startErrorsOf(revision).length > 0) {
     withheld.unshift(...revision.repairs.map((repair) => ({ repair, reason: 'it removes no start error' })));
     planned = revision = await step(base, 'start-errors');
@@ -80,7 +97,7 @@ export async function fixDeployment(
   const open = revision
     .findings()
     .filter(({ severity }) => (options.errorsOnly ? severity === 'error' : severity !== 'note'));
-  const isUnsafe = (finding: LintFinding) =>
+  const isUnsafe = (finding: Pick<LintFinding, 'repairs'>) =>
     revision.read(() => fixFlagFor(revision.context, finding.repairs)) === '--unsafe-fixes';
   return {
     planned,
@@ -88,6 +105,6 @@ export async function fixDeployment(
     withheld: firstOfEach([...withheld, ...unwritableIn(revision, open)], ({ repair }) => repair.text).filter(
       ({ repair }) => !revision.repairs.some(({ text }) => text === repair.text),
     ),
-    hasMoreIfUnsafe: needsFlag || (!allowsUnsafe && open.some(isUnsafe)),
+    hasMoreIfUnsafe: needsFlag || (!allowsUnsafe && [...open, { repairs: forOperations }].some(isUnsafe)),
   };
 }

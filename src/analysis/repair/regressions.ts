@@ -43,10 +43,11 @@ async function worseSeedsOf(
   after: Revision,
   trials: Trials,
 ): Promise<number[]> {
-  const { seeds = 2 } = OUTAGES[outage.fault.outage];
+  // An operation has several tries for each seed.
+  const seeds = 'fault' in outage ? (OUTAGES[outage.fault.outage].seeds ?? 2) : 1;
   const changes = async (from: Revision, to: Revision, seed: number) =>
-    (await trials.recovers(from, outage, seed)) === true &&
-    (await trials.recovers(to, outage, seed)) === false;
+    (await trials.recovers(to, outage, seed)) === false &&
+    (await trials.recovers(from, outage, seed)) === true;
   const worse: number[] = [];
   for (let seed = 1; seed <= (worse.length > 0 ? MAX_OUTAGE_SEEDS : seeds); seed++) {
     if (!(await changes(before, after, seed))) continue;

@@ -3,6 +3,11 @@
 import { setImmediate } from 'node:timers/promises';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import {
+  type OperationCase,
+  type OperationResults,
+  runOperations,
+} from '../../experiment/runner/operationRuns.ts';
 import { findNodeDraft } from '../../input/lint/repairs/repair.ts';
 import { memoize } from '../../util/memoize.ts';
 import { recoversFrom } from '../check/outageRecovery.ts';
@@ -11,7 +16,7 @@ import { search } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import { checksOf } from '../search/searchPlan.ts';
 import { createSearchTaskHandler } from '../search/searchTasks.ts';
-import { type ComparedOutage, faultKeyOf, withRecreatedContainers } from './comparedOutages.ts';
+import { type ComparedOutage, outageKeyOf } from './comparedOutages.ts';
 import type { Revision } from './revision.ts';
 
 export interface TestResult {
@@ -107,18 +112,30 @@ export class Trials {
 
   readonly #recoveries = memoize((_: Revision) => new Map<string, boolean | null>());
 
+  readonly #failovers = memoize((_: Revision) => new Map<number, OperationResults['failovers']>());
+
+  #comesBack(revision: Revision, operation: OperationCase, seed: number): boolean | null {
+    const known = this.#failovers(revision);
+    const options = { cases: [operation], failovers: known.get(seed), acceptsUnhealthy: true };
+    const { results, failovers } = runOperations(revision.prepared()!, seed, options);
+    if (operation.isAfterFailover) known.set(seed, failovers);
+    return results[0]!.runs === 0 ? null : (results[0]!.failure?.isServing ?? true);
+  }
+
   /** Null if the outage cannot be simulated on the revision. */
   async recovers(revision: Revision, outage: ComparedOutage, seed: number): Promise<boolean | null> {
     await setImmediate();
-    const loaded = revision.prepared()?.scenario.deployment;
-    if (loaded === undefined || this.#setup.stop.aborted) return null;
-    const deployment = outage.recreatesContainers
-      ? withRecreatedContainers(loaded, revision.context)
-      : loaded;
+    const deployment = revision.prepared()?.scenario.deployment;
+    if (deployment === undefined || this.#setup.stop.aborted) return null;
     const known = this.#recoveries(revision);
-    const key = `${faultKeyOf(outage.fault)} ${deployment === loaded} ${seed}`;
+    const key = `${outageKeyOf(outage)} ${seed}`;
     if (!known.has(key)) {
-      known.set(key, recoversFrom(deployment, outage.fault, seed));
+      known.set(
+        key,
+        'fault' in outage
+          ? recoversFrom(deployment, outage.fault, seed)
+          : this.#comesBack(revision, outage, seed),
+      );
       this.#setup.progress(++this.runs);
     }
     return known.get(key)!;

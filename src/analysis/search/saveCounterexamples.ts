@@ -9,8 +9,8 @@ import {
   originOfRun,
   slug,
 } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
-import { makeFolder } from '../../util/files/folders.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { findRelevantCauses } from './counterexampleCauses.ts';
 import type { SearchFinding } from './search.ts';
@@ -160,7 +160,7 @@ export function saveCounterexamples(
       expect: sharing.filter(hasFailed).flatMap(({ check }) => expectationsOf(check)),
       head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
     });
-    makeFolder(folder);
+    makeRunFolder(folder);
     writeSavedRun(file, text);
     const saved: SavedCounterexample = {
       finding,
@@ -179,22 +179,30 @@ export interface SavedSplitVote extends SplitVote {
   readonly replay: string | null;
 }
 
-export function saveSplitVote(splitVote: SplitVote, plan: SearchPlan, folder: string): SavedSplitVote {
-  if (splitVote.run === null) return { ...splitVote, replay: null };
-  const { prepared, seed } = splitVote.run;
-  const name = 'split-vote';
-  const file = savedRunPath(folder, name, prepared.path);
+/** Saves a run that belongs to no check, and returns the command that replays it. */
+export function saveRun(
+  { prepared, seed }: Pick<Counterexample, 'prepared' | 'seed'>,
+  origin: CounterexampleOrigin,
+  folder: string,
+  texts: { readonly name: string; readonly about: string; readonly expect: readonly string[] },
+): string {
+  const file = savedRunPath(folder, texts.name, prepared.path);
   const replay = shellCommand(['sentinelsim', 'run', file, '--seed', String(seed)]);
-  const text = counterexampleText(prepared.scenario, originOf(plan), folder, {
-    name,
+  const head = [replay, ownerComment(folder, prepared.path)];
+  const text = counterexampleText(prepared.scenario, origin, folder, { ...texts, seed, head });
+  makeRunFolder(folder);
+  writeSavedRun(file, text);
+  return replay;
+}
+
+export function saveSplitVote(splitVote: SplitVote, plan: SearchPlan, folder: string | null): SavedSplitVote {
+  if (splitVote.run === null || folder === null) return { ...splitVote, replay: null };
+  const replay = saveRun(splitVote.run, originOf(plan), folder, {
+    name: 'split-vote',
     about:
       'the links between the Sentinels are slow as the master fails, so the first election has no winner',
     expect: plan.requirements.flatMap(({ text, yaml }) => (splitVote.breaks.includes(text) ? yaml : [])),
-    seed,
-    head: [replay, ownerComment(folder, prepared.path)],
   });
-  makeFolder(folder);
-  writeSavedRun(file, text);
   return { ...splitVote, replay };
 }
 

@@ -52,6 +52,8 @@ export interface SearchPlan {
   /** Beside `questions`, a property is reported only if it is violated. */
   readonly properties: readonly PropertyInfo[];
   readonly requirements: readonly Requirement[];
+  /** Set by the requirement `survives restarts`, which has runs of its own. */
+  readonly requiresRestarts?: true;
 }
 
 /**

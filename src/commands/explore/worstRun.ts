@@ -4,8 +4,8 @@ import { describeInjection } from '../../experiment/faults/studyInjections.ts';
 import { replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
-import { makeFolder } from '../../util/files/folders.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
@@ -96,7 +96,7 @@ export function saveWorstRun(
       head: [command, ownerComment(folder, variant.path)],
     },
   );
-  makeFolder(folder);
+  makeRunFolder(folder);
   writeSavedRun(file, text);
   return { file, command, ...description };
 }

@@ -1,11 +1,13 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 
 import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
+import { operationFailures, withOperationFailures } from '../../analysis/verdict/operationFailures.ts';
 import { applicationFailuresOf } from '../../analysis/verdict/runVerdict.ts';
 import { trySingleFaults } from '../../analysis/verdict/singleFaultEvidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
+import { operationRowsOf, operationsJson } from '../../cli/operationText.ts';
 import { clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { printConfigWarnings, printText, printToStderr, startProgress } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
@@ -14,6 +16,7 @@ import { writeReportPage } from '../../cli/writeReportPage.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { loadNotesOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
+import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
@@ -85,19 +88,28 @@ export async function surviveCommand(
   const survivals: Survival[] = [];
   const paint = createPaint(output.colour);
   let knownFailures = startFailuresOf(scenario.deployment);
+  let operations: OperationResults = { results: [], failovers: [], scriptAssumptions: [] };
   try {
     const options = { seed, runs, isAdaptive, workers, stop: interrupted, progress };
     const stages: SingleFailureStage[] = [];
     for (const client of clients)
       stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
+    if (!interrupted.aborted && knownFailures.length === 0)
+      operations = await interruptibly(() => runOperations(prepared, seed));
     if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
       const tried = await trySingleFaults(prepared, seed, interrupted, requested);
       knownFailures = await interruptibly(() =>
         knownFailuresOf(prepared, {
           failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
-          scriptAssumptions: [tried, ...stages].flatMap(({ scriptAssumptions }) => scriptAssumptions),
+          scriptAssumptions: [tried, operations, ...stages].flatMap(
+            ({ scriptAssumptions }) => scriptAssumptions,
+          ),
         }),
       );
+      // A failure after a single fault matters more.
+      const own = operationFailures(operations, scenario.deployment);
+      knownFailures =
+        tried.failures.length > 0 ? [...knownFailures, ...own] : withOperationFailures(knownFailures, own);
     }
     if (!interrupted.aborted) {
       bar.printAbove([...surviveHeadline(stages, knownFailures, paint).lines, 'Double failures follow.', '']);
@@ -112,15 +124,16 @@ export async function surviveCommand(
     printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
     return EXIT_INTERRUPTED;
   }
+  const operationRows = operationRowsOf(operations, scenario.deployment);
   if (request.html !== undefined)
-    writeReportPage(request.html, survivePage(survivals, knownFailures), request);
-  if (json) printText(output, surviveJson(survivals, knownFailures));
+    writeReportPage(request.html, survivePage(survivals, knownFailures, operationRows), request);
+  if (json) printText(output, surviveJson(survivals, knownFailures, operationsJson(operations)));
   else {
     const { target, verbose } = request;
     const warnings = printConfigWarnings(output, loadNotesOf(scenario.deployment), target, verbose, request);
     const maxLines = linesLeftAfter(warnings, verbose);
     const next = suggestedCommand('test', request, clientArgs(request));
-    printText(output, surviveText(survivals, { next, maxLines, knownFailures }, paint));
+    printText(output, surviveText(survivals, { next, maxLines, knownFailures, operationRows }, paint));
   }
   return exitStatusOf(survivalVerdictOf(survivals, knownFailures), request);
 }

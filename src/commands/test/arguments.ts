@@ -22,6 +22,7 @@ import {
 import type { TestSettings } from '../../cli/testPlan.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { DEFAULT_RUN_FOLDER } from '../../input/scenarioWriter/runFolder.ts';
 import { LIMITS } from '../../util/limits.ts';
 
 export interface TestRequest extends LoadOptions, FailOnOption, TestSettings, VerboseOption {
@@ -53,6 +54,7 @@ Thresholds for --require:
   failover within 10s        checked in every run with an ODOWN or a failover attempt
   no full resync             every replica continues from the backlog
   in sync within 2m          from the end of a fault until all replicas have caught up
+  survives restarts          of all nodes, also after a failover; otherwise only a warning
   p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
 
 --faults takes crash, pause, partition, operator, or single kinds. An unknown name lists them all.
@@ -107,7 +109,7 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .option('--json', 'print the result as JSON')
     .option('--lab', 'then open the failing and worst runs in the browser')
     .option('--junit <file>', 'also write a JUnit report')
-    .option('--out <folder>', 'folder for the failing and worst runs', 'found')
+    .option('--out <folder>', 'folder for the failing and worst runs', DEFAULT_RUN_FOLDER)
     .option('--quiet', 'print only failures')
     .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')

@@ -20,6 +20,7 @@ import {
   verdictOfSearch,
 } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
+import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import { adviceLines } from '../../cli/adviceText.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -51,8 +52,8 @@ import { watchInputs } from '../../cli/watchInputs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { loadNotesOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { isStartFailure, type KnownFailure } from '../../domain/verdict/verdict.ts';
+import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { InterruptedError } from '../../util/environmentError.ts';
-import { assertWritableFolder } from '../../util/files/folders.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { pluralize } from '../../util/text/format.ts';
@@ -63,6 +64,7 @@ import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
 import { movedFigureLines, type Tested } from './report/movedFigures.ts';
+import { type OperationReport, operationAdviceLines } from './report/operationReport.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
 
@@ -121,11 +123,17 @@ async function testOnce(
   const base = await interruptibly(() => prepareDespiteFailedStarts(request.target, request));
   // Further runs would only show consequences of the missing nodes.
   const stopsAtFirstFailure = startFailuresOf(base.scenario.deployment).length > 0;
-  assertWritableFolder(request.out, '--out');
+  const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
   const plan = await planWithProgress(request, base, output);
   const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
   const warnings = [...printConfigWarnings(output, notes, request.target, request.verbose, request)];
+  if (out === null) {
+    warnings.push(
+      `No run is saved, because neither ${request.out} nor a temporary folder can be written. Try --out.`,
+    );
+    printToStderr(output, warnings.at(-1)!);
+  }
   const { runs, timeMs } = searchOptionsOf(request, plan, worker);
   /** Runs one part of the test, with a progress bar of its own. */
   const withProgress = <Result>(
@@ -159,14 +167,32 @@ async function testOnce(
     ),
   );
   const tested = { plan, summary: result };
-  const { ownLibraries, assessed, knownFailures } = await withProgress(progress, '', (setup) =>
+  const { ownLibraries, assessed, ...qualified } = await withProgress(progress, '', (setup) =>
     qualifyResult(base, tested, setup),
+  );
+  const hasFailedCheck =
+    verdictOfSearch(
+      result,
+      qualified.knownFailures.filter((each) => !isOperationFailure(each)),
+    ) === 'FAIL';
+  const operations: OperationReport | null =
+    !hasFailedCheck && qualified.knownFailures.some(isOperationFailure)
+      ? await (await import('./failedOperation.ts')).withFailedOperation(
+          qualified.operations!,
+          base,
+          plan,
+          out,
+        )
+      : qualified.operations;
+  const at = operations?.failure?.remedies[0]?.at;
+  const knownFailures = qualified.knownFailures.map((each) =>
+    at && isOperationFailure(each) ? { ...each, at } : each,
   );
   const { time, ...untimed } = request;
   const isDefaultTest =
     plan.space.kind === 'single' && request.require.length === 0 && !request.client?.length;
   const advice =
-    result.interrupted || verdictOfSearch(result, knownFailures) !== 'FAIL'
+    result.interrupted || !hasFailedCheck
       ? undefined
       : await withProgress(
           startProgress(output, MAX_REPAIR_RUNS, null, 'up to '),
@@ -180,19 +206,32 @@ async function testOnce(
             ),
           time === undefined ? request : { ...untimed, runs: result.runs },
         ).catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
-  const saved = saveCounterexamples(result.findings, plan, request.out);
-  const splitVote = assessed && saveSplitVote(assessed, plan, request.out);
+  const saved = out === null ? [] : saveCounterexamples(result.findings, plan, out);
+  const splitVote = assessed && saveSplitVote(assessed, plan, out);
   if (request.junit !== undefined)
     writeFile(
       request.junit,
-      searchJunit(result, saved, request.target, knownFailures, request.failOn === 'warning', advice),
+      searchJunit(
+        result,
+        saved,
+        request.target,
+        knownFailures,
+        request.failOn === 'warning',
+        advice,
+        operations,
+      ),
       '--junit',
     );
   if (process.env.GITHUB_ACTIONS === 'true')
-    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures, advice));
+    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures, advice, operations));
   if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
   const maxLines = linesLeftAfter(warnings, request.verbose);
-  print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote, advice }, maxLines, output);
+  print(
+    request,
+    { plan, result, saved, ownLibraries, knownFailures, splitVote, advice, operations },
+    maxLines,
+    output,
+  );
   if (request.lab) {
     const { findingInputs } = await import('./labInputs.ts');
     const { openInLab } = await import('../lab/report/serveLab.ts');
@@ -205,6 +244,7 @@ async function testOnce(
 }
 
 interface TestOutcome {
+  readonly operations: OperationReport | null;
   readonly plan: SearchPlan;
   readonly result: SearchSummary;
   readonly saved: readonly SavedCounterexample[];
@@ -215,24 +255,29 @@ interface TestOutcome {
 }
 
 function print(request: TestRequest, outcome: TestOutcome, maxLines: number, output: Output): void {
-  const { plan, result, saved, ownLibraries, knownFailures, splitVote, advice } = outcome;
+  const { plan, result, saved, ownLibraries, knownFailures, splitVote, advice, operations } = outcome;
   const { target } = request;
   const paint = createPaint(output.colour);
   if (request.json) {
     printText(
       output,
-      searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote, advice),
+      searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote, advice, operations),
     );
     printToStderr(output, speedText(result));
   } else if (request.quiet) {
     const verdict = verdictOfSearch(result, knownFailures);
     const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : '';
     const { lines, rest } = headlineOf({ verdict, result: text, knownFailures }, paint);
-    if (verdict === 'INCONCLUSIVE' || verdict === 'WARN' || knownFailures.some(isStartFailure))
+    if (
+      verdict === 'INCONCLUSIVE' ||
+      verdict === 'WARN' ||
+      knownFailures.some((each) => isStartFailure(each) || each.required)
+    )
       printText(output, [...lines, ...noteLines(rest)].join('\n'));
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
       printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
     }
+    if (operations?.failure) printText(output, operationAdviceLines(operations).join('\n'));
     if (advice !== undefined) printText(output, adviceLines(advice).join('\n'));
   } else if (plan.questions.length > 0) {
     const next =
@@ -247,7 +292,7 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
       deploymentReportText(
         result,
         saved,
-        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote, advice },
+        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote, advice, operations },
         paint,
       ),
     );
@@ -259,6 +304,7 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
       maxLines,
       knownFailures,
       advice,
+      operations,
       skipped: skippedProperties(request, plan),
     };
     printText(output, searchReportText(result, saved, context, paint));

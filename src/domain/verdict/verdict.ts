@@ -32,6 +32,8 @@ export interface KnownFailure {
   readonly allow?: string;
   /** What it leads to, if that is known. */
   readonly outcome?: BadOutcome;
+  /** Set if a requirement covers it: the status of that requirement. */
+  readonly required?: 'failed' | 'unexercised';
 }
 
 /** A node that is known not to start fails the deployment, whatever was asked. */
@@ -43,10 +45,11 @@ export function checkStatusOf(hasHeld: boolean | null): CheckStatus {
   return hasHeld ? 'passed' : 'failed';
 }
 
-export function decideVerdict(
-  checks: readonly CheckOutcome[],
-  knownFailures: readonly KnownFailure[],
-): Verdict {
+export function decideVerdict(own: readonly CheckOutcome[], knownFailures: readonly KnownFailure[]): Verdict {
+  const checks = [
+    ...own,
+    ...knownFailures.flatMap(({ required }) => (required ? { status: required, isRequested: true } : [])),
+  ];
   if (checks.some(({ status }) => status === 'failed') || knownFailures.some(isStartFailure)) return 'FAIL';
   const unexercised = checks.filter(({ status }) => status === 'unexercised');
   if (unexercised.length === checks.length || unexercised.some(({ isRequested }) => isRequested))
@@ -68,7 +71,10 @@ export function verdictOfFindings(
 export function verdictFields(verdict: Verdict | null, knownFailures: readonly KnownFailure[]) {
   return {
     verdict,
-    knownFailures: verdict === 'WARN' ? knownFailures : knownFailures.filter(isStartFailure),
+    knownFailures:
+      verdict === 'WARN'
+        ? knownFailures
+        : knownFailures.filter((each) => isStartFailure(each) || each.required),
   };
 }
 

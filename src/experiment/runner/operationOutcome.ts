@@ -29,6 +29,8 @@ export interface OperationFailure {
   readonly text: string;
   /** The state at the end, as a clause. */
   readonly state: string;
+  /** True if writes go to a single master all the same. */
+  readonly isServing: boolean;
   /** The built-in check that the run fails. */
   readonly check: CheckName;
   readonly run: { readonly prepared: PreparedRun; readonly seed: number };
@@ -36,7 +38,7 @@ export interface OperationFailure {
 
 const STEP_US = 2 * SECOND_US;
 
-function isWritable({ cluster }: Simulation): boolean {
+export function isWritable({ cluster }: Simulation): boolean {
   return cluster.scenario.clients.every((client) =>
     writeRecordsOf(cluster, client).some((record) => hasRecentAck(cluster, record, SECOND_US)),
   );
@@ -127,7 +129,8 @@ export function judgeOperation(
   const run = simulation.said;
   const fail = (outcome: BadOutcome, check: CheckName, text: string, state: string): OperationFailure => {
     simulation.endAt(simulation.nowUs);
-    return { outcome, check, text, state, run: { prepared: simulation.prepared, seed } };
+    const isServing = isWritable(simulation) && !hasExtraMaster(clusterStateOf(cluster), scenario.deployment);
+    return { isServing, outcome, check, text, state, run: { prepared: simulation.prepared, seed } };
   };
   const keepers = run.clients.filter((_, index) => mustKeepData(scenario.clients[index]!, scenario, entry));
   if (hasLostEarlierWrites(keepers, entry.atUs / 1000))

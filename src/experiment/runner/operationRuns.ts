@@ -8,6 +8,7 @@ import {
   ALL_NODES,
   OPERATION_NAMES,
   type OperationName,
+  operationText,
   platformOf,
 } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -17,8 +18,8 @@ import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { rolloutTargetsOf } from '../faults/podFaults.ts';
 import { withTestClients } from '../faults/testClients.ts';
 import { Experiment } from './experiment.ts';
-import { type FirstFailover, findFirstFailovers } from './firstFailovers.ts';
-import { judgeOperation, type OperationFailure, waitUntilWorking } from './operationOutcome.ts';
+import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
+import { isWritable, judgeOperation, type OperationFailure, waitUntilWorking } from './operationOutcome.ts';
 import { singleFaultRun } from './singleFaults.ts';
 import { hasHadTurn, symmetryOf } from './takingTurns.ts';
 
@@ -46,6 +47,8 @@ interface OperationOptions {
   readonly failovers?: readonly FirstFailover[] | undefined;
   readonly cases?: readonly OperationCase[];
   readonly stopsAtFirstFailure?: boolean;
+  /** Also operates on a cluster that takes writes without being healthy, and tries on after it comes back so. */
+  readonly acceptsUnhealthy?: boolean;
 }
 
 /** How often an operation is tried if its containers race for their addresses, or its pods for their start. */
@@ -62,9 +65,20 @@ export function operationCasesOf(deployment: Deployment): OperationCase[] {
       ? targetsOf(name, deployment, null).length > 0
       : name === 'restart' || platformOf(deployment) !== 'hosts',
   );
-  return [false, true].flatMap((isAfterFailover) =>
+  const canFailOver = masterGroupsOf(deployment).some(
+    (group) => promotableReplicas(deployment, group).length > 0,
+  );
+  return (canFailOver ? [false, true] : [false]).flatMap((isAfterFailover) =>
     names.map((operation) => ({ operation, isAfterFailover })),
   );
+}
+
+/** A noun phrase, such as `a failover and then a rolling restart`. */
+export function operationCaseText(
+  { operation, isAfterFailover }: OperationCase,
+  deployment: Deployment,
+): string {
+  return `${isAfterFailover ? 'a failover and then ' : ''}${operationText(operation, platformOf(deployment))}`;
 }
 
 /** The target of each try. Hosts have no order of their own, so the master, the replicas and the Sentinels each start first once. */
@@ -108,7 +122,7 @@ function withGenericClients({ path, scenario: { failoverTest: _, ...scenario } }
 function healedFailovers(
   { scenario }: PreparedRun,
   seed: number,
-  known: readonly FirstFailover[],
+  { failovers: known = [], acceptsUnhealthy }: OperationOptions,
 ): FirstFailover[] {
   const { deployment } = scenario;
   const symmetry = symmetryOf(scenario, []);
@@ -124,8 +138,11 @@ function healedFailovers(
     );
   };
   const add = (failovers: readonly FirstFailover[]): void => {
-    for (const each of failovers)
-      if (each.recoveredUs !== null && !isCovered(each.promoted!)) found.push(each);
+    for (const each of failovers) {
+      const recoveredUs = each.recoveredUs ?? (acceptsUnhealthy ? each.timeline.at(-1)!.atUs : null);
+      if (recoveredUs !== null && each.promoted !== null && !isCovered(each.promoted))
+        found.push({ ...each, recoveredUs });
+    }
   };
   add(known);
   for (const group of masterGroupsOf(deployment))
@@ -144,11 +161,13 @@ export function runOperations(
   const { cases = operationCasesOf(deployment), stopsAtFirstFailure = false } = options;
   const results = cases.map((each): OperationResult => ({ ...each, runs: 0, downtimeMs: 0, failure: null }));
   const failovers = cases.some(({ isAfterFailover }) => isAfterFailover)
-    ? healedFailovers(base, seed, options.failovers ?? [])
+    ? healedFailovers(base, seed, options)
     : [];
   const assumptions = new Set<string>();
   const isOpen = (result: OperationResult) =>
-    (stopsAtFirstFailure ? results : [result]).every(({ failure }) => failure === null);
+    (stopsAtFirstFailure ? results : [result]).every(
+      ({ failure }) => failure === null || (options.acceptsUnhealthy && failure.isServing),
+    );
   for (const failover of [...failovers, null]) {
     const isAfterFailover = failover !== null;
     const due = results.filter((each) => each.isAfterFailover === isAfterFailover && isOpen(each));
@@ -161,7 +180,7 @@ export function runOperations(
     );
     const experiment = new Experiment(start.prepared, start.seed);
     const { simulation } = experiment;
-    if (!waitUntilWorking(experiment)) continue;
+    if (!waitUntilWorking(experiment) && !(options.acceptsUnhealthy && isWritable(simulation))) continue;
     const rewind = simulation.checkpoint();
     for (const result of due)
       for (const [index, target] of targetsOf(

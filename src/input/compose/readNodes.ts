@@ -14,6 +14,7 @@ import { pluralize } from '../../util/text/format.ts';
 import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
 import { type ContainerCandidate, candidateOf, withoutSetupJobs } from './candidateContainers.ts';
+import { reportCommandingServices } from './commandingServices.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { type NodeOrigin, nodesOf } from './containerNodes.ts';
 import { noteScale } from './documentedScale.ts';
@@ -271,6 +272,12 @@ export function readNodes(
   const blocked = hasErrors(problems)
     ? []
     : findUnmetDependencies({ instances, containers, origins: ofMembers, builds }, problems);
+  const senders = candidates.flatMap(({ instance }, index) => (starts[index]!.configures ? instance : []));
+  if (isComplete)
+    reportCommandingServices(
+      { instances, builds, origins, members, senders, failed: collected.failed },
+      problems,
+    );
   const marked = withBlockedStarts(draft, blocked);
   return {
     ...marked,

@@ -5,6 +5,7 @@ import { groupBy } from '../../util/sorted.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { configPathOf } from '../compose/lifecycles.ts';
 import { dataPathOf } from '../compose/serverToNode.ts';
+import { configPersistenceOf } from '../lint/configPersistence.ts';
 import type { LintContext } from '../lint/lintContext.ts';
 import type { NodeDraft, RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
 import { findNodeDraft, isUnsafeRepair } from '../lint/repairs/repair.ts';
@@ -65,7 +66,11 @@ function writeStructure(
       case 'separate-data':
         return writeOwnVolume(editor, origin, dataPath!);
       case 'keep-config':
-        return writeConfigVolume(editor, origin, node);
+        return configPersistenceOf(context, node).loss === null &&
+          node.node.lifecycle?.losesConfig &&
+          configPathOf(origin)!.startsWith('/data/')
+          ? writeVolume(editor, origin, '/data')
+          : writeConfigVolume(editor, origin, node);
       case 'remove-saved-modules':
         return writeModuleRemoval(editor, origin, node);
       default:

@@ -1,8 +1,10 @@
 /** Reports the objects that may act on the simulated pods in ways that are not simulated. */
+
 import { listensOn } from '../../../models/tls.ts';
 import { addNotChecked, coverageTable, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { entriesOf } from '../../util/parsing/yamlTree.ts';
+import { mayChangeRedis } from '../compose/jobCommands.ts';
 import { type Field, field, hasLabels, isTrueAt, labelsAt, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
 import { isNetworkPolicy } from './networkPolicies.ts';
@@ -41,8 +43,6 @@ export const KIND_COVERAGE = coverageTable({
 
 /** Kinds that apply to every pod in their scope, unless a selector says otherwise. */
 const APPLIES_TO_ALL = /Policy$|Quota$|Chaos$|^(?:LimitRange|PeerAuthentication|Sidecar|EnvoyFilter)$/;
-const READING_CALL =
-  /\s(?:ping|info|role|get|scan|dbsize|lastsave|bgsave|slowlog|get-master-addr-by-name|ckquorum|--rdb|--scan|--bigkeys)\b/i;
 const CHANGING_COMMAND =
   /\b(?:flushall|flushdb|replicaof|slaveof|config.set|acl setuser|sentinel (?:remove|reset|failover|set))\b/i;
 
@@ -113,10 +113,7 @@ function sendsCommands(spec: Field, { manifests, names }: Scope): boolean {
     .replaceAll('\\\n', ' ');
   if (/\biptables\b.*6379/.test(text)) return true;
   if (!text.split(/[^\w-]+/).some((word) => names.includes(word))) return false;
-  const calls = text.match(/\b(?:redis|valkey)-cli\b[^\n;|&)]*/g) ?? [];
-  return (
-    /\bkubectl\b/.test(text) || CHANGING_COMMAND.test(text) || calls.some((call) => !READING_CALL.test(call))
-  );
+  return /\bkubectl\b/.test(text) || CHANGING_COMMAND.test(text) || mayChangeRedis(text);
 }
 
 /** Covers the requirements of the Pod Security Standards that manifests of Redis commonly miss. */

@@ -114,7 +114,11 @@ const restartContainers: Procedure = (host, nodes, done) => {
 
 function removeContainer(cluster: Cluster, node: string): void {
   const { world, scenario } = cluster;
+  if (![...scenario.deployment.redis, ...scenario.deployment.sentinels].some(({ name }) => name === node))
+    return;
   const { losesConfig, losesData, anonymousVolumes = [] } = lifecycleOf(cluster, node);
+  const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
+  const data = 'rdb' in disk && (losesData ? { rdb: null, aof: null } : { rdb: disk.rdb, aof: disk.aof });
   if (isScriptedNode(scenario.deployment, node)) {
     const runtime = runtimeOf(world);
     const { mounts } = scenario.deployment.containerSetup!.containers.find(({ name }) => name === node)!;
@@ -123,11 +127,8 @@ function removeContainer(cluster: Cluster, node: string): void {
     runtime.clearLayer(node);
     for (const { volume, target } of mounts)
       if (anonymousVolumes.includes(target)) runtime.clearVolume(volume);
-    return;
-  }
-  const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
-  if (losesConfig) Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
-  if (losesData && 'rdb' in disk) Object.assign(disk, { rdb: null, aof: null });
+  } else if (losesConfig) Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
+  Object.assign(disk, data);
 }
 
 /** `down` stops a container after those that depend on it, and `up` starts it before them. */

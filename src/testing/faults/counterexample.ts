@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import type { InjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
+import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { EnvironmentError } from '../../util/environmentError.ts';
-import { makeFolder } from '../../util/files/folders.ts';
 import { writeFile } from '../../util/files/writeFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
@@ -73,7 +73,7 @@ function save(result: TestResult, replay: Replay, folder: string): { file: strin
   let file = `${stem}.json`;
   for (let number = 2; isEdited(file); number++) file = `${stem}-${number}.json`;
   try {
-    makeFolder(folder);
+    makeRunFolder(folder);
     writeFile(file, `${json}\n`);
     const lab = `Open it: npx ${sentinelsimCommand('lab', [file])}`;
     return { file, lines: [lab, `All steps: npx ${sentinelsimCommand('explain', [file, '--verbose'])}`] };

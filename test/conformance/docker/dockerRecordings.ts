@@ -5,15 +5,20 @@ import { join, resolve } from 'node:path';
 import {
   DOCKER_FAULTS,
   type DockerRecording,
+  EARLIER_FAILOVER,
   type Figures,
   variablesOf,
 } from '../../../scripts/record/docker/plan.ts';
 import { openHost } from '../../../src/commands/rehearse/host/openHost.ts';
 import { lostWritesOf, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
+import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
+import { withFaults } from '../../../src/input/load/faultOptions.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { SECOND_US } from '../../../src/util/time.ts';
 
 export const SEEDS = 100;
@@ -65,6 +70,14 @@ export async function simulateFault(
   { fault, dns }: Pick<DockerRecording, 'fault' | 'dns'>,
   seed: number,
 ): Promise<Figures> {
+  const planned = DOCKER_FAULTS[fault];
+  if ('operation' in planned) {
+    const { downS, healedS } = EARLIER_FAILOVER;
+    const faults = [`crash @master for ${downS}s`, `${planned.operation} at ${healedS}s`];
+    const { failoverTest: _, ...scenario } = withFaults({ ...project.scenario, timeline: [] }, faults);
+    const durationUs = (healedS + planned.durationS) * SECOND_US;
+    return figuresOf(simulate(prepareScenario({ ...scenario, durationUs }), seed).document);
+  }
   const { runtime, shell } = openHost(project, seed);
   const roles = rolesOf(project);
   const target = roles.servers.slice(0, 1);
@@ -85,13 +98,16 @@ export async function simulateFault(
   if (fault === 'crash') runtime.do({ do: 'kill', target });
   else await shell.runInput(DOCKER_FAULTS[fault].commands);
   runtime.simulation.runTo(Math.max(runtime.simulation.nowUs, DOCKER_FAULTS[fault].durationS * SECOND_US));
-  const run = runtime.simulation.document();
+  return figuresOf(runtime.simulation.document());
+}
+
+function figuresOf(run: RunDocument): Figures {
   const hasOneMaster = run.final.filter((view) => 'role' in view && view.role === 'master').length === 1;
   return {
     downtimeS: (writeDowntimeOf(run)?.ms ?? 0) / 1000,
     failovers: promotionsOf(run).length,
     lost: hasOneMaster ? lostWritesOf(run.clients) : null,
-    writesAtEnd: run.clients[0]!.gaps.every(([from, to]) => to < runtime.nowMs || to - from < 2000),
+    writesAtEnd: run.clients[0]!.gaps.every(([from, to]) => to < run.durationMs || to - from < 2000),
     healthyAtEnd:
       hasOneMaster &&
       run.final.every((view) =>

@@ -6,6 +6,7 @@ import {
   CALM_S,
   CORDON_S,
   DURATIONS_S,
+  HEALED_S,
   PAUSE_S,
   POD_FAULTS,
   type PodFault,
@@ -45,7 +46,7 @@ export function recordingsOf(name: string): PodRecording[] {
 
 /** Null for a chart that is not in `folder`, since the project holds none. */
 export function manifestOf(name: string, folder = FOLDER): string | null {
-  if (name === 'example-min-ready') return join(FOLDER, '../../../examples/kubernetes/redis.yaml');
+  if (name === 'example-parallel') return join(FOLDER, '../../../examples/kubernetes/redis.yaml');
   const paths = [join(FOLDER, 'fixtures/manifests', `${name}.yaml`), resolve(folder, `${name}.yaml`)];
   return paths.find((path) => existsSync(path)) ?? null;
 }
@@ -73,6 +74,7 @@ const TIMELINES: Readonly<Record<PodFault, (master: string) => object[]>> = {
   deletion: (master) => [{ 'delete-pod': master }],
   rollout: (master) => [{ rollout: master }],
   pause: (master) => [{ pause: master }, { at: `${PAUSE_S}s`, resume: master }],
+  recreation: (master) => [{ 'delete-pod': master }, { at: `${HEALED_S}s`, recreate: 'all' }],
   drain: (master) => [{ drain: master }, { at: `${CORDON_S}s`, start: master }],
 };
 
@@ -147,7 +149,7 @@ export function unmatchedOf(
 export const hasSameOutcome = (simulated: Figures, real: Figures): boolean =>
   outcomeOf(simulated) === outcomeOf(real);
 
-const KINDS: Readonly<Record<PodFault, SingleFaultCase['kind']>> = {
+const KINDS: Partial<Record<PodFault, SingleFaultCase['kind']>> = {
   crash: 'restart',
   deletion: 'delete-pod',
   rollout: 'rollout',

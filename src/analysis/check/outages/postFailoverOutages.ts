@@ -1,22 +1,24 @@
 /** Outages after a failover. They expose settings and state that only the initial master has. */
 
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
-import { podRepairMs } from '../../../domain/deployment/pods.ts';
 import { EARLY_WRITES_FROM_US, hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { ALL_NODES, type OperationName } from '../../../domain/scenario/operations.ts';
+import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import { platformWorkMs } from '../../../domain/scenario/timeSpans.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import {
   afterRestartMs,
   beginAtMs,
-  crashAndRestart,
   crashesText,
   downtimeCost,
   duringMs,
   endAtMs,
   type FaultContext,
+  type FaultSchedule,
   longestWriteOutage,
   lostWritesCost,
   type Outage,
@@ -29,8 +31,6 @@ const FAILOVER_DONE_MS = 20_000;
 /** Minimum downtime worth reporting; an ordinary restart causes less. */
 const MIN_DOWNTIME_MS = 2000;
 const LATER_MS = 10_000;
-/** About what `docker compose restart` takes for six containers. */
-const PROJECT_RESTART_MS = 2000;
 /** By then the old master has become a replica. */
 const settledMs = ({ master, nextMaster }: FaultContext) => (nextMaster === master ? 0 : FAILOVER_DONE_MS);
 
@@ -47,6 +47,14 @@ const isIntendedMaster = (run: RunDocument, { master, nextMaster }: FaultContext
 
 const promotionText = ({ master, nextMaster }: FaultContext) =>
   nextMaster === master ? '' : `${nextMaster} is promoted, then `;
+
+function operationSchedule(name: OperationName, atMs: number, context: FaultContext): FaultSchedule {
+  const entry = { atUs: 1000 * atMs, verb: { do: name, target: [ALL_NODES] } };
+  return {
+    timeline: [...failoverIfNeeded(context), entry],
+    lastsMs: atMs + platformWorkMs(entry, bareScenarioOf(context.deployment)) + context.downAfterMs,
+  };
+}
 
 const withServerConfig = (
   deployment: Deployment,
@@ -176,18 +184,8 @@ export const POST_FAILOVER_OUTAGES = {
         : null,
   },
   'container-recreated': {
-    modifyDeployment: (deployment, { nodes }) =>
-      withServerConfig(deployment, nodes, { appendonly: false, save: [] }),
-    schedule: (context) => ({
-      timeline: [
-        ...failoverIfNeeded(context),
-        ...crashAndRestart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, faults.RESTART_MS),
-      ],
-      lastsMs:
-        FAILOVER_DONE_MS +
-        afterRestartMs(context.deployment) +
-        podRepairMs(faults.crash(context.servers), context.deployment),
-    }),
+    endsWhenHealthy: true,
+    schedule: (context) => operationSchedule('recreate', FAILOVER_DONE_MS, context),
     cost: (run, context) =>
       isIntendedMaster(run, context)
         ? lostWritesCost(
@@ -209,22 +207,9 @@ export const POST_FAILOVER_OUTAGES = {
   },
   'project-restart': {
     startsContainers: true,
+    endsWhenHealthy: true,
     seeds: 6,
-    schedule(context) {
-      const nodes = [...context.deployment.redis, ...context.deployment.sentinels];
-      const restart = faults.shutdown(nodes.map(({ name }) => name));
-      const atMs = settledMs(context);
-      // A container that ignores SIGTERM can start only after its grace period.
-      const lastMs = atMs + Math.max(...nodes.map(({ stopGraceMs }) => stopGraceMs)) + PROJECT_RESTART_MS;
-      return {
-        timeline: [
-          ...failoverIfNeeded(context),
-          ...duringMs(restart, atMs, PROJECT_RESTART_MS),
-          ...endAtMs(restart, lastMs),
-        ],
-        lastsMs: lastMs + context.downMs,
-      };
-    },
+    schedule: (context) => operationSchedule('restart', settledMs(context), context),
     cost(run, context) {
       const cause = `${promotionText(context)}all containers restart in another order`;
       const cost = downtimeCost(run, cause, { fromMs: settledMs(context) });

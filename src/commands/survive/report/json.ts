@@ -38,6 +38,7 @@ function survivalJson({ topology, scenario, one, two, doubleRuns, lines, change 
 export function surviveJson(
   survivals: readonly Survival[],
   knownFailures: readonly KnownFailure[] = [],
+  operations: readonly object[] = [],
 ): string {
   const { topology, runs, seed } = survivals[0]!;
   return JSON.stringify({
@@ -47,5 +48,6 @@ export function surviveJson(
     runs,
     seed,
     masters: survivals.map(survivalJson),
+    operations,
   });
 }

@@ -1,6 +1,7 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
 import { assumptionItems } from '../../../cli/footer.ts';
+import type { OperationRow } from '../../../cli/operationText.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
@@ -66,9 +67,25 @@ function sectionsOf(survival: Survival, title: string): Markup[] {
   ];
 }
 
+function operationSection(rows: readonly OperationRow[]): Markup {
+  return renderSection(
+    { title: 'Operations', about: 'Each is tried before and after a failover.' },
+    renderTable({
+      caption: 'Outcome of each operation',
+      heads: ['Operation', 'Outcome'],
+      rows: rows.map(({ mark, name, text }) => ({
+        head: html`${mark} ${prose(name)}`,
+        cells: [{ content: prose(text) }],
+      })),
+      isRuled: true,
+    }),
+  );
+}
+
 export function survivePage(
   survivals: readonly Survival[],
   knownFailures: readonly KnownFailure[] = [],
+  operationRows: readonly OperationRow[] = [],
 ): string {
   const [first] = survivals;
   const { name } = first!.topology.deployment;
@@ -86,7 +103,10 @@ export function survivePage(
     question: `Which failures does ${name} survive?`,
     answer: [[`${verdict}:`, sentence, ...knownFailureTexts(knownFailures)].join(' '), ...others],
     condition: verdictNotes(survivals).join(' ') || null,
-    sections: survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'Hosts' : nameOf(each))),
+    sections: [
+      ...survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'Hosts' : nameOf(each))),
+      ...(operationRows.length === 0 ? [] : [operationSection(operationRows)]),
+    ],
     foot: prose(
       `Simulated by sentinelsim ${VERSION}. Assumes ${[...assumptionItems(assumptions), ...alsoAssumes].join(' · ')}.`,
     ),

@@ -1,6 +1,7 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
+import type { OperationRow } from '../../../cli/operationText.ts';
 import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -86,11 +87,24 @@ function fitRows(rows: readonly TableRow[], survival: Survival, maxLines: number
   }
 }
 
-function tableLines(survival: Survival, maxLines: number, paint: Paint): string[] {
+function operationLines(rows: readonly OperationRow[], isVerbose: boolean, paint: Paint): string[] {
+  const colours = { '✓': paint.green, '✗': paint.red, '·': paint.dim };
+  const width = WIDTHS[isVerbose ? 'verbose' : 'brief'][0]! + GAP;
+  const lines = rows.map(({ mark, name, text }) => `${colours[mark](mark)} ${name.padEnd(width)}${text}`);
+  return lines.length === 0 ? [] : [`  ${paint.dim('Operation')}`, ...lines];
+}
+
+function tableLines(
+  survival: Survival,
+  operations: readonly OperationRow[],
+  maxLines: number,
+  paint: Paint,
+): string[] {
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const isInFooter = survival.assumptions.placement?.hosts.every(({ site }) => site === null) === true;
   const suggestion = suggestionText(survival);
   const tail = [
+    ...operationLines(operations, isVerbose, paint),
     '',
     ...(suggestion === null ? [] : labelledText('Improve', suggestion)),
     ...(isVerbose && !isInFooter
@@ -101,7 +115,7 @@ function tableLines(survival: Survival, maxLines: number, paint: Paint): string[
 }
 
 const TEST_NOTE =
-  'Each lasts a day. The test command adds short faults, restarts and a client on the master’s host, which can cost more.';
+  'Each lasts a day. The test command adds short faults and a client on the master’s host, which can cost more.';
 
 const POD_NOTE =
   'Each lasts a day, unless Kubernetes repairs it. The test command adds short faults and saves a scenario of each that fails.';
@@ -111,6 +125,7 @@ export interface SurviveReportContext {
   readonly next: string;
   /** Infinite with `--verbose`. */
   readonly maxLines: number;
+  readonly operationRows?: readonly OperationRow[];
   readonly knownFailures?: readonly KnownFailure[];
 }
 
@@ -127,7 +142,7 @@ export function surviveHeadline(
 /** With several masters or client libraries, the default report has the table of the worst one. */
 export function surviveText(
   survivals: readonly Survival[],
-  { next, maxLines, knownFailures = [] }: SurviveReportContext,
+  { next, maxLines, knownFailures = [], operationRows = [] }: SurviveReportContext,
   paint: Paint,
 ): string {
   const { lines: verdict, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
@@ -135,7 +150,7 @@ export function surviveText(
   const method = labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE);
   const tail = [
     ...noteLines(rest),
-    ...(isVerbose || rest.length === 0 ? method : []),
+    ...(isVerbose ? method : []),
     ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
   ];
   const shown = isVerbose ? survivals : survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
@@ -143,7 +158,15 @@ export function surviveText(
     const scope = isVerbose ? '' : ` (the worst of ${survivals.length}; --verbose shows all)`;
     const title = `${survivalLabel(survival, survivals)}${scope}: ${scoresText(survival)}`;
     const head = ['', ...(survivals.length === 1 ? [] : wrap(title, PAGE_WIDTH))];
-    return [...head, ...tableLines(survival, maxLines - verdict.length - head.length - tail.length, paint)];
+    return [
+      ...head,
+      ...tableLines(
+        survival,
+        survival === shown.at(-1) ? operationRows : [],
+        maxLines - verdict.length - head.length - tail.length,
+        paint,
+      ),
+    ];
   });
   return [...verdict, ...tables, ...tail].join('\n');
 }

@@ -11,10 +11,12 @@ import { type SearchPlan, titleOf } from '../../../analysis/search/searchPlan.ts
 import { adviceJson, adviceRows } from '../../../cli/adviceText.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import { percentileText } from '../../../cli/measuredValues.ts';
+import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { type OperationReport, operationAdviceRows, operationFields } from './operationReport.ts';
 import { inconclusiveText, untestedText } from './reportLayout.ts';
 
 function findSaved(
@@ -75,6 +77,7 @@ export function searchJson(
   knownFailures: readonly KnownFailure[],
   splitVote: SavedSplitVote | null,
   advice?: FailureAdvice,
+  operations?: OperationReport | null,
 ): string {
   // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
   const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
@@ -106,6 +109,7 @@ export function searchJson(
     },
     ...(splitVote && { splitVote: { ...splitVote, run: undefined } }),
     ...(advice && { advice: adviceJson(advice) }),
+    ...(operations && operationFields(operations)),
     laws,
     ownLibraries: libraries,
   });
@@ -118,6 +122,9 @@ function failureMessage(finding: SearchFinding): string {
 
 const adviceTexts = (advice?: FailureAdvice): string[] =>
   advice === undefined ? [] : adviceRows(advice).map((row) => row.join(': '));
+
+const detailsOf = (code: string, operations?: OperationReport | null): string[] =>
+  code === SURVIVES_RESTARTS ? operationAdviceRows(operations).map((row) => row.join(': ')) : [];
 
 function testCase(
   finding: SearchFinding,
@@ -152,15 +159,18 @@ export function searchJunit(
   knownFailures: readonly KnownFailure[],
   failsOnWarning: boolean,
   advice?: FailureAdvice,
+  operations?: OperationReport | null,
 ): string {
   const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding), advice));
   const verdict = verdictOfSearch(search, knownFailures);
   const warnings = verdictFields(verdict, knownFailures).knownFailures.map(
     ({ code: name, text: message }): JunitCase =>
-      failsOnWarning || verdict === 'FAIL'
-        ? { name, status: 'failed', message, details: '' }
+      failsOnWarning || verdict !== 'WARN'
+        ? { name, status: 'failed', message, details: detailsOf(name, operations).join('\n') }
         : { name, status: 'skipped', message },
   );
+  if (operations?.results.every(({ runs, failure }) => runs > 0 && failure === null))
+    cases.push({ name: SURVIVES_RESTARTS, status: 'passed' });
   if (search.areFaultsTooShort || search.unfinishedPart)
     cases.push({
       name: search.unfinishedPart ? 'the timeline runs to its end' : 'a fault of the master is detected',
@@ -177,6 +187,7 @@ export function searchAnnotations(
   saved: readonly SavedCounterexample[],
   knownFailures: readonly KnownFailure[],
   advice?: FailureAdvice,
+  operations?: OperationReport | null,
 ): string[] {
   const overall = verdictOfSearch(search, knownFailures);
   const decisive = verdictFields(overall, knownFailures).knownFailures;
@@ -185,7 +196,7 @@ export function searchAnnotations(
       formatGitHubAnnotation(
         overall === 'WARN' ? 'warning' : 'error',
         { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${code}` },
-        text,
+        [text, ...detailsOf(code, operations)].join('\n'),
       ),
     );
   if (overall === 'INCONCLUSIVE')

@@ -232,7 +232,7 @@ export function deploymentReportText(
   const subjects =
     plan.space.kind === 'clusters'
       ? []
-      : subjectLines(search, plan.space.base.scenario.deployment, splitVote, paint);
+      : subjectLines(search, plan.space.base.scenario.deployment, splitVote, paint, context.operations);
   return assembleReport(search, saved, context, paint, {
     headline: headlineOf(
       { verdict, result: text, knownFailures, notes: knownFailures.some(isStartFailure) ? [] : notes },

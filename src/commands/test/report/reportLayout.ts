@@ -16,6 +16,7 @@ import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { withLabelColumn } from '../../../util/text/wrap.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
+import { type OperationReport, operationAdviceLines } from './operationReport.ts';
 
 export interface ReportContext {
   readonly plan: SearchPlan;
@@ -25,6 +26,7 @@ export interface ReportContext {
   readonly maxLines: number;
   readonly advice?: FailureAdvice | undefined;
   readonly knownFailures?: readonly KnownFailure[];
+  readonly operations?: OperationReport | null;
   readonly splitVote?: SavedSplitVote | null;
 }
 
@@ -116,7 +118,7 @@ const PASSING_TABLE_LINES = 10;
 export function assembleReport(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
-  { plan, next, maxLines, splitVote, advice, knownFailures = [] }: ReportContext,
+  { plan, next, maxLines, splitVote, advice, operations, knownFailures = [] }: ReportContext,
   paint: Paint,
   { headline: { lines: verdict, rest }, placementFix, tableHead, rows, method }: ReportParts,
 ): string {
@@ -128,9 +130,11 @@ export function assembleReport(
   const commands = [...new Set(listed.map(({ replayArgs }) => shellCommand(replayArgs)))];
   if (splitVote?.replay && (isVerbose || failed.length === 0))
     commands.splice(splitVote.breaks.length > 0 ? 0 : commands.length, 0, splitVote.replay);
+  if (operations?.failure?.replay) commands.unshift(operations.failure.replay);
   const tailWith = (notes: readonly string[]) => [
     '',
     ...adviceLines(advice, placementFix),
+    ...operationAdviceLines(operations),
     ...noteLines([rest.join(' ')]),
     ...withLabelColumn('Replay', isVerbose ? commands : commands.slice(0, 1), LABEL_WIDTH),
     ...notes,
@@ -151,7 +155,8 @@ export function assembleReport(
   if (knownFailures.some(isStartFailure) && !isVerbose) return [...verdict, ...tailWith([])].join('\n');
   const failedLines = Math.max(MIN_TABLE_LINES, rows.slice(0, Math.min(2, failed.length)).flat().length + 1);
   const isCrowded =
-    failed.length > 0 && verdict.length + 1 + tableHead.length + failedLines + tailWith([]).length > maxLines;
+    (failed.length > 0 || operations?.failure !== undefined) &&
+    verdict.length + 1 + tableHead.length + failedLines + tailWith([]).length > maxLines;
   const head = [...verdict, '', ...tableHead.slice(isCrowded ? -1 : 0)];
   const tailLines = maxLines - head.length - Math.min(rows.flat().length, PASSING_TABLE_LINES);
   const showsMethod = isVerbose || (failed.length === 0 && tailWith(method).length <= tailLines);

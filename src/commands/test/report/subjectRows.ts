@@ -6,9 +6,11 @@ import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { splitVoteCountText, splitVoteDowntimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
+import { plannedDowntimeText } from '../../../cli/operationText.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions.ts';
 import { fullResyncText, lostLoadText, resyncCountText } from '../../../domain/metrics/resyncs.ts';
+import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { formatBytes, formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
@@ -175,6 +177,23 @@ function replicationRow({ figures, findings }: SearchSummary, { redis }: Deploym
   ];
 }
 
+function operationsRow({ results }: OperationResults): Row {
+  const head = [
+    'Restarts',
+    pluralize(
+      results.reduce((sum, { runs }) => sum + runs, 0),
+      'run',
+    ),
+  ] as const;
+  const namesOf = (some: typeof results) => [...new Set(some.map(({ operation }) => operation))].join(', ');
+  const failed = results.filter(({ failure }) => failure !== null);
+  const untried = results.filter(({ runs }) => runs === 0);
+  if (failed.length > 0) return [...head, '✗', `not survived: ${namesOf(failed)}`];
+  return untried.length > 0
+    ? [...head, '·', `not checked: ${namesOf(untried)}`]
+    : [...head, '✓', `all at once or rolling; ${plannedDowntimeText(results)}`];
+}
+
 const LABEL_WIDTH = 23;
 
 export function subjectLines(
@@ -182,6 +201,7 @@ export function subjectLines(
   deployment: Deployment,
   splitVote: SplitVote | null,
   paint: Paint,
+  operations?: OperationResults | null,
 ): string[] {
   const colours = { '✓': paint.green, '!': paint.yellow, '✗': paint.red, '·': paint.dim, ' ': String };
   const rows = Object.entries(SUBJECTS).map(
@@ -192,6 +212,7 @@ export function subjectLines(
     ],
   );
   rows.push(replicationRow(search, deployment));
+  if (operations) rows.push(operationsRow(operations));
   if (splitVote !== null) rows.push(splitVoteRow(splitVote));
   const settingWidth = Math.max(...rows.map(([, setting]) => setting.length)) + 3;
   const indent = 2 + LABEL_WIDTH + settingWidth;

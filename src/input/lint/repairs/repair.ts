@@ -46,6 +46,7 @@ export type RepairId =
   | 'data-volumes'
   | 'sentinel-config-volumes'
   | 'server-config-volumes'
+  | 'lasting-config'
   | 'remove-saved-modules';
 
 export interface AddressPlan {

@@ -344,6 +344,16 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       return keepInVolumes('config', nodes, 'a server returns to its first role when it restarts');
     },
   },
+  'lasting-config': {
+    plan({ context, servers, sentinels }) {
+      const nodes = [...servers, ...sentinels].filter(
+        (each) =>
+          each.node.lifecycle?.losesConfig === 'with-container' &&
+          configPersistenceOf(context, each).loss === null,
+      );
+      return keepInVolumes('config', nodes, 'the config file that records a failover is in no named volume');
+    },
+  },
   'remove-saved-modules': {
     plan({ context, servers }) {
       const nodes = servers.filter((each) => whenModuleRepeats(context, each) !== null);

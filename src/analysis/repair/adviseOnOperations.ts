@@ -1,0 +1,84 @@
+/** Finds the fewest changes with which a cluster survives the operations that it has failed. */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
+import { podOf } from '../../input/lint/podDetails.ts';
+import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
+import { defectOf, fixOutsideCheck } from '../../input/lint/runRules.ts';
+import { lintDeployment } from '../check/findings.ts';
+import { lintContextOf } from '../check/loadLintContext.ts';
+import { failedOperationsOf } from '../verdict/operationFailures.ts';
+import { plainRemediesOf, type Remedy, revertRemediesOf } from './operationRemedies.ts';
+
+export interface OperationAdvice {
+  readonly remedies: readonly Omit<Remedy, 'apply'>[];
+  /** True if every operation was survived with them. */
+  readonly isTried: boolean;
+}
+
+const MAX_REVERTS = 12;
+
+/** Empty if none was found. */
+export function findRemedies(
+  prepared: PreparedRun,
+  context: LintContext,
+  operations: OperationResults,
+  seed: number,
+): Remedy[] {
+  const { scenario } = prepared;
+  const failed = failedOperationsOf(operations);
+  if (failed.length === 0) return [];
+  const others = operations.results.filter(({ failure, runs }) => failure === null && runs > 0);
+  const survives = (remedies: readonly Remedy[], cases = failed): boolean => {
+    const deployment = remedies.reduce((each, { apply }) => apply(each), scenario.deployment);
+    const options = { cases, failovers: operations.failovers, stopsAtFirstFailure: true };
+    const { results } = runOperations({ ...prepared, scenario: { ...scenario, deployment } }, seed, options);
+    return results.every(({ failure, runs }) => failure === null && runs > 0);
+  };
+  const plain = plainRemediesOf(context, scenario.deployment);
+  if (plain.length > 0 && survives(plain)) {
+    const fewest = plain.reduceRight((kept, remedy) => {
+      const rest = kept.filter((each) => each !== remedy);
+      return rest.length > 0 && survives(rest) ? rest : kept;
+    }, plain);
+    const confirmed = [...new Set([fewest, plain])].find((each) => survives(each, others));
+    if (confirmed !== undefined) return confirmed;
+  }
+  const singles = [...(plain.length > 1 ? plain : []), ...revertRemediesOf(context).slice(0, MAX_REVERTS)];
+  const single = singles.find((each) => survives([each]) && survives([each], others));
+  return single === undefined ? [] : [single];
+}
+
+/** A finding of `check` with the same outcome, or else the way in which the servers start. */
+function suspectOf(context: LintContext, operations: OperationResults): Omit<Remedy, 'apply'> {
+  const { outcome } = failedOperationsOf(operations)[0]!.failure!;
+  const finding = lintDeployment(context).findings.find((each) => outcomeOfFinding(each) === outcome);
+  if (finding !== undefined)
+    return {
+      cause: defectOf(finding),
+      text: fixOutsideCheck(finding).replace(/\.$/, ''),
+      at: finding.at,
+      repairs: [],
+    };
+  const server = context.draft.redis[0]!;
+  return {
+    cause: 'probably how the nodes start while no other one runs',
+    text: 'Let each node start with the data and the master that it has saved, under an address that lasts',
+    at: (podOf(context, server)?.container ?? server.node).at,
+    repairs: [],
+  };
+}
+
+export function adviseOnOperations(
+  prepared: PreparedRun,
+  operations: OperationResults,
+  seed: number,
+): OperationAdvice {
+  const context = lintContextOf(prepared) ?? contextOfDeployment(prepared.scenario.deployment);
+  const remedies = findRemedies(prepared, context, operations, seed);
+  return remedies.length > 0
+    ? { remedies, isTried: true }
+    : { remedies: [suspectOf(context, operations)], isTried: false };
+}

@@ -1,0 +1,224 @@
+/** The changes that may let a cluster survive an operation. They act in memory, so they can be tried on any kind of input. */
+
+import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
+import { addressPoolsOf } from '../../domain/deployment/placement.ts';
+import { configPersistenceOf } from '../../input/lint/configPersistence.ts';
+import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
+import { podConfigFile, podDataFolder } from '../../input/lint/podDetails.ts';
+import {
+  type NodeDraft,
+  nodeDraftsOf,
+  type Repair,
+  type RepairCandidate,
+  type RepairId,
+  withRepair,
+} from '../../input/lint/repairs/repair.ts';
+import { revertRepairs } from '../../input/lint/repairs/reverts.ts';
+import { tableRepairs } from '../../input/lint/repairs/table.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
+import { formatList } from '../../util/text/format.ts';
+
+export interface Remedy extends Pick<Repair, 'text' | 'cause' | 'at' | 'steps' | 'move'> {
+  /** The repairs with which `--fix` writes it, where the files allow that. */
+  readonly repairs: readonly RepairCandidate[];
+  apply(deployment: Deployment): Deployment;
+}
+
+type Node = RedisNode | SentinelNode;
+
+function withNodes(
+  deployment: Deployment,
+  names: readonly string[],
+  change: (node: Node) => Partial<Pick<Node, 'configFile' | 'lifecycle'>>,
+): Deployment {
+  const edit = <Each extends Node>(node: Each): Each =>
+    names.includes(node.name) ? { ...node, ...change(node) } : node;
+  return { ...deployment, redis: deployment.redis.map(edit), sentinels: deployment.sentinels.map(edit) };
+}
+
+/** The nodes start without their scripts, from what they have saved. */
+function withKeptConfig(deployment: Deployment, names: readonly string[]): Deployment {
+  const { containerSetup: setup } = deployment;
+  const kept = withNodes(deployment, names, ({ lifecycle }) => ({
+    configFile: 'writable',
+    lifecycle: { ...lifecycle, losesConfig: undefined },
+  }));
+  return {
+    ...kept,
+    redis: kept.redis.map(({ told, ...node }) =>
+      told === undefined || names.includes(node.name) ? node : { ...node, told },
+    ),
+    ...(setup && {
+      containerSetup: { ...setup, containers: setup.containers.filter(({ name }) => !names.includes(name)) },
+    }),
+  };
+}
+
+function withClaims(deployment: Deployment, names: readonly (string | undefined)[]): Deployment {
+  const setup = deployment.containerSetup!;
+  const volumes = setup.volumes.map((each) =>
+    names.includes(each.name) ? { ...each, kind: 'persistent' as const } : each,
+  );
+  return { ...deployment, containerSetup: { ...setup, volumes } };
+}
+
+function configLossOf(context: LintContext, draft: NodeDraft): Pick<Remedy, 'cause' | 'at'> | null {
+  const { name, configFile, lifecycle, at: nodeAt } = draft.node;
+  const { loss, at } = configPersistenceOf(context, draft);
+  const service = context.compose?.origins.get(name)?.instance.service;
+  const commandAt = (service?.command ?? service?.entrypoint)?.at ?? nodeAt;
+  if (loss === 'written-anew')
+    return { cause: `each start overwrites the config file of ${name}`, at: commandAt };
+  if (loss === 'command-line') return { cause: `the command line resets the role of ${name}`, at };
+  if (loss !== null || configFile !== 'writable')
+    return { cause: `${name} cannot save a failover in a config file`, at };
+  if (lifecycle?.losesConfig === undefined) return null;
+  return lifecycle.losesConfig === 'to-job'
+    ? {
+        cause: `each docker compose up runs the job that overwrites the config file of ${name}`,
+        at: child(service?.yaml, 'depends_on')?.at ?? nodeAt,
+      }
+    : { cause: `the config file of ${name} is in no named volume`, at: nodeAt };
+}
+
+function keptConfig(context: LintContext, drafts: readonly NodeDraft[], id: RepairId): Remedy[] {
+  const lossy = drafts.filter((each) => configLossOf(context, each) !== null);
+  const names = lossy.map(nameOf);
+  return lossy.slice(0, 1).map((first) => ({
+    ...configLossOf(context, first)!,
+    text: `Give ${formatList(names)} a writable config file in a named volume, created at the first start only`,
+    repairs: tableRepairs(context, [id, 'lasting-config']),
+    apply: (deployment) => withKeptConfig(deployment, names),
+  }));
+}
+
+function dataVolumes(context: LintContext): Remedy[] {
+  const { redis, kubernetes } = context.draft;
+  const repairs = tableRepairs(context, ['data-volumes']);
+  const volumes = redis.map((each) => podDataFolder(context, each)?.mount?.volume);
+  const apply = (deployment: Deployment): Deployment =>
+    kubernetes === undefined
+      ? withNodes(deployment, redis.map(nameOf), ({ lifecycle }) => ({
+          lifecycle: { ...lifecycle, losesData: undefined },
+        }))
+      : withClaims(deployment, volumes);
+  return repairs
+    .flatMap(({ plan }) => plan(context) ?? [])
+    .slice(0, 1)
+    .map((repair) => ({ ...repair, repairs, apply }));
+}
+
+function fixedAddresses(context: LintContext, deployment: Deployment): Remedy[] {
+  const dynamic = addressPoolsOf(deployment).flat(2);
+  return nodeDraftsOf(context)
+    .filter((each) => dynamic.includes(nameOf(each)))
+    .slice(0, 1)
+    .map(({ node: { name, at } }) => ({
+      cause: `${name} gets another IP address when it starts`,
+      text: 'Give the containers fixed IP addresses',
+      at,
+      repairs: tableRepairs(context, ['fixed-addresses']),
+      apply: (each) => ({ ...each, wiring: { ...each.wiring, dynamicAddresses: new Map() } }),
+    }));
+}
+
+function roleFreeHealthChecks(context: LintContext): Remedy[] {
+  const drafts = nodeDraftsOf(context);
+  const needsOf = ({ lifecycle }: Node) => Object.entries(lifecycle?.dependsOn ?? {});
+  const relax = (node: Node) => ({
+    lifecycle: {
+      ...node.lifecycle,
+      dependsOn: Object.fromEntries(needsOf(node).map(([name]) => [name, 'running' as const])),
+    },
+  });
+  const roles = drafts.flatMap(({ node }) =>
+    needsOf(node).flatMap(([name, role]) =>
+      role === 'master' || role === 'replica' ? { node, name, role } : [],
+    ),
+  );
+  return roles.slice(0, 1).map(({ node, name, role }) => ({
+    cause: `${node.name} waits for ${name}, which is healthy only as a ${role}`,
+    text: 'Let the health checks pass in either role, as PING does',
+    at: (child(context.compose?.origins.get(name)?.instance.service.yaml, 'healthcheck') ?? node).at,
+    repairs: [],
+    apply: (deployment) => withNodes(deployment, drafts.map(nameOf), relax),
+  }));
+}
+
+function podRemedies(context: LintContext, { workloads, services }: Kubernetes): Remedy[] {
+  const { chart, sentinels } = context.draft;
+  const changing = (change: Partial<Kubernetes>): Pick<Remedy, 'repairs' | 'apply'> => ({
+    repairs: [],
+    apply: ({ kubernetes, ...rest }) => ({ ...rest, kubernetes: { ...kubernetes!, ...change } }),
+  });
+  const ordered = workloads.filter(
+    ({ kind, podManagement }) => kind === 'StatefulSet' && podManagement === 'OrderedReady',
+  );
+  const hidden = services.filter((each) => each.clusterIp === null && !each.publishNotReadyAddresses);
+  const mounts = sentinels
+    .map((each) => podConfigFile(context, each))
+    .flatMap((file) => (file?.kind === 'emptyDir' ? file.mount! : []));
+  return [
+    ...ordered.slice(0, 1).map(({ name, at }) => ({
+      cause: `with OrderedReady, the other pods wait for ${name}-0, which need not be the master`,
+      text: `Set ${chart === undefined ? '' : 'replica.'}podManagementPolicy: Parallel, which needs a new StatefulSet`,
+      at,
+      ...changing({ workloads: workloads.map((each) => ({ ...each, podManagement: 'Parallel' })) }),
+    })),
+    ...hidden.slice(0, 1).map(({ name, at }) => ({
+      cause: 'a pod has no hostname until it is ready',
+      text: `Set publishNotReadyAddresses: true on the Service ${name}`,
+      at,
+      ...changing({
+        services: services.map((each) =>
+          hidden.includes(each) ? { ...each, publishNotReadyAddresses: true } : each,
+        ),
+      }),
+    })),
+    ...mounts.slice(0, chart === undefined ? 1 : 0).map(({ target, at }) => ({
+      cause: 'the Sentinels keep their config in an emptyDir',
+      text: `Mount a volume from volumeClaimTemplates at ${target}`,
+      at,
+      repairs: [],
+      apply: (deployment: Deployment) =>
+        withClaims(
+          deployment,
+          mounts.map(({ volume }) => volume),
+        ),
+    })),
+  ];
+}
+
+function settingRemedies(context: LintContext, candidates: readonly RepairCandidate[]): Remedy[] {
+  return candidates.flatMap((candidate) => {
+    const repair = candidate.plan(context);
+    return repair?.operations.every((each) => each.do === 'set')
+      ? { ...repair, repairs: [candidate], apply: (each: Deployment) => withRepair(each, repair)! }
+      : [];
+  });
+}
+
+/** These do no harm together. The likeliest cause comes first. */
+export function plainRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
+  const { redis, sentinels, kubernetes } = context.draft;
+  return [
+    ...dataVolumes(context),
+    ...(kubernetes === undefined
+      ? [
+          ...roleFreeHealthChecks(context),
+          ...keptConfig(context, sentinels, 'sentinel-config-volumes'),
+          ...keptConfig(context, redis, 'server-config-volumes'),
+          ...fixedAddresses(context, deployment),
+        ]
+      : podRemedies(context, kubernetes)),
+    ...settingRemedies(
+      context,
+      tableRepairs(context).filter(({ isTradeOff }) => !isTradeOff),
+    ),
+  ];
+}
+
+/** Each gives up a setting that the user has chosen, so it is tried by itself. */
+export const revertRemediesOf = (context: LintContext): Remedy[] =>
+  settingRemedies(context, revertRepairs(context));

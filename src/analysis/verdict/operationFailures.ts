@@ -1,0 +1,58 @@
+/** What the runs of the routine operations mean for a verdict. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
+import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
+import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import {
+  isSetUpByJob,
+  type OperationResult,
+  type OperationResults,
+  operationCaseText,
+} from '../../experiment/runner/operationRuns.ts';
+import { capitalize } from '../../util/text/format.ts';
+
+/** The worst first, and among equals the one with the fewest steps. */
+export function failedOperationsOf({ results }: OperationResults): OperationResult[] {
+  return results
+    .filter(({ failure }) => failure !== null)
+    .sort((a, b) => outcomeRankOf(a.failure!.outcome) - outcomeRankOf(b.failure!.outcome));
+}
+
+export const isOperationFailure = ({ code }: KnownFailure): boolean => code === SURVIVES_RESTARTS;
+
+/** The worst failure, or else what was not tried. A requirement overrides `allow`. */
+export function operationFailures(
+  operations: OperationResults,
+  deployment: Deployment,
+  isRequired = false,
+): KnownFailure[] {
+  const [worst] = failedOperationsOf(operations);
+  const common = { source: 'run', code: SURVIVES_RESTARTS } as const;
+  if (!isRequired && deployment.allow?.includes(SURVIVES_RESTARTS)) return [];
+  if (worst !== undefined) {
+    const { outcome, text: effect } = worst.failure!;
+    const text = `${capitalize(effect)} after ${operationCaseText(worst, deployment)}.`;
+    return [
+      { ...common, text, outcome, ...(isRequired ? { required: 'failed' } : { allow: SURVIVES_RESTARTS }) },
+    ];
+  }
+  const untried = operations.results.find(({ runs }) => runs === 0);
+  if (untried === undefined) return [];
+  const why = isSetUpByJob(deployment)
+    ? 'a job would send its settings again'
+    : 'the cluster was not healthy before it';
+  const text = `${operationCaseText(untried, deployment)}, because ${why}`;
+  return isRequired
+    ? [{ ...common, text: `Not checked: ${text}.`, required: 'unexercised' }]
+    : notCheckedInRun(deployment, 'restarts', text);
+}
+
+/** A failed operation leads the report. One that was not tried comes last. */
+export function withOperationFailures(
+  others: readonly KnownFailure[],
+  own: readonly KnownFailure[],
+): KnownFailure[] {
+  return own.some(isOperationFailure) ? [...own, ...others] : [...others, ...own];
+}

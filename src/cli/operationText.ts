@@ -1,0 +1,42 @@
+/** The results of the routine operations, for `test` and `survive`. */
+
+import type { Deployment } from '../domain/deployment/deployment.ts';
+import { operationText, platformOf } from '../domain/scenario/operations.ts';
+import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
+import { groupBy } from '../util/sorted.ts';
+import { capitalize } from '../util/text/format.ts';
+import { durationCell } from './measuredValues.ts';
+
+export interface OperationRow {
+  readonly mark: '✓' | '✗' | '·';
+  readonly name: string;
+  readonly text: string;
+}
+
+export const plannedDowntimeText = (results: readonly OperationResult[]): string =>
+  `writes are back within ${durationCell(Math.max(...results.map(({ downtimeMs }) => downtimeMs)))}`;
+
+/** One for each operation, with the worse of its results before and after a failover. */
+export function operationRowsOf({ results }: OperationResults, deployment: Deployment): OperationRow[] {
+  return [...groupBy(results, ({ operation }) => operation)].map(([operation, own]) => {
+    const name = capitalize(
+      operationText(operation, platformOf(deployment)).replace(/^(?:a|the) /, ''),
+    ).replace('Docker', 'docker');
+    const worse = own.find(({ failure }) => failure !== null) ?? own.find(({ runs }) => runs === 0);
+    if (worse === undefined) return { mark: '✓', name, text: plannedDowntimeText(own) };
+    const text = `${worse.isAfterFailover ? 'after a failover, ' : ''}${worse.failure?.text ?? 'not checked'}`;
+    return { mark: worse.failure === null ? '·' : '✗', name, text };
+  });
+}
+
+export function operationsJson({ results }: OperationResults): object[] {
+  return results.map(({ operation, isAfterFailover, runs, downtimeMs, failure }) => ({
+    operation,
+    isAfterFailover,
+    runs,
+    isSurvived: runs === 0 ? null : failure === null,
+    downtimeMs: runs === 0 || failure !== null ? null : downtimeMs,
+    outcome: failure?.outcome ?? null,
+    why: failure && `${failure.text}: ${failure.state}`,
+  }));
+}

@@ -1,0 +1,86 @@
+/** Names the services that send commands to the cluster, which no run simulates. */
+
+import { posix } from 'node:path';
+import type { Container } from '../../containers/container.ts';
+import { listNames, unlessFileError } from '../../containers/containerFiles.ts';
+import { copiedLayer } from '../../containers/imageLayer.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { firstOfEach } from '../../util/sorted.ts';
+import type { NodeOrigin } from './containerNodes.ts';
+import { containerOf } from './containerSpec.ts';
+import { mayChangeRedis } from './jobCommands.ts';
+import { referencedTexts } from './mayStartServer.ts';
+import { readHealthCheck } from './parser/healthCheck.ts';
+import { serviceArgs } from './serviceArgs.ts';
+import { type ImageBuilds, imageOf } from './serviceImages.ts';
+import type { ServiceInstance } from './serviceInstances.ts';
+
+const CRON_FOLDERS = [
+  '/etc/crontabs',
+  '/var/spool/cron/crontabs',
+  ...['d', 'hourly', 'daily', 'weekly'].map((name) => `/etc/cron.${name}`),
+  ...['15min', 'hourly', 'daily', 'weekly'].map((name) => `/etc/periodic/${name}`),
+];
+const REPEATS = /\bwhile\s+(?:true|:|sleep)|\bcrond?\b|\bwatch\s/;
+
+/** The command, the cron tables, and the scripts that these mention. */
+function scriptsOf(original: Container): string[] {
+  const files = { ...original.files, image: copiedLayer(original.files.image, original.build) };
+  const tables = CRON_FOLDERS.flatMap((folder) =>
+    unlessFileError(() => listNames(files, folder), []).map((name) => posix.join(folder, name)),
+  );
+  const mounted = files.mounts.flatMap(({ target }) => (target.includes('cron') ? target : []));
+  const { call } = original;
+  return [
+    ...referencedTexts({ ...original, files }, call, [
+      call.words.join(' '),
+      ...tables,
+      ...mounted,
+      original.installed,
+    ]),
+  ];
+}
+
+interface StartedProject {
+  readonly instances: readonly ServiceInstance[];
+  readonly builds: ImageBuilds;
+  readonly origins: ReadonlyMap<string, NodeOrigin>;
+  /** The containers of the monitored servers and of the Sentinels. */
+  readonly members: readonly ServiceInstance[];
+  readonly failed: readonly string[];
+  /** The containers whose settings the first start has applied. */
+  readonly senders: readonly ServiceInstance[];
+}
+
+export function reportCommandingServices(
+  { instances, builds, origins, members, failed, senders }: StartedProject,
+  problems: Problems,
+): void {
+  const servers = [...origins.values()].map(({ instance }) => instance);
+  const others = instances.filter((each) => !servers.includes(each) && !failed.includes(each.service.name));
+  for (const instance of firstOfEach(others, ({ service }) => service.name)) {
+    const { service } = instance;
+    const image = imageOf(service, builds, []);
+    const text = [
+      ...(image === null
+        ? [serviceArgs(service).join(' ')]
+        : scriptsOf(containerOf(instance, instances, image))),
+      ...service.environment.values(),
+      readHealthCheck(service.yaml).words?.join(' '),
+    ].join('\n');
+    const words = new Set(text.split(/[^\w.-]+/));
+    const isNamed = ({ names, addresses }: ServiceInstance) =>
+      [...names, ...[...addresses.values()].map(({ address }) => address)].some((name) => words.has(name));
+    const isForOtherRedis = servers.some(isNamed) && !members.some(isNamed);
+    const runsOnce = !REPEATS.test(text) && ['no', 'on-failure'].includes(service.restart.name);
+    if (isForOtherRedis || (runsOnce && senders.includes(instance)) || !mayChangeRedis(text)) continue;
+    const at = (service.command ?? service.entrypoint ?? service).at;
+    addNotChecked(
+      problems,
+      at,
+      service.name,
+      `the service ${service.name} sends commands that may change Redis or Sentinel`,
+    );
+  }
+}

@@ -1,0 +1,67 @@
+/** Tells from the text of a job whether it only reads from Redis. */
+
+import { specOf } from '../../../models/redis/commandSpecs.ts';
+
+const CLI = /\b(?:redis|valkey)-cli\b/;
+/** Besides the commands of the ACL category @read. A background save changes no data and no role. */
+const READING =
+  /^(?:ping|echo|info|role|time|lastsave|bgsave|monitor|p?subscribe|pubsub|slowlog|latency|memory|command|config get|client (?:list|info)|acl (?:list|whoami|users|log)|sentinel (?:get-\S+|masters?|primary|primaries|replicas|slaves|sentinels|ckquorum|myid|info-cache|config get))(?: |$)/i;
+const READING_MODE = /^--(?:rdb|scan|stat|latency\S*|(?:big|mem|hot)keys|version|help)$/;
+const OPTION_WITH_VALUE = /^-(?:[hpaunsrit]|-(?:user|pass|cert|key|cacert|cacertdir|sni|pattern|count))$/;
+const ADMIN = String.raw`(?:flush_?(?:all|db)|(?:replica|slave)_?of|config\W{0,4}_?set|client\W{0,4}_?(?:pause|kill)|acl\W{0,4}_?(?:set|del)user|sentinel\W{0,4}_?(?:remove|reset|failover|set|monitor))\b`;
+/** A method of a client library, or the argument of its generic method. */
+const LIBRARY_CALL = new RegExp(String.raw`(?:\.|(?:command|call|send\w*|do)\(\W{1,3})${ADMIN}[ ('"]`, 'i');
+const RAW_COMMAND = new RegExp(String.raw`${ADMIN}|\b(?:shutdown|debug|failover)\b`, 'i');
+const RAW_CONNECTION = /\b(?:nc|ncat|netcat|socat|telnet) |\/dev\/tcp\//;
+
+/** Replaces the variables and one-line functions that stand for redis-cli with its options. */
+function withoutAliases(script: string): string {
+  const definitions = [
+    ...script.matchAll(/\b(\w+)=["']((?:redis|valkey)-cli\b[^"'\n]*)["']/g),
+    ...script.matchAll(/\b(\w+) ?\(\)\s*\{\s*((?:redis|valkey)-cli\b[^\n;]*)"\$@"[;\s]*\}/g),
+  ];
+  return definitions.reduce((text, [definition, name, call]) => {
+    const use = new RegExp(
+      definition.endsWith('}') ? `(?<![\\w$-])${name}(?= )` : `\\$\\{?${name}\\b\\}?`,
+      'g',
+    );
+    return use.test(text.replace(definition, ''))
+      ? text.replace(definition, '').replace(use, () => call!)
+      : text;
+  }, script);
+}
+
+function onlyReads(args: string, hasInput: boolean): boolean {
+  const words = (args.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/["']/g, ''));
+  if (words.some((word) => READING_MODE.test(word))) return true;
+  const rest = words.filter(
+    (word, index) => !/^(?:-|\d?>|$)/.test(word) && !OPTION_WITH_VALUE.test(words[index - 1] ?? ''),
+  );
+  if (rest.length === 0) return !hasInput;
+  // Variables before the command hold options.
+  const command = rest.slice(
+    Math.max(
+      0,
+      rest.findIndex((word) => !word.startsWith('$')),
+    ),
+  );
+  return READING.test(command.join(' ')) || specOf(command)?.categories.includes('read') === true;
+}
+
+/** A call of redis-cli whose command is unknown counts as a change. An application's own reads and writes do not. */
+export function mayChangeRedis(script: string): boolean {
+  const text = withoutAliases(
+    script
+      .replace(/^\s*#.*/gm, '')
+      .replaceAll('\\\n', ' ')
+      .replace(/\$\([^()]*\)/g, (inner) => (CLI.test(inner) ? inner : '$value')),
+  );
+  const calls = [...text.matchAll(/(\|[^\n;|&]*?)?(?<![\w-])(?:redis|valkey)-cli(?=\s|$)(?=([^\n;|&)`]*))/g)];
+  return (
+    calls.some(([, pipe, args]) => !onlyReads(args!, pipe !== undefined)) ||
+    /\b(?:redis|valkey)-benchmark\b/.test(text) ||
+    LIBRARY_CALL.test(text) ||
+    (RAW_CONNECTION.test(text) &&
+      text.split('\n').some((line) => /\||>&|<</.test(line) && RAW_COMMAND.test(line)))
+  );
+}
