@@ -14,7 +14,12 @@ export type { PhaseConstraints } from '../src/experiment/arbitraries/phases.ts';
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
 export type { TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
-export { defineProperty, type PropertyDefinition, type PropertyScope } from './definition/defineProperty.ts';
+export {
+  type CheckScope,
+  defineProperty,
+  type PropertyDefinition,
+  type PropertyScope,
+} from './definition/defineProperty.ts';
 export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './definition/property.ts';
 export * from './deprecated.ts';
 export { observeSentinels } from './records/observeSentinels.ts';

@@ -1,4 +1,5 @@
 /** `defineProperty`, and the adapter from its handlers to the released `Property` and `Checker`. */
+
 import type { EventName } from '../../models/events.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
@@ -9,12 +10,15 @@ import {
   readSubscription,
 } from '../../src/library/clusterEvents.ts';
 import { type RunSummary, summaryOf } from '../../src/library/runSummary.ts';
+import { RunView } from '../../src/library/runView.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import {
   aBoolean,
   aFunction,
   aString,
   checkOptions,
+  type Duration,
+  durationUs,
   listOf,
   type OptionChecks,
   oneOf,
@@ -50,6 +54,13 @@ export interface PropertyScope extends CheckContext {
   markExercised(): void;
 }
 
+export interface CheckScope extends PropertyScope {
+  /** The state of the nodes, as a run of `defineCluster` shows it. */
+  readonly run: RunView;
+  /** From time zero on; if a handler calls it later, from one interval after that. */
+  every(interval: Duration, handler: (run: RunView) => void): void;
+}
+
 export interface PropertyDefinition
   extends Pick<Property, 'name'>,
     Partial<
@@ -63,7 +74,7 @@ export interface PropertyDefinition
   /** What must happen in a run for it to exercise the property. */
   readonly exercisedWhen?: string;
   /** Registers the handlers. Keep the state of one run in its local variables. */
-  check(scope: PropertyScope): void;
+  check(scope: CheckScope): void;
 }
 
 const OPTIONS: OptionChecks<PropertyDefinition> = {
@@ -159,8 +170,21 @@ function createChecker(
     if (typeof value === 'boolean')
       throw new TypeError(`${name}: ${what} must call assert instead of returning a result.`);
   };
+  const run = new RunView(cluster, zeroUs);
   const returned: unknown = check({
     ...context,
+    run,
+    every(interval, handler) {
+      const intervalUs = durationUs(interval, `${name}: every`);
+      if (intervalUs < 1000) throw new RangeError(`${name}: every needs an interval of at least 1 ms.`);
+      aFunction(handler, `${name}: every: the handler`);
+      const callAt = (atUs: number): void =>
+        context.lookAt(atUs, () => {
+          rejectPromise(handler(run));
+          callAt(atUs + intervalUs);
+        });
+      callAt(run.nowMs < 0 ? zeroUs : cluster.world.nowUs + intervalUs);
+    },
     on(events, handler) {
       for (const event of readSubscription(events, handler))
         eventHandlers.set(event, [...(eventHandlers.get(event) ?? []), handler]);

@@ -1,5 +1,7 @@
 /** `fc.assert` with evidence: a property passes only if the runs have exercised it. */
+
 import fc from 'fast-check';
+import { sha256 } from '../../models/acl/sha256.ts';
 import {
   SITUATION_NAMES,
   type Situation,
@@ -11,8 +13,13 @@ import {
   originOfDrawnRun,
   scenarioText,
 } from '../../src/experiment/arbitraries/printableRun.ts';
-import { counterexampleText, slug } from '../../src/input/scenarioWriter/counterexampleFile.ts';
+import {
+  type CounterexampleMetadata,
+  counterexampleText,
+  slug,
+} from '../../src/input/scenarioWriter/counterexampleFile.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
+import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import { makeFolder } from '../../src/util/files/folders.ts';
 import {
@@ -57,27 +64,26 @@ const OPTIONS: OptionChecks<AssertOptions> = {
 };
 
 /** Each attempt is a simulation. */
-const MAX_SHRINK_ATTEMPTS = 300;
+export const MAX_SHRINK_ATTEMPTS = 300;
 
 /** Returns what to tell the user. A folder that cannot be written must not hide the violation. */
 function saveCounterexample(
   run: ArbitraryRun,
-  { property, verdict }: PropertyResult,
-  folder: string,
+  title: string,
+  details: Pick<CounterexampleMetadata, 'about' | 'property' | 'violatedAtMs'>,
+  folder = 'found',
 ): string {
   const origin = originOfDrawnRun(run);
   const owner = origin.kind === 'arbitrary' ? null : origin.path;
-  const name = `counterexample-${slug(property.name)}`;
+  const name = `counterexample-${slug(title)}`;
   try {
     makeFolder(folder);
     const file = savedRunPath(folder, name, owner);
     const command = shellCommand(['sentinelsim', 'lab', file]);
     const text = counterexampleText(run.prepared.scenario, origin, folder, {
       name,
-      about: `fails ${property.name}: ${verdict.violation}`,
+      ...details,
       seed: run.seed,
-      property: property.name,
-      violatedAtMs: verdict.violatedAtMs,
       expect: [],
       head: [command, ...(owner === null ? [] : [ownerComment(folder, owner)])],
     });
@@ -88,11 +94,82 @@ function saveCounterexample(
   }
 }
 
+const parametersOf = ({ seed, numRuns }: AssertOptions): { seed?: number; numRuns?: number } => ({
+  ...(seed !== undefined && { seed }),
+  ...(numRuns !== undefined && { numRuns }),
+});
+
+const sampleText = ({ numRuns, seed }: { numRuns: number; seed: number }): string =>
+  `${pluralize(numRuns, 'run')} from seed ${seed}`;
+
+const unreachedTexts = ({ mustReach = [] }: AssertOptions, reached: Evidence['reached']): string[] =>
+  mustReach.filter((name) => reached[name] === 0).map((name) => `No run reached ${name}.`);
+
+/**
+ * Checks a property of fast-check that starts runs of `defineCluster`, and saves those of its shrunk failure.
+ * @throws Error if it fails, or if no run reaches a situation of `mustReach`.
+ */
+export function assertProperty<Values>(property: fc.IProperty<Values>, options?: AssertOptions): Evidence;
 /**
  * Checks the properties on random runs, and returns what those covered.
  * @throws Error if a property is violated or never exercised, or if no run reaches a situation of `mustReach`.
  */
 export function assertProperty(
+  property: Property | readonly Property[],
+  runs: fc.Arbitrary<ArbitraryRun>,
+  options?: AssertOptions,
+): Evidence;
+export function assertProperty(
+  property: Property | readonly Property[] | fc.IProperty<unknown>,
+  second?: fc.Arbitrary<ArbitraryRun> | AssertOptions,
+  options?: AssertOptions,
+): Evidence {
+  return 'isAsync' in Object(property)
+    ? assertOnOwnRuns(property as fc.IProperty<unknown>, second as AssertOptions | undefined)
+    : assertOnDrawnRuns(
+        property as Property | readonly Property[],
+        second as fc.Arbitrary<ArbitraryRun>,
+        options,
+      );
+}
+
+function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {
+  if (property.isAsync())
+    throw new TypeError(
+      'assertProperty: runs are synchronous, so use fc.property instead of fc.asyncProperty.',
+    );
+  checkOptions('assertProperty', options, OPTIONS);
+  const reached = zeroSituationCounts();
+  let failedRuns: StartedRun[] = [];
+  const observed: fc.IProperty<unknown> = Object.create(property);
+  observed.run = (values) => {
+    const [failure, started] = collectRuns(() => property.run(values));
+    if (failure === null)
+      for (const name of new Set(started.flatMap(({ run }) => situationsOf(run.result())))) reached[name]++;
+    else if (!fc.PreconditionFailure.isFailure(failure)) failedRuns = started;
+    return failure;
+  };
+  const details = fc.check(observed, parametersOf(options));
+  if (details.failed) {
+    const about = `fails for ${fc.stringify(details.counterexample)}`;
+    // Such a property has no name, and the tests of a suite must not overwrite each other's files.
+    const saved = failedRuns.map(({ run, replay }) =>
+      saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),
+    );
+    throw new Error(
+      [details.errorInstance ?? [], fc.defaultReportMessage(details), saved].flat().join('\n'),
+      { cause: details.errorInstance },
+    );
+  }
+  const missing = unreachedTexts(options, reached);
+  if (missing.length > 0)
+    throw new Error(
+      `INCONCLUSIVE after ${sampleText(details)}. ${missing.join(' ')}\nFix: raise numRuns, inject other faults, or advance further.`,
+    );
+  return { runs: details.numRuns, exercised: {}, reached };
+}
+
+function assertOnDrawnRuns(
   property: Property | readonly Property[],
   runs: fc.Arbitrary<ArbitraryRun>,
   options: AssertOptions = {},
@@ -104,7 +181,6 @@ export function assertProperty(
     'assertProperty: the runs',
   );
   checkOptions('assertProperty', options, OPTIONS);
-  const { seed, numRuns, mustReach = [], out = 'found' } = options;
   const exercised = properties.map(() => 0);
   const reached = zeroSituationCounts();
   const failures = new Map<ArbitraryRun, PropertyResult>();
@@ -119,11 +195,11 @@ export function assertProperty(
     for (const name of situationsOf(checked.document)) reached[name]++;
     return true;
   };
-  const details = fc.check(fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), holds), {
-    ...(seed !== undefined && { seed }),
-    ...(numRuns !== undefined && { numRuns }),
-  });
-  const sample = `${pluralize(details.numRuns, 'run')} from seed ${details.seed}`;
+  const details = fc.check(
+    fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), holds),
+    parametersOf(options),
+  );
+  const sample = sampleText(details);
   if (details.failed) {
     const run = details.counterexample?.[0];
     const failure = run && failures.get(run);
@@ -131,14 +207,21 @@ export function assertProperty(
       throw new Error(`${details.errorInstance}\n${fc.defaultReportMessage(details)}`, {
         cause: details.errorInstance,
       });
-    const headline = `${failure.property.name} is violated after ${sample}: ${failure.verdict.violation}`;
-    throw new Error(`${escapeLine(headline)}\n${saveCounterexample(run, failure, out)}`);
+    const { name } = failure.property;
+    const { violation, violatedAtMs } = failure.verdict;
+    const saved = saveCounterexample(
+      run,
+      name,
+      { about: `fails ${name}: ${violation}`, property: name, violatedAtMs },
+      options.out,
+    );
+    throw new Error(`${escapeLine(`${name} is violated after ${sample}: ${violation}`)}\n${saved}`);
   }
   const missing = [
     ...properties
       .filter((_, index) => exercised[index] === 0)
       .map(({ name, witness }) => `${name} was never exercised: it needs a run in which ${witness}.`),
-    ...mustReach.filter((name) => reached[name] === 0).map((name) => `No run reached ${name}.`),
+    ...unreachedTexts(options, reached),
   ];
   if (missing.length > 0)
     throw new Error(

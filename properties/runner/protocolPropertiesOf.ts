@@ -1,15 +1,18 @@
 /** Exposes the property catalogue as fast-check properties of one deployment. */
+
 import fc from 'fast-check';
 import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import type { DeploymentProperty } from '../../src/library/deploymentProperties.ts';
-import { expecting, isRecord } from '../../src/util/parsing/options.ts';
+import { expecting, isRecord, warnOnce } from '../../src/util/parsing/options.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
 import { runOf } from './arbitraries.ts';
+import { MAX_SHRINK_ATTEMPTS } from './assertProperty.ts';
 import { evaluateRun } from './checkRun.ts';
+import { type PooledRun, RunPool, SEARCHED_RUNS } from './runPool.ts';
 
 /** Checks one property on one run and describes the violation. Null if the property holds. */
 export function violationOf(property: Property, run: ArbitraryRun): string | null {
@@ -20,9 +23,46 @@ export function violationOf(property: Property, run: ArbitraryRun): string | nul
   return evaluateRun(run.prepared, run.seed, [property]).judgements[0]!.verdict.violation;
 }
 
+function notApplicableText(property: Property, pool: RunPool): string | null {
+  if (pool.witnessOf(property) !== undefined) return null;
+  return `${property.name} does not apply to this cluster and these faults: none of ${SEARCHED_RUNS} runs exercised it. It needs a run in which ${property.witness}.`;
+}
+
+function pooledProperty(
+  property: Property,
+  runs: fc.Arbitrary<ArbitraryRun>,
+  pool: RunPool,
+): fc.IProperty<[ArbitraryRun]> {
+  const violationIn = (run: PooledRun) => run.verdicts().get(property)!.violation;
+  let current: PooledRun | undefined;
+  const pooled = fc.property(runs, (run) => {
+    // Shrunk runs and fast-check's `examples` are not in the pool.
+    const violation = run === current?.drawn.value ? violationIn(current) : violationOf(property, run);
+    if (violation !== null) throw new Error(`${property.name}: ${violation}`);
+  });
+  const toArguments = ({ value, context }: fc.Value<ArbitraryRun>) =>
+    new fc.Value<[ArbitraryRun]>([value], context);
+  let [unnumberedRuns, shrinkAttempts] = [0, 0];
+  pooled.generate = (random, runId = unnumberedRuns++) => {
+    const witness = pool.witnessOf(property);
+    if (witness === undefined) warnOnce(notApplicableText(property, pool)!);
+    current = witness && violationIn(witness) !== null ? witness : pool.take(property, runId, random);
+    shrinkAttempts = 0;
+    return toArguments(current.drawn);
+  };
+  pooled.shrink = ({ value: [run], context }) =>
+    context === undefined
+      ? fc.Stream.nil()
+      : runs
+          .shrink(run, context)
+          .takeWhile(() => shrinkAttempts++ < MAX_SHRINK_ATTEMPTS)
+          .map(toArguments);
+  return pooled;
+}
+
 /**
  * Returns a fast-check property, over arbitrary faults in this deployment, for every catalogue property that
- * is expected to hold.
+ * is expected to hold. They share their runs. Each is exercised with any `numRuns`, or says that it does not apply.
  * @throws InputError if the files cannot be used.
  */
 export function protocolPropertiesOf(
@@ -32,16 +72,18 @@ export function protocolPropertiesOf(
   const prepared = loadTarget(target, 'protocolPropertiesOf');
   const runs = runOf(prepared, constraints);
   const knownFailures = notCheckedOf(prepared.scenario.deployment);
-  return catalogue
-    .filter(({ holds }) => holds)
-    .map((property) => ({
-      name: property.name,
-      statement: property.statement,
-      title: property.statement.replace(/\.$/, ''),
-      knownFailures,
-      property: fc.property(runs, (run) => {
-        const violation = violationOf(property, run);
-        if (violation !== null) throw new Error(`${property.name}: ${violation}`);
-      }),
-    }));
+  const properties = catalogue.filter(({ holds }) => holds);
+  const pool = new RunPool(runs, properties);
+  return properties.map((property) => ({
+    name: property.name,
+    statement: property.statement,
+    get title() {
+      return `${pool.witnessOf(property) ? '' : 'Does not apply: '}${property.statement.replace(/\.$/, '')}`;
+    },
+    get notApplicable() {
+      return notApplicableText(property, pool);
+    },
+    knownFailures,
+    property: pooledProperty(property, runs, pool),
+  }));
 }

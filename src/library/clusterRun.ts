@@ -1,27 +1,28 @@
 /** A run of a defined cluster, which a test advances by hand. */
 
 import type { EventName } from '../../models/events.ts';
-import type { FinalView, RunDocument } from '../domain/runResult/runDocument.ts';
+import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { actionDurationUs } from '../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
-import { clusterOriginOf, scenarioText } from '../experiment/arbitraries/printableRun.ts';
+import {
+  type ArbitraryRun,
+  clusterOriginOf,
+  printableRun,
+  scenarioText,
+} from '../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../experiment/faults/testClients.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
-import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
-import { currentMaster } from '../simulation/run/nodeRoles.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
 import { memoize } from '../util/memoize.ts';
 import {
   aFunction,
-  checkOptions,
   type Duration,
   durationUs,
   isRecord,
-  oneOf,
   warnIfMeantAsSeconds,
   warnOnce,
 } from '../util/parsing/options.ts';
@@ -30,6 +31,7 @@ import { type ClusterEvent, EventReader, readSubscription } from './clusterEvent
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
 import { type RunSummary, summaryOf } from './runSummary.ts';
+import { RunView } from './runView.ts';
 import { checkWait, defaultWaitUs } from './waiting.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 
@@ -55,7 +57,26 @@ const openEndedRunOf = memoize((target: PreparedRun): PreparedRun => {
   return { ...target, scenario, isDeployment: false };
 });
 
-export class ClusterRun {
+/** A run that a test has started. `replay` gives it up to now. */
+export interface StartedRun {
+  readonly run: ClusterRun;
+  replay(): ArbitraryRun;
+}
+
+let startedRuns: StartedRun[] | null = null;
+
+/** Calls `body`, and also returns the runs that it starts. */
+export function collectRuns<Result>(body: () => Result): [Result, StartedRun[]] {
+  const outer = startedRuns;
+  startedRuns = [];
+  try {
+    return [body(), startedRuns];
+  } finally {
+    startedRuns = outer;
+  }
+}
+
+export class ClusterRun extends RunView {
   readonly #target: PreparedRun;
   readonly #simulation: Simulation;
   readonly #subscriptions = new Set<Subscription>();
@@ -66,8 +87,14 @@ export class ClusterRun {
   #isInHandler = false;
 
   constructor(target: PreparedRun, seed: number) {
+    const simulation = new Simulation(openEndedRunOf(target), seed);
+    super(simulation.cluster, simulation.zeroUs);
     this.#target = target;
-    this.#simulation = new Simulation(openEndedRunOf(target), seed);
+    this.#simulation = simulation;
+    startedRuns?.push({
+      run: this,
+      replay: () => printableRun(this.#endingAt(simulation.nowUs), seed, clusterOriginOf(target)),
+    });
     const reader = new EventReader(this.#simulation.cluster, this.#simulation.zeroUs);
     this.#simulation.runTo(0);
     warnOfKnownFailures(this.knownFailures);
@@ -76,11 +103,6 @@ export class ClusterRun {
 
   get seed(): number {
     return this.#simulation.seed;
-  }
-
-  /** Simulated milliseconds since time zero. */
-  get nowMs(): number {
-    return this.#simulation.nowUs / 1000;
   }
 
   /** What is not checked: parts of the input, and scripts that the run could not simulate. */
@@ -167,30 +189,6 @@ export class ClusterRun {
     throw new Error(
       `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledUs / 1000)} and ${formatMs(this.nowMs)}. The run so far:\n${this.toScenario()}`,
     );
-  }
-
-  /** The node that most Sentinels report as the master now. Default: of the first master name. */
-  currentMaster(masterName?: string): string | null {
-    const names = masterGroupsOf(this.#target.scenario.deployment).map(({ name }) => name);
-    if (masterName !== undefined) oneOf('master', names)(masterName, 'run.currentMaster');
-    return currentMaster(this.#simulation.cluster, masterName);
-  }
-
-  /** A node's view at this instant. A Sentinel has one for each master. */
-  look(node: string): readonly FinalView[] {
-    const { redis, sentinels } = this.#target.scenario.deployment;
-    checkOptions(
-      'run.look',
-      { node },
-      {
-        node: oneOf(
-          'node',
-          [...redis, ...sentinels].map(({ name }) => name),
-        ),
-      },
-      ['node'],
-    );
-    return this.#simulation.look(node);
   }
 
   summary(): Required<RunSummary> {

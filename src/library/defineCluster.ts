@@ -2,10 +2,16 @@
 
 import { lookUp } from '../../models/lookUp.ts';
 import type { Change } from '../domain/deployment/changes.ts';
-import { isChangeable } from '../domain/deployment/changes.ts';
+import {
+  applyNodeChange,
+  inOrderOfApplication,
+  isChangeable,
+  settingSuggestion,
+} from '../domain/deployment/changes.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
 import { SETTINGS } from '../domain/deployment/settingTable.ts';
+import { inConfigUnits } from '../domain/scenario/configUnits.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { withConditions } from '../domain/scenario/runConditions.ts';
 import { rateWarningsOf } from '../domain/scenario/unitWarnings.ts';
@@ -25,13 +31,16 @@ import {
   checkOptions,
   expecting,
   type OptionChecks,
+  oneOf,
   recordOf,
   warnIfMeantAsSeconds,
   warnOnce,
 } from '../util/parsing/options.ts';
 import { ClusterRun } from './clusterRun.ts';
 
-/** Each option changes a setting on all nodes. The defaults are those of `example:basic`. */
+type Settings = Readonly<Record<string, string | number | boolean>>;
+
+/** Each option but `nodes` changes a setting on all nodes. The defaults are those of `example:basic`. */
 export interface ClusterDefinition {
   /** The deployment to start from. The timeline and the expectations of a scenario are left out. */
   readonly from?: ClusterTarget;
@@ -62,7 +71,9 @@ export interface ClusterDefinition {
   /** The client counts a write only if `WAIT` reports this many replicas. Default: 0. */
   readonly wait?: number;
   /** Any other name of `--change`, such as `{ appendonly: 'no', latency: '20ms' }`. */
-  readonly settings?: Readonly<Record<string, string | number | boolean>>;
+  readonly settings?: Settings;
+  /** Directives of single nodes, which win over the other options: `{ 'redis-3': { 'replica-priority': 0 } }`. */
+  readonly nodes?: Readonly<Record<string, Settings>>;
 }
 
 export interface DefinedCluster {
@@ -102,9 +113,10 @@ const OPTIONS: OptionChecks<ClusterDefinition> = {
   load: aString,
   wait: aWholeNumber(0),
   settings: recordOf(aScalar),
+  nodes: recordOf(recordOf(aScalar)),
 };
 
-function changesOf({ from: _, settings, ...options }: ClusterDefinition): Change[] {
+function changesOf({ from: _, nodes: __, settings, ...options }: ClusterDefinition): Change[] {
   const named = Object.entries(options).flatMap(([option, value]) => {
     const name = SETTING_BY_OPTION.get(option)!;
     if (value == null) return [];
@@ -146,6 +158,32 @@ function withoutTimeline(prepared: PreparedRun): PreparedRun {
     : { ...prepared, scenario: { ...scenario, timeline: [], expect: [] } };
 }
 
+function withNodeSettings(base: PreparedRun, nodes: Readonly<Record<string, Settings>>): PreparedRun {
+  let { deployment } = base.scenario;
+  const aNode = oneOf(
+    'node',
+    [...deployment.redis, ...deployment.sentinels].map(({ name }) => name),
+  );
+  for (const [node, settings] of Object.entries(nodes)) {
+    aNode(node, 'defineCluster: nodes');
+    for (const change of inOrderOfApplication(changesOf({ settings }))) {
+      const result = applyNodeChange(deployment, node, { ...change, value: inConfigUnits(change) });
+      if ('refusal' in result) {
+        const hint =
+          (!isChangeable(change.name) && settingSuggestion(change.name)) ||
+          `expected ${result.refusal.expected}.`;
+        throw new TypeError(
+          `defineCluster: nodes: ${node}: ${change.name}: ${result.refusal.message}; ${hint}`,
+        );
+      }
+      deployment = result.deployment;
+    }
+  }
+  if (deployment === base.scenario.deployment) return base;
+  const scenario = base.isDeployment ? deploymentScenarioOf(deployment) : { ...base.scenario, deployment };
+  return { ...base, scenario };
+}
+
 function warnOfUnreachableQuorum({ sentinels }: Deployment): void {
   const monitored = sentinels.flatMap(({ config }) => config.masters);
   for (const { name, quorum } of monitored) {
@@ -161,10 +199,11 @@ function warnOfUnreachableQuorum({ sentinels }: Deployment): void {
 export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
   checkOptions('defineCluster', options, OPTIONS);
   const changes = changesOf(options);
-  const prepared =
+  const uniform =
     options.from == null
       ? changedExample(JSON.stringify(changes))
       : withoutTimeline(withChanges(options.from, changes));
+  const prepared = withNodeSettings(uniform, options.nodes ?? {});
   const { deployment } = prepared.scenario;
   warnIfMeantAsSeconds(options.downAfter, 'defineCluster: downAfter');
   warnIfMeantAsSeconds(options.failoverTimeout, 'defineCluster: failoverTimeout', 500);

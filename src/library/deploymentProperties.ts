@@ -24,6 +24,8 @@ export interface DeploymentProperty {
    * package's properties all have it. Reading it may simulate the runs.
    */
   readonly knownFailures?: readonly KnownFailure[];
+  /** For `protocolPropertiesOf`: why a pass says nothing, or null if a run exercises it. Reading it may simulate runs. */
+  readonly notApplicable?: string | null;
   /** Pass this to `fc.assert` or `fc.check`. It throws an error that describes the violation. */
   readonly property: fc.IProperty<[ArbitraryRun]>;
 }

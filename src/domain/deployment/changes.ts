@@ -154,7 +154,7 @@ export function applyNodeChange(deployment: Deployment, node: string, change: Ch
   const isOwn = isServer ? canonicalDirective(change.name) !== null : ofSentinels.includes(change.name);
   if (!isOwn && change.name !== SERVER)
     return refuseChange(
-      `${change.name} is not a setting of one ${isServer ? 'server' : 'Sentinel'}`,
+      `not a setting of one ${isServer ? 'server' : 'Sentinel'}`,
       `${SERVER} or ${isServer ? 'a directive of redis.conf' : `one of ${ofSentinels.join(', ')}`}`,
     );
   const result = applyChange({ ...deployment, redis, sentinels }, change);

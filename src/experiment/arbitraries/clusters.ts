@@ -67,7 +67,7 @@ function runArbitrary(
   return fc.noBias(choices).map(({ faults, deployment, load, seed, network: networkDraft }) => {
     const clients = buildClients(deployment, load);
     const plan = {
-      network: networkOf(deployment, networkDraft, faults.precondition === 'calm'),
+      network: networkOf(deployment, networkDraft),
       clients,
       dataset: datasetOf(load),
     };

@@ -96,13 +96,14 @@ const WEIGHTED_STEPS: readonly (readonly [weight: number, FailoverStep])[] = [
   [5, { events: ['+switch-master'], target: 'successor', peer: 'sentinels', kinds: MASTER_FAULT_KINDS, length: 'failover', withinMs: 20_000, isNextFailover: true }],
   [2, { events: RECONFIGURATION, target: 'successor', kinds: OUTAGES, length: 'failover', isNextFailover: true }],
   // A replica lags, loads its data, or is otherwise unfit when the leader selects one.
-  [5, { events: null, target: 'replica', peer: 'master', kinds: CUTS, length: 'failover' }],
+  [9, { events: null, target: 'replica', peer: 'master', kinds: CUTS, length: 'failover' }],
   [2, { events: null, target: 'replica', peer: 'replica', kinds: ['config-set', 'bad-auth', 'replicaof'], length: 'failover' }],
   [1, { events: null, target: 'replica', peer: 'sentinels', kinds: [...OUTAGES, ...CUTS, 'link'] }],
   [2, { events: ['+sdown', '+odown'], target: 'replica', kinds: [...RESTARTS, 'shutdown', 'restore'], length: 'brief', needsRetry: true }],
   // The master is busy or in trouble when it fails.
   [3, { events: null, target: 'master', kinds: ['disk', 'disk', 'wait', 'wait', 'save', 'client-pause', 'handover'], length: 'failover' }],
   [2, { events: ['+sdown', '+promoted-slave', '+failover-end'], target: 'successor', kinds: ['wait', 'disk'] }],
+  [1, { events: ['+failover-end'], target: 'successor', kinds: ['disk'], withinMs: 5000 }],
   // A Sentinel misses the failover, or takes part with another state.
   [2, { events: null, target: 'sentinel', peer: 'sentinels', kinds: [...OUTAGES, ...CUTS], length: 'failover' }],
   [2, { events: null, target: 'sentinel', kinds: [...ON_SENTINEL, ...RESTARTS] }],
@@ -111,7 +112,8 @@ const WEIGHTED_STEPS: readonly (readonly [weight: number, FailoverStep])[] = [
   [3, { events: SENTINEL_EVENTS, target: 'emitter', kinds: ON_SENTINEL, needsRetry: true }],
   [1, { events: SENTINEL_EVENTS, target: 'emitter', kinds: ['clock'], needsRetry: true }],
   [1, { events: SENTINEL_EVENTS, target: 'sentinel', kinds: [...ON_SENTINEL, ...OUTAGES] }],
-  [3, { events: [...PROMOTION, ...PROMOTION, ...RECONFIGURATION], target: 'emitter', kinds: OUTAGES, needsRetry: true }],
+  [3, { events: ['+elected-leader'], target: 'emitter', kinds: ['kill'], needsRetry: true }],
+  [3, { events: [...PROMOTION, ...RECONFIGURATION], target: 'emitter', kinds: OUTAGES, needsRetry: true }],
   // A replica does not follow the leader.
   [3, { events: PROMOTION.slice(1), target: 'subject', peer: 'emitter', kinds: [...OUTAGES, ...CUTS, 'client-pause'], length: 'failover', needsRetry: true }],
   [2, { events: [...PROMOTION.slice(1), ...RECONFIGURATION], target: 'successor', kinds: [...RESTARTS, ...ON_SERVER], length: 'brief', needsRetry: true }],

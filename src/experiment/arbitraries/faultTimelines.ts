@@ -168,12 +168,14 @@ export class FaultBuilder {
     const maxMs = heals ? Math.floor(untilMs - atUs / US_PER_MS) : Infinity;
     const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs, maxMs));
     const stays = draft.staysDown && kinds === undefined;
-    return buildFault(kind, { ...draft, atMs: 0, forMs }, this.#deployment, aim).map(
-      ({ atUs: afterUs, verb }) => ({
+    // Without an AOF, a server notices a full disk only when it saves.
+    const parts: FaultKind[] = kind === 'disk' && aim && kinds === undefined ? [kind, 'save'] : [kind];
+    return parts
+      .flatMap((part) => buildFault(part, { ...draft, atMs: 0, forMs }, this.#deployment, aim))
+      .map(({ atUs: afterUs, verb }) => ({
         atUs: atUs + afterUs,
         verb: stays && 'forUs' in verb ? ({ ...verb, forUs: null } as Action) : verb,
-      }),
-    );
+      }));
   }
 
   randomFault(draft: FaultDraft): TimelineEntry[] {

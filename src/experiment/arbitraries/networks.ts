@@ -19,7 +19,11 @@ export interface NetworkDraft {
 }
 
 const conditions: fc.Arbitrary<LinkConditions> = fc
-  .tuple(fc.constantFrom(50, 50, 500, 5000, 40_000), fc.constantFrom(0, 0, 10), fc.constantFrom(0, 0, 1000))
+  .tuple(
+    fc.constantFrom(50, 50, 500, 5000, 40_000),
+    fc.constantFrom(0, 0, 10),
+    fc.constantFrom(0, 0, 0, 1000),
+  )
   .map(([latencyUs, jitterPercent, lossPerMillion]) => ({
     latencyUs,
     jitterUs: Math.floor((latencyUs * jitterPercent) / 100),
@@ -34,22 +38,15 @@ export const networkArbitrary: fc.Arbitrary<NetworkDraft> = fc.record({
   }),
 });
 
-/** Builds the network for a deployment. `isLossless` sets packet loss to zero. */
-export function networkOf(
-  deployment: Deployment,
-  { everywhere, between }: NetworkDraft,
-  isLossless = false,
-): NetworkPlan {
+export function networkOf(deployment: Deployment, { everywhere, between }: NetworkDraft): NetworkPlan {
   const { nodes } = faultTargetsOf(deployment);
-  const conditions = (generated: LinkConditions) =>
-    isLossless ? { ...generated, lossPerMillion: 0 } : generated;
-  if (between === null) return { ...conditions(everywhere), overrides: [] };
+  if (between === null) return { ...everywhere, overrides: [] };
   const pair: NetworkPlan['overrides'][number]['between'] = [
     [pickWrapping(nodes, between.left)],
     [pickWrapping(nodes, between.right)],
   ];
   return {
-    ...conditions(everywhere),
-    overrides: [{ ...conditions(between.conditions), between: pair }],
+    ...everywhere,
+    overrides: [{ ...between.conditions, between: pair }],
   };
 }

@@ -21,18 +21,23 @@ export function nodeViewsOf(cluster: Cluster, name: string): FinalView[] {
 
 /** Adds the replication history, which a run result leaves out because its IDs are random. */
 export function detailedViewsOf(cluster: Cluster, name: string): FinalView[] {
-  return nodeViewsOf(cluster, name).map((view) => {
-    if (!('role' in view)) return view;
-    const { replId, replId2, secondOffset, backlog, config } = processOf(cluster, name).state as RedisState;
-    const sizeBytes = config.replBacklogSizeBytes;
-    return {
-      ...view,
-      replId,
-      replId2,
-      secondOffset,
-      backlog: backlog && { firstOffset: backlog.firstOffset, bytes: backlog.histlen, sizeBytes },
-    };
-  });
+  return nodeViewsOf(cluster, name).map((view) =>
+    'role' in view ? { ...view, ...historyOf(processOf(cluster, name).state as RedisState) } : view,
+  );
+}
+
+type History = Required<
+  Pick<Extract<FinalView, { role: unknown }>, 'replId' | 'replId2' | 'secondOffset' | 'backlog'>
+>;
+
+export function historyOf({ replId, replId2, secondOffset, backlog, config }: RedisState): History {
+  const sizeBytes = config.replBacklogSizeBytes;
+  return {
+    replId,
+    replId2,
+    secondOffset,
+    backlog: backlog && { firstOffset: backlog.firstOffset, bytes: backlog.histlen, sizeBytes },
+  };
 }
 
 function serverViewOf(cluster: Cluster, name: string): FinalView {
@@ -51,7 +56,11 @@ function serverViewOf(cluster: Cluster, name: string): FinalView {
   };
 }
 
-function masterOf(cluster: Cluster, name: string, { masterHost, masterPort }: RedisView): string | null {
+export function masterOf(
+  cluster: Cluster,
+  name: string,
+  { masterHost, masterPort }: RedisView,
+): string | null {
   if (masterHost === null) return null;
   return presentNodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost;
 }

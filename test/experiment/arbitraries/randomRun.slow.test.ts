@@ -48,7 +48,7 @@ test('stated options hold, also for faults at the steps of a failover', () => {
 test('faults follow the steps of a failover, and leaders meet replicas with different offsets', () => {
   const steps = new Set();
   let unequal = 0;
-  for (const { prepared, seed } of sample(phasedRunOf(cluster, { minFaults: 4 }), 60)) {
+  for (const { prepared, seed } of sample(phasedRunOf(cluster, { minFaults: 4 }), 100)) {
     const simulation = new Simulation(prepared, seed);
     simulation.bus.on('announce', ({ event, atUs }) => {
       if (prepared.scenario.timeline.some((entry) => entry.atUs === atUs - simulation.zeroUs + 1))

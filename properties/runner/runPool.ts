@@ -1,0 +1,88 @@
+/** The random runs that the entries of one `protocolPropertiesOf` share. */
+import fc from 'fast-check';
+import { bitsOf } from '../../models/random.ts';
+import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
+import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
+import { lazy } from '../../src/util/memoize.ts';
+import type { Property, Verdict } from '../definition/property.ts';
+import { evaluateRun } from './checkRun.ts';
+
+export interface PooledRun {
+  /** With the context that shrinking needs. */
+  readonly drawn: fc.Value<ArbitraryRun>;
+  readonly verdicts: () => ReadonlyMap<Property, Verdict>;
+}
+
+/** A property that so many runs do not exercise counts as not applicable. */
+export const SEARCHED_RUNS = 150;
+const MAX_POOLED_RUNS = 5000;
+
+/** fast-check creates a generator from a seed only for an arbitrary. */
+class Generators extends fc.Arbitrary<fc.Random> {
+  generate = (random: fc.Random): fc.Value<fc.Random> => new fc.Value(random, undefined);
+  canShrinkWithoutContext = (_: unknown): _ is fc.Random => false;
+  shrink = (): fc.Stream<fc.Value<fc.Random>> => fc.Stream.nil();
+}
+
+export class RunPool {
+  readonly #runs: fc.Arbitrary<ArbitraryRun>;
+  readonly #properties: readonly Property[];
+  readonly #bySeed = new Map<number, PooledRun>();
+  /** The latest run with each number, and the properties that have had it. */
+  readonly #latest: { readonly run: PooledRun; readonly takers: Set<Property> }[] = [];
+  readonly #witnesses = new Map<Property, PooledRun>();
+  #searched = 0;
+
+  constructor(runs: fc.Arbitrary<ArbitraryRun>, properties: readonly Property[]) {
+    this.#runs = runs;
+    this.#properties = properties;
+  }
+
+  /**
+   * Tests without a stated seed each have their own, so a property takes the run that another has drawn. It draws
+   * one only if there is none that it has not had.
+   */
+  take(property: Property, runId: number, random: fc.Random): PooledRun {
+    const seed = random.nextDouble();
+    const latest = this.#latest[runId];
+    const run =
+      this.#bySeed.get(seed) ??
+      (latest && !latest.takers.has(property) ? latest.run : this.#draw(random, this.#properties));
+    if (runId >= MAX_POOLED_RUNS) return run;
+    if (this.#bySeed.size >= MAX_POOLED_RUNS) this.#bySeed.clear();
+    this.#bySeed.set(seed, run);
+    this.#latest[runId] = {
+      run,
+      takers: (run === latest?.run ? latest.takers : new Set<Property>()).add(property),
+    };
+    return run;
+  }
+
+  /** A run that exercises the property. The search is the same for every seed and number of runs. */
+  witnessOf(property: Property): PooledRun | undefined {
+    while (!this.#witnesses.has(property) && this.#searched < SEARCHED_RUNS) {
+      const [random] = fc.sample(new Generators(), { seed: bitsOf(this.#searched++, 'witness'), numRuns: 1 });
+      const run = this.#draw(
+        random!,
+        this.#properties.filter((each) => !this.#witnesses.has(each)),
+      );
+      for (const [each, { witnessed, violation }] of run.verdicts())
+        if (witnessed || violation !== null) this.#witnesses.set(each, run);
+    }
+    return this.#witnesses.get(property);
+  }
+
+  #draw(random: fc.Random, properties: readonly Property[]): PooledRun {
+    const drawn = this.#runs.generate(random, undefined);
+    const verdicts = lazy(() => {
+      const { judgements, knownFailures = [] } = evaluateRun(
+        drawn.value.prepared,
+        drawn.value.seed,
+        properties,
+      );
+      warnOfKnownFailures(knownFailures);
+      return new Map(judgements.map(({ property, verdict }) => [property, verdict]));
+    });
+    return { drawn, verdicts };
+  }
+}
