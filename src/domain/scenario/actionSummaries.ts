@@ -32,7 +32,7 @@ export const ACTION_SUMMARIES = {
     'Pods only. Cordon the Kubernetes node of the target and evict its pods, as far as disruption budgets allow.',
   rollout: 'Pods only. Replace all pods of the target’s StatefulSet or Deployment by its update strategy.',
   restart:
-    'Shut the targets down, or `all` nodes, and start them again: containers as `docker compose restart` does, pods by scaling to zero and back, other nodes in the order given.',
+    'Shut the targets down, or `all` nodes, and start them again in the order given. `all` containers restart as with `docker compose restart`. Pods are scaled to zero and back.',
   recreate:
     'Replace the containers of the targets, or `all`, as `docker compose down` and `up` do, or delete their pods at once. Only named volumes, bind mounts and claims stay.',
   'rolling-restart':

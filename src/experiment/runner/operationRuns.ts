@@ -81,20 +81,26 @@ export function operationCaseText(
   return `${isAfterFailover ? 'a failover and then ' : ''}${operationText(operation, platformOf(deployment))}`;
 }
 
-/** The target of each try. Hosts have no order of their own, so the master, the replicas and the Sentinels each start first once. */
+/** The target of each try. Neither hosts nor restarting containers keep an order. */
 function targetsOf(operation: OperationName, deployment: Deployment, promoted: string | null): Target[] {
   if (operation === 'rolling-restart') {
     const target = platformOf(deployment) === 'pods' ? rolloutTargetsOf(deployment).flat() : [ALL_NODES];
     return target.length === 0 ? [] : [target];
   }
   if (isSetUpByJob(deployment)) return [];
-  if (platformOf(deployment) !== 'hosts') {
-    const isRace =
-      addressPoolsOf(deployment).length > 0 ||
-      (operation === 'recreate' &&
-        [...podsOf(deployment).values()].some(({ workload }) => workload.podManagement === 'Parallel'));
-    return Array.from({ length: isRace ? RACE_TRIES : 1 }, () => [ALL_NODES]);
-  }
+  const platform = platformOf(deployment);
+  const isParallel = [...podsOf(deployment).values()].some(
+    ({ workload }) => workload.podManagement === 'Parallel',
+  );
+  const isRace = addressPoolsOf(deployment).length > 0 || (operation === 'recreate' && isParallel);
+  const together = Array.from({ length: isRace ? RACE_TRIES : 1 }, () => [ALL_NODES]);
+  if (operation === 'recreate' || platform === 'pods') return together;
+  const orders = startOrdersOf(deployment, promoted);
+  return platform === 'hosts' ? orders : [...together, ...orders.slice(1)];
+}
+
+/** The master, the replicas and the Sentinels each start first once. */
+function startOrdersOf(deployment: Deployment, promoted: string | null): Target[] {
   const masters = masterGroupsOf(deployment).map(
     ({ master, servers }) => servers.find((name) => name === promoted) ?? master,
   );

@@ -54,6 +54,11 @@ export function mayChangeRedis(script: string): boolean {
     script
       .replace(/^\s*#.*/gm, '')
       .replaceAll('\\\n', ' ')
+      // A message that only mentions the program, or the installation of its package.
+      .replace(
+        /\becho +(?:"(?:(?!\$\()[^"`\n])*"|'[^'\n]*')(?= *(?:$|[;&]|>&2))|\b(?:apk add|apt(?:-get)? install)[^\n;&|]*/gm,
+        '',
+      )
       .replace(/\$\([^()]*\)/g, (inner) => (CLI.test(inner) ? inner : '$value')),
   );
   const calls = [...text.matchAll(/(\|[^\n;|&]*?)?(?<![\w-])(?:redis|valkey)-cli(?=\s|$)(?=([^\n;|&)`]*))/g)];

@@ -21,6 +21,8 @@ import { isScriptedNode } from './scriptedNodes.ts';
 
 interface OperationHost {
   readonly cluster: Cluster;
+  /** False for the target `all`. */
+  readonly hasOrder: boolean;
   apply(step: Action): void;
   after(us: number, act: () => void): void;
   finish(): void;
@@ -108,6 +110,7 @@ function startWhen(
 
 /** `docker compose restart` ignores `depends_on`. */
 const restartContainers: Procedure = (host, nodes, done) => {
+  if (host.hasOrder) return restartInOrder(host, nodes, () => retryStarts(host, nodes, done));
   host.apply({ do: 'stop', target: nodes });
   startWhen(host, nodes, (node) => hasExited(host.cluster, node), done);
 };

@@ -3,7 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
-import { isOperation } from '../../domain/scenario/operations.ts';
+import { ALL_NODES, isOperation } from '../../domain/scenario/operations.ts';
 import {
   type Action,
   actionDurationUs,
@@ -123,6 +123,7 @@ export class Timeline {
     this.#started.set(entry, { atUs: cluster.world.nowUs, verb, groups, result: {} });
     beginOperation(verb.do, groups[0]!, {
       cluster,
+      hasOrder: !targetsOf(verb).flat().includes(ALL_NODES),
       apply: (step) => this.#act(() => this.#apply(step)),
       after: (us, act) => context.at(cluster.world.nowUs - zeroUs + us, act),
       finish: () => this.#ended.add(entry),

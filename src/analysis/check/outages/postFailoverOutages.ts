@@ -4,7 +4,7 @@ import type { Deployment, RedisNode } from '../../../domain/deployment/deploymen
 import { EARLY_WRITES_FROM_US, hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { ALL_NODES, type OperationName } from '../../../domain/scenario/operations.ts';
+import { ALL_NODES, type OperationName, platformOf } from '../../../domain/scenario/operations.ts';
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { platformWorkMs } from '../../../domain/scenario/timeSpans.ts';
@@ -107,7 +107,7 @@ export const POST_FAILOVER_OUTAGES = {
       ],
       lastsMs: FAILOVER_DONE_MS + LATER_MS,
       // For pods this run is a proof, so the writes that the planned failover loses must not count.
-      ...(context.deployment.kubernetes !== undefined && {
+      ...(platformOf(context.deployment) === 'pods' && {
         client: { fromUs: 1000 * FAILOVER_DONE_MS + EARLY_WRITES_FROM_US },
         // The restart can cause another failover, and losses are counted only once a single master is left.
         lastsMs: FAILOVER_DONE_MS + afterRestartMs(context.deployment),
@@ -115,7 +115,7 @@ export const POST_FAILOVER_OUTAGES = {
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context) &&
-      (context.deployment.kubernetes === undefined || hasLostEarlierWrites(run.clients, FAILOVER_DONE_MS))
+      (platformOf(context.deployment) !== 'pods' || hasLostEarlierWrites(run.clients, FAILOVER_DONE_MS))
         ? lostWritesCost(run, `${context.nextMaster} is promoted, ${quickRestartText(context.deployment)}`)
         : null,
   },
@@ -136,7 +136,7 @@ export const POST_FAILOVER_OUTAGES = {
       isIntendedMaster(run, context)
         ? lostWritesCost(
             run,
-            `${context.nextMaster} is promoted, then its ${context.deployment.kubernetes === undefined ? 'host' : 'node'}, with a client on it, is partitioned for ${formatExactMs(context.downMs)}`,
+            `${context.nextMaster} is promoted, then its ${platformOf(context.deployment) !== 'pods' ? 'host' : 'node'}, with a client on it, is partitioned for ${formatExactMs(context.downMs)}`,
           )
         : null,
   },
@@ -190,7 +190,7 @@ export const POST_FAILOVER_OUTAGES = {
       isIntendedMaster(run, context)
         ? lostWritesCost(
             run,
-            `${promotionText(context)}all ${context.deployment.kubernetes === undefined ? 'containers' : 'pods'} are recreated`,
+            `${promotionText(context)}all ${platformOf(context.deployment) !== 'pods' ? 'containers' : 'pods'} are recreated`,
           )
         : null,
   },

@@ -1,0 +1,114 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+
+const recorded = (name) => resolve('test/conformance/docker/projects', name, 'compose.yaml');
+const OVERWRITTEN = recorded('sentinel-config-overwritten');
+const SOUND = readFileSync(OVERWRITTEN, 'utf8').replace("printf 'sentinel", '[ -f node.conf ] || $&');
+const projectOf = (text) => writeFiles({ 'compose.yaml': text });
+const REQUIRED = ['--require', 'survives restarts'];
+
+const runTest = (target, flags = [], cwd = writeFiles({})) =>
+  runCli(['test', target, '--runs', '1', '--workers', '1', ...flags], { cwd });
+
+const failuresOf = (path) =>
+  runOperations(prepare(path), 1).results.flatMap(({ operation, isAfterFailover, failure, runs }) =>
+    failure === null && runs > 0
+      ? []
+      : `${operation}${isAfterFailover ? ' after failover' : ''}: ${failure?.outcome ?? 'not checked'}`,
+  );
+
+test.each(['basic', 'recommended', 'ci', 'kubernetes'])('example:%s survives every operation', (name) => {
+  expect(failuresOf(`examples/${name}`)).toEqual([]);
+});
+
+test('a failed operation leads a WARN, breaks no threshold, and can be replayed', async () => {
+  const cwd = writeFiles({});
+  const { status, out } = await runTest(OVERWRITTEN, ['--require', 'downtime within 60s'], cwd);
+  expect(status).toBe(0);
+  expect(out).toMatch(/^WARN {2}Writes do not resume after a failover and then a restart of all containers/);
+  expect(out).toMatch(/Cause +each start overwrites the config file of s1.*compose.yaml:17.*Tried: it/s);
+  const replay = await runCli(/^Replay +sentinelsim (.*)/m.exec(out)[1].split(' '), { cwd });
+  expect(replay.out).toMatch(/^FAIL {2}Writes do not resume/);
+  expect(readFileSync(join(cwd, 'found/.gitignore'), 'utf8')).toBe('*\n');
+});
+
+test('allow accepts it', async () => {
+  expect((await runTest(OVERWRITTEN, ['--set', 'allow=survives-restarts'])).out).toMatch(/^PASS/);
+});
+
+test.each([
+  [recorded('sentinels-without-volumes'), /config file in a named volume/],
+  [recorded('healthy-only-as-master'), /pass in either role/],
+  [
+    resolve('test/conformance/kubernetes/fixtures/manifests/example-min-ready.yaml'),
+    /podManagementPolicy: Parallel/,
+  ],
+])('the requirement fails %s, with one tried fix', async (target, fix) => {
+  const { status, out } = await runTest(target, [...REQUIRED, '--json']);
+  expect(status).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({
+    verdict: 'FAIL',
+    operationAdvice: { isTried: true, repairs: [{ fix: expect.stringMatching(fix) }] },
+  });
+});
+
+test('anonymous volumes lose persisted data, but a cache may come back empty', () => {
+  const anonymous = SOUND.replace(/"\w+:\/data"/g, '/data');
+  expect(failuresOf(projectOf(anonymous))).toEqual([
+    'recreate: data-lost',
+    'recreate after failover: data-lost',
+  ]);
+  expect(failuresOf(projectOf(anonymous.replace('appendonly yes', 'save ""')))).toEqual([]);
+});
+
+test.each([
+  ['', ['recreate after failover: writes-stop']],
+  ['[ -f /$$s/node.conf ] ||', []],
+])('a job that writes the config of the Sentinels runs again, with the guard "%s"', (guard, failures) => {
+  const job = {
+    image: 'busybox',
+    command: [
+      'sh',
+      '-c',
+      `for s in s1 s2 s3; do ${guard} echo sentinel monitor main 172.30.0.11 6379 2 > /$$s/node.conf; done`,
+    ],
+    volumes: ['s1:/s1', 's2:/s2', 's3:/s3'],
+  };
+  const services = `  depends_on: { init: { condition: service_completed_successfully } }\nservices:\n  init: ${JSON.stringify(job)}\n`;
+  expect(failuresOf(projectOf(SOUND.replace('services:\n', () => services)))).toEqual(failures);
+});
+
+test('the requirement is inconclusive if a job would send its settings again', async () => {
+  const job =
+    'job: { image: "redis:7.0.15", depends_on: [s1], command: redis-cli -h s1 -p 26379 sentinel set main parallel-syncs 2 }';
+  const { out } = await runTest(projectOf(SOUND.replace('services:\n', `services:\n  ${job}\n`)), REQUIRED);
+  expect(out).toMatch(/^INCONCLUSIVE {2}Not checked: a restart of all containers, because a job/);
+});
+
+test('survive lists the operations', async () => {
+  const { out } = await runCli(['survive', OVERWRITTEN, '--runs', '1']);
+  expect(out).toMatch(
+    /^WARN.*^✗ Restart of all containers +after a failover, writes do not resume.*^✓ Rolling restart/ms,
+  );
+});
+
+test('--fix adds the volumes that only an operation needs', async () => {
+  const text = readFileSync(recorded('sentinels-without-volumes'), 'utf8');
+  const folder = projectOf(text.replace('appendonly yes', '$&\\nmin-replicas-max-lag 3'));
+  await runCli(['check', folder, '--fix', '--unsafe-fixes', '--yes']);
+  expect(failuresOf(folder)).toEqual([]);
+});
+
+test('a temporary folder stands in for a found/ that cannot be written', async () => {
+  const { status, out } = await runTest('example:basic', ['--json'], writeFiles({ found: 'a file' }));
+  const { file } = JSON.parse(out).laws.find(({ counterexample }) => counterexample).counterexample;
+  expect(status).toBe(0);
+  expect(dirname(file)).toMatch(/sentinelsim-\w{6}$/);
+  expect(readFileSync(file, 'utf8')).toContain('timeline');
+  rmSync(dirname(file), { recursive: true });
+});

@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
+import { mayChangeRedis } from '../../../src/input/compose/jobCommands.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+
+test.each([
+  'redis-cli -h s1 -p 26379 sentinel reset main',
+  'redis-cli -h info -a get client pause 9000',
+  'redis-cli -h $(cat /master) debug sleep 9',
+  'redis-cli --scan | xargs redis-cli del',
+  'cat commands.txt | redis-cli -h r1',
+  'redis-cli -h r1 < commands.txt',
+  'redis-cli -h r1 $COMMAND',
+  'CLI="valkey-cli -h r1"; $CLI ping; $CLI shutdown',
+  'printf "SENTINEL RESET main\\r\\n" | nc s1 26379',
+  `python -c "redis.Redis('s1', 26379).sentinel_reset('*')"`,
+  `client.call('SENTINEL', 'FAILOVER', 'main')`,
+])('may change Redis: %s', (script) => expect(mayChangeRedis(script)).toBe(true));
+
+test.each([
+  'until redis-cli -h r1 -a "$PASSWORD" --no-auth-warning ping >/dev/null 2>&1; do sleep 1; done',
+  'master=$(redis-cli $OPTIONS -p 26379 sentinel get-master-addr-by-name main | head -1)',
+  'redis-cli -h r2 --rdb /backup/$(date +%F).rdb',
+  'redis-cli -h r1 llen jobs; redis-cli -h s1 sentinel replicas main',
+  'CLI="redis-cli -h r1"; $CLI info',
+  'ask() { redis-cli -h r1 "$@"; }\nask role',
+  '# redis-cli flushall\nsleep infinity',
+  'command -v redis-cli || echo "redis-cli is missing"',
+  'print("waiting for the sentinel failover"); master.set("a", 1)',
+])('only reads: %s', (script) => expect(mayChangeRedis(script)).toBe(false));
+
+const PROJECT = readFileSync(
+  'test/conformance/docker/projects/sentinels-without-volumes/compose.yaml',
+  'utf8',
+);
+const RESET = 'redis-cli -h s1 -p 26379 sentinel reset main';
+const loop = (command) => ({ command: ['sh', '-c', `while true; do sleep 30; ${command}; done`] });
+
+test.each([
+  ['a loop', loop(RESET), ['not-checked/job']],
+  ['a mounted script', { command: 'sh /job.sh', volumes: ['./job.sh:/job.sh'] }, ['not-checked/job']],
+  [
+    'a cron table',
+    { command: 'crond -f', volumes: ['./tables:/etc/crontabs', './job.sh:/job.sh'] },
+    ['not-checked/job'],
+  ],
+  ['a loop that reads', loop('redis-cli -h r1 info'), []],
+])('a service with %s', (_, service, codes) => {
+  const job = JSON.stringify({ image: 'redis:7.0.15-alpine', ...service });
+  const folder = writeFiles({
+    'compose.yaml': PROJECT.replace('services:\n', `services:\n  job: ${job}\n`),
+    'job.sh': RESET,
+    'tables/root': '* * * * * sh /job.sh\n',
+  });
+  expect(notCheckedOf(prepare(folder).scenario.deployment).map(({ code }) => code)).toEqual(codes);
+});
