@@ -22,6 +22,7 @@ const CONFIRMED_US = { min: 15_000_000, max: 45_000_000 };
 
 /** A stale entry is used for 5 s more, probed for 3 s, and then removed. */
 const DOUBTED_US = 8_000_000;
+export const MAX_ENTRY_AGE_US = CONFIRMED_US.max + DOUBTED_US;
 
 /** One machine's ARP entry for another while they are isolated from each other. */
 export interface Neighbour {

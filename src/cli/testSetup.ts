@@ -9,6 +9,7 @@ import { verdictOfSearch } from '../analysis/search/search.ts';
 import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import { DEFAULT_RUNS } from '../analysis/search/sharedRuns.ts';
 import { splitVoteFailures, splitVoteOfSearch } from '../analysis/search/splitVote.ts';
+import { unboundedFailures } from '../analysis/search/unboundedFigures.ts';
 import { libraryFailure } from '../analysis/verdict/clientFailures.ts';
 import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
 import { operationFailures, withOperationFailures } from '../analysis/verdict/operationFailures.ts';
@@ -19,6 +20,7 @@ import { startFailuresOf } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { inProcessMsFor } from '../experiment/pool/workers.ts';
 import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
+import { isRefinement } from '../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../util/interruptibly.ts';
 import { LIMITS } from '../util/limits.ts';
 import { currentFileOverrides, withFileOverrides } from '../util/parsing/readFiles.ts';
@@ -47,7 +49,10 @@ export function searchOptionsOf(
   const { time: timeMs = null, workers: processes = null } = settings;
   const runs = settings.runs ?? (timeMs === null ? defaultRunCount(plan) : LIMITS.runs);
   const scenarios = plan.space.kind === 'clusters' ? [] : [typicalScenarioOf(plan.space.base)];
-  const cpuMs = totalCpuMsOf(scenarios, runs) * (plan.space.kind === 'single' ? SINGLE_FAULT_SHARE : 1);
+  const refinements = plan.space.kind === 'single' ? plan.space.cases.filter(isRefinement).length : 0;
+  const cpuMs =
+    totalCpuMsOf(scenarios, Math.max(1, runs - refinements)) *
+    (plan.space.kind === 'single' ? SINGLE_FAULT_SHARE : 1);
   return {
     runs,
     isAdaptive: isAdaptive(settings),
@@ -122,6 +127,7 @@ export async function qualifyResult(
     ...ownLibraries.flatMap(({ application, failure }) =>
       failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
     ),
+    ...unboundedFailures(plan.requirements, summary.figures.unbounded),
     ...splitVoteFailures(assessed),
     ...untriedMasterFailures(
       base.scenario.deployment,

@@ -126,7 +126,7 @@ export function deploymentPropertiesOf(
     for (const runs of allRuns) runs.all(runs.checks[0]!);
     return knownFailuresOf(target, {
       failures: [
-        ...singleFaults.splitVoteFailures(),
+        ...singleFaults.thresholdFailures(),
         ...untriedMasterFailures(deployment, singleFaults.plan()!.untriedMasters),
       ],
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),

@@ -1,9 +1,11 @@
 /** The package as users get it: from `npm pack`, and from a git URL. */
+
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { installedProject, npmInstall, USER_ENV } from '../support/installedPackage.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -100,11 +102,14 @@ test('the package, an exported lab and a report with the lab have the third-part
   }
 });
 
-test('examples/ci passes, and the replay of a counterexample fails', async () => {
+test('the workflow of examples/ci passes, and the replay of a counterexample fails', async () => {
   const project = await installedProject();
   cpSync('examples/ci', project, { recursive: true });
-  run(project, 'npm test');
-  run(project, 'npm run failover -- --junit failover.xml');
+  const { jobs } = parse(readFileSync(join(project, '.github/workflows/failover.yml'), 'utf8'));
+  const commands = Object.keys(jobs).flatMap((name) => jobs[name].steps.flatMap((step) => step.run ?? []));
+  for (const command of commands.filter((each) => each !== 'npm install'))
+    run(project, command.replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532'));
+  expect(readFileSync(join(project, 'several.xml'), 'utf8')).toContain('<testcase');
   expect(readFileSync(join(project, 'failover.xml'), 'utf8')).toContain('<testcase');
   const report = run(
     project,

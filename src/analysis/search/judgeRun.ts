@@ -44,6 +44,8 @@ export interface JudgedRun {
   readonly simulatedMs: number;
   /** It has ended in a loop of resyncs or restarts. */
   readonly isLooping?: boolean;
+  /** Writes stopped until a repair, which its random faults explain. */
+  readonly hasExpectedOutage?: true;
   readonly scriptAssumptions: readonly string[];
 }
 

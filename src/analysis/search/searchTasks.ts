@@ -6,6 +6,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
+import { withExpectedOutages } from './expectedOutages.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import {
   allowsEarlyStop,
@@ -59,12 +60,19 @@ const MAX_SIMPLIFY_ATTEMPTS = 100;
 
 type EvaluablePlan = SearchPlan & RunChecks;
 
+function judgeDrawnRun(run: ArbitraryRun, plan: EvaluablePlan, stopsEarly = false): JudgedRun {
+  const judged = judgeRun(run, plan, stopsEarly);
+  return plan.space.kind === 'around' && plan.space.kinds.length > 0
+    ? withExpectedOutages(judged, plan)
+    : judged;
+}
+
 function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<JudgedCase> {
   const { space, seed } = plan;
   if (isNamedFaultRun(index) && 'base' in space) return judgeNamedFault(space.base, plan, index, seed);
   return space.kind === 'single'
     ? judgeCase(space.base, caseAt(space, index, seed + index), plan)
-    : judgeRun(generateRun(plan, index), plan, 'stopsEarly' in space && allowsEarlyStop(plan));
+    : judgeDrawnRun(generateRun(plan, index), plan, 'stopsEarly' in space && allowsEarlyStop(plan));
 }
 
 /** A failure that is shown at once, or that ends the search, then needs no second simulation. */
@@ -72,13 +80,14 @@ const latestRuns = new WeakMap<EvaluablePlan, Pick<JudgedRun, 'run' | 'verdicts'
 
 function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
   try {
-    const { run, outcome, verdicts, document, simulatedMs, scriptAssumptions } = judgeRunAt(plan, index);
+    const { run, outcome, verdicts, document, simulatedMs, scriptAssumptions, hasExpectedOutage } =
+      judgeRunAt(plan, index);
     latestRuns.set(plan, { index, run, verdicts });
     if (isNamedFaultRun(index))
       return { index, faults: 1, verdicts, simulatedMs, scriptAssumptions, reached: situationsOf(document) };
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
     const figures = plan.questions.length > 0 && {
-      figures: subjectFiguresOf(document, run.prepared.scenario),
+      figures: subjectFiguresOf(document, run.prepared.scenario, hasExpectedOutage),
     };
     return {
       index,
@@ -122,7 +131,7 @@ function shrink(
   { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
 ): Counterexample {
   const plan = withOnlyCheck(fullPlan, checkIndex);
-  const verdictOn = (run: ArbitraryRun) => judgeRun(run, plan).verdicts[0]!;
+  const verdictOn = (run: ArbitraryRun) => judgeDrawnRun(run, plan).verdicts[0]!;
   const reproduces = (run: ArbitraryRun) => {
     const { violation, value } = verdictOn(run);
     return minValue === null ? violation !== null : value !== undefined && value >= minValue;

@@ -16,6 +16,7 @@ import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks, tu
 import { isNamedFaultRun, judgeNamedFault, namedFaultIndexes, namedFaultsAt } from './namedFaultRuns.ts';
 import { type Check, checksOf } from './searchPlan.ts';
 import { assessSplitVote, splitVoteFailures } from './splitVote.ts';
+import { unboundedFailures, unboundedFiguresOf } from './unboundedFigures.ts';
 
 /** The number of runs of `test` if it does not try single faults. */
 export const DEFAULT_RUNS = 200;
@@ -40,6 +41,7 @@ export class SharedRuns {
   readonly #base: PreparedRun;
   readonly #runChecks: RunChecks;
   readonly #allowsSampling: boolean;
+  readonly #unbounded = new Set<string>();
   readonly #cache = new Map<string, CachedRun>();
 
   constructor(
@@ -104,12 +106,15 @@ export class SharedRuns {
     return undefined;
   }
 
-  /** The warning of `test` that a split vote is likely and would break a threshold. */
-  splitVoteFailures(): KnownFailure[] {
+  /** The warnings of `test` that a longer fault or a likely split vote would break a threshold. */
+  thresholdFailures(): KnownFailure[] {
     const requirements = this.checks.flatMap(({ requirement }) => requirement ?? []);
     return requirements.length === 0
       ? []
-      : splitVoteFailures(assessSplitVote(this.#base, requirements, FIRST_SEED));
+      : [
+          ...unboundedFailures(requirements, [...this.#unbounded]),
+          ...splitVoteFailures(assessSplitVote(this.#base, requirements, FIRST_SEED)),
+        ];
   }
 
   *#neededRuns({ requirement }: Check): Generator<number> {
@@ -130,11 +135,15 @@ export class SharedRuns {
     const key = `${index} ${seed}`;
     if (this.#cache.has(key)) return this.#cache.get(key)!;
     const plan = this.plan();
-    const { run, verdicts, outcome, scriptAssumptions }: JudgedRun & CachedRun = isNamedFaultRun(index)
+    const { run, verdicts, outcome, document, scriptAssumptions }: JudgedRun & CachedRun = isNamedFaultRun(
+      index,
+    )
       ? judgeNamedFault(this.#base, this.#runChecks, index, FIRST_SEED)
       : plan
         ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
         : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
+    if (outcome)
+      for (const figure of unboundedFiguresOf(document, run.prepared.scenario)) this.#unbounded.add(figure);
     for (const text of scriptAssumptions) this.scriptAssumptions.add(text);
     if (this.#cache.size < this.count + MAX_CACHED_RUNS) this.#cache.set(key, { run, verdicts, outcome });
     return { run, verdicts, outcome };

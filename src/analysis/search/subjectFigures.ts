@@ -2,13 +2,13 @@
 
 import { countElections } from '../../domain/metrics/elections.ts';
 import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
-import { isLossGrowing } from '../../domain/metrics/growingLoss.ts';
 import { countResyncs, type LostLoad, lostLoadOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, promotionsOf, sumByName } from '../../domain/metrics/runMetrics.ts';
 import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { FullResync, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { mastersAtZero, type OutageCause, outageCauseOf } from '../../simulation/run/builtInChecks.ts';
+import { unboundedFiguresOf } from './unboundedFigures.ts';
 
 /**
  * The protocol properties that are checked in every run of a deployment, by the subject that they support. These runs
@@ -38,8 +38,10 @@ export interface SubjectFigures {
   readonly refusalMs: Span;
   /** The durations of the partitions throughout which a replaced master accepted writes. */
   readonly unrefusedMs: Span;
-  /** True if a longer partition would have lost more writes in some run. */
-  readonly isLossGrowing: boolean;
+  /** The figures that a longer fault would have raised in some run. */
+  readonly unbounded: readonly string[];
+  /** The number of runs with an outage that its random faults explain. */
+  readonly expectedOutages: number;
   readonly partialResyncs: number;
   readonly fullResyncs: number;
   readonly mainFullResync: FullResync | undefined;
@@ -56,7 +58,8 @@ export const NO_FIGURES: SubjectFigures = {
   promotionMs: null,
   refusalMs: null,
   unrefusedMs: null,
-  isLossGrowing: false,
+  unbounded: [],
+  expectedOutages: 0,
   partialResyncs: 0,
   fullResyncs: 0,
   mainFullResync: undefined,
@@ -81,8 +84,12 @@ function partitionFigures(run: RunDocument, { deployment }: Scenario): Partial<S
     : null;
 }
 
-export function subjectFiguresOf(run: RunDocument, scenario: Scenario): SubjectFigures {
-  const cause = outageCauseOf(run, scenario);
+export function subjectFiguresOf(
+  run: RunDocument,
+  scenario: Scenario,
+  hasExpectedOutage = false,
+): SubjectFigures {
+  const cause = hasExpectedOutage ? null : outageCauseOf(run, scenario);
   const { won, split } = countElections(run);
   const { partial, full } = countResyncs(run);
   const faultTimesBefore = (atMs: number) =>
@@ -104,7 +111,8 @@ export function subjectFiguresOf(run: RunDocument, scenario: Scenario): SubjectF
     splitVotes: split,
     detectionMs: spanOf(phases.flatMap(({ name, ms }) => (name === 'detect' ? ms : []))),
     promotionMs: spanOf(failovers.map((failover) => failoverTimeMs(failover, run))),
-    isLossGrowing: isLossGrowing(run, scenario.deployment),
+    unbounded: unboundedFiguresOf(run, scenario),
+    expectedOutages: Number(hasExpectedOutage),
     partialResyncs: partial,
     fullResyncs: full,
     mainFullResync: mainFullResyncOf(run.fullResyncs),
@@ -124,7 +132,8 @@ export function addFigures(a: SubjectFigures, b: SubjectFigures): SubjectFigures
     promotionMs: join(a.promotionMs, b.promotionMs),
     refusalMs: join(a.refusalMs, b.refusalMs),
     unrefusedMs: join(a.unrefusedMs, b.unrefusedMs),
-    isLossGrowing: a.isLossGrowing || b.isLossGrowing,
+    unbounded: [...new Set([...a.unbounded, ...b.unbounded])],
+    expectedOutages: a.expectedOutages + b.expectedOutages,
     partialResyncs: a.partialResyncs + b.partialResyncs,
     fullResyncs: a.fullResyncs + b.fullResyncs,
     mainFullResync: mainFullResyncOf([a, b].flatMap(({ mainFullResync }) => mainFullResync ?? [])),

@@ -8,8 +8,9 @@ import { hasDataOrLoad, resyncWaitMs } from './snapshotCosts.ts';
 
 /** Time for an election, and for all replicas to switch to the new master. */
 const FAILOVER_MARGIN_MS = 20_000;
-const MAX_FAULT_MS = 600_000;
-const SHORT_STEPS = 6;
+export const MAX_FAULT_MS = 600_000;
+/** From the end of down-after-milliseconds until an undisputed leader has promoted a replica. */
+export const PROMOTION_MS = 3000;
 const MIN_RUN_MS = 60_000;
 
 const downAfterMs = (deployment: Deployment): number => maxMasterSetting(deployment, 'downAfterMs');
@@ -24,10 +25,14 @@ export function promptFailoverMs(deployment: Deployment): number {
 /** However high down-after-milliseconds is, a longer outage is a failure. */
 const MAX_TOLERATED_OUTAGE_MS = 580_000;
 
-/** Twice down-after-milliseconds, which is enough for a failover. */
-export function toleratedOutageMs(deployment: Deployment): number {
+function twiceDownAfterMs(deployment: Deployment): number {
   const downAfterSec = Math.max(1, Math.ceil(downAfterMs(deployment) / 1000));
   return Math.min(MAX_TOLERATED_OUTAGE_MS, 2000 * downAfterSec);
+}
+
+/** Enough for a failover. */
+export function toleratedOutageMs(deployment: Deployment): number {
+  return Math.max(twiceDownAfterMs(deployment), twiceDownAfterMs(deployment) / 2 + PROMOTION_MS);
 }
 
 /** Sentinel's delay before a second failover attempt. */
@@ -38,18 +43,13 @@ export function retryMs(deployment: Deployment): number {
 /** Long enough for a failover; if `isExtended`, for a second attempt too. */
 export function longFaultMs(deployment: Deployment, isExtended: boolean): number {
   const extraMs = isExtended ? retryMs(deployment) : 0;
-  return Math.min(MAX_FAULT_MS, toleratedOutageMs(deployment) + FAILOVER_MARGIN_MS + extraMs);
+  return Math.min(MAX_FAULT_MS, twiceDownAfterMs(deployment) + FAILOVER_MARGIN_MS + extraMs);
 }
 
 /** What Kubernetes repairs by itself has no duration, but may need this time for a failover. */
 export function selfRepairingFaultMs(deployment: Deployment, isExtended: boolean): number {
   const extraMs = isExtended ? retryMs(deployment) : 0;
   return Math.min(MAX_FAULT_MS, downAfterMs(deployment) + extraMs);
-}
-
-/** Step 1 to 6 of evenly spaced durations, up to twice down-after-milliseconds. */
-export function shortFaultMs(deployment: Deployment, step: number): number {
-  return 1000 * Math.max(1, Math.round((toleratedOutageMs(deployment) * step) / SHORT_STEPS / 1000));
 }
 
 /** The longest random fault, and the time in which such faults begin, before {@link randomFaultScale} applies. */

@@ -49,7 +49,7 @@ export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
 ]);
 
 /** These only end other faults, so they cannot count towards `minFaults`. */
-const REPAIR_KINDS: readonly FaultKind[] = ['start', 'resume', 'rejoin', 'heal'];
+export const REPAIR_KINDS: readonly FaultKind[] = ['start', 'resume', 'rejoin', 'heal'];
 
 export function canHappen(kind: FaultKind, deployment: Deployment): boolean {
   return (

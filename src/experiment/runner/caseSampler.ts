@@ -16,6 +16,7 @@ export interface CaseOutcome {
 /** Failure detection and the election each vary by one period of a second. */
 const USUAL_SPREAD_MS = 2000;
 const MIN_AGREEING_RUNS = 2;
+const REFINED_RUNS = 2;
 
 const isHarmless = ({ promoted, downtimeMs, hasLostWrites }: CaseOutcome): boolean =>
   promoted.length === 0 && downtimeMs === 0 && !hasLostWrites;
@@ -29,6 +30,8 @@ const targetOf = ({ scope, name, master, turn }: SingleFaultCase): string =>
 export class CaseSampler {
   readonly #deployment: Deployment;
   readonly #byTarget = new Map<string, (SingleFaultCase & CaseOutcome)[]>();
+  /** The runs with a stated length, the longest write downtime first. */
+  readonly #ranking: { readonly faultCase: SingleFaultCase; readonly downtimeMs: number }[] = [];
 
   constructor(deployment: Deployment) {
     this.#deployment = deployment;
@@ -37,15 +40,22 @@ export class CaseSampler {
   add(faultCase: SingleFaultCase, outcome: CaseOutcome): void {
     const target = targetOf(faultCase);
     this.#byTarget.set(target, [...(this.#byTarget.get(target) ?? []), { ...faultCase, ...outcome }]);
+    if (isLong(faultCase) || outcome.downtimeMs === 0) return;
+    this.#ranking.push({ faultCase, downtimeMs: outcome.downtimeMs });
+    this.#ranking.sort((a, b) => b.downtimeMs - a.downtimeMs);
   }
 
   /** Call it once the needed cases of all earlier rounds have been added. */
   isNeeded(faultCase: SingleFaultCase): boolean {
-    const { kind, nodes, master, round, corner } = faultCase;
+    const { kind, nodes, master, round, corner, refines, seeksDowntimeMs } = faultCase;
+    const worst = this.#ranking.filter((each) => each.faultCase.round < round).slice(0, REFINED_RUNS);
+    if (refines !== undefined) return worst.some((each) => each.faultCase === refines);
+    if (seeksDowntimeMs !== undefined) return worst.every(({ downtimeMs }) => downtimeMs < seeksDowntimeMs);
     if (round === 0 || corner !== null) return true;
     const earlier = (this.#byTarget.get(targetOf(faultCase)) ?? []).filter((each) => each.round < round);
     if (earlier.some(({ isNearLimit }) => isNearLimit)) return true;
     if (faultCase.turn?.isReserve) return false;
+    if (faultCase.isAtBoundary) return true;
     if (!nodes.includes(master)) return !earlier.filter((each) => each.kind !== 'failover').every(isHarmless);
     // The end of a short fault races with the failover, and so does a container's script.
     if (!isLong(faultCase) || this.#deployment.containerSetup !== undefined) return true;

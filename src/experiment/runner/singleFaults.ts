@@ -1,12 +1,18 @@
 /** The default runs of `sentinelsim test`: the single faults, with each promotable server as the master. */
 
-import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
+import {
+  type DetectionLengths,
+  detectionLengthsMs,
+  lagLengthsMs,
+  replicationLengthsMs,
+  retransmissionLengthsMs,
+} from '../../domain/scenario/faultLengths.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { resyncWaitMs } from '../../domain/scenario/snapshotCosts.ts';
-import { longFaultMs, runLengthOf, shortFaultMs } from '../../domain/scenario/timeSpans.ts';
+import { longFaultMs, runLengthOf, toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
 import {
   configuredMastersOf,
   firstMaster,
@@ -33,7 +39,7 @@ export interface SingleFaultCase extends SingleFault {
   readonly isAfterFailover: boolean;
   /** The failover that precedes the fault. Unless `isAfterFailover`, a failed attempt that this case repeats. */
   readonly failover: FirstFailover | null;
-  /** The duration of a short fault. Null for one that is long enough for a failover. */
+  /** The duration of the fault. Null for one that is long enough for a failover. */
   readonly shortMs: number | null;
   /** Null if the seed draws the times of the cluster. */
   readonly corner: Corner | null;
@@ -44,6 +50,12 @@ export interface SingleFaultCase extends SingleFault {
   /** When the fault begins. */
   readonly atUs: number;
   readonly turn?: Turn;
+  /** Its length is at a boundary of replication or TCP, so other lengths say nothing about it. */
+  readonly isAtBoundary?: true;
+  /** Needed only if that case, which is a little shorter or longer, is among the worst. */
+  readonly refines?: SingleFaultCase;
+  /** Needed only while no run has had this much write downtime. */
+  readonly seeksDowntimeMs?: number;
 }
 
 export interface SingleFaultPlan {
@@ -54,10 +66,10 @@ export interface SingleFaultPlan {
 }
 
 const LONG = null;
-type Steps = readonly (number | typeof LONG)[];
+type Steps = readonly (keyof DetectionLengths | typeof LONG)[];
 
 /**
- * The durations of a fault in its successive rounds, as steps of `shortFaultMs`. Faults of the master race with the
+ * The durations of a fault in its successive rounds. Faults of the master race with the
  * failover, so they get the most. The start time of a new pod varies the duration anyway.
  */
 function stepsOf(
@@ -67,10 +79,24 @@ function stepsOf(
   hasPods: boolean,
 ): Steps {
   if (kind === 'restart' && !hasPods) return hitsMaster ? [LONG, LONG] : [LONG];
-  if (hitsMaster && isAfterFailover) return hasPods ? [LONG, 1] : [LONG, 1, 3, 5];
-  if (hitsMaster) return (hasPods ? [1, 3, 5] : [1, 2, 3, 4, 5, 6]).flatMap((step) => [LONG, step]);
+  if (hitsMaster && isAfterFailover)
+    return hasPods ? [LONG, 'early'] : [LONG, 'early', 'detection', 'promotion'];
+  if (hitsMaster && hasPods) return [LONG, 'early', LONG, 'detection', LONG, 'promotion'];
+  if (hitsMaster) return [LONG, 'early', LONG, 'promotion', LONG, 'detection', LONG, 'election', LONG];
   if (isAfterFailover) return [LONG];
-  return hasPods ? [LONG, 1] : [LONG, 1, 4];
+  return hasPods ? [LONG, 'early'] : [LONG, 'early', 'election'];
+}
+
+/** Timeouts and retransmissions matter where packets are dropped. Those of a master end with its replacement. */
+function boundariesMsOf({ kind, nodes }: SingleFault, group: MasterGroup, scenario: Scenario): number[] {
+  const { deployment } = scenario;
+  const master = deployment.redis.find(({ name }) => name === group.master)!;
+  const replicationMs = replicationLengthsMs(master, scenario);
+  if (!nodes.includes(group.master)) return kind === 'partition' ? replicationMs : [];
+  const { election } = detectionLengthsMs(deployment, group.downAfterMs);
+  const { belowMs, aboveMs } = retransmissionLengthsMs(election);
+  if (kind !== 'partition') return kind === 'host-down' ? [aboveMs] : [];
+  return [belowMs, aboveMs, ...lagLengthsMs(master), ...replicationMs.filter((ms) => ms < election)];
 }
 
 /**
@@ -79,7 +105,7 @@ function stepsOf(
  */
 function cornerStepsOf({ kind }: SingleFault, hitsMaster: boolean, isAfterFailover: boolean): Steps {
   if (isAfterFailover) return [];
-  if (hitsMaster) return kind === 'rollout' ? [LONG] : [LONG, 1];
+  if (hitsMaster) return kind === 'rollout' ? [LONG] : [LONG, 'early'];
   return kind === 'delete-pod' ? [LONG] : [];
 }
 
@@ -91,27 +117,37 @@ const START_UPS_IN_CORNER = 2;
 const phaseUs = (turn: number): number => ((7 * turn) % 20) * 100_000;
 
 function casesWith(
-  deployment: Deployment,
+  scenario: Scenario,
   masters: readonly string[],
   failover: FirstFailover | null,
   seed: number,
 ): SingleFaultCase[] {
+  const { deployment } = scenario;
   const isAfterFailover = failover !== null;
   const faultsByRound: SingleFault[][] = [];
   const faultsOf = (round: number) => (faultsByRound[round] ??= listSingleFaults(deployment, round));
   return faultsOf(0).flatMap((fault, index) => {
     const hit = masters.find((name) => fault.nodes.includes(name));
     const steps = stepsOf(fault, hit !== undefined, isAfterFailover, deployment.kubernetes !== undefined);
-    const [first, ...repeats] = steps.map((step) => ({ step, corner: null }));
-    const inCorners = cornerStepsOf(fault, hit !== undefined, isAfterFailover).flatMap((step) =>
-      cornersOf(deployment).map((corner) => ({ step, corner })),
+    const group = masterGroupsOf(deployment).find(({ servers }) =>
+      (hit ? [hit] : fault.nodes).some((name) => servers.includes(name)),
     );
-    return [first!, ...inCorners, ...repeats].map(({ step, corner }, round) => ({
+    const lengthsMs = detectionLengthsMs(deployment, group?.downAfterMs);
+    const lengthOf = (step: Steps[number]) =>
+      fault.kind === 'restart' ? RESTART_MS : step && lengthsMs[step];
+    const [first, ...repeats] = steps.map((step) => ({ shortMs: lengthOf(step), corner: null }));
+    const inCorners = cornerStepsOf(fault, hit !== undefined, isAfterFailover).flatMap((step) =>
+      cornersOf(deployment).map((corner) => ({ shortMs: lengthOf(step), corner })),
+    );
+    const atBoundaries = [
+      ...new Set(group && !isAfterFailover ? boundariesMsOf(fault, group, scenario) : []),
+    ].map((shortMs) => ({ shortMs, corner: null, isAtBoundary: true as const }));
+    return [first!, ...inCorners, ...repeats, ...atBoundaries].map(({ corner, ...length }, round) => ({
       ...faultsOf(round)[index]!,
       master: hit ?? masters[0] ?? firstMaster(deployment),
       isAfterFailover,
       failover,
-      shortMs: fault.kind === 'restart' ? RESTART_MS : step === LONG ? null : shortFaultMs(deployment, step),
+      ...length,
       corner,
       round,
       seed: failover?.seed ?? seed + ((index + round) % (corner === null ? START_UPS : START_UPS_IN_CORNER)),
@@ -131,20 +167,20 @@ function dangerRank({ kind, nodes, master, isAfterFailover, failover }: SingleFa
 
 /** A failover that went wrong becomes a case of its own, because another seed may promote another replica. */
 function casesOfFailovers(
-  deployment: Deployment,
+  scenario: Scenario,
   { master, servers, sentinels }: MasterGroup,
   failovers: readonly FirstFailover[],
 ): SingleFaultCase[] {
   if (failovers.length === 0) return [];
   const isInGroup = ({ nodes }: SingleFault) =>
     [...servers, ...sentinels].some((name) => nodes.includes(name));
-  const crash = casesWith(deployment, [master], null, 0).find(
+  const crash = casesWith(scenario, [master], null, 0).find(
     ({ kind, nodes }) => kind === 'crash' && nodes.includes(master),
   )!;
   return failovers.flatMap((failover) =>
     failover.recoveredUs === null
       ? { ...crash, failover, seed: failover.seed }
-      : casesWith(deployment, [failover.promoted!], failover, failover.seed).filter(isInGroup),
+      : casesWith(scenario, [failover.promoted!], failover, failover.seed).filter(isInGroup),
   );
 }
 
@@ -174,8 +210,59 @@ function takeTurns(cases: SingleFaultCase[], symmetry: Symmetry | null): SingleF
 const inOrder = (cases: SingleFaultCase[]): SingleFaultCase[] =>
   cases.sort((a, b) => a.round - b.round || dangerRank(a) - dangerRank(b));
 
+/** Few of these are simulated. */
+export const isRefinement = ({ refines, seeksDowntimeMs }: SingleFaultCase): boolean =>
+  refines !== undefined || seeksDowntimeMs !== undefined;
+
+const REFINEMENT_MS = 500;
+/** At the default down-after, about one such partition in four causes no failover and leaves all replicas waiting. */
+const RETRANSMISSION_RUNS = 24;
+const RETRANSMISSION_RUNS_PER_ROUND = 2;
+
+/** Cases that look for more write downtime near the planned ones. `CaseSampler` selects a few of them. */
+function refinementsOf(
+  cases: readonly SingleFaultCase[],
+  { deployment, workload }: Scenario,
+  seed: number,
+): SingleFaultCase[] {
+  const round = 1 + (cases.at(-1)?.round ?? 0);
+  const timed = cases.filter(
+    ({ shortMs, kind, fault, nodes, master, corner, turn }) =>
+      shortMs !== null &&
+      kind !== 'restart' &&
+      fault.end.length > 0 &&
+      nodes.includes(master) &&
+      corner === null &&
+      !turn?.isReserve,
+  );
+  const neighbours = timed.flatMap((refines) =>
+    [refines.shortMs! - REFINEMENT_MS, refines.shortMs! + REFINEMENT_MS]
+      .filter((ms) => ms > 0 && ms <= toleratedOutageMs(deployment))
+      .map((shortMs) => ({ ...refines, shortMs, round, refines })),
+  );
+  const repeats = masterGroupsOf(deployment).flatMap(({ master, downAfterMs }) => {
+    const { election, promotion } = detectionLengthsMs(deployment, downAfterMs);
+    const { aboveMs, nextMs } = retransmissionLengthsMs(election);
+    const needsReplicas =
+      workload?.waitReplicas ||
+      deployment.redis.find(({ name }) => name === master)!.config.minReplicasToWrite;
+    const partition = timed.find(
+      (each) => each.kind === 'partition' && each.master === master && each.shortMs === aboveMs,
+    );
+    if (!partition || !needsReplicas || nextMs <= promotion) return [];
+    return Array.from({ length: RETRANSMISSION_RUNS }, (_, index) => ({
+      ...partition,
+      round: round + Math.floor(index / RETRANSMISSION_RUNS_PER_ROUND),
+      seed: seed + (index % START_UPS),
+      atUs: phaseUs(index + 1),
+      seeksDowntimeMs: nextMs,
+    }));
+  });
+  return inOrder([...neighbours, ...repeats]);
+}
+
 export interface PlanningOptions {
-  /** If set, nodes take turns that neither their settings nor these thresholds tell apart. */
+  /** If set, the worst runs are refined, and nodes take turns that neither their settings nor these thresholds tell apart. */
   readonly turnsUnder?: readonly Expectation[] | undefined;
   /** Called before each simulation, with a rough number of cases. */
   readonly onPlanning?: ((expectedCases: number) => void) | undefined;
@@ -191,7 +278,7 @@ export function singleFaultCases(
   const { deployment } = scenario;
   const groups = masterGroupsOf(deployment);
   const symmetry = turnsUnder === undefined ? null : symmetryOf(scenario, turnsUnder);
-  const first = casesWith(deployment, configuredMastersOf(deployment), null, seed);
+  const first = casesWith(scenario, configuredMastersOf(deployment), null, seed);
   const expectedCases = 2 * takeTurns(first, symmetry).filter(({ turn }) => !turn?.isReserve).length;
   const masters: string[] = [];
   const later = groups.flatMap((group) => {
@@ -200,12 +287,13 @@ export function singleFaultCases(
       onAttempt: () => onPlanning?.(expectedCases),
     });
     masters.push(...mastersAfter(failovers));
-    return casesOfFailovers(deployment, group, failovers);
+    return casesOfFailovers(scenario, group, failovers);
   });
   const tried = [...new Set([...first.map(({ master }) => master), ...masters])];
   const replicas = groups.flatMap((group) => promotableReplicas(deployment, group)).map(({ name }) => name);
+  const cases = inOrder(takeTurns(inOrder([...first, ...later]), symmetry));
   return {
-    cases: inOrder(takeTurns(inOrder([...first, ...later]), symmetry)),
+    cases: turnsUnder === undefined ? cases : [...cases, ...refinementsOf(cases, scenario, seed)],
     untriedMasters: replicas.filter((name) => !hasHadTurn(name, tried, symmetry)),
   };
 }
@@ -258,7 +346,10 @@ export function singleFaultRun(
     ? afterFailover(scenario, failover!)
     : { ...scenario, timeline: failover?.timeline.filter(({ atUs }) => atUs < 0) ?? [] };
   // Under min-replicas-to-write, a new master takes no writes until a replica has resynced.
-  const forMs = shortMs ?? longFaultMs(deployment, isExtended) + (isExtended ? resyncWaitMs(scenario, 0) : 0);
+  const longMs = longFaultMs(deployment, isExtended) + (isExtended ? resyncWaitMs(scenario, 0) : 0);
+  const plannedMs = shortMs ?? longMs;
+  const forMs =
+    isExtended && plannedMs > toleratedOutageMs(deployment) ? Math.max(plannedMs, longMs) : plannedMs;
   const faulty: Scenario = {
     ...before,
     deployment: inCorner(deployment, corner),

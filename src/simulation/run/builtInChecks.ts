@@ -19,7 +19,7 @@ import { CHECK_STATEMENTS } from '../../domain/scenario/checkNames.ts';
 import { isOperation } from '../../domain/scenario/operations.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
+import { longFaultMs, toleratedOutageMs } from '../../domain/scenario/timeSpans.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { formatMs } from '../../util/text/format.ts';
 import { hasExtraMaster, healthProblemsOf } from './clusterHealth.ts';
@@ -182,6 +182,25 @@ function checkFailover(facts: RunFacts): PropertyVerdict {
 /** An outage that lasts until the repair, or until the end of the run. */
 const findLastingOutage = (facts: RunFacts) =>
   findOutageAt(facts.overAt, facts) ?? findOutageAt(facts.run.durationMs, facts);
+
+/** The checks that such an outage fails. */
+export const OUTAGE_CHECKS: readonly string[] = ['takes-over', 'writes-go-on'];
+
+/** Undefined if there is none, or if even the repair does not end it. */
+export function outageUntilRepairOf(run: CheckedRun, scenario: Scenario): Outage | undefined {
+  const facts = collectFacts(run, scenario);
+  const outlastsRepair = facts.overAt < run.durationMs && findOutageAt(run.durationMs, facts) !== undefined;
+  return outlastsRepair ? undefined : findOutageAt(facts.overAt, facts);
+}
+
+/** The clients, on any host, that still could not write at the end of a fault that was long enough for a failover. */
+export function clientsAwaitingRepair(run: CheckedRun, scenario: Scenario): RunClient[] {
+  const facts = collectFacts(run, scenario);
+  if (Math.round(facts.overAt - facts.faultAt) < longFaultMs(scenario.deployment, false)) return [];
+  return run.clients.filter(
+    (client) => isWriter(client) && findOutageAt(facts.overAt, { ...facts, writers: [client] }),
+  );
+}
 
 /** A new master refuses writes briefly after most failovers, which does not explain an outage that goes on. */
 const lacksReplicas = ({ client, from, to }: Outage) =>

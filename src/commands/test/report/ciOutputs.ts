@@ -99,7 +99,7 @@ export function searchJson(
     knownFailures,
     ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
-    ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
+    ...(search.figures.unbounded.includes('lostWrites') && { lostWritesGrow: true }),
     reached: search.reached,
     replication: {
       partialResyncs: search.figures.partialResyncs,

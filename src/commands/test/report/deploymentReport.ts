@@ -7,6 +7,7 @@ import type { SearchFinding, SearchSummary } from '../../../analysis/search/sear
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
+import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
 import { worstCostsOf } from '../../../cli/adviceText.ts';
 import { brokenClusterText, counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
@@ -79,10 +80,11 @@ function sortRank({ verdict, check }: SearchFinding): number {
   return check.requirement === null ? 3 : 2;
 }
 
-function markOf(finding: SearchFinding, paint: Paint): string {
+function markOf(finding: SearchFinding, unbounded: readonly string[], paint: Paint): string {
   const { verdict, check } = finding;
   if (verdict !== 'held') return verdict === 'falsified' ? paint.red('✗') : paint.dim('·');
-  if (isWarning(finding)) return paint.yellow('!');
+  if (isWarning(finding) || (check.requirement && limitsUnbounded(check.requirement, unbounded)))
+    return paint.yellow('!');
   // Without a threshold, write downtime is only measured, so it gets no tick.
   return check.name === 'takes-over' ? ' ' : paint.green('✓');
 }
@@ -104,7 +106,7 @@ function figuresOf({ check, verdict, median, worst }: SearchFinding): string[] {
   );
 }
 
-function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, paint: Paint): string[] {
+function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, mark: string): string[] {
   const { check, verdict, counterexample } = finding;
   const { label } = displayOf(check);
   const figures = figuresOf(finding);
@@ -112,7 +114,6 @@ function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, paint
   const untested = verdict === 'not tested' ? untestedText(finding) : '';
   const fault = counterexample === null ? untested : counterexampleSummary(counterexample, plan);
   const [head = '', ...rest] = wrapKeepingUnits(fault, PAGE_WIDTH - faultColumn);
-  const mark = markOf(finding, paint);
   return [
     ...(label.length > LABEL_WIDTH
       ? [`${mark} ${label}`, `  ${cellsText('', figures, width, head)}`]
@@ -225,7 +226,12 @@ export function deploymentReportText(
       : []),
     ...downtimeReasonOf(search),
     ...verdictNotes(search, plan),
-    ...(search.figures.isLossGrowing && verdict !== 'FAIL' ? [GROWING_LOSS] : []),
+    ...(search.figures.unbounded.includes('lostWrites') && verdict !== 'FAIL' ? [GROWING_LOSS] : []),
+    ...(search.figures.expectedOutages > 0 && verdict !== 'FAIL'
+      ? [
+          `In ${pluralize(search.figures.expectedOutages, 'run')}, writes stopped until a repair: too much had failed, or a recovery was under way.`,
+        ]
+      : []),
     ...ownLibraries.flatMap(ownLibraryNotes),
     ...thresholdNotes(search),
   ];
@@ -249,7 +255,9 @@ export function deploymentReportText(
       '',
       paint.dim(`  ${cellsText('', ['Median', 'Worst'], width, 'Fault of the worst run')}`),
     ],
-    rows: rows.map((finding) => rowLines(finding, plan, width, paint)),
+    rows: rows.map((finding) =>
+      rowLines(finding, plan, width, markOf(finding, search.figures.unbounded, paint)),
+    ),
     method: labelledText('Faults', faultsText(plan, isComplete)),
   });
 }
