@@ -41,16 +41,16 @@ const MASTER_NAMES = ['mymaster', 'second', 'third'] as const;
 const weighted = (...rows: (readonly [weight: number, ...values: number[]])[]): number[] =>
   rows.flatMap(([weight, ...values]) => values.flatMap((value) => Array<number>(weight).fill(value)));
 
-const DOWN_AFTER_MS = weighted([6, 5000, 1000, 2000, 3000], [2, 10_000, 700, 400], [1, 200, 100, 30_000]);
+const DOWN_AFTER_MS = weighted([12, 5000, 1000, 2000, 3000], [4, 10_000, 700, 400], [1, 200, 100, 30_000]);
 const FAILOVER_TIMEOUT_MS = weighted(
-  [20, 5000, 3000, 12_000],
-  [8, 15_000, 1500],
-  [4, 500, 30_000],
-  [1, 180_000],
+  [60, 5000, 3000, 12_000],
+  [20, 1500],
+  [8, 500, 20_000],
+  [1, 60_000, 180_000],
 );
-const MASTER_COUNTS = weighted([16, 1], [3, 2], [1, 3]);
-const REPLICA_COUNTS = weighted([1, 0], [4, 1], [14, 2], [10, 3], [2, 4], [1, 5, 6]);
-const SENTINEL_COUNTS = weighted([4, 1, 2], [32, 3], [8, 4, 5], [1, 6, 7, 8, 9]);
+const MASTER_COUNTS = weighted([43, 1], [6, 2], [1, 3]);
+const REPLICA_COUNTS = weighted([2, 0], [10, 1], [40, 2], [18, 3], [2, 4], [1, 5, 6]);
+const SENTINEL_COUNTS = weighted([10, 1, 2], [100, 3], [12, 4, 5], [1, 6, 7, 8, 9]);
 
 /** Shrinks to lower counts. */
 function countOf(range: CountRange | undefined, defaults: readonly number[]): fc.Arbitrary<number> {

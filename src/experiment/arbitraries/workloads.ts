@@ -20,7 +20,7 @@ export interface ClientWorkload {
 }
 
 export const workloadArbitrary: fc.Arbitrary<ClientWorkload> = fc.record({
-  writeMs: fc.constantFrom(200, 200, 200, 100, 100, 50),
+  writeMs: fc.constantFrom(200, 200, 200, 200, 200, 200, 100, 50),
   timeoutMs: fc.constantFrom(1000, 250, 3000),
   subscribe: fc.boolean(),
   rediscover: fc.constantFrom('on-error', 'on-error', 'always'),

@@ -226,7 +226,11 @@ export function deploymentReportText(
       : []),
     ...downtimeReasonOf(search),
     ...verdictNotes(search, plan),
-    ...(search.figures.unbounded.includes('lostWrites') && verdict !== 'FAIL' ? [GROWING_LOSS] : []),
+    ...(search.figures.unbounded.includes('lostWrites') &&
+    verdict !== 'FAIL' &&
+    knownFailures.every(({ code }) => code !== 'unbounded')
+      ? [GROWING_LOSS]
+      : []),
     ...(search.figures.expectedOutages > 0 && verdict !== 'FAIL'
       ? [
           `In ${pluralize(search.figures.expectedOutages, 'run')}, writes stopped until a repair: too much had failed, or a recovery was under way.`,
