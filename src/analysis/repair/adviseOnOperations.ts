@@ -46,7 +46,10 @@ export function findRemedies(
     const confirmed = [...new Set([fewest, plain])].find((each) => survives(each, others));
     if (confirmed !== undefined) return confirmed;
   }
-  const singles = [...(plain.length > 1 ? plain : []), ...revertRemediesOf(context).slice(0, MAX_REVERTS)];
+  const singles = [
+    ...(plain.length > 1 ? plain : []),
+    ...revertRemediesOf(context, scenario.deployment).slice(0, MAX_REVERTS),
+  ];
   const single = singles.find((each) => survives([each]) && survives([each], others));
   return single === undefined ? [] : [single];
 }

@@ -16,6 +16,7 @@ import {
 } from '../../input/lint/repairs/repair.ts';
 import { revertRepairs } from '../../input/lint/repairs/reverts.ts';
 import { tableRepairs } from '../../input/lint/repairs/table.ts';
+import { isScriptedNode } from '../../simulation/run/scriptedNodes.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 
@@ -63,13 +64,20 @@ function withClaims(deployment: Deployment, names: readonly (string | undefined)
   return { ...deployment, containerSetup: { ...setup, volumes } };
 }
 
+function commandPositionOf({ compose }: LintContext, { node }: NodeDraft): Remedy['at'] {
+  const service = compose?.origins.get(node.name)?.instance.service;
+  return (service?.command ?? service?.entrypoint ?? node).at;
+}
+
 function configLossOf(context: LintContext, draft: NodeDraft): Pick<Remedy, 'cause' | 'at'> | null {
   const { name, configFile, lifecycle, at: nodeAt } = draft.node;
   const { loss, at } = configPersistenceOf(context, draft);
   const service = context.compose?.origins.get(name)?.instance.service;
-  const commandAt = (service?.command ?? service?.entrypoint)?.at ?? nodeAt;
   if (loss === 'written-anew')
-    return { cause: `each start overwrites the config file of ${name}`, at: commandAt };
+    return {
+      cause: `each start overwrites the config file of ${name}`,
+      at: commandPositionOf(context, draft),
+    };
   if (loss === 'command-line') return { cause: `the command line resets the role of ${name}`, at };
   if (loss !== null || configFile !== 'writable')
     return { cause: `${name} cannot save a failover in a config file`, at };
@@ -148,6 +156,8 @@ function roleFreeHealthChecks(context: LintContext): Remedy[] {
 
 function podRemedies(context: LintContext, { workloads, services }: Kubernetes): Remedy[] {
   const { chart, sentinels } = context.draft;
+  // The scripts of the chart rely on these settings.
+  if (chart !== undefined) return [];
   const changing = (change: Partial<Kubernetes>): Pick<Remedy, 'repairs' | 'apply'> => ({
     repairs: [],
     apply: ({ kubernetes, ...rest }) => ({ ...rest, kubernetes: { ...kubernetes!, ...change } }),
@@ -162,7 +172,7 @@ function podRemedies(context: LintContext, { workloads, services }: Kubernetes):
   return [
     ...ordered.slice(0, 1).map(({ name, at }) => ({
       cause: `with OrderedReady, the other pods wait for ${name}-0, which need not be the master`,
-      text: `Set ${chart === undefined ? '' : 'replica.'}podManagementPolicy: Parallel, which needs a new StatefulSet`,
+      text: 'Set podManagementPolicy: Parallel in a new StatefulSet, and test again, as the first start changes too',
       at,
       ...changing({ workloads: workloads.map((each) => ({ ...each, podManagement: 'Parallel' })) }),
     })),
@@ -176,7 +186,7 @@ function podRemedies(context: LintContext, { workloads, services }: Kubernetes):
         ),
       }),
     })),
-    ...mounts.slice(0, chart === undefined ? 1 : 0).map(({ target, at }) => ({
+    ...mounts.slice(0, 1).map(({ target, at }) => ({
       cause: 'the Sentinels keep their config in an emptyDir',
       text: `Mount a volume from volumeClaimTemplates at ${target}`,
       at,
@@ -219,6 +229,30 @@ export function plainRemediesOf(context: LintContext, deployment: Deployment): R
   ];
 }
 
-/** Each gives up a setting that the user has chosen, so it is tried by itself. */
-export const revertRemediesOf = (context: LintContext): Remedy[] =>
-  settingRemedies(context, revertRepairs(context));
+/** A Compose script can undo or block a restart in ways that no rule knows. */
+function withoutScripts(
+  context: LintContext,
+  deployment: Deployment,
+  drafts: readonly NodeDraft[],
+): Remedy[] {
+  const scripted = drafts.filter((each) => isScriptedNode(deployment, nameOf(each)));
+  const names = scripted.map(nameOf);
+  return scripted.slice(0, 1).map((first) => ({
+    cause: `the start script of ${nameOf(first)} does not start it as it was`,
+    text: `After the first start, let ${formatList(names)} start at once from the saved files`,
+    at: commandPositionOf(context, first),
+    repairs: [],
+    apply: (each) => withKeptConfig(each, names),
+  }));
+}
+
+/** Each gives up something that the user has chosen, so it is tried by itself. */
+export function revertRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
+  const { sentinels, redis } = context.draft;
+  return [
+    ...[sentinels, redis, nodeDraftsOf(context)].flatMap((drafts) =>
+      withoutScripts(context, deployment, drafts),
+    ),
+    ...settingRemedies(context, revertRepairs(context)),
+  ];
+}

@@ -4,12 +4,14 @@ import { posix } from 'node:path';
 import type { Container } from '../../containers/container.ts';
 import { listNames, unlessFileError } from '../../containers/containerFiles.ts';
 import { copiedLayer } from '../../containers/imageLayer.ts';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import { addNotChecked, SCRIPT_ITEM } from '../../domain/deployment/coverage.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { containerOf } from './containerSpec.ts';
-import { mayChangeRedis } from './jobCommands.ts';
+import { administersRedis, keepsChangingRedis, mayChangeRedis } from './jobCommands.ts';
 import { referencedTexts } from './mayStartServer.ts';
 import { readHealthCheck } from './parser/healthCheck.ts';
 import { serviceArgs } from './serviceArgs.ts';
@@ -22,6 +24,7 @@ const CRON_FOLDERS = [
   ...['d', 'hourly', 'daily', 'weekly'].map((name) => `/etc/cron.${name}`),
   ...['15min', 'hourly', 'daily', 'weekly'].map((name) => `/etc/periodic/${name}`),
 ];
+const SENDS_COMMANDS = 'sends commands that may change Redis or Sentinel';
 const REPEATS = /\bwhile\s+(?:true|:|sleep)|\bcrond?\b|\bwatch\s/;
 
 /** The command, the cron tables, and the scripts that these mention. */
@@ -42,6 +45,12 @@ function scriptsOf(original: Container): string[] {
   ];
 }
 
+/** The first start follows a loop beside a server only briefly, and a run has it only after a restart. */
+export function reportCommandingLoop(container: Container, at: Position, problems: Problems): void {
+  if (scriptsOf(container).some(keepsChangingRedis))
+    addNotChecked(problems, at, SCRIPT_ITEM, `a loop of the start script ${SENDS_COMMANDS}`);
+}
+
 interface StartedProject {
   readonly instances: readonly ServiceInstance[];
   readonly builds: ImageBuilds;
@@ -58,6 +67,16 @@ export function reportCommandingServices(
   problems: Problems,
 ): void {
   const servers = [...origins.values()].map(({ instance }) => instance);
+  const checked = members.find(({ service }) =>
+    administersRedis(readHealthCheck(service.yaml).words?.join(' ') ?? ''),
+  )?.service;
+  if (checked !== undefined)
+    addNotChecked(
+      problems,
+      child(checked.yaml, 'healthcheck')!.at,
+      'healthcheck',
+      `the health check of ${checked.name} ${SENDS_COMMANDS}`,
+    );
   const others = instances.filter((each) => !servers.includes(each) && !failed.includes(each.service.name));
   for (const instance of firstOfEach(others, ({ service }) => service.name)) {
     const { service } = instance;
@@ -76,11 +95,6 @@ export function reportCommandingServices(
     const runsOnce = !REPEATS.test(text) && ['no', 'on-failure'].includes(service.restart.name);
     if (isForOtherRedis || (runsOnce && senders.includes(instance)) || !mayChangeRedis(text)) continue;
     const at = (service.command ?? service.entrypoint ?? service).at;
-    addNotChecked(
-      problems,
-      at,
-      service.name,
-      `the service ${service.name} sends commands that may change Redis or Sentinel`,
-    );
+    addNotChecked(problems, at, service.name, `the service ${service.name} ${SENDS_COMMANDS}`);
   }
 }

@@ -70,3 +70,13 @@ export function mayChangeRedis(script: string): boolean {
       text.split('\n').some((line) => /\||>&|<</.test(line) && RAW_COMMAND.test(line)))
   );
 }
+
+/** Many health checks write a key, which does no harm. */
+export const administersRedis = (script: string): boolean =>
+  CLI.test(script) && new RegExp(ADMIN, 'i').test(script);
+
+/** Whether an endless loop may change Redis. One that ends only waits for the start. */
+export function keepsChangingRedis(script: string): boolean {
+  const body = /\bwhile\s+(?:true|:|sleep).*\bdone\b/s.exec(script)?.[0] ?? '';
+  return !/\bbreak\b/.test(body) && mayChangeRedis(body);
+}

@@ -5,9 +5,10 @@ import { changedSettings } from '../../domain/deployment/configChanges.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import type { ContainerCandidate } from './candidateContainers.ts';
+import { reportCommandingLoop } from './commandingServices.ts';
 
 export function reportSentSettings(
-  { instance: { service }, onlyConfigures }: ContainerCandidate,
+  { instance: { service }, container, onlyConfigures }: ContainerCandidate,
   { servers, failure, skipped = [], configures }: StartResult,
   problems: Problems,
 ): void {
@@ -28,6 +29,7 @@ export function reportSentSettings(
         `the real cluster may differ after the start of ${service.name}: ${reason}`,
       );
   }
+  if (servers.length > 0 && skipped.length > 0) reportCommandingLoop(container, at, problems);
   if (onlyConfigures && !configures && !(failure?.why === 'ended' && failure.status === 0))
     warn(`${service.name} may send settings to the servers, but its simulated start sends none`);
   const isLost = servers.some(

@@ -10,6 +10,7 @@ import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
+import { reportCommandingLoop } from '../compose/commandingServices.ts';
 import { nodeOf, type UnnamedNode } from '../compose/serverToNode.ts';
 import type { ContainerRole } from './containerRoles.ts';
 import { emulatedContainer } from './emulatedContainer.ts';
@@ -147,6 +148,8 @@ function readPod(
     for (const { reason, query } of start.skipped ?? [])
       if (query === 'minor')
         addNote(problems, container.commandAt, `a start script is simulated in part: ${reason}`);
+    if (start.servers.length > 0 && start.skipped?.length)
+      reportCommandingLoop(emulatedContainer(container, network), container.commandAt, problems);
     reportFailedStart(container, start, network, failures);
     if (container.isInit && own.length > 0 && hasErrors(failures)) {
       skipped.add(container);

@@ -57,6 +57,14 @@ test.each([
   });
 });
 
+test('a script that waits for the first master is named as the cause', async () => {
+  const waiting = SOUND.replace(
+    'exec redis-sentinel',
+    'until redis-cli -h r1 role | grep -q master; do sleep 5; done; $&',
+  );
+  expect((await runTest(projectOf(waiting))).out).toMatch(/Cause +the start script of s1 .*Tried: /s);
+});
+
 test('anonymous volumes lose persisted data, but a cache may come back empty', () => {
   const anonymous = SOUND.replace(/"\w+:\/data"/g, '/data');
   expect(failuresOf(projectOf(anonymous))).toEqual([

@@ -56,3 +56,11 @@ test.each([
   });
   expect(notCheckedOf(prepare(folder).scenario.deployment).map(({ code }) => code)).toEqual(codes);
 });
+
+test.each([
+  ['script-not-simulated', 'exec redis-sentinel', `(while true; do sleep 90; ${RESET}; done) & $&`],
+  ['not-checked/healthcheck', '\nservices:', `  healthcheck: { test: ${RESET} }$&`],
+])("a job in a node's own container gives %s", (code, old, edited) => {
+  const { deployment } = prepare(writeFiles({ 'compose.yaml': PROJECT.replace(old, edited) })).scenario;
+  expect(notCheckedOf(deployment)).toMatchObject([{ code }]);
+});
