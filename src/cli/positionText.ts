@@ -12,3 +12,10 @@ export function fileText(file: string): string {
 export function positionText({ file, line, column }: Position): string {
   return file.startsWith('--') ? file : `${fileText(file)}:${line}:${column}`;
 }
+
+/** The first of the lines that have one edit, and the number of the others. */
+export function linesText([first, ...others]: readonly Position[]): string {
+  if (first === undefined) return '';
+  const line = first.file.startsWith('--') ? first.file : `${fileText(first.file)}:${first.line}`;
+  return others.length === 0 ? line : `${line} and ${others.length} more`;
+}

@@ -10,6 +10,7 @@ import { UsageError } from './usageError.ts';
 const INPUT_KEYS = [
   'target',
   'targets',
+  'baseline',
   'moreTargets',
   'file',
   'files',

@@ -1,15 +1,18 @@
-/** The rules of `check`: those that read the files, and two that need a simulation. */
+/** The rules of `check`: those that read the files, and those that need a simulation. */
 
 import { FILE_RULES } from '../../input/lint/allRules.ts';
 import type { LintRule } from '../../input/lint/rule.ts';
 import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
+import { graceTooShort } from '../../input/lint/rules/graceTooShort.ts';
 import { scaledByHand } from '../../input/lint/rules/scaledByHand.ts';
 import { proxyStopsWrites } from './proxyStopsWrites.ts';
+import { resyncLoop } from './resyncLoop.ts';
 import { slowerThanPromised } from './slowerThanPromised.ts';
 
 const RANKED_BEFORE = new Map<LintRule, LintRule>([
   [clientNotFollowing, proxyStopsWrites],
   [scaledByHand, slowerThanPromised],
+  [graceTooShort, resyncLoop],
 ]);
 
 export const LINT_RULES: readonly LintRule[] = FILE_RULES.flatMap((rule) =>

@@ -69,6 +69,7 @@ export interface ObservedRun extends ResultWithClients {
   /** Client name → its long waits, as one list per connection. */
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
   readonly plans: readonly ClientPlan[];
+  readonly scenario: PreparedRun['scenario'];
   /**
    * Reruns the simulation with `client` in place of the client of the same name, and returns that client's
    * result.
@@ -200,6 +201,7 @@ export function observeRun(given: PreparedRun, seed: number): ObservedRun {
     observations,
     waits,
     plans: prepared.scenario.clients,
+    scenario: prepared.scenario,
     rerunWithClient: (client) => rerunWithClient(prepared, seed, client),
     refusals: serverRefusals(simulation, () => new Simulation(extended, seed)),
     continued: () => {

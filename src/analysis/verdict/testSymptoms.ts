@@ -4,6 +4,7 @@ import * as access from '../../domain/causes/accessCauses.ts';
 import {
   minReplicasTooHigh,
   rdbVersion,
+  replicaBufferLimit,
   requiredReplicaDown,
 } from '../../domain/causes/replicationCauses.ts';
 import {
@@ -11,6 +12,7 @@ import {
   wrongAnnouncedAddress,
   wrongMasterAddress,
 } from '../../domain/causes/sentinelCauses.ts';
+import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -81,6 +83,10 @@ function symptomsOf(document: RunDocument, test: ObservedMaster): TestSymptom[] 
       'memory-limit',
     ]),
     ...symptom(hasEvent('disk-error'), 'A server cannot write to its disk', ['disk-limit']),
+    ...symptom(resyncLoopOf(document, 0).length > 0, 'A full resync starts over', [
+      replicaBufferLimit,
+      loadTooHigh.id,
+    ]),
     ...symptom(rejected, 'cannot log in to its master', [access.replicaPassword]),
     ...symptom(stopped, 'is down at the end', [moduleLoadedTwice.id]),
     ...symptom(hasTimedOut, 'A promotion is not confirmed in time', [...REFUSED_COMMAND, failoverTimeout.id]),

@@ -39,6 +39,10 @@ import { explore, maxRunsOf } from './explore.ts';
 import { faultStudyCommand } from './faults/command.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
 import { faultStudyMarkdown, faultStudyText } from './faults/report/text.ts';
+import { findGoalSettings, goalTargetOf } from './goal/command.ts';
+import type { GoalAnswer } from './goal/goalAnswer.ts';
+import { yearRequestOf } from './goal/goalYear.ts';
+import { goalMarkdown, goalReportText } from './goal/report.ts';
 import { planStudy, type StudyRunOptions } from './planStudy.ts';
 import type { RequestedFaults } from './readFaults.ts';
 import { studyCsv } from './report/csv.ts';
@@ -212,14 +216,21 @@ function printDeploymentWarnings(
   return printed;
 }
 
-function formatAnswer(
-  answer: Answer,
-  { json, csv, md, verbose }: ExploreRequest,
+function formatGoal(
+  goal: GoalAnswer,
+  { md, verbose }: ExploreRequest,
   { colour }: Output,
   maxLines: number,
 ): string {
+  return md ? goalMarkdown(goal) : goalReportText(goal, createPaint(colour), verbose ? Infinity : maxLines);
+}
+
+function formatAnswer(answer: Answer, request: ExploreRequest, output: Output, maxLines: number): string {
+  const { json, csv, md, verbose } = request;
+  const { colour } = output;
   if (json) return JSON.stringify(answer);
   if (csv) return studyCsv(answer);
+  if (answer.goalSearch) return formatGoal(answer.goalSearch, request, output, maxLines);
   if (answer.timelines)
     return md
       ? faultStudyMarkdown(answer.timelines)
@@ -268,14 +279,29 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
   const question = questionOf(request);
   if (!request.quiet) printWarnings(output, unitWarningsOf(question.dimensions));
   if (request.shard === undefined || request.shard.of === 1) assertWritableFile(request.html, '--html');
-  if (isFaultStudy(question, fault)) {
+  const goalTarget = await interruptibly(() => goalTargetOf(question, request));
+  const goalSearch = goalTarget && (await findGoalSettings(goalTarget, question, request, host));
+  if (goalSearch && (interrupted.aborted || !(request.html || needsYear({ ...request, out: DEFAULT_OUT })))) {
+    const notes = request.quiet ? [] : loadNotesOf(goalTarget.scenario.deployment);
+    const warnings = printConfigWarnings(output, notes, goalTarget.path, request.verbose, request);
+    if (!request.json && !request.csv)
+      printText(output, formatGoal(goalSearch, request, output, linesLeftAfter(warnings)));
+    return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, {});
+  }
+  if (!goalSearch && isFaultStudy(question, fault)) {
     const plan = () => planFaultStudy(question, { ...extent, fault, runs: request.hasOwnRuns ? runs : null });
     return faultStudyCommand(await interruptibly(plan), request, host);
   }
   assertWritableFolder(request.out, '--out');
   const isAnnounced = announceManyVariants(question, extent, output);
   const study = await interruptibly(() =>
-    planStudy(question, { ...extent, hasOwnRuns: request.hasOwnRuns === true }),
+    goalSearch
+      ? planStudy(yearRequestOf(question, goalSearch.changes), {
+          ...extent,
+          runs: request.hasOwnRuns ? runs : 1,
+          goalSearch,
+        })
+      : planStudy(question, { ...extent, hasOwnRuns: request.hasOwnRuns === true }),
   );
   if (study.timelines && !needsYear(request)) return faultStudyCommand(study.timelines, request, host);
   if (!isAnnounced) announceLongStudy(study, request, output);

@@ -23,7 +23,14 @@ export interface Configuration {
   readonly source: DeploymentSource;
   readonly settings: readonly RequestedSetting[];
   readonly isCurrent: boolean;
+  /** A fault that has a range, and the same with one value. */
+  readonly chosenFault?: readonly [string, string];
 }
+
+export const faultsIn = (
+  { chosenFault }: Pick<Configuration, 'chosenFault'>,
+  faults: readonly string[],
+): string[] => faults.map((text) => (text === chosenFault?.[0] ? chosenFault[1] : text));
 
 /** Adds the library of `--client`, unless it is varied. */
 export function withClientSetting(
@@ -47,9 +54,11 @@ function load(
 
 /** Loads it as `run` and `test` do with `--change`, so that those repeat any of its runs. */
 export function prepareConfiguration(
-  { source, settings }: Pick<Configuration, 'source' | 'settings'>,
-  fault: readonly string[],
+  configuration: Pick<Configuration, 'source' | 'settings' | 'chosenFault'>,
+  faults: readonly string[],
 ): PreparedRun {
+  const { source, settings } = configuration;
+  const fault = faultsIn(configuration, faults);
   try {
     const loaded = load(source, settings);
     if (fault.length === 0) return loaded;

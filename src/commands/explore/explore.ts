@@ -19,6 +19,7 @@ import { AdaptiveSampler } from './adaptiveSampler.ts';
 import { buildStudyResult } from './buildStudyResult.ts';
 import { comparedVariantsOf } from './comparedTargets.ts';
 import type { FaultAnswer } from './faults/faultAnswer.ts';
+import { withGoalResult } from './goal/goalYear.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
 import { createLocalExecutor } from './localExecutor.ts';
 import { withoutPasswords } from './runJob.ts';
@@ -126,7 +127,7 @@ export async function* explore(
         if (isOver()) break;
         yield buildStudyResult(sampler, { end: 'underway', worstRunOf: () => null });
       }
-    } while ((await testLeadingVariants(sampler, stop)) && !isOver());
+    } while (!study.goalSearch && (await testLeadingVariants(sampler, stop)) && !isOver());
     for (const candidate of sampler.candidates) {
       // Lets the handler of Ctrl-C run.
       await setImmediate();
@@ -141,7 +142,8 @@ export async function* explore(
       worstRunOf: (candidate) => saveWorstRun(sampler, candidate, folder),
       knownFailures,
     });
-    yield timelines ? withTimelineResult(year, timelines) : year;
+    if (study.goalSearch) yield withGoalResult(year, study, study.goalSearch);
+    else yield timelines ? withTimelineResult(year, timelines) : year;
   } finally {
     if (options.player === undefined) await executor.close();
   }

@@ -3,6 +3,12 @@
 import { libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { withTestClients } from '../../experiment/faults/testClients.ts';
+import {
+  collectRequirements,
+  isYearlyThreshold,
+  projectThresholdsOf,
+} from '../../experiment/requirements/requirements.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
@@ -10,13 +16,14 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { fileStart, type Problems, throwIfErrors, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { passwordNumbering, settingOf, standardName } from './dimensions.ts';
+import type { GoalAnswer } from './goal/goalAnswer.ts';
 import { planVariants } from './planVariants.ts';
 import { faultsOf } from './selectFaults.ts';
 import { variedSettingsOf } from './settingValues.ts';
 import { assumptionTexts, caveatTexts, setupOf } from './studyAssumptions.ts';
 import type { Study, Variant } from './studyDefinition.ts';
 import type { StudyRequest } from './studyFile.ts';
-import { requirementsOf } from './studyRequirements.ts';
+import { needsTest, requirementsOf } from './studyRequirements.ts';
 import { assertStudySize } from './studySize.ts';
 import { suggestDimensions } from './suggestDimensions.ts';
 import { planTimelines } from './timelines.ts';
@@ -28,6 +35,7 @@ export interface StudyRunOptions {
   /** False if `runs` is the default of a year, which is too many for a timeline. */
   readonly hasOwnRuns?: boolean;
   readonly isFixed?: boolean;
+  readonly goalSearch?: GoalAnswer;
   readonly timeMs: number | null;
   readonly build: string;
   /** The command that reproduces the result. */
@@ -142,9 +150,17 @@ export function planStudy(
   const varied = variedSettingsOf(variants, bases.length > 1);
   const own = planTimelines(request, bases, { ...options, variants, varied }, hasOwnRuns);
   // A timeline also takes thresholds that a year cannot measure.
-  const require = request.require.filter(
-    (text) => !own.timelines || unlessInputError(() => requirementsOf([text], scenario)),
+  const require = [
+    ...projectThresholdsOf(bases[0]!.prepared).filter(isYearlyThreshold),
+    ...request.require,
+  ].filter(
+    (text) =>
+      !needsTest(text) &&
+      (!(own.timelines || options.goalSearch) || unlessInputError(() => requirementsOf([text], scenario))),
   );
+  const testThresholds = request.require.filter(needsTest);
+  // A mistake in these would otherwise show only after the year.
+  collectRequirements(withTestClients(bases[0]!.prepared), testThresholds, { hasFile: false });
   const caveats = [
     ...(obstacle === null ? [] : [`The current configuration is not compared, because ${obstacle}.`]),
     ...own.caveats,
@@ -159,6 +175,7 @@ export function planStudy(
     isComparison: request.sources.length > 1,
     faults,
     requirements: requirementsOf(require, scenario),
+    ...(testThresholds.length > 0 && { testThresholds }),
     isRead,
     application: {
       name: library === undefined ? 'a generic client' : libraryLabel(library),

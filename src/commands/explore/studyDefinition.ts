@@ -7,6 +7,7 @@ import type { Requirement } from '../../experiment/requirements/evaluateRequirem
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import type { Configuration } from './configuration.ts';
 import type { ValueRange } from './faults/valueRange.ts';
+import type { GoalAnswer } from './goal/goalAnswer.ts';
 import type { StudySetup } from './studyResult.ts';
 import type { StudySetting } from './studySetting.ts';
 
@@ -50,6 +51,10 @@ export interface Study {
   readonly timelineError?: string;
   readonly faults: readonly YearlyFault[];
   readonly requirements: readonly StudyRequirement[];
+  /** The thresholds that name a fault. Only the `test` of a leading variant checks them. */
+  readonly testThresholds?: readonly string[];
+  /** Set if a search has already chosen and tested the first variant. The year then only adds its figures. */
+  readonly goalSearch?: GoalAnswer;
   /**
    * True if a varied setting affects reads from replicas. Time without a readable replica then counts as
    * downtime when the variants are ranked.

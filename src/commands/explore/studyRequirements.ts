@@ -3,10 +3,13 @@
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { APP_CLIENT_NAME } from '../../experiment/faults/studyInjections.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
-import { requireOption } from '../../experiment/requirements/parseRequirement.ts';
+import { parseRequirement, requireOption } from '../../experiment/requirements/parseRequirement.ts';
 import { readRequirements } from '../../experiment/requirements/requirements.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import type { StudyRequirement } from './studyDefinition.ts';
+
+/** True for a threshold that brings its own faults, which a year lacks. */
+export const needsTest = (text: string): boolean => parseRequirement(text)?.when !== undefined;
 
 /** Why a study cannot measure a requirement that `test` accepts. Null if it can. */
 function refusalOf({ expectation, isYearly }: StudyRequirement): string | null {

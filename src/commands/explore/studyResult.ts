@@ -8,6 +8,7 @@ import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../experiment/assumptions.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import type { FaultAnswer, WorstFigure } from './faults/faultAnswer.ts';
+import type { GoalAnswer } from './goal/goalAnswer.ts';
 import type { StudySetting } from './studySetting.ts';
 
 /**
@@ -244,6 +245,8 @@ export interface Answer {
   readonly knownFailures?: readonly KnownFailure[];
   /** The runs of the scenarios' own timelines, which then decide the verdict. Only in the final result. */
   readonly timelines?: FaultAnswer;
+  /** The search for settings that meet the thresholds, which then decides the verdict. */
+  readonly goalSearch?: GoalAnswer;
   readonly decision: Decision;
   /** The numeric settings that the recommended variant raises or lowers. */
   readonly advice: readonly Advice[];

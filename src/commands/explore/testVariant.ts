@@ -22,10 +22,13 @@ export interface VariantTest {
 /** Ends at the first failure. */
 export async function testVariant(
   { origin, scenario, path, reading }: Variant,
-  { requirements, seed, timelines }: Study,
+  { requirements, seed, timelines, testThresholds = [] }: Study,
   stop: AbortSignal,
 ): Promise<VariantTest> {
-  const require = timelines?.require ?? requirements.flatMap(({ text, isYearly }) => (isYearly ? [] : text));
+  const require = timelines?.require ?? [
+    ...requirements.flatMap(({ text, isYearly }) => (isYearly ? [] : text)),
+    ...testThresholds,
+  ];
   const setup = testSetupOf(
     { property: [], require, seed, workers: 1 },
     distFile('worker.js'),

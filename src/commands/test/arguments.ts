@@ -37,6 +37,9 @@ export interface TestRequest extends LoadOptions, FailOnOption, TestSettings, Ve
   /** Output folder for counterexamples. */
   readonly out: string;
   readonly watch?: true;
+  /** The deployment to compare with. */
+  readonly baseline?: string;
+  readonly md?: true;
   readonly quiet?: true;
   /** False when `--no-color` was given. */
   readonly color: boolean;
@@ -56,6 +59,7 @@ Thresholds for --require:
   in sync within 2m          from the end of a fault until all replicas have caught up
   survives restarts          of all nodes, also after a failover; otherwise only a warning
   p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
+  no failover when pause @master for 2s    only under this fault, written as for run --fault
 
 --faults takes crash, pause, partition, operator, or single kinds. An unknown name lists them all.
 To see one particular fault, use sentinelsim run --fault.
@@ -67,6 +71,7 @@ ${settingsHelp()}
 Examples:
   sentinelsim test example:basic --change sentinels=5 --change quorum=3 --change sites=2
   sentinelsim test . --require "downtime within 15s" --require "lostWrites atMost 200"
+  sentinelsim test . --baseline ../main             fail only on what has become worse
   sentinelsim test . --client ioredis               with your client library
   sentinelsim test . --max-faults 3 --time 60s      several random faults in each run
   sentinelsim test . --property no-lost-write       the smallest scenario that loses a write
@@ -106,6 +111,13 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
         'test again when an input file changes, and show how the figures moved',
       ).conflicts('lab'),
     )
+    .addOption(
+      new Option('--baseline <path>', 'fail only on what is worse than in this deployment').conflicts([
+        'watch',
+        'lab',
+      ]),
+    )
+    .addOption(new Option('--md', 'with --baseline, print Markdown for a pull request').conflicts('json'))
     .option('--json', 'print the result as JSON')
     .option('--lab', 'then open the failing and worst runs in the browser')
     .option('--junit <file>', 'also write a JUnit report')
@@ -123,6 +135,8 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
         const conflict = labOptionConflict(options);
         if (conflict !== null) throw new UsageError(`error: ${conflict}`);
         if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
+        if (options.md && options.baseline === undefined)
+          throw new UsageError('error: --md needs a --baseline');
         const targetOptions = about
           ? { ...options, target: '' }
           : withTarget(target, options, 'sentinelsim test --help');

@@ -7,18 +7,14 @@ import type { TestSetup } from '../../analysis/repair/trials.ts';
 import { MAX_REPAIR_RUNS } from '../../analysis/repair/trials.ts';
 import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
 import type { OwnLibraryResult } from '../../analysis/search/ownLibraries.ts';
+import { recordSearch } from '../../analysis/search/recordedSearch.ts';
 import type { SavedSplitVote } from '../../analysis/search/saveCounterexamples.ts';
 import {
   type SavedCounterexample,
   saveCounterexamples,
   saveSplitVote,
 } from '../../analysis/search/saveCounterexamples.ts';
-import {
-  type SearchFinding,
-  type SearchSummary,
-  search,
-  verdictOfSearch,
-} from '../../analysis/search/search.ts';
+import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import { adviceLines } from '../../cli/adviceText.ts';
@@ -59,11 +55,13 @@ import { interruptibly } from '../../util/interruptibly.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
+import { baselineCommand } from './baseline/command.ts';
+import type { Tested } from './baseline/compareTests.ts';
+import { changedRow } from './baseline/report.ts';
 import { searchAnnotations, searchJson, searchJunit } from './report/ciOutputs.ts';
 import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
-import { movedFigureLines, type Tested } from './report/movedFigures.ts';
 import { type OperationReport, operationAdviceLines } from './report/operationReport.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
@@ -75,15 +73,18 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
+  if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host);
   if (!request.watch) {
-    const { verdict } = await testOnce(request, host);
-    return verdict === null ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
+    const { summary, knownFailures } = await testOnce(request, host);
+    return summary.interrupted
+      ? EXIT_INTERRUPTED
+      : exitStatusOf(verdictOfSearch(summary, knownFailures), request);
   }
   let previous: Tested | undefined;
   await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
     const tested = await testOnce(request, host);
-    if (previous !== undefined && tested.verdict !== null)
-      (request.json ? printToStderr : printText)(output, movedFigureLines(previous, tested).join('\n'));
+    if (previous !== undefined && !tested.summary.interrupted)
+      (request.json ? printToStderr : printText)(output, changedRow(previous, tested).join('\n'));
     previous = tested;
   });
   return EXIT_INTERRUPTED;
@@ -159,14 +160,14 @@ async function testOnce(
     warnings.push(line);
     printToStderr(output, line);
   };
-  const result = await withProgress(progress, '', ({ optionsOf }) =>
-    search(
+  const tested = await withProgress(progress, '', ({ optionsOf }) =>
+    recordSearch(
       plan,
       { ...optionsOf(plan), stopsAtFirstFailure, ...(!request.quiet && { onFailure }) },
       interrupted,
     ),
   );
-  const tested = { plan, summary: result };
+  const result = tested.summary;
   const { ownLibraries, assessed, ...qualified } = await withProgress(progress, '', (setup) =>
     qualifyResult(base, tested, setup),
   );
@@ -237,10 +238,7 @@ async function testOnce(
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab(findingInputs(saved, result.findings, plan), labFolder, output, interrupted);
   }
-  return {
-    findings: result.findings,
-    verdict: result.interrupted ? null : verdictOfSearch(result, knownFailures),
-  };
+  return { ...tested, knownFailures, splitVote: assessed };
 }
 
 interface TestOutcome {

@@ -84,3 +84,24 @@ export function hasNodeSetting(node: Node, setting: NodeSetting): boolean {
     settingsOfNode(node).get(setting.name)
   );
 }
+
+interface SettingChange {
+  readonly name: string;
+  /** Null for the default. */
+  readonly before: string | null;
+  readonly after: string | null;
+  /** The line of the setting, or else of the node. */
+  readonly at: Node['at'];
+}
+
+export function settingChangesOf(before: Node, after: Node): SettingChange[] {
+  const [old, now] = [settingsOfNode(before), settingsOfNode(after)];
+  return [...new Set([...now.keys(), ...old.keys()])]
+    .filter((name) => old.get(name) !== now.get(name))
+    .map((name) => ({
+      name,
+      before: old.get(name) ?? null,
+      after: now.get(name) ?? null,
+      at: after.lines?.get(placeKeyOf(name)) ?? after.at,
+    }));
+}

@@ -9,7 +9,12 @@ import { parseSize, sizeText } from './byteRates.ts';
 export function inConfigUnits({ name, value }: Change): string {
   const directive = [...MODELLED, ...UNMODELLED].find((each) => each.name === canonicalDirective(name));
   if (!directive?.value.type.startsWith('memory') && name !== 'client-output-buffer-limit') return value;
-  return value.replace(/(?<!\S)[\d.]+ ?[a-z]+/gi, (word) => {
+  // One size stands for both limits of replicas.
+  const words =
+    name === 'client-output-buffer-limit'
+      ? value.replace(/^(?:(?:replica|slave) +)?(\d\S*)$/, 'replica $1 $1 60')
+      : value;
+  return words.replace(/(?<!\S)[\d.]+ ?[a-z]+/gi, (word) => {
     const bytes = 'error' in parseMemory(word, 0, Infinity) ? parseSize(word) : null;
     return bytes === null ? word : sizeText(bytes);
   });

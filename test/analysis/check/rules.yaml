@@ -389,6 +389,9 @@ rules:
   load-too-high:
     yes: ["compose.yaml: allow: → load: 2mb/s ¶ bandwidth: 1mb/s ¶ allow:"]
     no: ["compose.yaml: allow: → load: 2mb/s ¶ allow:"]
+  resync-loop:
+    yes: ["compose.yaml: allow: → data: 200mb ¶ load: 20mb/s ¶ loadingSpeed: 5mb/s ¶ allow:"]
+    no: ["compose.yaml: allow: → data: 200mb ¶ load: 2mb/s ¶ loadingSpeed: 5mb/s ¶ allow:"]
   grace-too-short:
     yes: ["compose.yaml: allow: → data: 1gb ¶ allow:"]
     no: ["compose.yaml: allow: → data: 1gb ¶ savingSpeed: 200mb/s ¶ allow:"]

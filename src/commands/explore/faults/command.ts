@@ -51,7 +51,10 @@ export async function faultStudyCommand(
   const typical = typicalRunOf(study, first);
   const notes = request.quiet ? [] : loadNotesOf(typical.scenario.deployment);
   const warnings = printConfigWarnings(output, notes, first.source.path, verbose, first.source.reading);
-  const [few, many] = [seedCountOf(study, typical, false), seedCountOf(study, typical, true)];
+  const [few, many] = [
+    seedCountOf(study, typical, 'search'),
+    seedCountOf(study, typical, range ? 'confirm' : 'judge'),
+  ];
   const seeds = range === null ? many : TYPICAL.values * few + TYPICAL.confirmations * many;
   const runs = configurations.length * seeds * (hasTimeline(typical) ? 1 : TYPICAL.runsOfTest);
   const largest = range === null ? typical : typicalRunOf(study, withValue(first, range, range.max));

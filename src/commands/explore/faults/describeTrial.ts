@@ -1,4 +1,5 @@
 /** Turns the runs of one configuration into its entry of the result. */
+
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
@@ -6,6 +7,7 @@ import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import type { Expectation } from '../../../domain/scenario/scenario.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { pluralize } from '../../../util/text/format.ts';
+import { faultsIn } from '../configuration.ts';
 import { settingOf } from '../dimensions.ts';
 import type { FaultStudy } from '../studyDefinition.ts';
 import type { FaultVariant, JudgedThreshold, WorstFigure } from './faultAnswer.ts';
@@ -72,7 +74,7 @@ function failureOf({ results, unmetFindings: [finding] }: Trial): string | null 
     splitVotes === 0 ? '' : ` (a split vote in ${splitVotes} of ${pluralize(summary.runs, 'run')})`;
   const observed = counterexample.violation!.replace(/^observed /, '');
   const when =
-    plan.space.kind === 'single'
+    plan.space.kind === 'single' && !check.requirement.faults
       ? ` when ${counterexampleSummary(counterexample, plan)}`
       : ` with seed ${counterexample.seed}`;
   return `"${check.name}" is not met${when}: ${noun ? observed.replace(/^\d+/, (count) => pluralize(Number(count), noun)) : observed}${note}`;
@@ -94,10 +96,11 @@ export function describeTrial(trial: Trial, { fault, require }: FaultStudy): Fau
   const target = {
     ...source.reading,
     target: source.path,
-    fault,
+    fault: faultsIn(configuration, fault),
     change: [...(source.reading.change ?? []), ...settings],
   };
-  const isTest = plan.space.kind === 'single';
+  const named = unmet?.check.requirement?.faults;
+  const isTest = plan.space.kind === 'single' && !named;
   const seed = isTest ? plan.seed : (unmet?.counterexample?.seed ?? plan.seed);
   return {
     name,
@@ -107,7 +110,7 @@ export function describeTrial(trial: Trial, { fault, require }: FaultStudy): Fau
     isCurrent,
     verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',
     failure: failureOf(trial),
-    command: suggestedCommand(isTest ? 'test' : 'run', target, [
+    command: suggestedCommand(isTest ? 'test' : 'run', { ...target, fault: named ?? target.fault }, [
       ...(isTest ? require.flatMap((text) => ['--require', text]) : []),
       ...(seed === 1 ? [] : ['--seed', String(seed)]),
     ]),

@@ -11,6 +11,8 @@ export interface PassingRange {
   readonly max: number;
   /** Set if the range is searched for several deployments, or for the values of another setting. */
   readonly configuration?: string;
+  /** Under named faults: with 95 % confidence, at most this share of runs fails at a limit. */
+  readonly failureRateBound?: number;
 }
 
 export interface WorstFigure {
@@ -63,6 +65,8 @@ export interface FaultAnswer {
   readonly knownFailures: readonly KnownFailure[];
   /** Ascending. Empty without a range, and unless `end` is `firm`. */
   readonly ranges: readonly PassingRange[];
+  /** What `ranges` becomes if these assumed speeds are halved. Not confirmed with more seeds. */
+  readonly atHalfSpeed?: { readonly speeds: readonly string[]; readonly ranges: readonly PassingRange[] };
   readonly searched: (PassingRange & { readonly unit: RangeUnit }) | null;
   /** In a range, each value that was tried, ascending. */
   readonly variants: readonly FaultVariant[];

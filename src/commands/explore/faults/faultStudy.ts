@@ -1,7 +1,13 @@
 /** A study that judges its variants by named faults, or by the single faults of `test`, instead of a year. */
 
+import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { serializeCluster } from '../../../experiment/pool/serializeCluster.ts';
-import { assertNotYearly } from '../../../experiment/requirements/requirements.ts';
+import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
+import {
+  assertNotYearly,
+  isYearlyThreshold,
+  projectThresholdsOf,
+} from '../../../experiment/requirements/requirements.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
 import type { DeploymentSource } from '../configuration.ts';
@@ -11,21 +17,29 @@ import { withNumberedPasswords, withSuggestions } from '../planStudy.ts';
 import { deploymentNames } from '../planVariants.ts';
 import type { FaultStudy, FaultStudyExtent } from '../studyDefinition.ts';
 import type { StudyRequest } from '../studyFile.ts';
+import { needsTest } from '../studyRequirements.ts';
 import { assertStudySize } from '../studySize.ts';
 import { combinations } from '../variants.ts';
-import { argumentOf, isRange, parseRange, type ValueRange } from './valueRange.ts';
+import { isRange, parseFaultRanges, parseRange, textWithValue, type ValueRange } from './valueRange.ts';
 
-export const isFaultStudy = ({ dimensions }: StudyRequest, fault: readonly string[]): boolean =>
-  fault.length > 0 || dimensions.flat().some(isRange);
+export const isFaultStudy = (
+  { dimensions, require, faults }: StudyRequest,
+  fault: readonly string[],
+): boolean =>
+  fault.length > 0 ||
+  dimensions.flat().some(isRange) ||
+  (faults === null && require.some(needsTest) && !require.some(isYearlyThreshold));
 
 export function withValue(configuration: Configuration, range: ValueRange, value: number): Configuration {
-  const setting = { ...range.setting, value: argumentOf(range, value) };
+  const setting = { ...range.setting, value: textWithValue(range, value) };
+  if (range.isOfFault) return { ...configuration, chosenFault: [range.setting.value, setting.value] };
   return { ...configuration, settings: [...configuration.settings, setting] };
 }
 
-function rangeOf({ dimensions, require }: StudyRequest): ValueRange | null {
+function rangeOf({ dimensions, require }: StudyRequest, fault: readonly string[]): ValueRange | null {
   const problems: Problems = [];
-  const [setting, second] = dimensions.flat().filter(isRange);
+  const ofFaults = fault.flatMap((text) => parseFaultRanges(text, problems));
+  const [setting, second] = [...ofFaults.map((each) => each.setting), ...dimensions.flat().filter(isRange)];
   const extra = second ?? dimensions.flat().find((each) => each !== setting && each.name === setting?.name);
   if (extra !== undefined)
     addError(problems, extra.valueAt, 'a study takes one range, and no other value of that setting', {
@@ -33,7 +47,7 @@ function rangeOf({ dimensions, require }: StudyRequest): ValueRange | null {
       hint: 'give other settings a list of values, such as quorum=2,3; the range is searched for each',
     });
   assertNotYearly(require);
-  const range = setting === undefined ? null : parseRange(setting, problems);
+  const range = ofFaults[0] ?? (setting === undefined ? null : parseRange(setting, problems));
   throwIfErrors(problems);
   return range;
 }
@@ -58,12 +72,31 @@ function withCurrent(
   return cluster === null || marked.some(({ isCurrent }) => isCurrent) ? marked : [current, ...marked];
 }
 
+/** Thresholds that all name the same fault ask what `--fault` asks. Without a fault, those of the project apply too. */
+function faultAndThresholdsOf(
+  { sources, require }: StudyRequest,
+  fault: readonly string[],
+): Pick<FaultStudy, 'fault' | 'require'> {
+  if (fault.length > 0) return { fault, require };
+  const targets = sources.map((source) =>
+    unlessInputError(() => prepareConfiguration({ source, settings: [] }, [])),
+  );
+  if (targets.some((each) => each === null || hasTimeline(each))) return { fault, require };
+  const named = require.flatMap((text) => parseRequirement(text)?.when ?? []);
+  if (named.length === require.length && new Set(named.map(({ faults }) => String(faults))).size === 1)
+    return { fault: named[0]!.faults, require: named.map(({ condition }) => condition) };
+  const stated = projectThresholdsOf(targets.at(-1)!).filter((text) => !isYearlyThreshold(text));
+  return { fault, require: [...new Set([...stated, ...require])] };
+}
+
 /** @throws InputError if a setting, a range or a fault is invalid. */
 export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent): FaultStudy {
-  const { request } = withSuggestions(withNumberedPasswords(original));
-  const { sources, dimensions, namedVariants, question, require } = request;
+  const { fault, require } = faultAndThresholdsOf(original, extent.fault);
+  const numbered = withNumberedPasswords(original);
+  const range = rangeOf(numbered, fault);
+  const request = range === null ? withSuggestions(numbered).request : numbered;
+  const { sources, dimensions, namedVariants, question } = request;
   assertStudySize(request, { runs: extent.runs ?? 1, timeMs: extent.timeMs });
-  const range = rangeOf(request);
   const configurationOf = (
     name: string,
     source: DeploymentSource,
@@ -87,13 +120,12 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
       configurationOf(name, source ?? sources[0]!, settings),
     ),
   ];
-  const study = { ...extent, question, require, range, isComparison: sources.length > 1 };
+  const study = { ...extent, fault, question, require, range, isComparison: sources.length > 1 };
   if (range !== null) {
     for (const each of all)
-      for (const value of [range.min, range.max])
-        prepareConfiguration(withValue(each, range, value), extent.fault);
+      for (const value of [range.min, range.max]) prepareConfiguration(withValue(each, range, value), fault);
     return { ...study, configurations: all };
   }
   const current = { ...configurationOf('current', sources[0]!, []), isCurrent: true };
-  return { ...study, configurations: withCurrent(all, current, extent.fault) };
+  return { ...study, configurations: withCurrent(all, current, fault) };
 }

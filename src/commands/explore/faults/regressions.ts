@@ -1,15 +1,13 @@
 /** What has become worse in the targets that are compared with the first, under named faults or timelines. */
+import { exceedsVariation } from '../../../domain/metrics/variation.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { FaultVariant, WorstFigure } from './faultAnswer.ts';
 import { figureText } from './sentences.ts';
 
-/** The worst of some runs varies with the seeds, so a smaller increase says nothing. */
-const NOISE = { factor: 1.1, ms: 1000, count: 1 } as const;
-
 function isWorse(figure: WorstFigure, before: WorstFigure): boolean {
   if (figure.value === null || before.value === null || before.isLowerBound) return false;
-  return figure.isLowerBound || figure.value >= NOISE.factor * before.value + NOISE[figure.unit];
+  return figure.isLowerBound || exceedsVariation(before.value, figure.value, figure.unit);
 }
 
 function worseFigureTexts(variant: FaultVariant, before: FaultVariant): string[] {

@@ -11,13 +11,14 @@ import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type Configuration, prepareConfiguration } from '../configuration.ts';
-import { valuesOf } from '../settingValues.ts';
 import type { FaultStudy } from '../studyDefinition.ts';
+import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
-import type { FaultAnswer, FaultVariant } from './faultAnswer.ts';
+import type { FaultAnswer } from './faultAnswer.ts';
 import { withValue } from './faultStudy.ts';
-import { gridOf, intervalsOf, limitsOf, nextProbe, type Probe } from './findLimits.ts';
+import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
 import { regressionSentences } from './regressions.ts';
+import { type Judge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
   fullNameOf,
   type Point,
@@ -26,18 +27,7 @@ import {
   scopeOf,
   variantSentences,
 } from './sentences.ts';
-import { runTrial, type Trial, type TrialHost } from './trial.ts';
-import { type ValueRange, valueTextOf } from './valueRange.ts';
-
-const BEHAVIOURS = ['failover', 'full-resync', 'two-masters'] as const;
-
-interface Judged {
-  readonly trial: Trial;
-  readonly variant: FaultVariant;
-}
-
-/** Null once the study has been stopped. */
-type Judge = (configuration: Configuration, isConfirming: boolean) => Promise<Judged | null>;
+import { runTrial, type TrialHost } from './trial.ts';
 
 /** The configuration with its own value of the range's setting, if it can run the faults that way. */
 export function typicalRunOf({ range, fault }: FaultStudy, configuration: Configuration): PreparedRun {
@@ -45,44 +35,6 @@ export function typicalRunOf({ range, fault }: FaultStudy, configuration: Config
     unlessInputError(() => prepareConfiguration(configuration, fault)) ??
     prepareConfiguration(withValue(configuration, range!, range!.max), fault)
   );
-}
-
-/** Empty if the nodes differ, or their value is outside the range. */
-function currentValuesOf(configuration: Configuration, { name, parse, min, max }: ValueRange): number[] {
-  const texts = unlessInputError(() => valuesOf(prepareConfiguration(configuration, []).scenario, name));
-  const value = texts?.length === 1 ? parse(texts[0]!) : null;
-  return value !== null && value >= min && value <= max ? [value] : [];
-}
-
-async function searchRange(
-  configuration: Configuration,
-  range: ValueRange,
-  judge: Judge,
-): Promise<(Point & Judged)[]> {
-  const current = currentValuesOf(configuration, range);
-  const grid = [...new Set([...gridOf(range), ...current])].map(
-    (value): Probe => ({ value, isConfirming: false }),
-  );
-  let points: (Point & Judged)[] = [];
-  for (;;) {
-    const probe = grid.shift() ?? nextProbe(range, points);
-    const judged = probe && (await judge(withValue(configuration, range, probe.value), probe.isConfirming));
-    if (probe === null || judged === null) return points;
-    const { value } = probe;
-    const point = {
-      ...probe,
-      trial: judged.trial,
-      behaviour: String(BEHAVIOURS.filter((name) => judged.trial.results[0]!.summary.reached[name] > 0)),
-      unmet: judged.trial.unmetFindings.map(({ check, verdict }) => `${check.name} ${verdict}`),
-      variant: {
-        ...judged.variant,
-        value,
-        name: valueTextOf(range, value),
-        isCurrent: current.includes(value),
-      },
-    };
-    points = [...points.filter((each) => each.value !== value), point].sort((a, b) => a.value - b.value);
-  }
 }
 
 const failsBesideThresholds = ({ trial, variant }: Judged): boolean =>
@@ -125,21 +77,23 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const { configurations, range, timeMs } = study;
   const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
   let [runs, isOutOfTime] = [0, false];
-  const judge: Judge = async (configuration, isConfirming) => {
+  const judge: Judge = async (configuration, purpose) => {
     isOutOfTime = runs > 0 && performance.now() >= deadline;
     if (isOutOfTime || host.stop.aborted) return null;
-    const trial = await runTrial(study, configuration, isConfirming, host);
+    const trial = await runTrial(study, configuration, purpose, host);
     if (host.stop.aborted) return null;
     const variant = describeTrial(trial, study);
     runs += variant.runs;
     return { trial, variant };
   };
-  const searches: (Point & Judged)[][] = [];
+  const rangeSearches: RangeSearch[] = [];
   const listed: Judged[] = [];
   for (const configuration of configurations) {
-    if (range !== null) searches.push(await searchRange(configuration, range, judge));
-    else listed.push(...[(await judge(configuration, true)) ?? []].flat());
+    if (range !== null) rangeSearches.push(await searchRange(configuration, range, judge));
+    else listed.push(...[(await judge(configuration, 'judge')) ?? []].flat());
   }
+  const searches = rangeSearches.map(({ points }) => points);
+  const slower = rangeSearches.flatMap(({ atHalfSpeed }) => atHalfSpeed ?? []);
   const judged = [...searches.flat(), ...listed];
   const variants = judged.map(({ variant }) => variant);
   const intervals = searches.flatMap(intervalsOf);
@@ -181,8 +135,16 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     ...regressions,
     ...(range === null
       ? variantSentences(study, variants, scope)
-      : rangeSentences(study, range, searches, !hasTimeline(typical), scope)),
+      : rangeSentences(study, range, searches, scope)),
+    ...confirmationSentences(intervals, !hasTimeline(typical)),
+    ...slower.map(halfSpeedSentence),
   ];
+  const passingRangeOf = ({ first, last }: Interval<Point>) => ({
+    name: range!.name,
+    min: first.value,
+    max: last.value,
+    ...(configurations.length > 1 && { configuration: first.variant.configuration }),
+  });
   const unfinished = `The study ${isOutOfTime ? 'reached its time limit' : 'was interrupted'} after ${pluralize(runs, 'run')}, before it had an answer.`;
   return {
     schema: 'sentinelsim/fault-study/1',
@@ -192,12 +154,17 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     sentences: end === 'firm' ? conclude() : [unfinished],
     verdict: isWarning ? 'WARN' : verdict,
     knownFailures,
-    ranges: (end === 'firm' ? intervals : []).map(({ first, last }) => ({
-      name: range!.name,
-      min: first.value,
-      max: last.value,
-      ...(configurations.length > 1 && { configuration: first.variant.configuration }),
+    ranges: (end === 'firm' ? intervals : []).map((each) => ({
+      ...passingRangeOf(each),
+      ...failureRateOf(each),
     })),
+    ...(end === 'firm' &&
+      slower[0] && {
+        atHalfSpeed: {
+          speeds: slower[0].speeds,
+          ranges: slower.flatMap(({ points }) => intervalsOf(points)).map(passingRangeOf),
+        },
+      }),
     searched: range && { name: range.name, min: range.min, max: range.max, unit: range.unit },
     variants,
     faults: study.fault,

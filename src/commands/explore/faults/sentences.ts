@@ -1,13 +1,20 @@
 /** The question and the answer of a study with named faults or a range, in words. */
+
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { fittingWording } from '../../../cli/screen.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { FaultStudy } from '../studyDefinition.ts';
 import type { FaultVariant, WorstFigure } from './faultAnswer.ts';
-import { intervalsOf, limitsOf, type Probed } from './findLimits.ts';
+import { type Interval, intervalsOf, type Probed } from './findLimits.ts';
 import type { ValueRange } from './valueRange.ts';
 
-export type Point = Probed & { readonly variant: FaultVariant };
+export type Point = Probed & { readonly variant: FaultVariant; readonly faultSeeds: number | undefined };
+
+const spanText = (first: Point, last: Point): string =>
+  first === last ? first.variant.name : `from ${first.variant.name} to ${last.variant.name}`;
+
+export const spansText = (intervals: readonly Interval<Point>[]): string =>
+  formatList(intervals.map(({ first, last }) => spanText(first, last)));
 
 const quoted = (texts: readonly string[]): string => formatList(texts.map((text) => `"${text}"`));
 
@@ -65,7 +72,7 @@ export function questionOf(study: FaultStudy): string {
 
 function limitSentences(
   study: FaultStudy,
-  { name }: ValueRange,
+  { name, isOfFault }: ValueRange,
   points: readonly Point[],
   scope: Scope,
 ): string[] {
@@ -73,8 +80,6 @@ function limitSentences(
   const [lowest, highest] = [points[0]!, points.at(-1)!];
   const { configuration } = lowest.variant;
   const lead = configuration === '' ? '' : `With ${configuration}, `;
-  const spanText = (first: Point, last: Point) =>
-    first === last ? first.variant.name : `from ${first.variant.name} to ${last.variant.name}`;
   const failures = (failed: readonly Point[]) =>
     [...new Set(failed)].map(({ variant }) => `At ${fullNameOf(variant)}, ${variant.failure}.`);
   const goals = goalWordings(study, scope);
@@ -88,14 +93,14 @@ function limitSentences(
       ...failures([lowest, highest]),
     ];
   const outside = intervals.flatMap(({ below, above }) => [below ?? [], above ?? []].flat());
-  const spans = formatList(intervals.map(({ first, last }) => spanText(first, last)));
+  const spans = spansText(intervals);
   const others = formatList([...new Set(outside)].map(({ variant }) => variant.name));
   const rest =
     outside.length === 0
       ? ': the whole range'
       : `; ${others} ${new Set(outside).size === 1 ? 'does' : 'do'} not`;
   const wordings = [goals[0] + rest, goals[1] + rest, ...goals].map(
-    (goal) => `${lead}${name} ${spans} meets ${goal}.`,
+    (goal) => `${lead}${isOfFault ? `${lead ? 'a' : 'A'} ` : ''}${name} ${spans} meets ${goal}.`,
   );
   return [fittingWording(...wordings), ...failures(outside)];
 }
@@ -104,25 +109,12 @@ export function rangeSentences(
   study: FaultStudy,
   range: ValueRange,
   searches: readonly (readonly Point[])[],
-  isTest: boolean,
   scope: Scope,
 ): string[] {
   const answers = searches
     .toSorted((a, b) => intervalsOf(b).length - intervalsOf(a).length)
     .map((points) => limitSentences(study, range, points, scope));
-  const limits = searches.flatMap(intervalsOf).flatMap(limitsOf);
-  const names = formatList([...new Set(limits.map(({ variant }) => variant.name))]);
-  const confirmation = limits
-    .slice(0, 1)
-    .map(
-      ({ variant }) =>
-        `Confirmed at ${names} with ${pluralize(variant.seeds, 'seed')}${isTest ? ' of test' : ''}. A rare failure, like a split vote, can remain.`,
-    );
-  return [
-    ...answers.map(([result]) => result!),
-    ...answers.flatMap((each) => each.slice(1)),
-    ...confirmation,
-  ];
+  return [...answers.map(([result]) => result!), ...answers.flatMap((each) => each.slice(1))];
 }
 
 const MAX_NAMED = 3;

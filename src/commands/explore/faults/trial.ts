@@ -28,6 +28,8 @@ export interface Trial {
   /** Under named faults, one search over all seeds. Otherwise one `test` for each seed, up to the first that fails. */
   readonly results: readonly TestResult[];
   readonly seeds: number;
+  /** The independent runs of each named fault, if all of them must pass. */
+  readonly faultSeeds: number | undefined;
   /** The deciding checks that fail, or else the thresholds that lack evidence. */
   readonly unmetFindings: readonly SearchFinding[];
   readonly isCutShort: boolean;
@@ -35,20 +37,30 @@ export interface Trial {
   knownFailures(): Promise<KnownFailure[]>;
 }
 
-/** For the search, and to confirm a limit. */
-const SEEDS = { ofTimeline: [4, 40], ofTest: [1, 3], ofPercentile: [100, 100] } as const;
+/** What the runs are for: to search a range, to judge a variant or an end of the range, or to confirm a limit. */
+export type Purpose = 'search' | 'judge' | 'confirm';
+
+const SEEDS = {
+  ofTimeline: { search: 4, judge: 40, confirm: 300 },
+  ofTest: { search: 1, judge: 3, confirm: 3 },
+  ofPercentile: { search: 100, judge: 100, confirm: 300 },
+} as const;
+
+/** The seeds that have chosen a limit would flatter it, so its confirmation starts after them. */
+const CONFIRMATION_SEED_OFFSET = SEEDS.ofPercentile.search;
 
 export function seedCountOf(
   { runs, require, isImplied }: FaultStudy,
   prepared: PreparedRun,
-  isConfirming: boolean,
+  purpose: Purpose,
 ): number {
   // Beside a scenario, `--runs` must not multiply the whole test of a deployment.
   if (isImplied && !hasTimeline(prepared)) return 1;
   // A few runs say nothing about a percentile, not even that it fails.
   const hasPercentile = hasTimeline(prepared) && require.some((text) => parseRequirement(text)?.percentile);
-  const [few, many] = SEEDS[hasPercentile ? 'ofPercentile' : hasTimeline(prepared) ? 'ofTimeline' : 'ofTest'];
-  return isConfirming || hasPercentile ? (runs ?? many) : Math.min(few, runs ?? few);
+  const seeds =
+    SEEDS[hasPercentile ? 'ofPercentile' : hasTimeline(prepared) ? 'ofTimeline' : 'ofTest'][purpose];
+  return purpose !== 'search' || hasPercentile ? (runs ?? seeds) : Math.min(seeds, runs ?? seeds);
 }
 
 function stoppingEarly(plan: SearchPlan): SearchPlan {
@@ -70,12 +82,15 @@ function unmetFindingsOf({ plan, summary: { findings, unfinishedPart } }: TestRe
 export async function runTrial(
   study: FaultStudy,
   configuration: Configuration,
-  isConfirming: boolean,
+  purpose: Purpose,
   { worker, workers, stop, onRun }: TrialHost,
 ): Promise<Trial> {
   const prepared = await interruptibly(() => prepareConfiguration(configuration, study.fault));
-  const seeds = seedCountOf(study, prepared, isConfirming);
+  const seeds = seedCountOf(study, prepared, purpose);
   const isTimeline = hasTimeline(prepared);
+  const namesFault = isTimeline || study.require.some((text) => parseRequirement(text)?.when);
+  const firstSeed = study.seed + (namesFault && purpose === 'confirm' ? CONFIRMATION_SEED_OFFSET : 0);
+  const namedFaultSeeds = isTimeline ? seeds : purpose === 'confirm' ? SEEDS.ofTimeline.confirm : undefined;
   const settings = {
     property: [],
     require: study.require,
@@ -87,12 +102,13 @@ export async function runTrial(
   const results: TestResult[] = [];
   let unmetFindings: SearchFinding[] = [];
   do {
-    const { planOf, optionsOf } = setupOf(study.seed + START_UPS * results.length);
+    const { planOf, optionsOf } = setupOf(firstSeed + START_UPS * results.length);
     const plan = stoppingEarly(await interruptibly(() => planOf(prepared)));
     const options = {
       ...optionsOf(plan),
+      ...(results.length === 0 && { namedFaultSeeds }),
       // Workers would have to start again for each value.
-      ...(isTimeline && !isConfirming && { processes: 1 }),
+      ...(isTimeline && purpose === 'search' && { processes: 1 }),
       stopsAtFirstFailure: stopsAtFirstFailure && ((check: Check) => decides(plan, check)),
       skipsShrinking: true,
       omitsWorstRuns: true,
@@ -114,7 +130,11 @@ export async function runTrial(
     configuration,
     prepared,
     results,
-    seeds: isTimeline ? summary.runs : results.length,
+    seeds: isTimeline ? summary.coveredRuns : results.length,
+    faultSeeds:
+      namesFault && plan.requirements.every(({ percentile }) => percentile === null)
+        ? namedFaultSeeds
+        : undefined,
     unmetFindings,
     isCutShort,
     knownFailures,

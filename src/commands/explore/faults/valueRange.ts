@@ -28,7 +28,12 @@ export interface ValueRange extends Scale {
   readonly min: number;
   readonly max: number;
   readonly setting: RequestedSetting;
+  /** Set if `setting.value` is the text of a fault. */
+  readonly isOfFault?: true;
 }
+
+const OUTPUT_LIMIT = 'client-output-buffer-limit';
+const RANGE_WORD = /\S*\.\.\S*/g;
 
 const parseNumber = (text: string): number | null => (/^\d*\.?\d+$/.test(text) ? Number(text) : null);
 const durationIn = (unitUs: number, text: string): number | null =>
@@ -88,6 +93,7 @@ const PERCENT: Scale = {
 
 /** Null for a setting that is no number. */
 export function scaleOf({ name, value }: RequestedSetting): Scale | null {
+  if (name === OUTPUT_LIMIT) return BYTES;
   const directive = [...MODELLED, ...UNMODELLED].find((each) => each.name === canonicalDirective(name));
   if (directive?.value.type === 'integer') return directive.field?.endsWith('Sec') ? SECONDS : COUNT;
   if (directive !== undefined) return directive.value.type.startsWith('memory') ? BYTES : null;
@@ -107,13 +113,22 @@ export function scaleOf({ name, value }: RequestedSetting): Scale | null {
 export function isRange(setting: RequestedSetting): boolean {
   const { name, value } = setting;
   if (!value.includes('..') || TIMING_NAMES.includes(name) || isSecretName(name)) return false;
-  return /^\w+\.\.\w+$/.test(value) || (scaleOf(setting) !== null && /^[-\d.]/.test(value));
+  return (
+    name === OUTPUT_LIMIT ||
+    /^\w+\.\.\w+$/.test(value) ||
+    (scaleOf(setting) !== null && /^[-\d.]/.test(value))
+  );
 }
 
 /** Returns null and adds an error to `problems` if the range is invalid. */
-export function parseRange(setting: RequestedSetting, problems: Problems): ValueRange | null {
-  const { name, value, valueAt } = setting;
-  const scale = scaleOf(setting);
+export function parseRange(
+  setting: RequestedSetting,
+  problems: Problems,
+  scale = scaleOf(setting),
+): ValueRange | null {
+  const { name, valueAt } = setting;
+  const value =
+    name === OUTPUT_LIMIT ? [...new Set(setting.value.match(RANGE_WORD))].join(' ') : setting.value;
   const reject = (message: string, expected = `MIN..MAX, such as ${scale?.example}`) => {
     addError(problems, valueAt, message, { found: value, expected });
     return null;
@@ -137,6 +152,31 @@ export function parseRange(setting: RequestedSetting, problems: Problems): Value
   if (scale.step === 1 && !(Number.isSafeInteger(min) && Number.isSafeInteger(max)))
     return reject(`${name} takes only whole numbers`);
   return { ...scale, name: standardName(name), min, max, setting };
+}
+
+/** The ranges in a fault such as `crash @master for 1s..60s`. Adds an error to `problems` for each invalid one. */
+export function parseFaultRanges(fault: string, problems: Problems): ValueRange[] {
+  return [...fault.matchAll(/(?<=\s(at|for)\s+)\S*\.\.\S*/g)].flatMap(({ 0: value, 1: keyword, index }) => {
+    const at = { file: `--fault "${fault}"`, line: 1, column: index + 1 };
+    const setting = {
+      name: keyword === 'at' ? 'fault start' : 'fault length',
+      value,
+      nameAt: at,
+      valueAt: at,
+    };
+    const range = parseRange(setting, problems, { ...DELAY, step: 1, example: '1s..60s' });
+    return range === null
+      ? []
+      : { ...range, setting: { ...setting, value: fault }, isOfFault: true as const };
+  });
+}
+
+/** The text of the setting or fault, with one value in place of the range. */
+export function textWithValue(range: ValueRange, value: number): string {
+  const argument = argumentOf(range, value);
+  return range.isOfFault || range.name === OUTPUT_LIMIT
+    ? range.setting.value.replace(RANGE_WORD, argument)
+    : argument;
 }
 
 const withoutNoise = (value: number): number => Number(value.toPrecision(13));

@@ -1,5 +1,7 @@
 /** Sizes the backlog and the output limit of replicas for the stated load. */
+
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
+import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { estimateFullSyncUs } from '../../../domain/scenario/snapshotCosts.ts';
 import { formatBytes } from '../../../util/text/format.ts';
 import { SECOND_US } from '../../../util/time.ts';
@@ -15,11 +17,18 @@ const RESYNC_MARGIN = 1.5;
 const loadOf = ({ context }: RepairScope): number => context.draft.conditions?.loadBytesPerSecond ?? 0;
 const roundedMegabytes = (bytes: number): number => 64 * Math.ceil(bytes / MEGABYTE / 64);
 
+const resyncBytesOf = (scenario: Scenario): number =>
+  ((scenario.workload?.loadBytesPerSecond ?? 0) * estimateFullSyncUs(scenario)) / SECOND_US;
+
+/** Holds the writes of a full resync, with a margin. */
+export const outputLimitMegabytesOf = (scenario: Scenario): number =>
+  Math.max(256, roundedMegabytes(RESYNC_MARGIN * resyncBytesOf(scenario)));
+
 export function raiseOutputLimit(scope: RepairScope): Repair | null {
   const { context, servers } = scope;
   if (loadOf(scope) === 0) return null;
-  const bytes = (loadOf(scope) * estimateFullSyncUs(bareScenarioOf(deploymentOf(context)))) / SECOND_US;
-  const megabytes = Math.max(256, roundedMegabytes(RESYNC_MARGIN * bytes));
+  const scenario = bareScenarioOf(deploymentOf(context));
+  const [bytes, megabytes] = [resyncBytesOf(scenario), outputLimitMegabytesOf(scenario)];
   const isTooLow = (limitBytes: number) => limitBytes > 0 && limitBytes < RESYNC_MARGIN * bytes;
   const limitsOf = ({ node }: RepairScope['servers'][number]) => node.config.outputBufferLimits.replica;
   const nodes = servers.filter(

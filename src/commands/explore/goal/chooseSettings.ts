@@ -1,0 +1,200 @@
+/**
+ * Finds the fewest changes with which the probes pass. It repairs the checks in a fixed order, and a change may break
+ * only later ones. So of two thresholds that pull one setting apart, the later must be met by another setting.
+ */
+
+import { subjectOf } from '../../../analysis/search/recordedSearch.ts';
+import type { Check } from '../../../analysis/search/searchPlan.ts';
+import { type Choice, keyOf, limitOfCheck, type Probes } from './probes.ts';
+import type { Tunable } from './tunables.ts';
+
+/** Those that the fewest settings can help come first. */
+const ORDER = [
+  'keeps-data',
+  'failovers',
+  'fullResyncs',
+  'lostWrites',
+  'takes-over',
+  'writes-go-on',
+  'comes-back',
+  'failover',
+  'inSync',
+  'downtime',
+];
+/** A figure has a margin below this share of its threshold. */
+export const SAFE_SHARE = 0.92;
+/** A threshold of zero leaves no margin in the figure, so the value keeps this factor from the first that passes. */
+const SAFE_FACTOR = 1.15;
+/** A smaller gain is chance. */
+const BETTER_SHARE = 0.97;
+const MAX_EXPANSIONS = 8;
+
+export interface Selection {
+  readonly choice: Choice;
+  /** Undefined if all checks pass. Otherwise `choice` is the nearest that was found. */
+  readonly missed: Check | undefined;
+}
+
+interface Candidate extends Selection {
+  /** The figure of the missed check. */
+  readonly figure: number;
+}
+
+const withValue = (choice: Choice, tunable: Tunable, value: number): Choice =>
+  new Map(choice).set(tunable, value);
+const without = (choice: Choice, tunable: Tunable): Choice =>
+  new Map([...choice].filter(([each]) => each !== tunable));
+const lastResortsIn = ({ choice }: Selection): number =>
+  [...choice.keys()].filter((each) => each.isLastResort).length;
+
+/** The values beyond `from`, the nearest first. */
+const valuesBeyond = (
+  { values }: Tunable,
+  from: readonly number[],
+  direction: 'raise' | 'lower',
+): number[] =>
+  direction === 'raise'
+    ? values.filter((each) => each > Math.min(...from))
+    : values.filter((each) => each < Math.max(...from)).reverse();
+
+export class SettingSearch {
+  readonly #probes: Probes;
+  readonly #tunables: readonly Tunable[];
+  readonly #checks: readonly Check[];
+  readonly #isOver: () => boolean;
+
+  constructor(probes: Probes, tunables: readonly Tunable[], checks: readonly Check[], isOver: () => boolean) {
+    const rankOf = (check: Check) => ORDER.indexOf(subjectOf(check));
+    this.#probes = probes;
+    this.#tunables = tunables;
+    this.#checks = checks.toSorted((a, b) => rankOf(a) - rankOf(b) || limitOfCheck(a) - limitOfCheck(b));
+    this.#isOver = isOver;
+  }
+
+  async #firstMissed(choice: Choice, checks = this.#checks, share = 1): Promise<Check | undefined> {
+    for (const check of checks) {
+      const limit = share * limitOfCheck(check);
+      if ((await this.#probes.measure(choice, check, limit)) > limit) return check;
+    }
+    return undefined;
+  }
+
+  async #judge(choice: Choice): Promise<Candidate> {
+    const missed = await this.#firstMissed(choice);
+    return { choice, missed, figure: missed ? await this.#probes.measure(choice, missed) : 0 };
+  }
+
+  /** Moves one setting until the missed check passes, or else as far as that helps. Null if it does not help. */
+  async #move(
+    { choice, missed, figure }: Candidate,
+    tunable: Tunable,
+    direction: 'raise' | 'lower',
+  ): Promise<Choice | null> {
+    const { step, isUnordered } = tunable;
+    const from = choice.has(tunable) ? [choice.get(tunable)!] : tunable.current;
+    const earlier = this.#checks.slice(0, this.#checks.indexOf(missed!));
+    const limit = limitOfCheck(missed!);
+    const figureBelow = async (value: number, bar: number) => {
+      const enough = Math.min(Number.MAX_VALUE, Math.max(limit, BETTER_SHARE * bar));
+      const measured = await this.#probes.measure(withValue(choice, tunable, value), missed!, enough);
+      return measured <= enough ? measured : null;
+    };
+    let values = valuesBeyond(tunable, from, direction);
+    // The faults of a test grow with down-after, so a higher one can outlast only a named fault.
+    if (tunable.name === 'down-after-milliseconds' && direction === 'raise' && !missed!.requirement?.faults)
+      values = values.filter((ms) => ms <= 5000);
+    const isUseless = async (value: number) => (await figureBelow(value, figure)) === null;
+    if (
+      !isUnordered &&
+      values.length > 2 &&
+      (await isUseless(values.at(-1)!)) &&
+      (await isUseless(values[1]!))
+    )
+      return null;
+    let [best, bestFigure, allowed] = [null as Choice | null, figure, from[0]!];
+    while (values.length > 0 && bestFigure > limit && !this.#isOver()) {
+      const value = values.shift()!;
+      const measured = await figureBelow(value, bestFigure);
+      if (measured === null) continue;
+      const moved = withValue(choice, tunable, value);
+      if ((await this.#firstMissed(moved, earlier)) === undefined)
+        [best, bestFigure, allowed] = [moved, measured, value];
+      else if (!isUnordered) {
+        const middle =
+          step && Number.isFinite(allowed) ? step * Math.round((allowed + value) / 2 / step) : value;
+        values = middle === value || middle === allowed ? [] : [middle, value];
+      }
+    }
+    return best;
+  }
+
+  /** Expands the nearest candidate first, and those with a last resort last. */
+  async find(): Promise<Selection> {
+    const progressOf = ({ missed }: Candidate) =>
+      missed ? this.#checks.indexOf(missed) : this.#checks.length;
+    const nearestFirst = (a: Candidate, b: Candidate) =>
+      progressOf(b) - progressOf(a) || a.figure - b.figure || 0;
+    const all = [await this.#judge(new Map())];
+    if (all[0]!.missed === undefined) return all[0]!;
+    for (const allowsLastResort of [false, true]) {
+      const open = [...all];
+      for (let count = 0; count < MAX_EXPANSIONS && open.length > 0; count++) {
+        const parent = open
+          .sort((a, b) => lastResortsIn(a) - lastResortsIn(b) || nearestFirst(a, b))
+          .shift()!;
+        for await (const choice of this.#movesFrom(parent, allowsLastResort)) {
+          if (all.some((each) => keyOf(each.choice) === keyOf(choice))) continue;
+          const child = await this.#judge(choice);
+          if (child.missed === undefined) return child;
+          for (const list of [all, open]) list.push(child);
+        }
+      }
+    }
+    return all.reduce((best, each) =>
+      nearestFirst({ ...each, figure: each.figure / BETTER_SHARE }, best) < 0 ? each : best,
+    );
+  }
+
+  async *#movesFrom(parent: Candidate, allowsLastResort: boolean): AsyncGenerator<Choice> {
+    for (const tunable of this.#tunables.filter((each) => allowsLastResort || !each.isLastResort))
+      for (const direction of ['lower', 'raise'] as const) {
+        if (this.#isOver() || !tunable[direction]?.includes(subjectOf(parent.missed!))) continue;
+        const moved = await this.#move(parent, tunable, direction);
+        if (moved !== null) yield moved;
+      }
+  }
+
+  /** Drops each change that the others make needless, and gives the rest a margin. */
+  async simplify(start: Choice): Promise<Choice> {
+    let choice = start;
+    for (const tunable of start.keys())
+      if ((await this.#firstMissed(without(choice, tunable))) === undefined)
+        choice = without(choice, tunable);
+    for (const tunable of choice.keys())
+      if (!tunable.isUnordered && !tunable.isLastResort) choice = await this.#withMargin(choice, tunable);
+    return choice;
+  }
+
+  /** The value nearest to the files that has a margin, or else the middle one of those that pass. */
+  async #withMargin(choice: Choice, tunable: Tunable): Promise<Choice> {
+    const direction = choice.get(tunable)! < Math.max(...tunable.current) ? 'lower' : 'raise';
+    const passing: number[] = [];
+    let reason = await this.#firstMissed(without(choice, tunable));
+    if (reason === undefined) return without(choice, tunable);
+    for (const value of valuesBeyond(tunable, tunable.current, direction)) {
+      const moved = withValue(choice, tunable, value);
+      const missed = await this.#firstMissed(moved);
+      if (missed !== undefined && passing.length > 0) break;
+      reason = missed ?? reason;
+      if (missed !== undefined) continue;
+      passing.push(value);
+      const hasMargin =
+        limitOfCheck(reason) > 0
+          ? (await this.#firstMissed(moved, [reason], SAFE_SHARE)) === undefined
+          : tunable.step === undefined || Math.max(value / passing[0]!, passing[0]! / value) >= SAFE_FACTOR;
+      if (hasMargin) return moved;
+      if (passing.length === 3) break;
+    }
+    return passing.length === 0 ? choice : withValue(choice, tunable, passing[passing.length >> 1]!);
+  }
+}

@@ -1,0 +1,61 @@
+/** `sentinelsim explore` with thresholds, and nothing to vary or compare. */
+
+import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
+import type { CommandHost } from '../../../cli/command.ts';
+import { announceLongWork } from '../../../cli/longWork.ts';
+import { startProgress } from '../../../cli/printing.ts';
+import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
+import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
+import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requirements/requirements.ts';
+import { prepare } from '../../../input/load/prepare.ts';
+import type { ExploreRequest } from '../arguments.ts';
+import type { StudyRequest } from '../studyFile.ts';
+import { describeGoal } from './describeGoal.ts';
+import type { GoalAnswer } from './goalAnswer.ts';
+import { isMet, searchGoal } from './searchGoal.ts';
+
+/** Null if the options ask for a year, a range or a comparison. */
+export function goalTargetOf(
+  { sources, dimensions, namedVariants, faults, require }: StudyRequest,
+  { fault, shard, from, on }: ExploreRequest,
+): PreparedRun | null {
+  if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return null;
+  if (faults || fault?.length || shard || from || on || require.some((text) => text.includes('..')))
+    return null;
+  const base = prepare(sources[0]!.path, sources[0]!.reading);
+  const thresholds = [...projectThresholdsOf(base), ...require];
+  return hasTimeline(base) || thresholds.length === 0 || thresholds.some(isYearlyThreshold) ? null : base;
+}
+
+export async function findGoalSettings(
+  base: PreparedRun,
+  { require, application, sources: [source] }: StudyRequest,
+  { seed, workers, time, for: timeMs = time }: ExploreRequest,
+  { worker, output, interrupted }: CommandHost,
+): Promise<GoalAnswer> {
+  const deadline = performance.now() + (timeMs ?? Infinity);
+  const isOver = () => interrupted.aborted || performance.now() >= deadline;
+  if (timeMs === undefined)
+    announceLongWork(output, [typicalScenarioOf(base)], MAX_REPAIR_RUNS, workers, 'up to ');
+  const progress = startProgress(output, MAX_REPAIR_RUNS, timeMs ?? null, 'up to ');
+  let steps = 0;
+  const setupOf = (first: number) =>
+    testSetupOf(
+      { property: [], require, seed: first, ...(workers && { workers }) },
+      worker,
+      () => progress.update(++steps),
+      interrupted,
+    );
+  const client = application === null ? [] : [{ name: 'client', value: application.text }];
+  const result = await searchGoal(base, client, { seed, setupOf, isOver }).finally(progress.clear);
+  const isFirm = isMet(result) ? result.after !== result.before : result.conflict.length > 0 && !isOver();
+  const answer = describeGoal(result, interrupted.aborted ? 'stopped' : isFirm ? 'firm' : 'budget');
+  const { path: target, reading } = source!;
+  const command = suggestedCommand(
+    'test',
+    { ...reading, target, change: [...(reading.change ?? []), ...answer.changes] },
+    require.flatMap((text) => ['--require', text]),
+  );
+  return { ...answer, command };
+}

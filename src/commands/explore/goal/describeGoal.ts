@@ -1,0 +1,184 @@
+/** Turns the result of a goal search into the lines to change, what they cost, and the verdict. */
+
+import { findLibrary } from '../../../../models/client/libraries/index.ts';
+import { repairCostsOf } from '../../../analysis/repair/repairCosts.ts';
+import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
+import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
+import { titleOf } from '../../../analysis/search/searchPlan.ts';
+import { failureText } from '../../../cli/faultSummary.ts';
+import { measuredText } from '../../../cli/measuredValues.ts';
+import { fittingWording } from '../../../cli/screen.ts';
+import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
+import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
+import { PROFILES } from '../../../domain/clients/profiles.ts';
+import type { Change } from '../../../domain/deployment/changes.ts';
+import { settingChangesOf } from '../../../domain/deployment/nodeSettings.ts';
+import { moveBetween } from '../../../domain/deployment/settingMoves.ts';
+import { describeTradeOff, type SettingMove } from '../../../domain/deployment/tradeOffs.ts';
+import { exceedsVariation } from '../../../domain/metrics/variation.ts';
+import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
+import { assumptionsOf } from '../../../experiment/assumptions.ts';
+import { withTestClients } from '../../../experiment/faults/testClients.ts';
+import { instructionFor } from '../../../input/lint/repairs/instruction.ts';
+import { repairSentence } from '../../../input/lint/repairs/repair.ts';
+import { withChanges } from '../../../library/defineCluster.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
+import { asLowerBound, formatList, pluralize } from '../../../util/text/format.ts';
+import { isCountSetting, settingOf } from '../dimensions.ts';
+import type { GoalAnswer, GoalCheck, GoalEdit } from './goalAnswer.ts';
+import { type GoalResult, isMet } from './searchGoal.ts';
+
+interface Edit extends GoalEdit {
+  readonly move?: SettingMove | undefined;
+  readonly cost?: string | undefined;
+}
+
+function editOf(change: Change, { repaired, prepared }: GoalResult): Edit {
+  const { name, value } = change;
+  const library = prepared.scenario.clients[0]?.library;
+  if (name === 'wait')
+    return {
+      text: `In the client, send WAIT ${value} after each write, and treat a lower reply as a failed write`,
+      at: [],
+      cost: 'WAIT adds a round trip to each write.',
+    };
+  if (isCountSetting(name)) return { text: `Run ${settingOf(change).text}, each on another host`, at: [] };
+  if (library !== undefined && isLibraryOption(library, name)) {
+    const options = name.split('.').reduceRight((inner, key) => ({ [key]: inner }), JSON.parse(value));
+    const text = `In ${libraryLabel(library)}, set ${formatLibraryOptions(library, options).join(', ')}`;
+    const cost = PROFILES[findLibrary(library.like)!.library]!.costs[name];
+    return { text, at: [], cost: cost && `${name}: ${cost.replace(/\.?$/, '.')}` };
+  }
+  const { context } = repaired;
+  const { redis, sentinels } = withChanges(repaired.prepared()!, [change]).scenario.deployment;
+  const written = repaired.prepared()!.scenario.deployment;
+  const olds = [...written.redis, ...written.sentinels];
+  const settings = [...redis, ...sentinels].flatMap((node, index) =>
+    settingChangesOf(olds[index]!, node).map((each) => ({
+      node: node.name,
+      name: each.name,
+      value: each.after ?? value,
+      at: each.at,
+      move: moveBetween(olds[index]!, node),
+    })),
+  );
+  const steps = name === 'appendonly' ? (['enable-aof'] as const) : [];
+  return {
+    text: repairSentence({ text: repaired.read(() => instructionFor(context, settings)), steps }).slice(
+      0,
+      -1,
+    ),
+    at: firstOfEach(
+      settings.map(({ at }) => at),
+      ({ file, line }) => `${file} ${line}`,
+    ),
+    move: settings[0]?.move,
+  };
+}
+
+function figureText(finding: SearchFinding | undefined): string {
+  if (finding === undefined || finding.verdict === 'not tested') return 'not measured';
+  const { requirement } = finding.check;
+  const figure = finding.atPercentile ?? finding.worst;
+  if (requirement === null || figure === null) return finding.verdict === 'held' ? 'passes' : 'fails';
+  return asLowerBound(measuredText(requirement.expectation, figure.value), figure.isOpen);
+}
+
+function checksOf({ before, after }: GoalResult): GoalCheck[] {
+  return after.summary.findings.flatMap((finding) => {
+    const { check, verdict } = finding;
+    const old = before.summary.findings.find((each) => each.check.name === check.name);
+    if (check.requirement === null && verdict !== 'falsified' && old?.verdict !== 'falsified') return [];
+    return {
+      text: titleOf(check),
+      before: figureText(old),
+      after: figureText(finding),
+      isMet: verdict === 'held',
+    };
+  });
+}
+
+function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAnswer['end']): string[] {
+  const {
+    conflict,
+    repaired,
+    after: { plan, summary },
+  } = result;
+  if (end !== 'firm')
+    return [
+      `The search ${end === 'stopped' ? 'was interrupted' : 'reached its limit'} before it had an answer.`,
+    ];
+  if (conflict.length > 0) {
+    const names = formatList(conflict.map((check) => `"${titleOf(check)}"`));
+    const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
+    return [
+      conflict.length > 1
+        ? `${names} conflict: no settings were found to meet them together.`
+        : `No settings were found to meet ${names}.`,
+      failed
+        ? `In the nearest result, ${failureText(failed, plan)}.`
+        : 'The nearest result passes with some seeds only.',
+    ];
+  }
+  const untested = summary.findings.find(
+    ({ check, verdict }) => check.requirement && verdict === 'not tested',
+  );
+  if (untested) return [`"${untested.check.name}" cannot be measured.`, howToExercise(untested.check)];
+  const goal = ['the threshold', 'both thresholds'][plan.requirements.length - 1] ?? 'all thresholds';
+  const count = changes.length + repaired.repairs.length;
+  const counted = `${pluralize(count, 'change')} ${count === 1 ? 'meets' : 'meet'} ${goal}.`;
+  const values = changes.map(
+    (each) => `${each.name} to ${isCountSetting(each.name) ? each.value : settingOf(each).text}`,
+  );
+  const advice =
+    repaired.repairs.length > 0
+      ? counted
+      : fittingWording(`Set ${formatList(values)} to meet ${goal}.`, counted);
+  return [
+    count === 0 ? `The current configuration meets ${goal}: nothing needs to change.` : advice,
+    `Confirmed with a whole test on new seeds (${pluralize(summary.runs, 'run')} from seed ${plan.seed}).`,
+  ];
+}
+
+export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<GoalAnswer, 'command'> {
+  const { before, after, repaired, knownFailures } = result;
+  const changes = result.changes.filter(({ name }) => name !== 'client');
+  const edits: Edit[] = [
+    ...repaired.repairs.map((each) => ({
+      text: repairSentence(each).slice(0, -1),
+      at: [each.at],
+      move: each.move,
+    })),
+    ...changes.map((each) => editOf(each, result)),
+  ].filter(({ text }) => text !== '');
+  const worse =
+    edits.length === 0
+      ? []
+      : repairCostsOf(before.summary, after.summary).filter((each) =>
+          exceedsVariation(each.before, each.after, each.figure.endsWith('Ms') ? 'ms' : 'count'),
+        );
+  return {
+    verdict:
+      end !== 'firm'
+        ? 'INCONCLUSIVE'
+        : isMet(result)
+          ? verdictOfSearch(after.summary, knownFailures)
+          : 'FAIL',
+    sentences: sentencesOf(result, changes, end),
+    knownFailures,
+    changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),
+    edits: edits.map(({ text, at }) => ({ text, at })),
+    checks: end === 'firm' ? checksOf(result) : [],
+    conflict: end === 'firm' ? result.conflict.map(({ name }) => name) : [],
+    costs: [
+      ...(worse.length === 0
+        ? []
+        : [`In the worst runs, this raises ${formatList(worse.map(({ text }) => text))}.`]),
+      ...new Set(edits.flatMap(({ move, cost }) => (move ? describeTradeOff(move) : (cost ?? [])))),
+    ],
+    end,
+    runs: result.runs,
+    setup: assumptionsOf(withTestClients(result.prepared).scenario),
+  };
+}

@@ -1,0 +1,66 @@
+/** The terminal and Markdown reports of a goal search. */
+
+import { assumptionItems, footerLines } from '../../../cli/footer.ts';
+import { linesText } from '../../../cli/positionText.ts';
+import { clampLines, headlineOf, knownFailureTexts, labelledText, noteLines } from '../../../cli/screen.ts';
+import { alignColumns } from '../../../util/text/columns.ts';
+import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import type { GoalAnswer, GoalEdit } from './goalAnswer.ts';
+
+const editText = ({ text, at }: GoalEdit): string =>
+  at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;
+const editLabelOf = ({ verdict }: GoalAnswer): string =>
+  verdict === 'PASS' || verdict === 'WARN' ? 'Change' : 'Nearest';
+
+function tableOf({ checks, edits }: GoalAnswer): string[][] {
+  const rows = checks.map(({ text, before, after, isMet }) => [
+    `${isMet ? '✓' : '✗'} ${text}`,
+    ...(edits.length > 0 ? [before] : []),
+    after,
+  ]);
+  return [['  Worst run', 'Now', ...(edits.length > 0 ? ['Changed'] : [])], ...rows];
+}
+
+export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: number): string {
+  const {
+    verdict,
+    knownFailures,
+    edits,
+    costs,
+    sentences: [result = '', reason],
+  } = answer;
+  const { lines, rest } = headlineOf({ verdict, result, knownFailures, reason }, paint);
+  const [head, ...rows] = alignColumns(tableOf(answer), 3);
+  const footer = footerLines({
+    assumptions: answer.setup,
+    alsoAssumes: [`${pluralize(answer.runs, 'run')} in all`],
+    next: [answer.command],
+  });
+  const body = [
+    ...lines,
+    '',
+    ...(rows.length === 0 ? [] : [paint.dim(head!), ...rows, '']),
+    ...edits.flatMap((edit, index) => labelledText(index === 0 ? editLabelOf(answer) : '', editText(edit))),
+    ...(costs.length === 0 ? [] : labelledText('Worse', costs.join(' '))),
+    ...noteLines(rest),
+  ];
+  return [...clampLines(body, maxLines - footer.length, 0), ...footer].join('\n');
+}
+
+export function goalMarkdown(answer: GoalAnswer): string {
+  const { verdict, sentences, knownFailures, edits, costs } = answer;
+  const [first, ...others] = [...sentences, ...knownFailureTexts(knownFailures)].map(escapeMarkdown);
+  const [head, ...rows] = tableOf(answer).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
+  return [
+    [`**${verdict}: ${first}**`, ...others].join(' '),
+    [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
+    edits.map((edit) => `- ${editLabelOf(answer)}: ${escapeMarkdown(editText(edit))}`).join('\n'),
+    escapeMarkdown(costs.join(' ')),
+    `Assumes: ${escapeMarkdown(assumptionItems(answer.setup).join(' · '))}`,
+    `Test it: ${markdownCode(answer.command)}`,
+  ]
+    .filter((text) => text !== '')
+    .join('\n\n');
+}

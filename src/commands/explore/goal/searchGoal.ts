@@ -1,0 +1,199 @@
+/**
+ * Finds settings that meet all thresholds. As in the search for repairs, they are chosen on a few failing runs and
+ * confirmed with a whole test, whose failures join those runs. That search also repairs what no tuning can.
+ */
+
+import { findPlan } from '../../../analysis/repair/findRepairs.ts';
+import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
+import { failedChecksOf, type TestSetup, Trials } from '../../../analysis/repair/trials.ts';
+import { type RecordedSearch, recordSearch } from '../../../analysis/search/recordedSearch.ts';
+import type { Check } from '../../../analysis/search/searchPlan.ts';
+import { qualifyResult } from '../../../cli/testSetup.ts';
+import type { Change } from '../../../domain/deployment/changes.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { contextOfDeployment } from '../../../input/lint/repairs/repair.ts';
+import { withChanges } from '../../../library/defineCluster.ts';
+import { interruptibly } from '../../../util/interruptibly.ts';
+import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { SAFE_SHARE, SettingSearch } from './chooseSettings.ts';
+import { type Choice, changesOf, limitOfCheck, Probes } from './probes.ts';
+import { tunablesOf } from './tunables.ts';
+
+export interface GoalHost {
+  readonly seed: number;
+  readonly setupOf: (seed: number) => TestSetup;
+  /** True after the time limit or an interruption. */
+  readonly isOver: () => boolean;
+}
+
+interface Tuning {
+  readonly changes: readonly Change[];
+  readonly prepared: PreparedRun;
+  /** The whole test with the changes. */
+  readonly after: RecordedSearch;
+  /** Empty if the changes meet the goal, or if the search has ended without an answer. */
+  readonly conflict: readonly Check[];
+}
+
+export interface GoalResult extends Tuning {
+  readonly before: RecordedSearch;
+  /** The deployment with the repairs, to which `changes` apply. */
+  readonly repaired: Revision;
+  readonly knownFailures: readonly KnownFailure[];
+  readonly runs: number;
+}
+
+const MAX_CONFIRMATIONS = 8;
+/** A figure near its threshold must stay below it in this many tests. */
+const TESTS_WITHOUT_MARGIN = 4;
+/** More than the seeds that one test uses. */
+const SEED_DISTANCE = 1000;
+
+const hasFailed = (test: RecordedSearch): boolean => failedChecksOf(test).length > 0;
+
+const hasMargin = ({ summary }: RecordedSearch): boolean =>
+  summary.findings.every(
+    ({ check, atPercentile, worst }) =>
+      check.requirement === null || ((atPercentile ?? worst)?.value ?? 0) <= SAFE_SHARE * limitOfCheck(check),
+  );
+
+class GoalSearch {
+  readonly #host: GoalHost;
+  readonly #counters: { readonly runs: number }[] = [];
+  #tests = 0;
+
+  constructor(host: GoalHost) {
+    this.#host = host;
+  }
+
+  get runs(): number {
+    return this.#counters.reduce((sum, { runs }) => sum + runs, 0);
+  }
+
+  /** The repairs that `test` advises without thresholds. */
+  async repair(written: Revision, setup: TestSetup): Promise<Revision> {
+    const planOf = (prepared: PreparedRun) => ({ ...setup.planOf(prepared), requirements: [] });
+    const trials = new Trials({ ...setup, planOf }, written);
+    this.#counters.push(trials);
+    return (await findPlan(written, trials)).revision;
+  }
+
+  /** Each call has new seeds. */
+  async test(prepared: PreparedRun, stopsAtFirstFailure = false): Promise<RecordedSearch> {
+    const { planOf, optionsOf, stop } = this.#host.setupOf(this.#host.seed + SEED_DISTANCE * this.#tests++);
+    const plan = await interruptibly(() => planOf(prepared));
+    const test = await recordSearch(
+      plan,
+      { ...optionsOf(plan), stopsAtFirstFailure, skipsShrinking: true, omitsWorstRuns: true },
+      stop,
+    );
+    this.#counters.push(test.summary);
+    return test;
+  }
+
+  async #confirm(prepared: PreparedRun): Promise<RecordedSearch> {
+    for (let count = 1; ; count++) {
+      const test = await this.test(prepared, true);
+      if (hasFailed(test) || (count === 1 && hasMargin(test)) || count === TESTS_WITHOUT_MARGIN) return test;
+    }
+  }
+
+  async tune(base: PreparedRun, before: RecordedSearch): Promise<Tuning> {
+    const { setupOf, isOver } = this.#host;
+    const probes = new Probes(base, setupOf);
+    this.#counters.push(probes);
+    const tunables = tunablesOf(base.scenario);
+    const searchFor = (checks: readonly Check[]) => new SettingSearch(probes, tunables, checks, isOver);
+    const resultOf = (choice: Choice, after: RecordedSearch, conflict: readonly Check[] = []): Tuning => ({
+      changes: changesOf(choice),
+      prepared: probes.prepare(choice)!,
+      after,
+      conflict,
+    });
+    let latest = resultOf(new Map(), before);
+    for (let count = 0; count < MAX_CONFIRMATIONS && !isOver(); count++) {
+      probes.learnFrom(latest.after);
+      const { missed: defect } = await searchFor(
+        probes.checks.filter(({ requirement }) => requirement === null),
+      ).find();
+      if (defect !== undefined) return resultOf(new Map(), before, [defect]);
+      const search = searchFor(probes.checks);
+      const { choice, missed } = await search.find();
+      if (isOver()) break;
+      if (missed === undefined) {
+        const simplest = await search.simplify(choice);
+        latest = resultOf(simplest, await this.#confirm(probes.prepare(simplest)!));
+        if (!hasFailed(latest.after)) break;
+        continue;
+      }
+      let conflict = probes.checks;
+      for (const check of new Set([...probes.checks.filter((each) => each !== missed), missed])) {
+        const others = conflict.filter((each) => each !== check);
+        if ((await searchFor(others).find()).missed !== undefined) conflict = others;
+      }
+      const nearest = choice.size === 0 ? before : await this.test(probes.prepare(choice)!);
+      return resultOf(choice, nearest, conflict);
+    }
+    return latest;
+  }
+}
+
+function revisionOf(base: PreparedRun): Revision {
+  const source = deploymentSource(base.path, base.reading ?? {});
+  const context = unlessInputError(source.loadContext);
+  return new Revision(
+    { ...source, edits: 'memory', ...(context === null && { lint: () => [] }) },
+    context ?? contextOfDeployment(base.scenario.deployment),
+    { loaded: () => base },
+  );
+}
+
+export const isMet = ({ after, conflict }: Tuning): boolean => conflict.length === 0 && !hasFailed(after);
+
+/** `client` selects the library, if the user has named one. */
+export async function searchGoal(
+  base: PreparedRun,
+  client: readonly Change[],
+  host: GoalHost,
+): Promise<GoalResult> {
+  const search = new GoalSearch(host);
+  const setup = host.setupOf(host.seed);
+  const tuneWith = async (prepared: PreparedRun, changes: readonly Change[]) => {
+    const start = changes.length === 0 ? prepared : withChanges(prepared, changes);
+    const before = await search.test(start);
+    const tuning = await search.tune(start, before);
+    const all = [
+      ...changes.filter(({ name }) => tuning.changes.every((each) => each.name !== name)),
+      ...tuning.changes,
+    ];
+    return { ...tuning, before, changes: all };
+  };
+  let repaired = revisionOf(base);
+  let tuning = await tuneWith(base, client);
+  const { before } = tuning;
+  const hasDefect = before.summary.findings.some(
+    ({ check, verdict }) => verdict === 'falsified' && check.requirement === null,
+  );
+  if (!isMet(tuning) && hasDefect && !host.isOver()) {
+    repaired = await search.repair(repaired, setup);
+    if (repaired.repairs.length > 0) tuning = await tuneWith(repaired.prepared()!, client);
+  }
+  const resultOf = (final: Tuning, knownFailures: readonly KnownFailure[]) => ({
+    ...final,
+    before,
+    repaired,
+    knownFailures,
+    runs: search.runs,
+  });
+  if (!isMet(tuning)) return resultOf(tuning, []);
+  const qualify = ({ prepared, after }: Tuning) => qualifyResult(prepared, after, setup, repaired.files);
+  const { ownLibraries, knownFailures } = await qualify(tuning);
+  const library = ownLibraries.find(({ failure }) => failure !== null)?.application;
+  const withLibrary =
+    library &&
+    (await tuneWith(repaired.prepared()!, [...tuning.changes, { name: 'client', value: library.text }]));
+  if (!withLibrary || !isMet(withLibrary)) return resultOf(tuning, knownFailures);
+  const ofOtherLibraries = knownFailures.filter(({ source }) => source === 'library').slice(1);
+  return resultOf(withLibrary, [...ofOtherLibraries, ...(await qualify(withLibrary)).knownFailures]);
+}

@@ -1,0 +1,88 @@
+/** What differs between the files of two deployments. */
+
+import { dirname, join, relative, resolve } from 'node:path';
+import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
+import { settingChangesOf } from '../../../domain/deployment/nodeSettings.ts';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+
+export interface ChangedLines {
+  readonly text: string;
+  readonly at: readonly Position[];
+}
+
+/** The values of these settings, and the text of other lines, may be secret. */
+const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
+
+/** The file that has the same place in the baseline as `file` has in the target. */
+export function counterpartOf(file: string, target: string, baseline: string): string {
+  const folderOf = (path: string) => (pathKind(path) === 'folder' ? path : dirname(path));
+  if (resolve(file) === resolve(target) && pathKind(baseline) !== 'folder') return baseline;
+  return join(folderOf(baseline), relative(folderOf(target), file));
+}
+
+/** Nodes pair by name, and renamed ones in their order. */
+function nodeChanges<Node extends RedisNode | SentinelNode>(
+  noun: string,
+  olds: readonly Node[],
+  nodes: readonly Node[],
+): ChangedLines[] {
+  const gone = olds.filter(({ name }) => nodes.every((each) => each.name !== name));
+  const changes = nodes.flatMap((node) => {
+    const old = olds.find(({ name }) => name === node.name) ?? gone.shift();
+    return (old ? settingChangesOf(old, node) : []).map(({ name, before, after, at }) => ({
+      text: HIDDEN.test(name)
+        ? `${name}: ${before === null ? 'added' : after === null ? 'removed' : 'changed'}`
+        : `${name}: ${before ?? 'default'} → ${after ?? 'default'}`,
+      at,
+    }));
+  });
+  return [
+    ...(olds.length === nodes.length ? [] : [{ text: `${noun}: ${olds.length} → ${nodes.length}`, at: [] }]),
+    ...[...groupBy(changes, ({ text }) => text)].map(([text, alike]) => ({
+      text,
+      at: firstOfEach(
+        alike.map(({ at }) => at),
+        ({ file, line }) => `${file} ${line}`,
+      ),
+    })),
+  ];
+}
+
+/** The lines of `file` that `other` lacks, without comments. */
+function extraLinesOf(file: string, other: string): Position[] {
+  const linesOf = (path: string) => {
+    const opened = readText(path);
+    return 'error' in opened ? [] : opened.text.split('\n').map((line) => line.trim());
+  };
+  const unmatched = groupBy(linesOf(other), String);
+  return linesOf(file).flatMap((text, index) =>
+    text === '' || text.startsWith('#') || unmatched.get(text)?.pop() !== undefined
+      ? []
+      : { file, line: index + 1, column: 1 },
+  );
+}
+
+/** `files` pairs each file that the target has read with that of the baseline. */
+export function changedLinesOf(
+  before: Deployment,
+  after: Deployment,
+  files: readonly (readonly [string, string])[],
+): ChangedLines[] {
+  const settings = [
+    ...nodeChanges('servers', before.redis, after.redis),
+    ...nodeChanges('Sentinels', before.sentinels, after.sentinels),
+  ];
+  const shown = settings.flatMap(({ at }) => at);
+  const others = files.flatMap(([file, old]) => {
+    const inFile = shown.filter((each) => resolve(each.file) === resolve(file));
+    const added = extraLinesOf(file, old);
+    if (added.length + inFile.length === 0) return { text: 'removed lines', at: extraLinesOf(old, file) };
+    return {
+      text: 'new or edited lines',
+      at: added.filter(({ line }) => inFile.every((each) => each.line !== line)),
+    };
+  });
+  return [...settings, ...others.filter(({ at }) => at.length > 0)];
+}

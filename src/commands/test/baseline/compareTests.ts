@@ -1,0 +1,201 @@
+/**
+ * What has become worse between two tests, for `--baseline` and `--watch`. Even a renamed node changes the random
+ * draws, so the fault behind each difference is repeated on both sides with new seeds.
+ */
+
+import {
+  type CheckedRun,
+  type RecordedSearch,
+  runsOfCheck,
+  subjectOf,
+  verdictOfCheck,
+} from '../../../analysis/search/recordedSearch.ts';
+import type { SearchFinding } from '../../../analysis/search/search.ts';
+import type { Check, PropertyEvaluator } from '../../../analysis/search/searchPlan.ts';
+import type { SplitVote } from '../../../analysis/search/splitVote.ts';
+import { situationsOf } from '../../../domain/metrics/situations.ts';
+import { exceedsVariation } from '../../../domain/metrics/variation.ts';
+import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
+import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
+import { repeaterOf } from './repeatRun.ts';
+
+export interface Tested extends RecordedSearch {
+  readonly knownFailures: readonly KnownFailure[];
+  readonly splitVote: SplitVote | null;
+}
+
+export interface CheckChange {
+  readonly finding: SearchFinding;
+  readonly status: 'newly-fails' | 'worse' | 'still-fails' | 'fixed' | 'better' | 'same';
+  /** The runs that were compared. Undefined if the check was not exercised. */
+  readonly before: CheckedRun | undefined;
+  readonly after: CheckedRun | undefined;
+}
+
+const MAX_REPEATS = 40;
+/** If both sides were alike, the first six bad runs would all be on this one once in 64 times. */
+const CONVINCING_RUNS = 6;
+const MAX_SUSPECTS = 3;
+/** Where the baseline fails one of these, the figures only measure the length of the fault. */
+const OUTAGE_CHECKS = ['takes-over', 'writes-go-on'];
+const COUNTS = ['lost-writes', 'lostWrites', 'failovers', 'fullResyncs'];
+const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
+
+const hasFailed = ({ violation }: PropertyVerdict): boolean => violation !== null;
+const suspectsAmong = (runs: readonly CheckedRun[]) => firstOfEach(runs, ({ faultClass }) => faultClass);
+
+function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict): boolean {
+  return exceedsVariation(
+    upperBoundOf(before),
+    upperBoundOf(after),
+    COUNTS.includes(subjectOf(check)) ? 'count' : 'ms',
+  );
+}
+
+class Comparison {
+  readonly #before: Tested;
+  readonly #after: Tested;
+  readonly #evaluateProperties: PropertyEvaluator;
+
+  constructor(before: Tested, after: Tested, evaluateProperties: PropertyEvaluator) {
+    this.#before = before;
+    this.#after = after;
+    this.#evaluateProperties = evaluateProperties;
+  }
+
+  /** The verdicts of a fault with one new seed after another. Split votes are compared by themselves. */
+  #repeat(
+    { plan }: Tested,
+    source: Tested,
+    { index }: CheckedRun,
+    { name }: Check,
+    countsSplitVotes = false,
+  ): (count: number) => PropertyVerdict[] {
+    const repeat = repeaterOf({ ...plan, evaluateProperties: this.#evaluateProperties }, source.plan, index);
+    return (count) => {
+      const run = repeat?.(count);
+      if (!run || (!countsSplitVotes && situationsOf(run.document).includes('split-vote'))) return [];
+      return [verdictOfCheck(plan, run.verdicts, name) ?? []].flat();
+    };
+  }
+
+  /** A failure is new unless the baseline has it too, or it is a split vote that does not recur. */
+  #isNewFailure(check: Check, run: CheckedRun): boolean {
+    const old = this.#repeat(this.#before, this.#after, run, check, run.hasSplitVote);
+    const now = this.#repeat(this.#after, this.#after, run, check, true);
+    let [before, after] = [0, 0];
+    for (let count = 0; count < MAX_REPEATS; count++) {
+      before += Number(old(count).some(hasFailed));
+      after += Number(now(count).some(hasFailed));
+      if (after >= CONVINCING_RUNS + 3 * before) return true;
+      if (before > 1 && before >= after) return false;
+    }
+    const failsElsewhere = runsOfCheck(this.#before, check.name).some(hasFailed);
+    return before === 0 && (after > 1 || !(run.hasSplitVote || failsElsewhere));
+  }
+
+  /** Whether the fault keeps exceeding all that the baseline shows, under that fault and under its own worst. */
+  #isWorse(check: Check, worst: CheckedRun, run: CheckedRun): boolean {
+    const olds = [
+      this.#repeat(this.#before, this.#after, run, check),
+      this.#repeat(this.#before, this.#before, worst, check),
+    ];
+    const now = this.#repeat(this.#after, this.#after, run, check);
+    const before: PropertyVerdict[] = [worst];
+    let beyond: PropertyVerdict[] = [run];
+    for (
+      let count = 0;
+      count < MAX_REPEATS && beyond.length > 0 && beyond.length <= CONVINCING_RUNS;
+      count++
+    ) {
+      before.push(...olds.flatMap((old) => old(count)));
+      beyond = [...beyond, ...now(count)].filter((each) => before.every((old) => exceeds(check, old, each)));
+    }
+    return beyond.length > CONVINCING_RUNS / 2;
+  }
+
+  /** The measured runs of both sides, the worst first, without the faults from which the baseline does not recover. */
+  #comparableRuns(check: Check): CheckedRun[][] {
+    const isLoss = LOSSES.includes(subjectOf(check));
+    const broken = new Set(
+      [...OUTAGE_CHECKS, ...(isLoss ? ['keeps-data'] : []), ...(check.requirement ? [] : [check.name])]
+        .flatMap((name) => runsOfCheck(this.#before, name).filter(hasFailed))
+        .map(({ faultClass }) => faultClass),
+    );
+    return [this.#before, this.#after].map((side) =>
+      runsOfCheck(side, check.name).filter(
+        ({ value, faultClass, hasSplitVote }) =>
+          value !== undefined && !hasSplitVote && !broken.has(faultClass),
+      ),
+    );
+  }
+
+  of(finding: SearchFinding): CheckChange {
+    const { check, verdict, atPercentile } = finding;
+    const old = this.#before.summary.findings.find((each) => each.check.name === check.name);
+    const [olds, runs] = [runsOfCheck(this.#before, check.name), runsOfCheck(this.#after, check.name)];
+    const changeOf = (status: CheckChange['status'], before = olds[0], after = runs[0]) => ({
+      finding,
+      status,
+      before,
+      after,
+    });
+    const [fails, failed] = [verdict === 'falsified', old?.verdict === 'falsified'];
+    if (atPercentile !== null)
+      return changeOf(
+        fails ? (failed ? 'still-fails' : 'newly-fails') : failed ? 'fixed' : 'same',
+        olds.find(({ index }) => index === old?.atPercentile?.index),
+        runs.find(({ index }) => index === atPercentile.index),
+      );
+    // A baseline that does not start has stopped at its first failure, and nothing can be worse.
+    if (this.#before.knownFailures.some(isStartFailure))
+      return changeOf(fails ? 'still-fails' : 'same', olds.find(hasFailed), runs.find(hasFailed));
+    const known = new Set(olds.filter(hasFailed).map(({ faultClass }) => faultClass));
+    const failure = suspectsAmong(runs.filter((run) => hasFailed(run) && !known.has(run.faultClass))).find(
+      (run) => this.#isNewFailure(check, run),
+    );
+    if (failure)
+      return changeOf(
+        'newly-fails',
+        olds.find(({ faultClass }) => faultClass === failure.faultClass),
+        failure,
+      );
+    const [[worst] = [], measured = []] = this.#comparableRuns(check);
+    // A loss without a bound grows with the fault, whose length follows the timeouts.
+    const isUnbounded =
+      LOSSES.includes(subjectOf(check)) &&
+      !check.requirement?.faults &&
+      this.#before.summary.figures.isLossGrowing;
+    // The built-in figures already cover the runs of such a threshold.
+    const isRepeated = !check.requirement?.faults && ['downtime', 'lostWrites'].includes(subjectOf(check));
+    const worse =
+      worst &&
+      !isUnbounded &&
+      !isRepeated &&
+      suspectsAmong(measured.filter((run) => exceeds(check, worst, run)))
+        .slice(0, MAX_SUSPECTS)
+        .find((run) => this.#isWorse(check, worst, run));
+    if (worse) return changeOf('worse', worst, worse);
+    if (fails || failed)
+      return changeOf(
+        fails ? 'still-fails' : verdict === 'held' ? 'fixed' : 'same',
+        olds.find(hasFailed),
+        runs.find(hasFailed),
+      );
+    return changeOf(
+      worst && measured[0] && exceeds(check, measured[0], worst) ? 'better' : 'same',
+      worst,
+      measured[0],
+    );
+  }
+}
+
+export function compareChecks(
+  before: Tested,
+  after: Tested,
+  evaluateProperties: PropertyEvaluator,
+): CheckChange[] {
+  const comparison = new Comparison(before, after, evaluateProperties);
+  return after.summary.findings.map((finding) => comparison.of(finding));
+}

@@ -1,0 +1,134 @@
+/** The differences between two tests, in words: of checks, split votes and known failures. */
+
+import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
+import type { CheckedRun } from '../../../analysis/search/recordedSearch.ts';
+import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
+import { checksOf } from '../../../analysis/search/searchPlan.ts';
+import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
+import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
+import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
+import { durationCell } from '../../../cli/measuredValues.ts';
+import { exceedsVariation } from '../../../domain/metrics/variation.ts';
+import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
+import { asLowerBound, capitalize } from '../../../util/text/format.ts';
+import { displayOf } from '../report/deploymentReport.ts';
+import { type CheckChange, compareChecks, type Tested } from './compareTests.ts';
+
+export interface Difference {
+  readonly label: string;
+  readonly status: CheckChange['status'] | 'new-warning';
+  /** A figure, `passes` or `fails`. */
+  readonly before: string;
+  readonly after: string;
+  /** A sentence about what fails or is worse. Otherwise empty. */
+  readonly text: string;
+  /** For a regression of a check: its finding, with the run that shows it. */
+  readonly finding?: SearchFinding;
+}
+
+const ORDER: readonly Difference['status'][] = [
+  'newly-fails',
+  'worse',
+  'new-warning',
+  'still-fails',
+  'fixed',
+  'better',
+  'same',
+];
+
+export const isRegression = ({ status }: Pick<Difference, 'status'>): boolean =>
+  status === 'newly-fails' || status === 'worse';
+
+function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: Tested): SearchFinding {
+  if (finding.counterexample?.index === index) return finding;
+  const checkIndex = checksOf(plan).findIndex(({ name }) => name === finding.check.name);
+  const result = createSearchTaskHandler(
+    plan,
+    evaluateProperties,
+  )({ do: 'shrink', index, checkIndex, minValue: null, tries: 0 });
+  return 'found' in result ? { ...finding, counterexample: result.found } : finding;
+}
+
+function differenceOf(change: CheckChange, tested: Tested): Difference {
+  const { status } = change;
+  const { check } = change.finding;
+  const { label, show } = displayOf(check);
+  const cellOf = (run: CheckedRun | undefined): string => {
+    if (run === undefined) return 'not tested';
+    if (show && run.value !== undefined && (check.requirement || run.violation === null))
+      return asLowerBound(show(run.value), run.isOpen);
+    return run.violation === null ? 'passes' : 'fails';
+  };
+  const row = { label, status, before: cellOf(change.before), after: cellOf(change.after) };
+  const failureOf = (each: SearchFinding) => `${capitalize(failureText(each, tested.plan))}.`;
+  if (!isRegression(change))
+    return { ...row, text: status === 'still-fails' ? failureOf(change.finding) : '' };
+  const finding = withRun(change.finding, change.after!, tested);
+  const subject = check.requirement ? `"${label}"` : label;
+  const text =
+    status === 'worse'
+      ? `${subject}: ${row.after} instead of ${row.before}, when ${counterexampleSummary(finding.counterexample!, tested.plan)}.`
+      : failureOf(finding);
+  return { ...row, text, finding };
+}
+
+/** Its cost comes from a single run, so only a longer failover-timeout can make that worse. */
+function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Tested): Difference[] {
+  if (old === null || now === null) return [];
+  const worse = (label: string, before: string, after: string): Difference[] => [
+    { label, status: 'worse', before, after, text: `${label}: ${after} instead of ${before}.` },
+  ];
+  const isLonger =
+    now.failoverTimeoutMs > old.failoverTimeoutMs && exceedsVariation(old.downtimeMs, now.downtimeMs, 'ms');
+  return [
+    ...(isLonger
+      ? worse('Write downtime after a split vote', durationCell(old.downtimeMs), durationCell(now.downtimeMs))
+      : []),
+    ...(now.interval[0] > old.interval[1]
+      ? worse('Split votes', splitVoteCountText(old), splitVoteCountText(now))
+      : []),
+  ];
+}
+
+function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
+  // The project's libraries are tried only after a pass.
+  const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
+  const statusOf = (failure: KnownFailure): Difference['status'] => {
+    if (before.knownFailures.some(({ code }) => code === failure.code)) return 'still-fails';
+    return isStartFailure(failure) || (failure.source === 'library' && hasTriedLibraries)
+      ? 'newly-fails'
+      : 'new-warning';
+  };
+  return after.knownFailures.map((failure) => {
+    const status = statusOf(failure);
+    return {
+      label: failure.code,
+      status,
+      before: status === 'still-fails' ? 'reported' : '-',
+      after: 'reported',
+      text: failure.text,
+    };
+  });
+}
+
+/** The worst first. */
+export function differencesOf(before: Tested, after: Tested): Difference[] {
+  const known = knownFailureDifferences(before, after);
+  const checks = compareChecks(before, after, evaluateProperties).map((each) => differenceOf(each, after));
+  return [
+    ...known.filter(isRegression),
+    ...checks,
+    ...splitVoteDifferences(before, after),
+    ...known.filter((each) => !isRegression(each)),
+  ].sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
+}
+
+export function verdictOfDifferences(differences: readonly Difference[], { summary }: Tested): Verdict {
+  if (differences.some(isRegression)) return 'FAIL';
+  // A shared failure must not hide a threshold that nothing measures.
+  const findings = summary.findings.map((each) =>
+    each.verdict === 'falsified' ? { ...each, verdict: 'held' as const } : each,
+  );
+  if (verdictOfSearch({ ...summary, findings }, []) === 'INCONCLUSIVE') return 'INCONCLUSIVE';
+  return differences.some(({ text }) => text !== '') ? 'WARN' : 'PASS';
+}

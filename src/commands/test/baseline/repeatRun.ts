@@ -1,0 +1,40 @@
+/** Repeats the fault of one run with new seeds, on its own deployment or on another. */
+
+import { generateRun } from '../../../analysis/search/generateRuns.ts';
+import { type JudgedRun, judgeCase, judgeRun, type RunChecks } from '../../../analysis/search/judgeRun.ts';
+import {
+  isNamedFaultRun,
+  judgeNamedFault,
+  namedFaultIndexes,
+} from '../../../analysis/search/namedFaultRuns.ts';
+import { caseOfRun, faultClassOf } from '../../../analysis/search/recordedSearch.ts';
+import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { caseAt } from '../../../experiment/runner/singleFaults.ts';
+
+/** Takes the number of the repetition. Its result is valid until the next call. */
+export type Repeater = (count: number) => JudgedRun;
+
+/** Beyond the seeds of a default test. */
+const SEED_OFFSET = 100_000;
+
+/** Null if `plan` has no fault like that of run `index` of `source`. */
+export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, index: number): Repeater | null {
+  const { space } = plan;
+  const seedOf = (count: number) => source.seed + SEED_OFFSET + count;
+  const isAlike = (other: number) => faultClassOf(plan, other) === faultClassOf(source, index);
+  if (space.kind === 'clusters') return null;
+  if (isNamedFaultRun(index)) {
+    const own = namedFaultIndexes(plan.requirements, 1).find(isAlike);
+    return own === undefined ? null : (count) => judgeNamedFault(space.base, plan, own, seedOf(count));
+  }
+  if (space.kind === 'around') {
+    const { prepared } = generateRun(plan, index);
+    return (count) => judgeRun({ prepared, seed: seedOf(count) }, plan);
+  }
+  const wanted = caseOfRun(source, index);
+  const alike = space.cases.filter((_, other) => isAlike(other));
+  const own = alike.find(({ name, master }) => name === wanted?.name && master === wanted.master) ?? alike[0];
+  if (wanted === null || own === undefined) return null;
+  const cases = [{ ...own, shortMs: wanted.shortMs, corner: wanted.corner }];
+  return (count) => judgeCase(space.base, caseAt({ ...space, cases }, cases.length, seedOf(count)), plan);
+}

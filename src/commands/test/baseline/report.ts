@@ -1,0 +1,144 @@
+/** The reports of `test --baseline`, and the row of `test --watch`. */
+
+import { verdictOfSearch } from '../../../analysis/search/search.ts';
+import { assumptionItems, footerLines, LABEL_WIDTH, labelledRow } from '../../../cli/footer.ts';
+import { type JunitCase, junitXml } from '../../../cli/junit.ts';
+import { linesText } from '../../../cli/positionText.ts';
+import { clampLines, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
+import type { Verdict } from '../../../domain/verdict/verdict.ts';
+import type { Assumptions } from '../../../experiment/assumptions.ts';
+import { alignColumns } from '../../../util/text/columns.ts';
+import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import type { ChangedLines } from './changedLines.ts';
+import type { Tested } from './compareTests.ts';
+import { type Difference, differencesOf, isRegression } from './differences.ts';
+
+export interface BaselineResult {
+  readonly verdict: Verdict;
+  /** The first sentence of the report. */
+  readonly result: string;
+  readonly differences: readonly Difference[];
+  readonly changedLines: readonly ChangedLines[];
+  readonly assumptions: Assumptions;
+  readonly method: string;
+  /** The command that shows the first regression, or else the whole test. */
+  readonly next: string;
+}
+
+const STATUSES: Readonly<Record<Difference['status'], readonly [mark: string, text: string]>> = {
+  'newly-fails': ['✗', 'newly fails'],
+  worse: ['✗', 'worse'],
+  'new-warning': ['!', 'new warning'],
+  'still-fails': ['!', 'also in the baseline'],
+  fixed: ['✓', 'fixed'],
+  better: ['✓', 'better'],
+  same: [' ', ''],
+};
+const MAX_CHANGED_LINES = 6;
+
+const changedText = ({ text, at }: ChangedLines): string =>
+  at.length === 0 ? text : `${text} (${linesText(at)})`;
+
+const tableOf = ({ differences }: BaselineResult): string[][] => [
+  ['  Worst run', 'Baseline', 'Now', ''],
+  ...differences.map(({ label, status, before, after }) => [
+    `${STATUSES[status][0]} ${label}`,
+    before,
+    after,
+    STATUSES[status][1],
+  ]),
+];
+
+/** The sentences that the first line does not have. */
+const detailsOf = ({ differences, result }: BaselineResult): string[] => [
+  ...new Set(
+    differences.flatMap(({ status, text }) =>
+      result.includes(text) ? [] : `${status === 'still-fails' ? 'In both: ' : ''}${text}`,
+    ),
+  ),
+];
+
+export function baselineText(comparison: BaselineResult, paint: Paint, maxLines: number): string {
+  const { verdict, result, changedLines, assumptions, method, next } = comparison;
+  const [reason, ...notes] = detailsOf(comparison);
+  const { lines, rest } = headlineOf({ verdict, result, reason, notes }, paint);
+  const changed = changedLines.flatMap((each, index) =>
+    labelledText(index === 0 ? 'Changed' : '', changedText(each)),
+  );
+  const [head, ...rows] = alignColumns(tableOf(comparison), 3).map((line) => line.trimEnd());
+  const footer = footerLines({ assumptions, alsoAssumes: [method], next: [next] });
+  const body = [
+    ...lines,
+    '',
+    ...(changed.length === 0
+      ? []
+      : [...clampLines(changed, maxLines === Infinity ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH), '']),
+    paint.dim(head!),
+    ...rows,
+    '',
+    ...noteLines(rest),
+  ];
+  return [...clampLines(body, maxLines - footer.length, LABEL_WIDTH), ...footer].join('\n');
+}
+
+export function baselineMarkdown(comparison: BaselineResult): string {
+  const { verdict, result, changedLines, assumptions, method, next } = comparison;
+  const listOf = (texts: readonly string[]) => texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
+  const [head, ...rows] = tableOf(comparison).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
+  return [
+    `**${verdict}: ${escapeMarkdown(result)}**`,
+    listOf(detailsOf(comparison)),
+    ...(changedLines.length === 0 ? [] : ['Changed:', listOf(changedLines.map(changedText))]),
+    [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
+    `Assumes: ${escapeMarkdown([...assumptionItems(assumptions), method].join(' · '))}`,
+    `Next: ${markdownCode(next)}`,
+  ]
+    .filter((text) => text !== '')
+    .join('\n\n');
+}
+
+/** A failure that both have is a skipped case. */
+export function baselineJunit(
+  { verdict, result, differences, next }: BaselineResult,
+  target: string,
+  failsOnWarning: boolean,
+): string {
+  const cases = differences.map((each): JunitCase => {
+    const { label: name, text: message, status } = each;
+    if (isRegression(each) || (failsOnWarning && status === 'new-warning'))
+      return { name, status: 'failed', message, details: next };
+    return message === '' ? { name, status: 'passed' } : { name, status: 'skipped', message };
+  });
+  if (verdict === 'INCONCLUSIVE')
+    cases.push({ name: 'the test is conclusive', status: 'failed', message: result, details: '' });
+  return junitXml('sentinelsim test', target, cases);
+}
+
+export function baselineAnnotations({ differences, changedLines }: BaselineResult): string[] {
+  const [at] = changedLines.flatMap((each) => each.at);
+  return differences
+    .filter((each) => isRegression(each) || each.status === 'new-warning')
+    .map((each) =>
+      formatGitHubAnnotation(
+        isRegression(each) ? 'error' : 'warning',
+        { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${each.label}` },
+        each.text,
+      ),
+    );
+}
+
+export function changedRow(previous: Tested, latest: Tested): string[] {
+  const [before, after] = [previous, latest].map((each) => verdictOfSearch(each.summary, each.knownFailures));
+  const differences = differencesOf(previous, latest);
+  const moved = [
+    { label: 'Verdict', before, after },
+    ...differences.filter(({ status }) => status !== 'same'),
+  ].flatMap((each) => (each.before === each.after ? [] : `${each.label}: ${each.before} → ${each.after}`));
+  return labelledRow(
+    'Changed',
+    moved.length > 0
+      ? moved
+      : ['Nothing: the verdict and the worst figures are the same, within their variation.'],
+  );
+}
