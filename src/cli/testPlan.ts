@@ -20,7 +20,7 @@ import {
   withoutGroups,
 } from '../experiment/arbitraries/faultKinds.ts';
 import { withTestClients, withWritingClient } from '../experiment/faults/testClients.ts';
-import { collectRequirements } from '../experiment/requirements/requirements.ts';
+import { collectRequirements, projectThresholdsOf } from '../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../experiment/runner/applications.ts';
 import { type PlanningOptions, singleFaultCases } from '../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
@@ -196,7 +196,9 @@ export function buildSearchPlan(
   return {
     space,
     seed: request.seed,
-    ...(settings.require.some(isRestartRequirement) && { requiresRestarts: true }),
+    ...([...projectThresholdsOf(base), ...settings.require].some(isRestartRequirement) && {
+      requiresRestarts: true,
+    }),
     questions: checksProperties(request)
       ? []
       : builtInChecksFor(base.scenario.deployment).map(({ name }) => name),

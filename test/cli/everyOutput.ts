@@ -123,6 +123,7 @@ export const CALLS = {
   ],
   test: [
     'NAME --runs 2 --workers 1 --junit junit.xml',
+    'NAME --baseline example:basic --runs 1 --workers 1 --md',
     'referring.yaml --faults none --runs 1 --workers 1 --json',
   ],
   survive: ['NAME --runs 1 --verbose --html survive.html'],

@@ -13,7 +13,7 @@ function collector() {
   const stream = {
     text: '',
     once() {},
-    write(text) {
+    write(text: string) {
       stream.text += text;
       return true;
     },
@@ -38,7 +38,7 @@ export function runCli(args: readonly string[], { cwd = '.', input = '', isTermi
       const status = await runCommandLine(args, {
         out,
         err,
-        input: () => Readable.from([input]),
+        input: () => Readable.from([input]) as NodeJS.ReadStream,
         environment: {},
         worker: NO_WORKER,
         onInterrupt() {},

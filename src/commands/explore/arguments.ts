@@ -98,7 +98,10 @@ It never recommends a variant that test fails with the same thresholds.
 
 --fault, written as for run, or a scenario's timeline replaces the year. A range in --vary finds the
 values that meet the thresholds, under those faults or else the single faults of test. --runs is
-then the number of seeds for a variant or limit (default: 40, or 3 whole tests).
+then the number of seeds (default: 40 for a variant, 300 for a limit, or 3 whole tests).
+
+With thresholds that are not yearly, and no --vary or --fault, it finds the fewest changes that
+meet them all, and confirms those with a whole test.
 
 ${TARGETS_HELP}
 
@@ -115,6 +118,8 @@ For pods the default is kubernetes, and every preset adds deletions, late replac
 
 Examples:
   sentinelsim explore .                          vary the settings most likely to matter
+  sentinelsim explore . --require "downtime within 25s"
+  sentinelsim explore . --fault "pause @master for 1s..60s" --require "no failover"
   sentinelsim explore . --vary down-after-milliseconds=1s,5s --require "p99 downtime within 10s"
   sentinelsim explore example:basic --vary sentinels=3,5 --vary sites=2,3 --client ioredis
   sentinelsim explore . --vary min-replicas-max-lag=1..30 --require "lostWrites atMost 100"
@@ -132,7 +137,7 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     addClientOption(addFaultOption(addDeploymentOptions(program.command('explore')))),
     'all variants, margins, sensitivity and worst runs',
   )
-    .description('Compare configurations, or find the limit of a setting')
+    .description('Find settings for a goal or their limits, or compare them')
     .argument(
       '[targets...]',
       'a deployment or redis:// URL, several to compare with the first, or a study file',

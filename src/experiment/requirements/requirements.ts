@@ -1,6 +1,7 @@
 /** Reads `--require` options: conditions on every run, or on a percentile of the runs. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { readExpectations } from '../../domain/scenario/readExpectations.ts';
@@ -131,7 +132,8 @@ function readFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
 /** Those of `x-sentinelsim.require`. They are meant for the faults of `test`, and not for any timeline. */
 export function projectThresholdsOf(base: PreparedRun): string[] {
   const stated = hasTimeline(base) ? [] : (base.scenario.deployment.require ?? []);
-  for (const { text, at } of stated) reportingAt(at, () => readFor(withTestClients(base), [text]));
+  for (const { text, at } of stated)
+    if (!isRestartRequirement(text)) reportingAt(at, () => readFor(withTestClients(base), [text]));
   return stated.map(({ text }) => text);
 }
 
@@ -144,7 +146,10 @@ export function collectRequirements(
   scope: RequirementScope = {},
 ): Requirement[] {
   assertNotYearly(texts);
-  const all = [...projectThresholdsOf(base).filter((text) => !isYearlyThreshold(text)), ...texts];
+  const all = [
+    ...projectThresholdsOf(base).filter((text) => !isYearlyThreshold(text) && !isRestartRequirement(text)),
+    ...texts,
+  ];
   const requirements = [
     ...expectedThresholds(base, scope),
     ...readFor(

@@ -1,5 +1,6 @@
 /** A study that judges its variants by named faults, or by the single faults of `test`, instead of a year. */
 
+import { isRestartRequirement } from '../../../domain/scenario/operations.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { serializeCluster } from '../../../experiment/pool/serializeCluster.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
@@ -28,7 +29,9 @@ export const isFaultStudy = (
 ): boolean =>
   fault.length > 0 ||
   dimensions.flat().some(isRange) ||
-  (faults === null && require.some(needsTest) && !require.some(isYearlyThreshold));
+  (faults === null &&
+    require.some((text) => needsTest(text) || isRestartRequirement(text)) &&
+    !require.some(isYearlyThreshold));
 
 export function withValue(configuration: Configuration, range: ValueRange, value: number): Configuration {
   const setting = { ...range.setting, value: textWithValue(range, value) };

@@ -132,6 +132,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     variants.every(({ requirements }) => requirements.length === 0) &&
     (verdict === 'PASS' ? regressions.length > 0 : study.isImplied && end === 'firm' && canStart);
   const conclude = () => [
+    ...knownFailures.flatMap(({ required, text }) => (required ? text : [])),
     ...regressions,
     ...(range === null
       ? variantSentences(study, variants, scope)

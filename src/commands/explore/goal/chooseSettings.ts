@@ -27,7 +27,7 @@ export const SAFE_SHARE = 0.92;
 const SAFE_FACTOR = 1.15;
 /** A smaller gain is chance. */
 const BETTER_SHARE = 0.97;
-const MAX_EXPANSIONS = 8;
+const MAX_EXPANSIONS = 6;
 
 export interface Selection {
   readonly choice: Choice;
@@ -115,7 +115,10 @@ export class SettingSearch {
     while (values.length > 0 && bestFigure > limit && !this.#isOver()) {
       const value = values.shift()!;
       const measured = await figureBelow(value, bestFigure);
-      if (measured === null) continue;
+      if (measured === null) {
+        allowed = value;
+        continue;
+      }
       const moved = withValue(choice, tunable, value);
       if ((await this.#firstMissed(moved, earlier)) === undefined)
         [best, bestFigure, allowed] = [moved, measured, value];
@@ -150,9 +153,13 @@ export class SettingSearch {
         }
       }
     }
-    return all.reduce((best, each) =>
-      nearestFirst({ ...each, figure: each.figure / BETTER_SHARE }, best) < 0 ? each : best,
-    );
+    const builtIn = this.#checks.filter(({ requirement }) => requirement === null);
+    let nearest = all[0]!;
+    for (const each of all.filter((candidate) => lastResortsIn(candidate) === 0)) {
+      const isNearer = nearestFirst({ ...each, figure: each.figure / SAFE_SHARE }, nearest) < 0;
+      if (isNearer && (await this.#firstMissed(each.choice, builtIn)) === undefined) nearest = each;
+    }
+    return nearest;
   }
 
   async *#movesFrom(parent: Candidate, allowsLastResort: boolean): AsyncGenerator<Choice> {

@@ -48,7 +48,7 @@ function editOf(change: Change, { repaired, prepared }: GoalResult): Edit {
     const options = name.split('.').reduceRight((inner, key) => ({ [key]: inner }), JSON.parse(value));
     const text = `In ${libraryLabel(library)}, set ${formatLibraryOptions(library, options).join(', ')}`;
     const cost = PROFILES[findLibrary(library.like)!.library]!.costs[name];
-    return { text, at: [], cost: cost && `${name}: ${cost.replace(/\.?$/, '.')}` };
+    return { text, at: [], cost: cost?.replaceAll('`', '') };
   }
   const { context } = repaired;
   const { redis, sentinels } = withChanges(repaired.prepared()!, [change]).scenario.deployment;
@@ -121,6 +121,9 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
         : 'The nearest result passes with some seeds only.',
     ];
   }
+  const restarts = result.knownFailures.find(({ required }) => required);
+  if (restarts)
+    return [restarts.text, 'No setting was tried against this. sentinelsim test names its cause and fix.'];
   const untested = summary.findings.find(
     ({ check, verdict }) => check.requirement && verdict === 'not tested',
   );

@@ -114,9 +114,8 @@ class GoalSearch {
     let latest = resultOf(new Map(), before);
     for (let count = 0; count < MAX_CONFIRMATIONS && !isOver(); count++) {
       probes.learnFrom(latest.after);
-      const { missed: defect } = await searchFor(
-        probes.checks.filter(({ requirement }) => requirement === null),
-      ).find();
+      const builtIn = probes.checks.filter(({ requirement }) => requirement === null);
+      const { missed: defect } = await searchFor(builtIn).find();
       if (defect !== undefined) return resultOf(new Map(), before, [defect]);
       const search = searchFor(probes.checks);
       const { choice, missed } = await search.find();
@@ -127,10 +126,10 @@ class GoalSearch {
         if (!hasFailed(latest.after)) break;
         continue;
       }
-      let conflict = probes.checks;
-      for (const check of new Set([...probes.checks.filter((each) => each !== missed), missed])) {
+      let conflict = probes.checks.filter(({ requirement }) => requirement !== null);
+      for (const check of conflict.toSorted((a, b) => Number(a === missed) - Number(b === missed))) {
         const others = conflict.filter((each) => each !== check);
-        if ((await searchFor(others).find()).missed !== undefined) conflict = others;
+        if ((await searchFor([...builtIn, ...others]).find()).missed !== undefined) conflict = others;
       }
       const nearest = choice.size === 0 ? before : await this.test(probes.prepare(choice)!);
       return resultOf(choice, nearest, conflict);

@@ -31,7 +31,7 @@ import {
   isYearlyThreshold,
   projectThresholdsOf,
 } from '../../../experiment/requirements/requirements.ts';
-import { assertWritableFolder } from '../../../util/files/folders.ts';
+import { writableRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
@@ -106,9 +106,16 @@ function loadBaseline(request: TestRequest, path: string): PreparedRun {
   return { ...loaded, scenario: { ...loaded.scenario, deployment } };
 }
 
-function resultText(verdict: Verdict, differences: readonly Difference[], { summary }: Tested): string {
+function resultText(
+  verdict: Verdict,
+  differences: readonly Difference[],
+  { summary, knownFailures }: Tested,
+): string {
   if (verdict === 'FAIL') return `Worse than the baseline. ${differences[0]!.text}`;
-  if (verdict === 'INCONCLUSIVE') return inconclusiveText(summary);
+  if (verdict === 'INCONCLUSIVE')
+    return (
+      knownFailures.find(({ required }) => required === 'unexercised')?.text ?? inconclusiveText(summary)
+    );
   const countOf = (wanted: Difference['status']) =>
     differences.filter(({ status }) => status === wanted).length;
   if (countOf('new-warning') > 0)
@@ -130,7 +137,7 @@ export async function baselineCommand(
     throw new UsageError(
       'error: only one of the target and --baseline has a timeline\nFix: Compare two deployments, or two scenarios.',
     );
-  assertWritableFolder(request.out, '--out');
+  const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
   const { deployment } = base.scenario;
   const warnings = printConfigWarnings(
@@ -171,11 +178,14 @@ export async function baselineCommand(
   }
   const differences = await interruptibly(() => differencesOf(before, after));
   const verdict = verdictOfDifferences(differences, after);
-  const saved = saveCounterexamples(
-    differences.flatMap(({ finding }) => finding ?? []),
-    plan,
-    request.out,
-  );
+  const saved =
+    out === null
+      ? []
+      : saveCounterexamples(
+          differences.flatMap(({ finding }) => finding ?? []),
+          plan,
+          out,
+        );
   const comparison: BaselineResult = {
     verdict,
     result: resultText(verdict, differences, after),

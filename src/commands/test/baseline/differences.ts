@@ -6,10 +6,12 @@ import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/se
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
+import { isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { exceedsVariation } from '../../../domain/metrics/variation.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
+import { runOperations } from '../../../experiment/runner/operationRuns.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/deploymentReport.ts';
 import { type CheckChange, compareChecks, type Tested } from './compareTests.ts';
@@ -90,11 +92,27 @@ function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Te
   ];
 }
 
+/** Restarts are races, so the baseline may have passed by chance. Its test may also have left them out. */
+const RESTART_SEED_OFFSETS = [0, 1000, 2000, 3000];
+
+function survivesRestarts({ plan: { space, seed } }: Tested): boolean {
+  return (
+    'base' in space &&
+    RESTART_SEED_OFFSETS.every((offset) =>
+      runOperations(space.base, seed + offset).results.every(
+        ({ runs, failure }) => runs > 0 && failure === null,
+      ),
+    )
+  );
+}
+
 function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
   // The project's libraries are tried only after a pass.
   const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
   const statusOf = (failure: KnownFailure): Difference['status'] => {
     if (before.knownFailures.some(({ code }) => code === failure.code)) return 'still-fails';
+    if (isOperationFailure(failure) && failure.outcome)
+      return survivesRestarts(before) ? 'newly-fails' : 'still-fails';
     return isStartFailure(failure) || (failure.source === 'library' && hasTriedLibraries)
       ? 'newly-fails'
       : 'new-warning';
@@ -123,12 +141,21 @@ export function differencesOf(before: Tested, after: Tested): Difference[] {
   ].sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
 }
 
-export function verdictOfDifferences(differences: readonly Difference[], { summary }: Tested): Verdict {
+export function verdictOfDifferences(
+  differences: readonly Difference[],
+  { summary, knownFailures }: Tested,
+): Verdict {
   if (differences.some(isRegression)) return 'FAIL';
   // A shared failure must not hide a threshold that nothing measures.
   const findings = summary.findings.map((each) =>
     each.verdict === 'falsified' ? { ...each, verdict: 'held' as const } : each,
   );
-  if (verdictOfSearch({ ...summary, findings }, []) === 'INCONCLUSIVE') return 'INCONCLUSIVE';
+  if (
+    verdictOfSearch(
+      { ...summary, findings },
+      knownFailures.filter(({ required }) => required === 'unexercised'),
+    ) === 'INCONCLUSIVE'
+  )
+    return 'INCONCLUSIVE';
   return differences.some(({ text }) => text !== '') ? 'WARN' : 'PASS';
 }

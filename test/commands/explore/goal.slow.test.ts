@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { runCli } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const SMALL = ['example:basic', '--workers', '1'];
+const explored = (thresholds: string[], ...args: string[]) =>
+  runCli([
+    'explore',
+    ...SMALL,
+    '--out',
+    temporaryFolder(),
+    ...thresholds.flatMap((text) => ['--require', text]),
+    ...args,
+  ]);
+
+test('changes one setting to a round value with a margin, and keeps the keys of a study', async () => {
+  const { status, out } = await explored(['no failover when pause @master for 8s'], '--json');
+  const { goalSearch, recommended, variants, advice, schema } = JSON.parse(out);
+  const change = { name: 'down-after-milliseconds', value: '10000' };
+  expect([status, schema, goalSearch.changes]).toEqual([0, 'sentinelsim/study/1', [change]]);
+  expect(variants.find(({ name }) => name === recommended).settings).toMatchObject([change]);
+  expect(advice).toEqual([{ setting: change.name, direction: 'raise' }]);
+  expect(goalSearch.edits[0].at.map(({ line }) => line)).toEqual([3, 3, 3]);
+  expect(goalSearch.costs[0]).toContain('write downtime from');
+});
+
+test('names only the thresholds that conflict', async () => {
+  const conflict = ['failover within 4s when crash @master', 'no failover when pause @master for 4s'];
+  const { status, out } = await explored([...conflict, 'lostWrites atMost 500'], '--md');
+  expect(status).toBe(1);
+  expect(out.split('**')[1]).toMatch(/^FAIL: "failover within 4s[^"]*" and "no failover[^"]*" conflict/);
+});

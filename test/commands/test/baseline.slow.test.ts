@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { runCli } from '../../support/cli.ts';
+import { editedExample } from '../../support/editedExample.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const basicWith = (...edits: [string, string][]) =>
+  editedExample('basic', (text) => edits.reduce((each, [from, to]) => each.replaceAll(from, to), text));
+const compared = (target: string, baseline: string, ...args: string[]) =>
+  runCli([
+    'test',
+    target,
+    '--baseline',
+    baseline,
+    '--runs',
+    '12',
+    '--workers',
+    '1',
+    '--out',
+    temporaryFolder(),
+    ...args,
+  ]);
+const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
+const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
+
+test('leads with the worse figure and the changed lines', async () => {
+  const { status, out } = await compared(basicWith(SLOWER), 'example:basic');
+  expect(status).toBe(1);
+  expect(out).toMatch(/^FAIL {2}Worse than the baseline\. Write downtime: /);
+  expect(out).toMatch(/5000 → 9000\s+\(\S+sentinel-1\.conf:3\s+and\s+2\s+more\)/);
+});
+
+test('a failure that both have is shown, and passes even with --fail-on warning', async () => {
+  const { status, out } = await compared(
+    basicWith(QUORUM_3, ['mymaster', 'orders']),
+    basicWith(QUORUM_3),
+    '--md',
+    '--fail-on',
+    'warning',
+  );
+  expect(status).toBe(0);
+  expect(out).toMatch(/^\*\*WARN: Nothing is worse.*In both: No failover/s);
+});
+
+test.each([
+  ['worse', SLOWER],
+  ['newly-fails', ['appendonly yes', 'appendonly yes\nreplica-priority 0'] as [string, string]],
+])('a shared failure does not hide that the same check is %s under another fault', async (wanted, edit) => {
+  const { status, out } = await compared(basicWith(QUORUM_3, edit), basicWith(QUORUM_3), '--json');
+  expect(status).toBe(1);
+  expect(JSON.parse(out).baseline.differences).toContainEqual(
+    expect.objectContaining({ label: 'Write downtime', status: wanted }),
+  );
+});
+
+test('a repair passes', async () => {
+  const { status, out } = await compared('example:basic', basicWith(QUORUM_3));
+  expect([status, out]).toEqual([0, expect.stringContaining('fixed')]);
+});
+
+test('a missing baseline is bad input', async () => {
+  expect((await compared('example:basic', 'no-such-folder')).status).toBe(2);
+});
