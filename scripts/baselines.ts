@@ -27,7 +27,7 @@ const HARMLESS: readonly Edit[] = [
   ['basic', /mymaster 20000/, 'mymaster 18000'],
   ['recommended', /redis-1/g, 'store'],
   ['recommended', /sentinel-(\d)/g, 'monitor-$1'],
-  ['redis-ha', /redis-master/g, 'redis-main'],
+  ['redis-ha', /redis-master(?!\.conf)/g, 'redis-main'],
 ];
 const SEEDS = [1, 101, 201, 301, 401];
 

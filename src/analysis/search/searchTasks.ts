@@ -60,7 +60,7 @@ const MAX_SIMPLIFY_ATTEMPTS = 100;
 
 type EvaluablePlan = SearchPlan & RunChecks;
 
-function judgeDrawnRun(run: ArbitraryRun, plan: EvaluablePlan, stopsEarly = false): JudgedRun {
+export function judgeDrawnRun(run: ArbitraryRun, plan: EvaluablePlan, stopsEarly = false): JudgedRun {
   const judged = judgeRun(run, plan, stopsEarly);
   return plan.space.kind === 'around' && plan.space.kinds.length > 0
     ? withExpectedOutages(judged, plan)

@@ -12,11 +12,14 @@ import {
   verdictOfCheck,
 } from '../../../analysis/search/recordedSearch.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { checksOf } from '../../../analysis/search/searchPlan.ts';
+import { limitsUnbounded, unboundedFiguresOf } from '../../../analysis/search/unboundedFigures.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import type { SingleFaultCase } from '../../../experiment/runner/singleFaults.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
@@ -58,6 +61,10 @@ interface Probe {
 
 const PROBES_PER_TEST = 3;
 
+/** Identifies the length of a fault, whatever the timeouts are. */
+const stepOf = ({ round, refines, shortMs }: SingleFaultCase): string =>
+  refines ? `${refines.round} ${shortMs! - refines.shortMs!}` : String(round);
+
 /** The run of `plan` with the fault of the probe. Its length follows the new timeouts, so a race stays a race. */
 function counterpartIn(plan: SearchPlan, probe: Probe): number {
   const wanted = caseOfRun(probe.plan, probe.index);
@@ -66,7 +73,7 @@ function counterpartIn(plan: SearchPlan, probe: Probe): number {
   const alike = [...cases.keys()].filter(
     (index) => faultClassOf(plan, index) === faultClassOf(probe.plan, probe.index),
   );
-  const inRound = alike.filter((index) => cases[index]!.round === wanted.round);
+  const inRound = alike.filter((index) => stepOf(cases[index]!) === stepOf(wanted));
   if (inRound.includes(probe.index)) return probe.index;
   return inRound.find((index) => cases[index]!.name === wanted.name) ?? inRound[0] ?? alike[0] ?? 0;
 }
@@ -145,7 +152,17 @@ export class Probes {
     const plan = plans.get(seed) ?? planOf(prepared);
     plans.set(seed, plan);
     const checks = { ...probe.plan, evaluateProperties: optionsOf(plan).evaluateProperties };
-    return judgeCase(withTestClients(prepared), caseOfRun(plan, counterpartIn(plan, probe))!, checks)
-      .verdicts;
+    const { verdicts, document, run } = judgeCase(
+      withTestClients(prepared),
+      caseOfRun(plan, counterpartIn(plan, probe))!,
+      checks,
+    );
+    // A figure that grows with the fault meets no threshold.
+    const unbounded = unboundedFiguresOf(document, run.prepared.scenario);
+    return checksOf(checks).map(({ requirement }, index) =>
+      requirement && limitsUnbounded(requirement, unbounded)
+        ? { ...verdicts[index]!, isOpen: true }
+        : verdicts[index]!,
+    );
   }
 }

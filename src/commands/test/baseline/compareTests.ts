@@ -17,6 +17,7 @@ import { situationsOf } from '../../../domain/metrics/situations.ts';
 import { exceedsVariation } from '../../../domain/metrics/variation.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { repeaterOf } from './repeatRun.ts';
 
@@ -37,8 +38,6 @@ const MAX_REPEATS = 40;
 /** If both sides were alike, the first six bad runs would all be on this one once in 64 times. */
 const CONVINCING_RUNS = 6;
 const MAX_SUSPECTS = 3;
-/** Where the baseline fails one of these, the figures only measure the length of the fault. */
-const OUTAGE_CHECKS = ['takes-over', 'writes-go-on'];
 const COUNTS = ['lost-writes', 'lostWrites', 'failovers', 'fullResyncs'];
 const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
 
@@ -166,7 +165,7 @@ class Comparison {
     const isUnbounded =
       LOSSES.includes(subjectOf(check)) &&
       !check.requirement?.faults &&
-      this.#before.summary.figures.isLossGrowing;
+      this.#before.summary.figures.unbounded.includes('lostWrites');
     // The built-in figures already cover the runs of such a threshold.
     const isRepeated = !check.requirement?.faults && ['downtime', 'lostWrites'].includes(subjectOf(check));
     const worse =

@@ -1,7 +1,7 @@
 /** Repeats the fault of one run with new seeds, on its own deployment or on another. */
 
 import { generateRun } from '../../../analysis/search/generateRuns.ts';
-import { type JudgedRun, judgeCase, judgeRun, type RunChecks } from '../../../analysis/search/judgeRun.ts';
+import { type JudgedRun, judgeCase, type RunChecks } from '../../../analysis/search/judgeRun.ts';
 import {
   isNamedFaultRun,
   judgeNamedFault,
@@ -9,6 +9,7 @@ import {
 } from '../../../analysis/search/namedFaultRuns.ts';
 import { caseOfRun, faultClassOf } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { judgeDrawnRun } from '../../../analysis/search/searchTasks.ts';
 import { caseAt } from '../../../experiment/runner/singleFaults.ts';
 
 /** Takes the number of the repetition. Its result is valid until the next call. */
@@ -29,7 +30,7 @@ export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, ind
   }
   if (space.kind === 'around') {
     const { prepared } = generateRun(plan, index);
-    return (count) => judgeRun({ prepared, seed: seedOf(count) }, plan);
+    return (count) => judgeDrawnRun({ prepared, seed: seedOf(count) }, plan);
   }
   const wanted = caseOfRun(source, index);
   const alike = space.cases.filter((_, other) => isAlike(other));
