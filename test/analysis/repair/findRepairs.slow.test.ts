@@ -32,13 +32,13 @@ async function keepRoles(path, spentRuns = 0) {
 }
 
 test.each([
-  ['cp', 'a restart of all nodes'],
-  ['cp -n', 'the recreation of all containers'],
+  ['cp', 'a restart of all containers'],
+  ['cp -n', 'docker compose down and up'],
 ])('servers do not keep their roles if the Sentinels lose theirs: %s', async (copy, outage) => {
   const sentinelCommand = `sh -c "${copy} /seed.conf /tmp/s.conf; exec redis-sentinel /tmp/s.conf"`;
   expect(await keepRoles(commandProject({ sentinelCommand }))).toEqual({
     added: [],
-    reasons: [`the cluster would not recover from a failover and ${outage}`],
+    reasons: [`the cluster would not recover from a failover and then ${outage}`],
   });
 });
 
