@@ -9,7 +9,7 @@ import { formatNumber } from '../src/util/text/format.ts';
 
 const PAGE = 'docs/reference/properties.md';
 const DEFAULT = { constraints: {}, numRuns: 200 };
-const SEVERAL_FAULTS = { constraints: { minFaults: 2, maxFaults: 4 }, numRuns: 1000 };
+const SEVERAL_FAULTS = { constraints: { minFaults: 2, maxFaults: 4 }, numRuns: 200 };
 
 const columns = [DEFAULT, SEVERAL_FAULTS].flatMap(({ constraints, numRuns }) =>
   [5000, 30_000].map((downAfter) =>
