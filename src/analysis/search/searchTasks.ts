@@ -60,11 +60,16 @@ const MAX_SIMPLIFY_ATTEMPTS = 100;
 
 type EvaluablePlan = SearchPlan & RunChecks;
 
+const hasRandomFaults = ({ space }: SearchPlan): boolean => space.kind === 'around' && space.kinds.length > 0;
+
+/** The built-in checks learn nothing more from a cluster that has recovered, but protocol properties do. */
+const mayStopEarly = (plan: EvaluablePlan): boolean =>
+  ('stopsEarly' in plan.space || (hasRandomFaults(plan) && plan.questions.length > 0)) &&
+  allowsEarlyStop(plan);
+
 export function judgeDrawnRun(run: ArbitraryRun, plan: EvaluablePlan, stopsEarly = false): JudgedRun {
   const judged = judgeRun(run, plan, stopsEarly);
-  return plan.space.kind === 'around' && plan.space.kinds.length > 0
-    ? withExpectedOutages(judged, plan)
-    : judged;
+  return hasRandomFaults(plan) ? withExpectedOutages(judged, plan) : judged;
 }
 
 function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<JudgedCase> {
@@ -72,7 +77,7 @@ function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<Jud
   if (isNamedFaultRun(index) && 'base' in space) return judgeNamedFault(space.base, plan, index, seed);
   return space.kind === 'single'
     ? judgeCase(space.base, caseAt(space, index, seed + index), plan)
-    : judgeDrawnRun(generateRun(plan, index), plan, 'stopsEarly' in space && allowsEarlyStop(plan));
+    : judgeDrawnRun(generateRun(plan, index), plan, mayStopEarly(plan));
 }
 
 /** A failure that is shown at once, or that ends the search, then needs no second simulation. */
@@ -131,7 +136,7 @@ function shrink(
   { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
 ): Counterexample {
   const plan = withOnlyCheck(fullPlan, checkIndex);
-  const verdictOn = (run: ArbitraryRun) => judgeDrawnRun(run, plan).verdicts[0]!;
+  const verdictOn = (run: ArbitraryRun) => judgeDrawnRun(run, plan, mayStopEarly(fullPlan)).verdicts[0]!;
   const reproduces = (run: ArbitraryRun) => {
     const { violation, value } = verdictOn(run);
     return minValue === null ? violation !== null : value !== undefined && value >= minValue;

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { actionSchemas, isPodAction } from '../../../src/domain/scenario/actionSyntax.ts';
+import { isOperation } from '../../../src/domain/scenario/operations.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
 import { phasedRunOf } from '../../../src/experiment/arbitraries/phases.ts';
@@ -34,7 +35,7 @@ test('generates every timeline action, targeting nodes, host groups and roles', 
     .sample(shortClusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
   // The deployment has no pods.
-  const actionNames = Object.keys(actionSchemas()).filter((name) => !isPodAction(name));
+  const actionNames = Object.keys(actionSchemas()).filter((name) => !isPodAction(name) && !isOperation(name));
   expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(actionNames));
   const targets = new Set(
     timelines.flatMap(({ verb }) =>

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
+import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import {
@@ -40,7 +41,7 @@ it('a generated cluster (1 to 3 masters, 0 to 6 replicas, 1 to 9 Sentinels) roun
     fc.property(shortClusterOf(), ({ prepared: { scenario } }) => {
       const read = parseScenario(textOf(scenario, { kind: 'arbitrary' }), 'found.yaml');
       const timeline = [...scenario.timeline].sort((a, b) => a.atUs - b.atUs);
-      expect(comparableParts(read)).toEqual(comparableParts({ ...scenario, timeline }));
+      expect(comparableParts(read)).toEqual(comparableParts(withoutSecrets({ ...scenario, timeline })));
     }),
     { numRuns: 150 },
   );

@@ -41,7 +41,12 @@ function comparableText({ event, message }: RunEvent): string {
 }
 
 function eventsByNode(events: readonly RunEvent[]): Record<string, string[]> {
-  const compared = events.filter(({ t, event }) => t >= 1 && !UNLOGGED.has(event));
+  // A process that refuses its config file exits before it logs anything with a time.
+  const refusals = events.filter(({ event }) => event === 'fatal-config');
+  const compared = events.filter(
+    ({ t, node, event }) =>
+      t >= 1 && !UNLOGGED.has(event) && !refusals.some((each) => each.node === node && each.t === t),
+  );
   return Object.fromEntries(
     names.map((name) => [
       name,
@@ -71,8 +76,11 @@ test('1 master, 2 replicas, 3 Sentinels: importing the logs of a run reproduces 
       const result = importSimulationLogs(simulation);
       expect(result.unrecognised).toEqual([]);
       expect(eventsByNode(result.document.events)).toEqual(eventsByNode(document.events));
+      // Logs do not tell the order of attempts that begin in the same millisecond.
       const outcomes = (attempts: typeof document.failovers) =>
-        attempts.map(({ epoch, leader, from, to, outcome }) => ({ epoch, leader, from, to, outcome }));
+        attempts
+          .map(({ epoch, leader, from, to, outcome }) => ({ epoch, leader, from, to, outcome }))
+          .sort((a, b) => a.epoch - b.epoch || a.leader.localeCompare(b.leader));
       expect(outcomes(result.document.failovers)).toEqual(outcomes(document.failovers));
       failovers += document.failovers.length;
     }),

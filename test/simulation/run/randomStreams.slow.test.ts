@@ -29,23 +29,29 @@ function documentAt(scenario: Scenario, seed: number, untilUs: number): string {
   const document = simulation.document();
   simulation.runTo();
   const { startUp, events } = simulation.document();
-  expect(startUp).toEqual(document.startUp);
-  expect(events.slice(0, document.events.length)).toEqual(document.events);
+  // A message names a Sentinel only by its latest ID, so earlier ones change if it restarts with another.
+  const keepsIds = scenario.deployment.sentinels.every(({ configFile }) => configFile === 'writable');
+  const comparable = (list) => list.map((event) => (keepsIds ? event : { ...event, message: '' }));
+  expect(comparable(startUp)).toEqual(comparable(document.startUp));
+  expect(comparable(events.slice(0, document.events.length))).toEqual(comparable(document.events));
   return JSON.stringify(document);
 }
 
 /** Generates random runs, each with one extra timeline entry. */
-const runsWithExtraEntry = shortClusterOf({ durationMs: DURATION_MS, untilMs: DURATION_MS }).chain(
-  ({ prepared, seed }) => {
-    const { scenario } = prepared;
-    const another = faultsAround(scenario.deployment, { untilMs: DURATION_MS, maxFaults: 1 });
-    return another.map((entries) => ({
-      scenario: { ...scenario, network: lossyNetwork },
-      seed,
-      entry: entries[0],
-    }));
-  },
-);
+const runsWithExtraEntry = shortClusterOf({
+  durationMs: DURATION_MS,
+  untilMs: DURATION_MS,
+  minFaults: 0,
+  maxFaults: 4,
+}).chain(({ prepared, seed }) => {
+  const { scenario } = prepared;
+  const another = faultsAround(scenario.deployment, { untilMs: DURATION_MS, maxFaults: 1 });
+  return another.map((entries) => ({
+    scenario: { ...scenario, network: lossyNetwork },
+    seed,
+    entry: entries[0],
+  }));
+});
 
 test('any cluster with jitter and loss: an extra entry at time t does not change the run result before t', () => {
   let withEmptyTimeline = 0;

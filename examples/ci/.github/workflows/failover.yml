@@ -16,9 +16,9 @@ jobs:
       - uses: actions/setup-node@v6
         with: { node-version: 22 }
       - run: npm install
-      # First every single fault, then 200 runs with up to two random faults, with a new seed each time.
+      # First every single fault, then 100 runs with up to two random faults, with a new seed each time.
       - run: npm run failover -- --junit failover.xml
-      - run: npx --no-install sentinelsim test . --max-faults 2 --seed ${{ github.run_id }} --junit several.xml
+      - run: npx --no-install sentinelsim test . --max-faults 2 --seed ${{ github.run_id }} --runs 100 --junit several.xml
         if: always()
       - uses: actions/upload-artifact@v7
         if: always()

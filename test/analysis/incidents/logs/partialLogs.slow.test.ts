@@ -14,9 +14,13 @@ const example = prepare('examples/redis-ha');
 // After a clock fault, the times in a log are not those of the run.
 const kinds = FAULT_KINDS.filter((kind) => kind !== 'clock');
 
+// The check knows a node by its first address, so the containers keep theirs.
+const { dynamicAddresses: _, ...wiring } = example.scenario.deployment.wiring;
+const deployment = { ...example.scenario.deployment, wiring };
+
 function runOf(timeline, seed: number) {
   return simulateWithLogs(
-    { ...example, isDeployment: false, scenario: { ...example.scenario, timeline } },
+    { ...example, isDeployment: false, scenario: { ...example.scenario, deployment, timeline } },
     seed,
   );
 }
@@ -27,15 +31,13 @@ test('a random subset of nodes and a random window: no statement contradicts the
   const checked = new Set<RegExp>();
   const seenKinds = new Set<string>();
   const cases = fc.record({
-    timeline: faultsAround(example.scenario.deployment, { kinds }),
+    timeline: faultsAround(deployment, { kinds }),
     seed: fc.nat(1_000_000),
     plans: fc.array(excerptPlans, { minLength: EXCERPTS_PER_RUN, maxLength: EXCERPTS_PER_RUN }),
   });
   fc.assert(
     fc.property(cases, ({ timeline, seed, plans }) => {
       const run = runOf(timeline, seed);
-      // The check knows a node by its first address, and containers that restart together can swap theirs.
-      fc.pre(!run.events.some(({ event }) => event === '+sentinel-address-switch'));
       for (const plan of plans) {
         const files = excerptOf(run, plan);
         if (Object.keys(files).length === 0) continue;

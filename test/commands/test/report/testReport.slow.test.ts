@@ -66,6 +66,7 @@ function failedFinding(
 function searchOf(findings: readonly SearchFinding[]): SearchSummary {
   return {
     runs: 64,
+    coveredRuns: 64,
     processes: 2,
     simulatedMs: 3_840_000,
     runsMs: 2000,
