@@ -1,7 +1,7 @@
 /** Runs `test --baseline` on ten regressions and ten harmless edits of the examples. Arguments select pairs by their number. */
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { printRow, scratch, timed } from './goals/commandLine.ts';
+import { printRow, SEED_COUNT, scratch, timed } from './goals/commandLine.ts';
 
 type Edit = readonly [example: string, find: RegExp, replacement: string];
 
@@ -29,7 +29,7 @@ const HARMLESS: readonly Edit[] = [
   ['recommended', /sentinel-(\d)/g, 'monitor-$1'],
   ['redis-ha', /redis-master(?!\.conf)/g, 'redis-main'],
 ];
-const SEEDS = [1, 101, 201, 301, 401];
+const SEEDS = Array.from({ length: SEED_COUNT }, (_, index) => 1 + 100 * index);
 
 function copyOf(example: string, name: string, edit = (text: string) => text): string {
   const folder = join(scratch, name);

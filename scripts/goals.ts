@@ -2,7 +2,7 @@
  * Tests the settings that `explore` finds with five new seeds, and sweeps down-after for the goals that it cannot meet.
  * Arguments select goals by their number.
  */
-import { printRow, timed } from './goals/commandLine.ts';
+import { printRow, SEED_COUNT, timed } from './goals/commandLine.ts';
 
 /** The target with its options, then the thresholds. */
 const GOALS = [
@@ -20,7 +20,7 @@ const GOALS = [
   ['example:basic', 'failover within 300ms'],
   ['example:basic', 'failover within 4s when crash @master', 'no failover when pause @master for 6s'],
 ] as const;
-const SEEDS = [50_000, 51_000, 52_000, 53_000, 54_000];
+const SEEDS = Array.from({ length: SEED_COUNT }, (_, index) => 50_000 + 1000 * index);
 
 const selected = process.argv.slice(2).map(Number);
 for (const [index, [target, ...thresholds]] of GOALS.entries()) {

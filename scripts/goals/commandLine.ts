@@ -18,3 +18,6 @@ export async function timed(
 
 export const printRow = (...cells: readonly unknown[]): unknown =>
   process.stdout.write(`${cells.join(' | ')}\n`);
+
+/** `SEEDS=1` gives a quicker measurement. */
+export const SEED_COUNT = Number(process.env.SEEDS ?? 5);

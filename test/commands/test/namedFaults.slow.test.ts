@@ -37,7 +37,7 @@ test.each([
 
 test('the thresholds of a project apply, and a mistake in one has its line', async () => {
   const projectWith = (text: string) =>
-    editedExample('redis-ha', (file) => `x-sentinelsim:\n  require:\n    - ${text}\n${file}`);
+    editedExample('redis-ha', (file) => `x-sentinelsim:\n  require:\n    - ${text}\n${file.split('x-sentinelsim:')[0]}`);
   expect((await tested(projectWith(SHORT))).out).toContain(`✓ ${SHORT}`);
   expect((await tested(projectWith('no failover when pause nobody'))).err).toContain(
     'docker-compose.yml:3:7: error',
