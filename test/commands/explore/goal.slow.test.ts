@@ -30,3 +30,12 @@ test('names only the thresholds that conflict', async () => {
   expect(status).toBe(1);
   expect(out.split('**')[1]).toMatch(/^FAIL: "failover within 4s[^"]*" and "no failover[^"]*" conflict/);
 });
+
+test('limits lost writes with min-replicas-to-write, and not by never failing over', async () => {
+  const { out } = await explored(
+    ['lostWrites atMost 80 when partition @master for 20s'],
+    '--change',
+    'min-replicas-to-write=0',
+  );
+  expect(out).toMatch(/^PASS {2}Set min-replicas-to-write to 1 to meet/);
+});

@@ -37,7 +37,10 @@ test.each([
 
 test('the thresholds of a project apply, and a mistake in one has its line', async () => {
   const projectWith = (text: string) =>
-    editedExample('redis-ha', (file) => `x-sentinelsim:\n  require:\n    - ${text}\n${file.split('x-sentinelsim:')[0]}`);
+    editedExample(
+      'redis-ha',
+      (file) => `x-sentinelsim:\n  require:\n    - ${text}\n${file.replace('x-sentinelsim:', 'x-unused:')}`,
+    );
   expect((await tested(projectWith(SHORT))).out).toContain(`✓ ${SHORT}`);
   expect((await tested(projectWith('no failover when pause nobody'))).err).toContain(
     'docker-compose.yml:3:7: error',

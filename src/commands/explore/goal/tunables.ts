@@ -92,7 +92,7 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
   return [
     ...(client.isUnordered ? [client] : []),
     numeric('down-after-milliseconds', DOWN_AFTER_MS, {
-      raise: ['failovers', 'fullResyncs', 'lostWrites', 'downtime'],
+      raise: ['failovers', 'downtime'],
       lower: ['downtime', 'failover', 'lostWrites'],
       step: 500,
     }),
@@ -142,6 +142,11 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
     flag('appendonly', 'yes', ['keeps-data', 'lostWrites']),
     flag('appendfsync', 'always', ['lostWrites']),
     ...(client.isUnordered ? [] : [client]),
+    // Waiting out a fault avoids the harm of its failover, but delays every other failover.
+    numeric('down-after-milliseconds', DOWN_AFTER_MS, {
+      raise: ['fullResyncs', 'lostWrites'],
+      isLastResort: true,
+    }),
     numeric('replicas', [2, 3], { raise: ['writes-go-on', 'downtime'], isLastResort: true }),
     numeric('sentinels', [3, 5], {
       raise: OUTAGES,
