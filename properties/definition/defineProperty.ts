@@ -66,7 +66,14 @@ export interface PropertyDefinition
     Partial<
       Pick<
         Property,
-        'statement' | 'assumptions' | 'parameters' | 'formula' | 'rules' | 'holds' | 'counterexample'
+        | 'statement'
+        | 'assumptions'
+        | 'parameters'
+        | 'formula'
+        | 'rules'
+        | 'holds'
+        | 'dependsOnSettings'
+        | 'counterexample'
       >
     > {
   /** Handlers other than `atEnd` are called only while it holds. Default: `always`. */
@@ -85,6 +92,7 @@ const OPTIONS: OptionChecks<PropertyDefinition> = {
   formula: aString,
   rules: listOf(aString),
   holds: aBoolean,
+  dependsOnSettings: aBoolean,
   counterexample: aString,
   precondition: oneOf('precondition', Object.keys(PRECONDITIONS)),
   exercisedWhen: aString,

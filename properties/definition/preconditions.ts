@@ -72,19 +72,8 @@ export function preconditionEndUs(precondition: Precondition, scenario: Scenario
   }
 }
 
-/**
- * True if the `unattended` precondition holds for the whole run: no operator command, full disk or DNS
- * failure, every Sentinel can write its config file, and there are no pods.
- */
-export function isUnattended(scenario: Scenario): boolean {
-  return (
-    scenario.deployment.kubernetes === undefined &&
-    preconditionEndUs('unattended', scenario) === Number.POSITIVE_INFINITY
-  );
-}
-
 /** After these events a pod's hooks or start scripts run, which may send any command and rewrite any file. */
-const POD_SCRIPT_EVENTS: ReadonlySet<EventName> = new Set([
+export const POD_SCRIPT_EVENTS: ReadonlySet<EventName> = new Set([
   'pod-terminating',
   'pod-evicted',
   'probe-failed',

@@ -66,6 +66,8 @@ export interface Property {
   readonly rules: readonly string[];
   /** False for a property that users commonly expect but that real Sentinel violates. */
   readonly holds: boolean;
+  /** True if real servers satisfy it only with a sound configuration. */
+  readonly dependsOnSettings?: boolean;
   /** Scenario name of the smallest known counterexample. Set only if `holds` is false. */
   readonly counterexample?: string;
   /** Events that the property's checker subscribes to. */

@@ -1,5 +1,5 @@
-/** The PINGs of one Sentinel to one node, and their replies. Times are milliseconds after time zero. */
-import type { Message } from '../../models/commands.ts';
+/** The requests of one Sentinel to one node, and their replies. Times are milliseconds after time zero. */
+import type { Message, NodeInfo } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
 import { isOpen } from './messages.ts';
 import { NEVER } from './processRecord.ts';
@@ -15,12 +15,24 @@ export class LinkRecord {
   /** The earliest time from which Sentinel may count the node as unresponsive (S-SDOWN-1). */
   silentFromMs = NEVER;
   validReplyMs = NEVER;
+  /** The last PONG. A server that is loading replies otherwise. */
+  readyMs = NEVER;
   errorReplyMs = NEVER;
   /** Until when so many commands had no reply that Sentinel may have stopped sending (S-LINK-10). */
   congestedUntilMs = NEVER;
   /** Since when INFO has shown the replica role. */
   replicaSinceMs: number | null = null;
   roleChangedMs = NEVER;
+  /** The number of requests on the command connection that have no reply yet. */
+  pendingCount = 0;
+  /** The last reply to PING, valid or not, and the last input on the subscription. */
+  pongMs = NEVER;
+  pushMs = NEVER;
+  /** The last reply to INFO. */
+  info: NodeInfo | null = null;
+  infoMs = NEVER;
+  /** When INFO last showed another role or master than before, or any for the first time. */
+  replicaofChangedMs = NEVER;
   /** Set if the messages do not show the state of the link, as when the Sentinel has two entries for the node. */
   isAmbiguous = false;
   private address: string | null = null;
@@ -30,6 +42,11 @@ export class LinkRecord {
     return (
       isOpen(this.end) && isOpen(this.end.peer) && this.validReplyMs > this.connectedMs && !this.isAmbiguous
     );
+  }
+
+  /** True if the connection for hello messages is established too. A Sentinel needs it to send anything to a server. */
+  get isSubscribed(): boolean {
+    return isOpen(this.subscription) && isOpen(this.subscription.peer) && this.subscribedMs < this.pushMs;
   }
 
   addAddress(address: string): void {
@@ -52,23 +69,38 @@ export class LinkRecord {
   }
 
   addReply(request: Message, reply: Message, atMs: number): void {
-    if (reply.kind === 'info' && (reply.info.role === 'slave') === (this.replicaSinceMs === null)) {
-      this.replicaSinceMs = reply.info.role === 'slave' ? atMs : null;
-      this.roleChangedMs = atMs;
-    }
+    if (reply.kind === 'info') this.#addInfo(reply.info, atMs);
     if (reply.kind === 'error') this.errorReplyMs = atMs;
     if (request.kind !== 'PING' || (reply.kind !== 'status' && reply.kind !== 'error')) return;
+    this.pongMs = atMs;
     // S-PING-3.
-    if (reply.text !== 'PONG' && !/^(?:LOADING|MASTERDOWN)/.test(reply.text)) return;
+    if (reply.text === 'PONG') this.readyMs = atMs;
+    else if (!/^(?:LOADING|MASTERDOWN)/.test(reply.text)) return;
     this.unansweredSinceMs = null;
     this.validReplyMs = atMs;
     this.silentFromMs = atMs;
+  }
+
+  #addInfo(info: NodeInfo, atMs: number): void {
+    const [before, after] = [this.info?.replica, info.replica];
+    if (
+      this.info === null ||
+      before?.master_host !== after?.master_host ||
+      before?.master_port !== after?.master_port
+    )
+      this.replicaofChangedMs = atMs;
+    this.info = info;
+    this.infoMs = atMs;
+    if ((info.role === 'slave') !== (this.replicaSinceMs === null)) return;
+    this.replicaSinceMs = info.role === 'slave' ? atMs : null;
+    this.roleChangedMs = atMs;
   }
 
   /** For a new entry of the node. */
   reset(atMs: number): void {
     this.unansweredSinceMs = null;
     this.replicaSinceMs = null;
+    this.info = null;
     this.silentFromMs = atMs;
   }
 }

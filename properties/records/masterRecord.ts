@@ -1,6 +1,8 @@
 /** What one Sentinel has logged and been told about one master. Times are milliseconds after time zero. */
+
 import type { End } from '../../models/network/connection.ts';
 import type { MonitoredMaster } from '../../models/sentinel/config.ts';
+import type { LinkRecord } from './linkRecord.ts';
 import { NEVER } from './processRecord.ts';
 
 /** A reply to is-master-down-by-addr counts for five ask periods (S-ASK-2). */
@@ -30,7 +32,13 @@ export interface PeerReport {
 export interface KnownNode {
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly knownSinceMs: number;
+  readonly node: string;
+  readonly link: LinkRecord;
   sdown: Since<boolean>;
+  /** The start of the last SDOWN. */
+  downMs: number;
+  /** The last reply to a hello about this master. */
+  helloMs: number;
 }
 
 export const FAILOVER_STEPS = [
@@ -48,9 +56,18 @@ export const ABORTS = [
   '-failover-abort-master-timeout',
 ] as const;
 
+const NUMERIC_OPTIONS: ReadonlyMap<string, keyof MonitoredMaster> = new Map([
+  ['down-after-milliseconds', 'downAfterMs'],
+  ['failover-timeout', 'failoverTimeoutMs'],
+  ['parallel-syncs', 'parallelSyncs'],
+  ['quorum', 'quorum'],
+  ['master-reboot-down-after-period', 'masterRebootDownAfterMs'],
+]);
+
 export class MasterRecord {
-  readonly config: MonitoredMaster;
-  /** The run IDs of all other Sentinels that this one has ever known. */
+  /** Follows SENTINEL SET. */
+  config: MonitoredMaster;
+  /** The run IDs of all other Sentinels that this one has known since its last SENTINEL RESET. */
   readonly peerIds: Set<string>;
   /** The master's node, and its address as the Sentinel announces it. */
   node = '';
@@ -64,6 +81,8 @@ export class MasterRecord {
   vote: Vote;
   /** The last step of the running attempt. Null if there is none. */
   step: Since<(typeof FAILOVER_STEPS)[number] | null> = { value: null, sinceMs: NEVER };
+  /** Set from SENTINEL FAILOVER until its attempt ends. Only a coordinated one needs votes. */
+  request: 'forced' | 'coordinated' | null = null;
   attemptEpoch = 0;
   selected = '';
   /** The last attempt or vote for another Sentinel, from which the election timeout and the retry delay count. */
@@ -75,40 +94,68 @@ export class MasterRecord {
     this.vote = { candidate: '*', epoch: config.leaderEpoch };
   }
 
+  /** S-PERIOD-5. */
+  get pingPeriodMs(): number {
+    return Math.min(this.config.downAfterMs, 1000);
+  }
+
+  /** The master that the Sentinel gives to clients and peers: a leader names the replica that it has promoted (S-SWITCH-1). */
+  get announcedNode(): string {
+    return this.step.value === '+promoted-slave' || this.step.value === '+failover-end'
+      ? this.selected
+      : this.node;
+  }
+
   /** S-ELECT-2. */
   get votesNeeded(): number {
     return Math.max(this.config.quorum, Math.floor((this.peerIds.size + 1) / 2) + 1);
   }
 
   countReports(counts: (report: PeerReport, peer: string) => boolean): number {
-    return [...this.reports].filter(([peer, report]) => counts(report, peer)).length;
+    let count = 0;
+    for (const [peer, report] of this.reports) if (counts(report, peer)) count++;
+    return count;
   }
 
-  /** What a switch and a restart both clear (S-SWITCH-3). */
+  /** What a switch and SENTINEL RESET both clear (S-SWITCH-3). */
   reset(atMs: number): void {
     this.sdown = { value: false, sinceMs: atMs };
     this.odown = this.sdown;
     this.step = { value: null, sinceMs: atMs };
     this.vote = { ...this.vote, candidate: '*' };
     this.timersFromMs = NEVER;
+    this.request = null;
   }
 
-  addNode(node: string, role: KnownNode['role'], atMs: number): void {
-    this.nodes.set(node, { role, knownSinceMs: atMs, sdown: { value: false, sinceMs: atMs } });
+  /** Takes the option and value of a `+set` event. */
+  set(option: string, value: string): void {
+    const field = NUMERIC_OPTIONS.get(option.toLowerCase().replace('primary', 'master'));
+    if (field !== undefined) this.config = { ...this.config, [field]: Number(value) };
   }
 
-  addReply(
-    peer: string,
-    { isDown, candidate, epoch }: Vote & { readonly isDown: boolean },
-    atMs: number,
-  ): void {
-    const report = this.reports.get(peer)!;
-    const { vote, down, repliedMs } = report;
-    if (isDown !== down.value || atMs - repliedMs > REPLY_LIFETIME_MS)
-      report.down = { value: isDown, sinceMs: atMs };
-    report.repliedMs = atMs;
-    if (candidate === '*') return;
-    const isRepeated = vote?.epoch === epoch && atMs - vote.repliedMs <= REPLY_LIFETIME_MS;
-    report.vote = { candidate, epoch, repliedMs: atMs, sinceMs: isRepeated ? vote.sinceMs : atMs };
+  addNode(node: string, role: KnownNode['role'], link: LinkRecord, atMs: number): void {
+    this.nodes.set(node, {
+      node,
+      role,
+      link,
+      downMs: NEVER,
+      helloMs: atMs,
+      knownSinceMs: atMs,
+      sdown: { value: false, sinceMs: atMs },
+    });
   }
+}
+
+export function addReply(
+  report: PeerReport,
+  { isDown, candidate, epoch }: Vote & { readonly isDown: boolean },
+  atMs: number,
+): void {
+  const { vote, down, repliedMs } = report;
+  if (isDown !== down.value || atMs - repliedMs > REPLY_LIFETIME_MS)
+    report.down = { value: isDown, sinceMs: atMs };
+  report.repliedMs = atMs;
+  if (candidate === '*') return;
+  const isRepeated = vote?.epoch === epoch && atMs - vote.repliedMs <= REPLY_LIFETIME_MS;
+  report.vote = { candidate, epoch, repliedMs: atMs, sinceMs: isRepeated ? vote.sinceMs : atMs };
 }

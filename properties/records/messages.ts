@@ -5,11 +5,30 @@ import { oncePerRun } from '../definition/defineProperty.ts';
 import type { CheckContext } from '../definition/property.ts';
 
 /** `end` belongs to the process that sends or reads. */
-export type MessageHandler = (message: Message, end: End, atMs: number) => void;
+export type MessageHandler<Kind extends Message['kind'] = Message['kind']> = (
+  message: Message & { readonly kind: Kind },
+  end: End,
+  atMs: number,
+) => void;
 
-/** By process index, so that a message without a handler costs almost nothing. */
+interface Subscribers {
+  readonly all: MessageHandler[];
+  readonly byKind: Map<Message['kind'], MessageHandler[]>;
+}
+
+/** By process index and kind, so that a message without a handler costs almost nothing. */
 const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
-  const handlers = { sent: [] as MessageHandler[], read: [] as MessageHandler[] };
+  const handlers = {
+    sent: [] as Subscribers[],
+    read: [] as Subscribers[],
+    blocked: [] as ((untilMs: number) => void)[],
+  };
+  const notify = ({ all, byKind }: Subscribers, message: Message, end: End, atUs: number): void => {
+    const atMs = (atUs - zeroUs) / 1000;
+    for (const handler of all) handler(message, end, atMs);
+    const ofKind = byKind.size === 0 ? undefined : byKind.get(message.kind);
+    if (ofKind !== undefined) for (const handler of ofKind) handler(message, end, atMs);
+  };
   // A paused process reads what arrived on connections that the engine has removed since.
   const ends = world.rewindable(world.state.processes.map((process) => [...process.ends]));
   world.traffic = {
@@ -18,31 +37,37 @@ const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
       if (end.open && end.process >= 0) ends[end.process]![end.id] = end;
     },
     queued(end, message, atUs = world.nowUs) {
-      if (!end.closing) handlers.sent[end.process]?.(message, end, (atUs - zeroUs) / 1000);
+      const subscribers = handlers.sent[end.process];
+      if (subscribers && !end.closing) notify(subscribers, message, end, atUs);
     },
     read(process, connection, message, atUs) {
-      const end = ends[process]![connection];
-      if (end && !end.closing) handlers.read[process]?.(message, end, (atUs - zeroUs) / 1000);
+      const subscribers = handlers.read[process];
+      const end = subscribers && ends[process]![connection];
+      if (end && !end.closing) notify(subscribers, message, end, atUs);
     },
+    blocked: (process, untilUs) => handlers.blocked[process]?.((untilUs - zeroUs) / 1000),
   };
   return handlers;
 });
 
-export function onMessage(
+/** The handlers without `kinds` get every message, and get it first. */
+export function onMessage<Kind extends Message['kind']>(
   context: CheckContext,
   process: number,
   direction: 'sent' | 'read',
-  handler: MessageHandler,
+  kinds: readonly Kind[] | null,
+  handler: MessageHandler<Kind>,
 ): void {
   const byProcess = handlersOf(context)[direction];
-  const earlier = byProcess[process];
-  byProcess[process] =
-    earlier === undefined
-      ? handler
-      : (message, end, atMs) => {
-          earlier(message, end, atMs);
-          handler(message, end, atMs);
-        };
+  byProcess[process] ??= { all: [], byKind: new Map() };
+  const { all, byKind } = byProcess[process];
+  if (kinds === null) all.push(handler as MessageHandler);
+  else for (const kind of kinds) byKind.set(kind, [...(byKind.get(kind) ?? []), handler as MessageHandler]);
+}
+
+/** One handler for each process, which learns until when the process is busy. */
+export function onBlocked(context: CheckContext, process: number, handler: (untilMs: number) => void): void {
+  handlersOf(context).blocked[process] = handler;
 }
 
 /** The end of a failed attempt stays `open`, but never had a peer. */

@@ -1,20 +1,18 @@
-/** Gives a property the records of all Sentinels. It needs the precondition `unattended` or `calm`. */
+/** Gives a property the records of all Sentinels. */
+
 import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import type { End } from '../../models/network/connection.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { type ClusterEvent, readSubscription } from '../../src/library/clusterEvents.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
-import type { MasterRecord } from './masterRecord.ts';
+import { POD_SCRIPT_EVENTS } from '../definition/preconditions.ts';
+import type { CheckContext } from '../definition/property.ts';
 import { onMessage } from './messages.ts';
-import { isRecorded, RECORDED_EVENTS, SentinelRecord } from './sentinelRecord.ts';
+import { isRecorded, RECORDED_EVENTS, SentinelRecord, type View } from './sentinelRecord.ts';
 import { TICK_MS } from './tickTolerance.ts';
 
-/** One Sentinel, and one of its masters. */
-export interface View {
-  readonly sentinel: SentinelRecord;
-  readonly master: MasterRecord;
-}
+export type { View };
 
 /** Handlers are called only for a Sentinel whose record is complete. */
 export interface SentinelObserver {
@@ -32,68 +30,109 @@ export interface SentinelObserver {
   /** Checks an invariant once a second, and before each event that changes the record. */
   always(handler: (view: View) => void): void;
   /** Asserts that the Sentinel need not have acted yet: it has `limitMs` from `sinceMs`, and one timer tick. */
-  assertNotOverdue(sentinel: SentinelRecord, sinceMs: number, limitMs: number, what: string): void;
+  assertNotOverdue(
+    sentinel: SentinelRecord,
+    sinceMs: number,
+    limitMs: number,
+    what: string,
+    node?: string,
+  ): void;
 }
 
+/** These only add to a record, and come in series during which it is incomplete. */
+const DISCOVERIES: ReadonlySet<EventName> = new Set(['+monitor', '+slave', '+sentinel']);
+
 const sharedOf = oncePerRun((context) => {
-  const { scenario, processByName } = context.cluster;
-  const records = scenario.deployment.sentinels.map(({ name, config }) => {
-    const index = processByName.get(name)!;
-    return [index, new SentinelRecord(context, index, config)] as const;
+  const { scenario, processByName, world } = context.cluster;
+  const records = scenario.deployment.sentinels.map(
+    (node) => new SentinelRecord(context, processByName.get(node.name)!, node),
+  );
+  world.bus.on('announce', ({ event }) => {
+    if (POD_SCRIPT_EVENTS.has(event)) for (const record of records) record.suspend(Infinity);
   });
   return {
-    records: new Map(records),
-    beforeEvent: [] as ((event: ClusterEvent, view: View) => void)[],
+    records,
+    beforeEvent: new Map<EventName, ((event: ClusterEvent, view: View) => void)[]>(),
+    invariants: [] as ((view: View) => void)[],
     lastEvent: null as SimulationEvent | null,
+    /** True once a property without a precondition passes the events on. */
+    isSubscribed: false,
   };
 });
 
-const viewsOfRecord = (sentinel: SentinelRecord): View[] =>
-  sentinel.isKnown ? [...sentinel.masters.values()].map((master) => ({ sentinel, master })) : [];
+/** All records, complete or not. They follow the run only if the property calls `observeSentinels`. */
+export const sentinelRecordsOf = (context: CheckContext): readonly SentinelRecord[] =>
+  sharedOf(context).records;
+
+/** Calls the handler for these kinds of message, or for all, of each Sentinel whose record is complete. */
+export function onSentinelMessage<Kind extends Message['kind']>(
+  context: CheckContext,
+  direction: 'sent' | 'read',
+  kinds: readonly Kind[] | null,
+  handler: (
+    message: Message & { readonly kind: Kind },
+    sentinel: SentinelRecord,
+    end: End,
+    atMs: number,
+  ) => void,
+): void {
+  for (const sentinel of sentinelRecordsOf(context))
+    onMessage(context, sentinel.index, direction, kinds, (message, end, atMs) => {
+      if (sentinel.isKnown) handler(message, sentinel, end, atMs);
+    });
+}
 
 export function observeSentinels(scope: PropertyScope): SentinelObserver {
   const shared = sharedOf(scope);
-  const { records, beforeEvent } = shared;
-  const { isActive = () => true } = scope;
-  const views = () => [...records.values()].flatMap(viewsOfRecord);
+  const { records, beforeEvent, invariants } = shared;
+  const { isActive } = scope;
+  const whileActive = <Args extends unknown[]>(
+    handler: (...args: Args) => void,
+  ): ((...args: Args) => void) =>
+    isActive === undefined ? handler : (...args) => isActive() && handler(...args);
   // Whichever property receives an event first passes it to all, so that each sees the record before the change.
   const receive = (event: ClusterEvent, raw: SimulationEvent) => {
-    const sentinel = records.get(raw.process);
-    if (sentinel === undefined || shared.lastEvent === raw) return;
+    if (shared.lastEvent === raw) return;
     shared.lastEvent = raw;
+    const sentinel = records.find(({ index }) => index === raw.process);
+    if (sentinel === undefined) return;
     const master = sentinel.isKnown && 'master' in event ? sentinel.masters.get(event.master) : undefined;
-    if (master !== undefined) for (const handler of beforeEvent) handler(event, { sentinel, master });
+    if (master !== undefined) {
+      const view = { sentinel, master };
+      if (isRecorded(event) && !DISCOVERIES.has(event.event)) for (const handler of invariants) handler(view);
+      for (const handler of beforeEvent.get(event.event) ?? []) handler(event, view);
+    }
     if (isRecorded(event)) sentinel.addEvent(event, raw);
   };
-  scope.on(RECORDED_EVENTS, receive);
+  if (!shared.isSubscribed) scope.on(RECORDED_EVENTS, receive);
+  shared.isSubscribed ||= isActive === undefined;
   return {
-    viewsOf: (name) => views().filter(({ master }) => master.config.name === name),
+    viewsOf: (name) =>
+      records.flatMap(({ isKnown, views }) =>
+        views.filter(({ master }) => isKnown && master.config.name === name),
+      ),
     on(events, handler) {
       const names = readSubscription(events, handler);
       scope.on(names, receive);
-      beforeEvent.push(
-        (event, view) => names.includes(event.event) && isActive() && handler(event as never, view),
-      );
+      for (const name of names)
+        beforeEvent.set(name, [...(beforeEvent.get(name) ?? []), whileActive(handler) as never]);
     },
-    onMessage(direction, handler) {
-      for (const [index, sentinel] of records)
-        onMessage(
-          scope,
-          index,
-          direction,
-          (message, end, atMs) => sentinel.isKnown && isActive() && handler(message, sentinel, end, atMs),
-        );
-    },
+    onMessage: (direction, handler) => onSentinelMessage(scope, direction, null, whileActive(handler)),
     always(handler) {
-      beforeEvent.push((event, view) => isRecorded(event) && isActive() && handler(view));
+      invariants.push(whileActive(handler));
       scope.everySecond(() => {
-        for (const view of views()) handler(view);
+        for (const sentinel of records)
+          if (sentinel.isKnown) for (const view of sentinel.views) handler(view);
       });
     },
-    assertNotOverdue(sentinel, sinceMs, limitMs, what) {
+    assertNotOverdue(sentinel, sinceMs, limitMs, what, node = '') {
       const elapsedMs = scope.nowMs() - sinceMs;
       if (elapsedMs <= limitMs + TICK_MS || (sentinel.isSteady && sentinel.clockChangedMs < sinceMs))
-        scope.assertAtMost(elapsedMs, limitMs + TICK_MS, `${sentinel.node} did not ${what} in time`);
+        scope.assertAtMost(
+          elapsedMs,
+          limitMs + TICK_MS,
+          () => `${sentinel.node} did not ${what}${node && ` ${node}`} in time`,
+        );
     },
   };
 }

@@ -1,16 +1,26 @@
 /** When a process could not keep its timers, as the engine knows it. */
+
 import type { Process } from '../../src/engine/worldState.ts';
+import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import type { CheckContext } from '../definition/property.ts';
+import { onBlocked } from './messages.ts';
 
 export const NEVER = Number.NEGATIVE_INFINITY;
+
+/** Shorter waits, as for an fsync, are within the tolerance of a timer tick. */
+const LONG_WAIT_MS = 25;
 
 /** Checkpoints rewind a record, so what changes must not be in a `#private` field. */
 export class ProcessRecord {
   readonly node: string;
+  readonly index: number;
+  readonly machine: number;
   readonly process: Process;
   clockChangedMs = NEVER;
   /** The end of the last pause, or of anything else that delays timers. */
   disturbedMs = NEVER;
+  /** The end of the last long wait, in which requests got no reply. */
+  blockedUntilMs = NEVER;
   private offsetMs: number;
   readonly #context: CheckContext;
 
@@ -19,8 +29,13 @@ export class ProcessRecord {
     this.#context = context;
     world.rewindable(this);
     this.process = world.state.processes[index]!;
+    this.index = index;
+    this.machine = this.process.machine;
     this.node = this.process.name;
     this.offsetMs = this.clockOffsetMs;
+    onBlocked(context, index, (untilMs) => {
+      if (untilMs - this.nowMs > LONG_WAIT_MS) this.blockedUntilMs = Math.max(this.blockedUntilMs, untilMs);
+    });
     // A resumed process runs during the action.
     world.bus.on('acting', () => {
       if (this.process.status !== 'running') this.disturbedMs = this.nowMs;
@@ -35,12 +50,26 @@ export class ProcessRecord {
     return this.#context;
   }
 
+  get cluster(): Cluster {
+    return this.#context.cluster;
+  }
+
   get nowMs(): number {
     return (this.context.cluster.world.nowUs - this.context.zeroUs) / 1000;
   }
 
   get clockOffsetMs(): number {
     return this.context.cluster.world.state.machines[this.process.machine]!.clockOffsetUs / 1000;
+  }
+
+  /** Since when the process has kept its timers and answered promptly. In the future if it does not. */
+  get responsiveSinceMs(): number {
+    if (this.process.status !== 'running') return Infinity;
+    return Math.max(this.startedMs, this.disturbedMs, this.clockChangedMs, this.blockedUntilMs);
+  }
+
+  get startedMs(): number {
+    return ((this.process.startedUs ?? 0) - this.context.zeroUs) / 1000;
   }
 
   /** True if the process has run for this long without a pause, a clock jump, or a wait for the disk or DNS. */

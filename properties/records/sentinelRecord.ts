@@ -1,40 +1,52 @@
 /**
  * A checker's own account of one Sentinel, from its configuration, its events and its messages. Of the model's state
- * it reads only the run ID, so a mistake in the model's bookkeeping shows as a difference.
+ * it reads only the run ID and the config file, so a mistake in the model's bookkeeping shows as a difference.
  */
 
-import type { Message } from '../../models/commands.ts';
+import type { Hello, Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import type { End } from '../../models/network/connection.ts';
-import type { SentinelConfig } from '../../models/sentinel/config.ts';
+import {
+  defaultMonitoredMaster,
+  type MonitoredMaster,
+  type SentinelConfig,
+} from '../../models/sentinel/config.ts';
+import type { ServerTraits } from '../../models/serverTraits.ts';
+import type { SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import { traitsOf } from '../../src/domain/deployment/versions.ts';
 import { parseInstance, parseSwitch, parseVote } from '../../src/domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import type { ClusterEvent } from '../../src/library/clusterEvents.ts';
-import { haveAddressesChanged } from '../../src/simulation/run/addressResolution.ts';
-import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
+import { haveAddressesChanged, nodeAt } from '../../src/simulation/run/addressResolution.ts';
+import { hasContainer } from '../../src/simulation/run/scriptedNodes.ts';
 import type { CheckContext } from '../definition/property.ts';
 import { LinkRecord } from './linkRecord.ts';
-import { ABORTS, FAILOVER_STEPS, MasterRecord, type Vote } from './masterRecord.ts';
-import { isOpen, onMessage } from './messages.ts';
+import {
+  ABORTS,
+  addReply,
+  FAILOVER_STEPS,
+  MasterRecord,
+  type PeerReport,
+  type Vote,
+} from './masterRecord.ts';
+import { helloIn, isOpen, onMessage } from './messages.ts';
 import { NEVER, ProcessRecord } from './processRecord.ts';
 import { TICK_MS } from './tickTolerance.ts';
-
-/** After these, the configuration no longer describes the Sentinel or its peers. */
-const RECONFIGURATIONS = [
-  '+set',
-  '+reset-master',
-  '-monitor',
-  'user-failover',
-  '+sentinel-invalid-addr',
-  '+sentinel-address-switch',
-] as const;
 
 export const RECORDED_EVENTS = [
   ...(['+monitor', '+slave', '+sentinel', '+switch-master', '+sdown', '-sdown', '+odown', '-odown'] as const),
   ...(['+tilt', '-tilt', 'resolve-failed', '+new-epoch', '+vote-for-leader'] as const),
   ...FAILOVER_STEPS,
   ...ABORTS,
-  ...RECONFIGURATIONS,
+  ...([
+    '+set',
+    '+reset-master',
+    '-monitor',
+    'user-failover',
+    'coordinated-failover',
+    'config-not-saved',
+  ] as const),
+  ...(['+sentinel-invalid-addr', '+sentinel-address-switch'] as const),
 ] as const;
 
 type RecordedEvent = ClusterEvent<(typeof RECORDED_EVENTS)[number]>;
@@ -58,40 +70,88 @@ interface Outgoing {
   readonly end: End;
   readonly node: string;
   readonly link: LinkRecord;
-  /** The requests without a reply, oldest first, and the masters of the is-master-down-by-addr among them. */
+  /** The requests without a reply, oldest first, and the reports that the is-master-down-by-addr among them are for. */
   readonly pending: Message[];
-  readonly askedAbout: (MasterRecord | undefined)[];
+  readonly askedAbout: PeerReport[];
 }
+
+/** One Sentinel, and one of its masters. */
+export interface View {
+  readonly sentinel: SentinelRecord;
+  readonly master: MasterRecord;
+}
+
+/** Commands after which the record has the wrong periods or addresses. */
+const UNTRACKED_COMMAND = /^(?:debug .|config set (?:resolve|announce)-hostnames)/i;
+
+/** The record does not recognise these under another name. */
+const QUERIES = ['PING', 'INFO', 'SENTINEL', 'PUBLISH', 'SUBSCRIBE'];
+
+const hasRenamedQueries = ({ renamedCommands }: MonitoredMaster): boolean =>
+  QUERIES.some((name) => name in renamedCommands);
 
 export class SentinelRecord extends ProcessRecord {
   id = '';
-  epoch: number;
+  epoch = 0;
   isInTilt = false;
+  /** Up to this epoch it may vote twice, because it has lost its votes or its ID. */
+  forgottenEpoch = -1;
+  /** True once a command or an unsaved config file has made it forget nodes. */
+  hasForgotten = false;
+  /** A failed lookup can merge, drop or duplicate entries (S-HOST-4). */
+  hasFailedLookup = false;
   readonly masters = new Map<string, MasterRecord>();
-  readonly #config: SentinelConfig;
+  views: readonly View[] = [];
+  /** The hello that the Sentinel has read last. */
+  lastHello: Hello | null = null;
+  /** For each hello of a peer on a subscription, unless it only repeats an earlier one. */
+  readonly helloHandlers: ((hello: Hello, master: MasterRecord) => void)[] = [];
+  private readonly seenHellos = new Set<Hello>();
+  readonly #node: SentinelNode;
   private readonly links = new Map<string, LinkRecord>();
   /** By the number of the connection in its process. */
   private readonly outgoing: Outgoing[] = [];
   private incarnation: number | null = null;
   private lastEvent: EventName | null = null;
-  private isReliable: boolean;
+  /** The record cannot follow the process up to this incarnation. */
+  private suspendedThrough = -1;
+  /** The config file as it was when it fell behind the state. Undefined if that never happened. */
+  private staleFile: SentinelConfig | undefined;
 
-  constructor(context: CheckContext, index: number, config: SentinelConfig) {
+  constructor(context: CheckContext, index: number, node: SentinelNode) {
     super(context, index);
-    this.#config = config;
-    this.epoch = Math.max(config.currentEpoch, ...config.masters.map(({ configEpoch }) => configEpoch));
-    this.isReliable = config.masters.every(
-      ({ renamedCommands }) => !['PING', 'INFO', 'SENTINEL'].some((name) => name in renamedCommands),
-    );
-    onMessage(context, index, 'sent', (message, end, atMs) => this.#addRequest(message, end, atMs));
-    onMessage(context, index, 'read', (message, end, atMs) => this.#addReply(message, end, atMs));
+    this.#node = node;
+    onMessage(context, index, 'sent', null, (message, end, atMs) => this.#addRequest(message, end, atMs));
+    onMessage(context, index, 'read', null, (message, end, atMs) => this.#addReply(message, end, atMs));
+    onMessage(context, index, 'read', ['SENTINEL'], ({ words }) => {
+      if (UNTRACKED_COMMAND.test(words.join(' '))) this.suspend();
+    });
+  }
+
+  get traits(): ServerTraits {
+    return traitsOf(this.#node.server);
+  }
+
+  get configFile(): SentinelConfig {
+    return (this.process.disk as { readonly saved: SentinelConfig | null }).saved ?? this.#node.config;
+  }
+
+  /** True from a failed rewrite or a SENTINEL RESET until the next rewrite. */
+  get isFileStale(): boolean {
+    return this.staleFile === this.configFile;
+  }
+
+  /** Stops the checks of this Sentinel, by default until it restarts. */
+  suspend(throughIncarnation = this.process.incarnation): void {
+    this.suspendedThrough = Math.max(this.suspendedThrough, throughIncarnation);
   }
 
   /** False while the Sentinel is down or starting, and after anything that the record cannot follow. */
   get isKnown(): boolean {
     // The record has one entry for each node, but Sentinel has one for each address.
     if (haveAddressesChanged(this.context.cluster)) return false;
-    return this.isReliable && this.incarnation === this.process.incarnation && this.process.state !== null;
+    const { incarnation, state } = this.process;
+    return incarnation > this.suspendedThrough && incarnation === this.incarnation && state !== null;
   }
 
   /** True if the Sentinel must have acted in its last two timer ticks. */
@@ -100,18 +160,26 @@ export class SentinelRecord extends ProcessRecord {
   }
 
   linkTo(node: string): LinkRecord {
-    if (!this.links.has(node)) this.links.set(node, new LinkRecord());
-    return this.links.get(node)!;
+    return this.links.get(node) ?? this.links.set(node, new LinkRecord()).get(node)!;
   }
 
   awaitsReplyFrom(node: string): boolean {
-    const { end } = this.linkTo(node);
-    return isOpen(end) && this.#outgoingAt(end).pending.length > 0;
+    const { end, pendingCount } = this.linkTo(node);
+    return isOpen(end) && pendingCount > 0;
+  }
+
+  /** The node to which the Sentinel has opened this connection. */
+  nodeBehind(end: End): string {
+    return this.#outgoingAt(end).node;
+  }
+
+  nodeAt(host: string, port: number): string {
+    return nodeAt(this.context.cluster, { host, port }, this.node) ?? host;
   }
 
   masterAt({ ip, port }: { readonly ip: string; readonly port: number }): MasterRecord | undefined {
     const [master, other] = [...this.masters.values()].filter(({ address }) => address === `${ip} ${port}`);
-    if (other !== undefined) this.isReliable = false;
+    if (other !== undefined) this.suspend();
     return master;
   }
 
@@ -119,35 +187,107 @@ export class SentinelRecord extends ProcessRecord {
     const { event: name, atMs } = event;
     // A failed lookup can make a start drop a known Sentinel, and cancel a switch that was logged (S-HELLO-13).
     const isUnclear = name === 'resolve-failed' && (!this.isKnown || this.lastEvent === '+switch-master');
-    if (isUnclear || RECONFIGURATIONS.some((each) => each === name)) this.isReliable = false;
+    if (isUnclear || name === '+sentinel-address-switch') this.suspend();
     this.lastEvent = name;
+    this.hasFailedLookup ||= name === 'resolve-failed';
+    if (name === '+monitor' || name === '+reset-master') this.seenHellos.clear();
     if (name === '+monitor' && this.incarnation !== this.process.incarnation) this.#start(atMs);
     if (name === '+new-epoch') this.epoch = event.epoch;
     if (name === '+tilt' || name === '-tilt') this.isInTilt = name === '+tilt';
-    if (name === '-tilt' || name === 'resolve-failed') this.disturbedMs = atMs;
+    if (name === '-tilt' || name === 'resolve-failed' || name === '+set') this.disturbedMs = atMs;
+    if (name === 'config-not-saved' || name === '+reset-master') this.staleFile = this.configFile;
+    if (name === 'user-failover') this.#addFailoverRequest(/'(.*)'/.exec(message)![1]!, 'forced', atMs);
+    if (name === 'coordinated-failover') this.#addFailoverRequest(message, 'coordinated', atMs);
     if (!('master' in event)) return;
+    if (name === '+monitor' && !this.masters.has(event.master)) {
+      const { host, port } = parseInstance(message);
+      const quorum = Number(message.split(' ').at(-1));
+      this.#addMaster(defaultMonitoredMaster(event.master, host, Number(port), quorum), atMs);
+      this.hasForgotten = true;
+    }
     const master = this.masters.get(event.master);
-    if (master === undefined) this.isReliable = false;
+    if (master === undefined) this.suspend();
+    else if (name === '+reset-master' || name === '-monitor') this.#forget(master, name === '-monitor', atMs);
+    else if (name === '+sentinel-invalid-addr') this.#forgetPeer(event.subject, parseInstance(message).name);
     else this.#addMasterEvent(master, event, message);
   }
 
-  /** Epochs, the epochs of votes and the known nodes survive a restart (S-PERSIST-3). */
   #start(atMs: number): void {
-    const isRestart = this.incarnation !== null;
-    if (isRestart && isScriptedNode(this.context.cluster.scenario.deployment, this.node))
-      this.isReliable = false;
+    const { masters, currentEpoch, myId } = this.configFile;
+    if (this.incarnation !== null) {
+      // A start script may write a new config file, and send any command.
+      const isScripted = hasContainer(this.context.cluster.scenario.deployment, this.node);
+      if (isScripted) this.suspend();
+      const isReplaced =
+        myId !== this.id ||
+        currentEpoch < this.epoch ||
+        masters.every(({ knownSentinels }) => knownSentinels.length === 0);
+      if (isScripted || isReplaced || this.isFileStale) {
+        this.forgottenEpoch = Math.max(this.forgottenEpoch, this.epoch);
+        this.hasForgotten = true;
+      }
+    }
+    if (masters.some(hasRenamedQueries)) this.suspend();
     this.incarnation = this.process.incarnation;
     this.id = (this.process.state as { readonly myId: string }).myId;
+    this.epoch = Math.max(currentEpoch, ...masters.map(({ configEpoch }) => configEpoch));
     this.isInTilt = false;
     this.disturbedMs = atMs;
-    for (const link of this.links.values()) link.reset(NEVER);
-    if (!isRestart)
-      for (const config of this.#config.masters)
-        this.masters.set(config.name, new MasterRecord(config, this.id));
-    for (const master of this.masters.values()) {
-      master.reset(atMs);
-      master.reports.clear();
-      for (const [node, { role }] of master.nodes) master.addNode(node, role, atMs);
+    this.links.clear();
+    this.masters.clear();
+    this.views = [];
+    for (const config of masters) this.#addMaster(config, atMs);
+  }
+
+  #addMaster(config: MonitoredMaster, atMs: number): void {
+    const master = new MasterRecord(config, this.id);
+    master.reset(atMs);
+    this.masters.set(config.name, master);
+    this.views = [...this.views, { sentinel: this, master }];
+    for (const known of [...config.knownReplicas, ...config.knownSentinels]) {
+      const node = this.nodeAt(known.host, known.port);
+      if (master.nodes.has(node) || known.port === 0) this.linkTo(node).isAmbiguous = true;
+      master.addNode(node, 'runId' in known ? 'sentinel' : 'replica', this.linkTo(node), atMs);
+    }
+  }
+
+  #addFailoverRequest(name: string, request: MasterRecord['request'], atMs: number): void {
+    const master = this.masters.get(name);
+    if (master === undefined) return;
+    master.request = request;
+    if (!this.traits.coordinatedFailover) return;
+    // S-COORD-2: this SDOWN is not logged.
+    master.sdown = { value: true, sinceMs: atMs };
+    this.disturbedMs = atMs;
+  }
+
+  /** S-SWITCH-6, S-SWITCH-7. */
+  #forget(master: MasterRecord, isRemoved: boolean, atMs: number): void {
+    const nodes = [...master.nodes.keys()];
+    this.hasForgotten = true;
+    this.disturbedMs = atMs;
+    master.reset(atMs);
+    master.nodes.clear();
+    master.peerIds.clear();
+    master.reports.clear();
+    for (const node of nodes)
+      if (!this.views.some((view) => view.master.nodes.has(node))) this.links.delete(node);
+    this.#setMaster(master, master.node, master.address, atMs);
+    if (!isRemoved) return;
+    this.forgottenEpoch = Math.max(this.forgottenEpoch, this.epoch);
+    this.masters.delete(master.config.name);
+    this.views = this.views.filter((view) => view.master !== master);
+  }
+
+  /** S-HELLO-7. */
+  #forgetPeer(node: string, id: string): void {
+    if (this.traits.keepsReplacedSentinels) this.suspend();
+    this.hasForgotten = true;
+    this.links.delete(node);
+    for (const { nodes, reports, peerIds } of this.masters.values()) {
+      nodes.delete(node);
+      reports.delete(node);
+      peerIds.delete(id);
     }
   }
 
@@ -174,19 +314,25 @@ export class SentinelRecord extends ProcessRecord {
     const { name: id, host, port, masterHost, masterPort } = parseInstance(message);
     master.address = `${masterHost} ${masterPort}`;
     // A hostname that did not resolve is logged as an empty address.
-    if (masterHost === '') this.isReliable = false;
+    if (masterHost === '') this.suspend();
     if (host === '') this.linkTo(subject).isAmbiguous = true;
     this.linkTo(subject).addAddress(`${host} ${port}`);
     const state = { value: name.startsWith('+'), sinceMs: atMs };
     if (name === '+monitor') this.#setMaster(master, subject, `${host} ${port}`, atMs);
-    if (name === '+slave' || name === '+sentinel') master.addNode(subject, role, atMs);
+    if (name === '+slave' || name === '+sentinel') master.addNode(subject, role, this.linkTo(subject), atMs);
     if (name === '+slave') this.linkTo(subject).reset(this.nowMs);
+    if (name === '+set') {
+      const [option = '', value = ''] = message.split(' ').slice(4);
+      if (option.toLowerCase() === 'rename-command' && QUERIES.includes(value.toUpperCase())) this.suspend();
+      master.set(option, value);
+    }
     if (name === '+sentinel') master.peerIds.add(id);
     if (name === '+odown' || name === '-odown') master.odown = state;
     if (name === '+sdown' || name === '-sdown') {
       const known = master.nodes.get(subject);
       if (known?.role === role) known.sdown = state;
       else if (known !== undefined) this.linkTo(subject).isAmbiguous = true;
+      if (known !== undefined && state.value) known.downMs = atMs;
       if (role === 'master') master.sdown = state;
     }
     if (name === '+try-failover') {
@@ -194,16 +340,16 @@ export class SentinelRecord extends ProcessRecord {
       master.timersFromMs = atMs;
     }
     if (name === '+selected-slave') master.selected = subject;
+    if (name.startsWith('-failover-abort')) master.request = null;
     if ('epoch' in event)
       master.step = { value: FAILOVER_STEPS.find((step) => step === name) ?? null, sinceMs: atMs };
   }
 
   #setMaster(master: MasterRecord, node: string, address: string, atMs: number): void {
-    // A leader that restarts after its promotion has the new master without having logged a switch.
-    if (master.nodes.has(master.node)) master.addNode(master.node, 'replica', atMs);
+    if (master.nodes.has(node)) this.linkTo(node).isAmbiguous = true;
     master.node = node;
     master.address = address;
-    master.addNode(node, 'master', atMs);
+    master.addNode(node, 'master', this.linkTo(node), atMs);
     this.linkTo(node).addAddress(address);
   }
 
@@ -225,34 +371,60 @@ export class SentinelRecord extends ProcessRecord {
     const { node, link, pending, askedAbout } = this.#outgoingAt(end);
     if (pending.push(request) >= MANY_PENDING) link.congestedUntilMs = Infinity;
     link.addRequest(request, end, atMs);
+    if (end === link.end) link.pendingCount = pending.length;
     if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR') return;
     const master = node === '' ? undefined : this.masterAt(request);
-    askedAbout.push(master);
     const report = master?.reports.get(node) ?? {
       end,
+      askedMs: atMs,
       repliedMs: NEVER,
       down: { value: false, sinceMs: NEVER },
       vote: null,
     };
     // Two entries that lead to one peer count twice, also in a real Sentinel.
-    if (report.end !== end && isOpen(report.end)) this.isReliable = false;
-    master?.reports.set(node, { ...report, end, askedMs: atMs });
+    if (report.end !== end && isOpen(report.end)) this.suspend();
+    report.end = end;
+    report.askedMs = atMs;
+    master?.reports.set(node, report);
+    askedAbout.push(report);
+  }
+
+  #addHello(hello: Hello, end: End): void {
+    this.lastHello = hello;
+    if (
+      this.helloHandlers.length === 0 ||
+      end !== end.connection.ends[0] ||
+      !end.open ||
+      this.seenHellos.has(hello)
+    )
+      return;
+    this.seenHellos.add(hello);
+    const master = this.masters.get(hello.masterName);
+    if (master && this.isKnown && hello.sentinelRunId !== this.id)
+      for (const handler of this.helloHandlers) handler(hello, master);
   }
 
   #addReply(reply: Message, end: End, atMs: number): void {
-    if (end !== end.connection.ends[0] || reply.kind === 'message') return;
+    const received = helloIn(reply);
+    if (received !== null) this.#addHello(received, end);
+    if (end !== end.connection.ends[0]) return;
     const { node, link, pending, askedAbout } = this.#outgoingAt(end);
-    const request = pending.shift();
-    if (request === undefined) return;
+    if (end === link.subscription) link.pushMs = atMs;
+    if (pending.length === 0) return;
+    const request = pending.shift()!;
+    if (end === link.end) link.pendingCount = pending.length;
+    const hello = reply.kind === 'integer' ? helloIn(request) : null;
+    const greeted = hello && this.masters.get(hello.masterName)?.nodes.get(node);
+    if (greeted) greeted.helloMs = atMs;
     if (end === link.end && pending.length < MANY_PENDING)
       link.congestedUntilMs = Math.min(link.congestedUntilMs, atMs);
-    if (node === '') this.isReliable = false;
+    if (node === '') this.suspend();
     // Nothing shows whether the Sentinel still uses a connection that its peer has closed.
     if (end.open) link.addReply(request, reply, atMs);
     else link.isAmbiguous = true;
     if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR') return;
-    if (!end.open) this.isReliable = false;
-    const [master, parsed] = [askedAbout.shift(), parseDownReply(reply)];
-    if (parsed !== null) master?.addReply(node, parsed, atMs);
+    if (!end.open) this.suspend();
+    const [report, parsed] = [askedAbout.shift(), parseDownReply(reply)];
+    if (parsed !== null) addReply(report!, parsed, atMs);
   }
 }

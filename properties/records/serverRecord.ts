@@ -1,9 +1,12 @@
-/** A checker's own count of a server's good replicas, from its messages. Of the model's state it reads only the settings. */
+/** A checker's own account of a server and its good replicas, from its events and messages. Of the model's state it reads only the settings. */
+
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
 import type { RedisConfig } from '../../models/redis/config.ts';
+import type { SimulationEvent } from '../../src/engine/world.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
 import type { CheckContext } from '../definition/property.ts';
+import { isSentinel } from '../world/clusterQueries.ts';
 import { isOpen, onMessage } from './messages.ts';
 import { NEVER, ProcessRecord } from './processRecord.ts';
 
@@ -20,15 +23,35 @@ interface ReplicaRecord {
   readonly goodSinceMs: number;
 }
 
+/** The events that end a load or a FAILOVER. */
+const RESUMPTIONS: ReadonlySet<string> = new Set([
+  'loaded',
+  'ready',
+  'handover-aborted',
+  'partial-resync',
+  'full-resync-started',
+]);
+
 const WITHOUT_ACK = { ackSec: NEVER, goodSinceMs: Infinity };
 
 export class ServerRecord extends ProcessRecord {
-  readonly writeHandlers: ((isAccepted: boolean, atMs: number) => void)[] = [];
+  readonly writeHandlers: ((isAccepted: boolean, atMs: number, end: End) => void)[] = [];
+  /** The connection of the Sentinel whose EXEC the server has read last, and when. */
+  private lastExec: { readonly end: End; readonly atMs: number } | null = null;
+  /** When it last refused a transaction or a connection, or its master refused its password. */
+  refusedMs = NEVER;
+  /** When a timeout or buffer limit last ended one of its replication links. */
+  linkLimitMs = NEVER;
+  hasChangedSettings = false;
   private readonly replicas = new Map<End, ReplicaRecord>();
   private newestFirst: readonly End[] | null = null;
   /** The connection of the write that the server is handling. */
   private writer: End | null = null;
   private readMs = NEVER;
+  /** The latest end of a CLIENT PAUSE, or of a shutdown's wait for replicas. */
+  private heldUntilMs = NEVER;
+  private lostMs = NEVER;
+  private servingSinceMs = NEVER;
 
   constructor(context: CheckContext, index: number) {
     super(context, index);
@@ -40,12 +63,28 @@ export class ServerRecord extends ProcessRecord {
         end.peer.process < context.cluster.scenario.deployment.redis.length
       )
         this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
-    // A write that overflows a replica's buffer was accepted while that replica still counted.
-    context.cluster.world.bus.on('announce', ({ event, process }) => {
-      if (event === 'replica-buffer-overrun' && process === index) this.writer = null;
-    });
-    onMessage(context, index, 'read', (message, end, atMs) => this.#addRead(message, end, atMs));
-    onMessage(context, index, 'sent', (message, end, atMs) => this.#addSent(message, end, atMs));
+    context.cluster.world.bus.on('announce', (event) => event.process === index && this.#addEvent(event));
+    onMessage(context, index, 'read', null, (message, end, atMs) => this.#addRead(message, end, atMs));
+    onMessage(context, index, 'sent', null, (message, end, atMs) => this.#addSent(message, end, atMs));
+  }
+
+  override get responsiveSinceMs(): number {
+    return Math.max(super.responsiveSinceMs, this.heldUntilMs, this.servingSinceMs);
+  }
+
+  /** The connection of the Sentinel whose transaction the server is executing. Null if there is none, or it was held. */
+  get sentinelTransaction(): End | null {
+    return this.lastExec?.atMs === this.nowMs ? this.lastExec.end : null;
+  }
+
+  /** When it last lost the link to a master. Null if it has lost none since its start or promotion. */
+  get linkLostMs(): number | null {
+    return this.lostMs > this.startedMs ? this.lostMs : null;
+  }
+
+  /** True during a role change that a Sentinel follows with CONFIG REWRITE, unless the disk is full. */
+  get isSavingRole(): boolean {
+    return this.sentinelTransaction !== null && this.cluster.world.state.machines[this.machine]!.diskWritable;
   }
 
   get config(): RedisConfig {
@@ -101,10 +140,34 @@ export class ServerRecord extends ProcessRecord {
     return Math.floor(this.#wallMs(atMs) / 1000);
   }
 
+  #addEvent({ event, message, atUs }: SimulationEvent): void {
+    const atMs = (atUs - this.context.zeroUs) / 1000;
+    // A write that overflows a replica's buffer was accepted while that replica still counted.
+    if (event === 'replica-buffer-overrun') this.writer = null;
+    if (event === 'replica-buffer-overrun' || event === 'replica-timeout' || event === 'master-timeout')
+      this.linkLimitMs = atMs;
+    if (event === 'replica-auth-failed') this.refusedMs = atMs;
+    if (event === 'replica-link-lost') this.lostMs = atMs;
+    if (event === 'role-changed' && message === 'master') this.lostMs = NEVER;
+    if (event === 'writes-paused' || event === 'shutdown-waits') {
+      const forMs = event === 'writes-paused' ? Number(message) : 1000 * this.config.shutdownTimeoutSec;
+      this.heldUntilMs = Math.max(this.heldUntilMs, atMs + forMs + RECOUNT_INTERVAL_MS);
+    }
+    if (event === 'loading' || event === 'handover-requested') this.servingSinceMs = Infinity;
+    else if (this.servingSinceMs === Infinity && RESUMPTIONS.has(event)) this.servingSinceMs = atMs;
+  }
+
   #addRead(message: Message, end: End, atMs: number): void {
     this.writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
     if (this.writer !== null) this.readMs = this.nowMs;
-    if (message.kind === 'CONFIG SET') this.disturbedMs = atMs;
+    this.lastExec =
+      message.kind === 'EXEC' && isSentinel(this.context.cluster, end.peer.process)
+        ? { end, atMs: this.nowMs }
+        : null;
+    if (message.kind === 'CONFIG SET') {
+      this.disturbedMs = atMs;
+      this.hasChangedSettings = true;
+    }
     const isAck = message.kind === 'REPLCONF' && message.option === 'ACK';
     const replica = isAck || message.kind === 'newline' ? this.replicas.get(end) : undefined;
     if (replica === undefined) return;
@@ -119,6 +182,7 @@ export class ServerRecord extends ProcessRecord {
   }
 
   #addSent(message: Message, end: End, atMs: number): void {
+    if (message.kind === 'error' && /^(?:EXECABORT|ERR max number)/.test(message.text)) this.refusedMs = atMs;
     if (message.kind === 'continue')
       this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
     if (message.kind === 'rdb-end') this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
@@ -127,11 +191,11 @@ export class ServerRecord extends ProcessRecord {
     this.writer = null;
     const isAccepted = message.kind === 'integer' || (message.kind === 'status' && message.text === 'OK');
     if (isAccepted || (message.kind === 'error' && message.text.startsWith('NOREPLICAS')))
-      for (const handler of this.writeHandlers) handler(isAccepted, atMs);
+      for (const handler of this.writeHandlers) handler(isAccepted, atMs, end);
   }
 }
 
-const recordsOf = oncePerRun((context) =>
+export const serverRecordsOf = oncePerRun((context) =>
   context.cluster.scenario.deployment.redis.map((_, index) => new ServerRecord(context, index)),
 );
 
@@ -144,7 +208,7 @@ export interface ServerObserver {
 }
 
 export function observeServers(scope: PropertyScope): ServerObserver {
-  const servers = recordsOf(scope);
+  const servers = serverRecordsOf(scope);
   const { isActive = () => true } = scope;
   return {
     on(event, handler) {

@@ -9,3 +9,9 @@
 export const TICK_MS = 150;
 export const TICK_US = 1000 * TICK_MS;
 export const TICK_TEXT = 'timer tick (0.15 s)';
+
+/**
+ * The shortest tick interval: 1000 ms divided by Sentinel's highest `hz`, 19, rounded down to whole
+ * milliseconds (S-TIMER-2).
+ */
+export const MIN_TICK_MS = 52;

@@ -31,8 +31,22 @@ export const evaluateProperties: PropertyEvaluator = (simulation, names, eventsO
 /** Creates the worker task of `sentinelsim test`, with the protocol properties available. */
 export const createSearchTask = (plan: SearchPlan) => createSearchTaskHandler(plan, evaluateProperties);
 
-export function toSearchProperty({ name, statement, holds, formula, witness }: Property): PropertyInfo {
-  return { name, statement, holds, formula: formula ?? null, witness };
+export function toSearchProperty({
+  name,
+  statement,
+  holds,
+  formula,
+  witness,
+  dependsOnSettings,
+}: Property): PropertyInfo {
+  return {
+    name,
+    statement,
+    holds,
+    formula: formula ?? null,
+    witness,
+    ...(dependsOnSettings && { dependsOnSettings }),
+  };
 }
 
 /** The properties that are checked in every run of a deployment. Those that its version violates say nothing about it. */

@@ -2,6 +2,7 @@
 
 import type { Property } from '../definition/property.ts';
 import { loneCandidate, majorityElects, switchFollowed } from './election/electionLiveness.ts';
+import { splitVotesAreRare } from './election/splitVotes.ts';
 import { electionNeedsMajority, epochsGrow, oneLeaderAnEpoch, oneVoteAnEpoch } from './election/voting.ts';
 import { forksStartTheSame, nothingBeforeItsCause, sameSeedSameRun } from './engine/determinism.ts';
 import {
@@ -19,20 +20,27 @@ import {
   retryDelay,
   switchWithin,
 } from './failover/failoverTiming.ts';
-import { parallelSyncs } from './failover/replicaReconfiguration.ts';
+import { failoverEndsComplete, parallelSyncs } from './failover/replicaReconfiguration.ts';
 import { bestReplica } from './failover/replicaSelection.ts';
+import { roleChangeCompletes, roleChangeHasCause } from './failover/roleChanges.ts';
+import { announcesItsMaster, knowsItsNodes } from './quorum/discovery.ts';
 import { deadAreDown, odownWithin, pingsInTime, sdownWithin } from './quorum/failureDetection.ts';
 import { asksWhileDown, odownFollowsReports, odownNeedsQuorum, truthfulReplies } from './quorum/quorum.ts';
+import { sentinelKeepsPeriods } from './quorum/sentinelPeriods.ts';
 import { tiltForAReason, tiltLasts } from './quorum/tilt.ts';
 import { convergence, convergenceAlways } from './recovery/convergence.ts';
+import { writesResume } from './recovery/writesResume.ts';
 import { sameDataAtTheSameOffset } from './replication/dataConsistency.ts';
 import { fullSyncForAReason } from './replication/fullResyncs.ts';
+import { replicationKeepsPeriods } from './replication/heartbeats.ts';
+import { historyIsKept } from './replication/replicationHistory.ts';
 import { inStepWithItsMaster } from './replication/replicationOffsets.ts';
 import {
   onlyDeliveredData,
   outputBufferWithinLimit,
   partialResyncIfCovered,
 } from './replication/replicationStream.ts';
+import { truthfulInfo, truthfulWait } from './replication/reportedState.ts';
 import { shutdownWaits } from './restarts/gracefulShutdown.ts';
 import { restartRemembers } from './restarts/sentinelPersistence.ts';
 import { restartKeepsTheData, restartKeepsTheRole } from './restarts/serverRestarts.ts';
@@ -44,6 +52,8 @@ import { oneWritableMaster } from './writes/splitBrain.ts';
 export const catalogue: readonly Property[] = [
   sdownWithin,
   pingsInTime,
+  sentinelKeepsPeriods,
+  knowsItsNodes,
   deadAreDown,
   asksWhileDown,
   truthfulReplies,
@@ -64,12 +74,17 @@ export const catalogue: readonly Property[] = [
   electionWithin,
   majorityElects,
   loneCandidate,
+  splitVotesAreRare,
   oneStepATick,
   bestReplica,
   promotionWithin,
   promotedSoon,
   onePromotionAConfigEpoch,
+  roleChangeHasCause,
+  roleChangeCompletes,
+  announcesItsMaster,
   parallelSyncs,
+  failoverEndsComplete,
   switchWithin,
   switchFollowed,
   noEarlyTimeout,
@@ -82,11 +97,16 @@ export const catalogue: readonly Property[] = [
   partialResyncIfCovered,
   outputBufferWithinLimit,
   onlyDeliveredData,
+  historyIsKept,
+  replicationKeepsPeriods,
+  truthfulInfo,
+  truthfulWait,
   restartKeepsTheRole,
   restartKeepsTheData,
   fullDiskTakesNoWrites,
   shutdownWaits,
   lossesAreClassified,
+  writesResume,
   convergence,
   sameSeedSameRun,
   nothingBeforeItsCause,

@@ -1,5 +1,3 @@
-/** Read-only queries that checkers use on a running cluster. */
-import { pathOf } from '../../models/network/conditions.ts';
 import type { RedisState } from '../../models/redis/index.ts';
 import type { SentinelState } from '../../models/sentinel/index.ts';
 import { type Instance, masterByName } from '../../models/sentinel/state.ts';
@@ -7,7 +5,6 @@ import { parseInstance } from '../../src/domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import type { Process } from '../../src/engine/worldState.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
-import { processOf } from '../../src/simulation/run/nodeRoles.ts';
 
 /** The Sentinel that emitted an event, with its record of the master that the event refers to. */
 export interface EmittingSentinel {
@@ -28,7 +25,7 @@ export function pairKey(one: number, process: number): number {
   return one * MAX_PROCESSES + process;
 }
 
-function isSentinel({ scenario }: Cluster, process: number): boolean {
+export function isSentinel({ scenario }: Cluster, process: number): boolean {
   const { redis, sentinels } = scenario.deployment;
   return process >= redis.length && process < redis.length + sentinels.length;
 }
@@ -124,11 +121,4 @@ export function runningSentinels(cluster: Cluster) {
 /** Resolves instance ids to the Sentinel's instance records. */
 export function instancesOf(state: SentinelState, ids: readonly number[]): Instance[] {
   return ids.map((id) => state.instances[id]!);
-}
-
-/** The longest round-trip time between two nodes. */
-export function roundTripMs(cluster: Cluster, one: string, other: string): number {
-  const [from, to] = [processOf(cluster, one).machine, processOf(cluster, other).machine];
-  const paths = [pathOf(cluster.world.network, from, to), pathOf(cluster.world.network, to, from)];
-  return paths.reduce((sum, path) => sum + path.latencyUs + path.jitterUs, 0) / 1000;
 }

@@ -291,6 +291,7 @@ export class EventLoops implements TransportListener {
   private block(process: number, target: Process): void {
     const { nowUs } = this.host;
     target.busyUntilUs = nowUs;
+    this.world.traffic?.blocked?.(process, nowUs);
     enqueue(this.world.state.queue, nowUs, 1, 'unblock', process, 0, null, null);
   }
 

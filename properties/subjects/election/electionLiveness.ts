@@ -2,16 +2,15 @@
 
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { REPLY_LIFETIME_MS } from '../../records/masterRecord.ts';
+import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type SentinelObserver, type View } from '../../records/observeSentinels.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
-import { roundTripMs } from '../../world/clusterQueries.ts';
 import { countVotes } from './voting.ts';
 
 export const majorityElects = defineProperty({
   name: 'majority-elects',
   statement: 'A candidate votes, and is elected as soon as it has received enough votes.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['quorum'],
   formula: `one ${TICK_TEXT}`,
@@ -22,13 +21,9 @@ export const majorityElects = defineProperty({
     scope.on('+elected-leader', scope.markExercised);
     sentinels.always((view) => {
       const { sentinel, master } = view;
+      if (master.step.value !== '+try-failover') return;
       const { node, nowMs, clockChangedMs } = sentinel;
-      if (
-        master.step.value !== '+try-failover' ||
-        !sentinel.isSteady ||
-        nowMs - master.step.sinceMs <= TICK_MS
-      )
-        return;
+      if (!sentinel.isSteady || nowMs - master.step.sinceMs <= TICK_MS) return;
       const votes = countVotes(
         view,
         ({ sinceMs, repliedMs }) =>
@@ -36,7 +31,7 @@ export const majorityElects = defineProperty({
       );
       scope.assert(master.vote.epoch >= master.attemptEpoch, `${node} did not vote in its own election`);
       scope.assert(
-        votes < master.votesNeeded,
+        votes < master.votesNeeded && master.request !== 'forced',
         `${node} was not elected with ${votes} of ${master.votesNeeded} needed votes`,
       );
     });
@@ -56,9 +51,8 @@ export const loneCandidate = defineProperty({
   name: 'lone-candidate-elected',
   statement:
     'An unopposed candidate is elected promptly if it reaches enough Sentinels that have not yet voted.',
-  precondition: 'calm',
   assumptions: [
-    'within the limit, no timeline action occurs and no Sentinel switches master, votes for another candidate, or learns of a higher epoch or a new Sentinel; unopposed means no other attempt within 1 s',
+    'within the limit, no fault hits the candidate or its voters, and no Sentinel switches master, votes for another candidate, or learns of a higher epoch or a new Sentinel; unopposed means no other attempt within 1 s',
   ],
   parameters: ['quorum'],
   formula: `2 × ${TICK_TEXT} + 2 × round-trip time`,
@@ -66,43 +60,51 @@ export const loneCandidate = defineProperty({
   rules: ['S-START-5', 'S-ASK-3', 'S-VOTE-1', 'S-VOTE-3', 'S-ELECT-1', 'S-ELECT-2'],
   check(scope) {
     const sentinels = observeSentinels(scope);
+    const network = networkOf(scope);
     let lastAttemptMs = NEVER;
     /** The attempt that is being timed. Null once it has ended, or something has interfered. */
-    let attempt: { node: string; epoch: number; atMs: number; limitMs: number } | null = null;
+    let attempt: { node: string; epoch: number; judge(atMs: number): void } | null = null;
     const cancel = () => {
       attempt = null;
     };
     sentinels.on('+try-failover', ({ node, epoch, atMs }, view) => {
-      const voters = connectedPeers(sentinels, view).filter(
-        ({ sentinel, master }) =>
-          master.vote.epoch < epoch && sentinel.epoch <= epoch && master.address === view.master.address,
-      );
-      if (atMs - lastAttemptMs <= RIVAL_WINDOW_MS || voters.length + 1 < view.master.votesNeeded) return;
+      const isUndisturbed = ({ sentinel }: View) =>
+        network.undisturbedSinceMs(view.sentinel, sentinel) < atMs;
+      const voters = connectedPeers(sentinels, view)
+        .filter(isUndisturbed)
+        .filter(
+          ({ sentinel, master }) =>
+            master.vote.epoch < epoch && sentinel.epoch <= epoch && master.address === view.master.address,
+        );
+      const { votesNeeded, request, config } = view.master;
+      if (request !== null || atMs - lastAttemptMs <= RIVAL_WINDOW_MS || voters.length + 1 < votesNeeded)
+        return;
       const tripMs = Math.max(
         0,
-        ...voters.map(({ sentinel }) => roundTripMs(scope.cluster, node, sentinel.node)),
+        ...voters.map(({ sentinel }) => network.roundTripMs(view.sentinel.machine, sentinel.machine)),
       );
-      const started = { node, epoch, atMs, limitMs: 2 * TICK_MS + 2 * tripMs };
-      attempt = started;
-      scope.at(atMs + started.limitMs + 1, () => {
-        if (attempt === started)
-          scope.fail(
+      const limitMs = 2 * TICK_MS + 2 * tripMs;
+      // A Sentinel closes a connection whose reply takes half of down-after-milliseconds (S-SDOWN-3).
+      if (limitMs >= config.failoverTimeoutMs || 2 * tripMs >= config.downAfterMs) return;
+      const judge = (nowMs: number) => {
+        if ([view, ...voters].every(isUndisturbed) && connectedPeers(sentinels, view).length >= voters.length)
+          scope.assertAtMost(
+            nowMs - atMs,
+            limitMs,
             `${node} was not elected in time, although ${voters.length} of its peers could vote for it`,
           );
-      });
+      };
+      attempt = { node, epoch, judge };
+      scope.at(atMs + limitMs + 1, () => attempt?.judge === judge && judge(scope.nowMs()));
     });
     scope.on('+try-failover', ({ node, atMs }) => {
       if (attempt?.node !== node) cancel();
       lastAttemptMs = atMs;
     });
-    scope.on('+elected-leader', ({ node, atMs }) => {
-      if (attempt?.node === node)
-        scope.assertAtMost(atMs - attempt.atMs, attempt.limitMs, `${node} was elected too late`);
-    });
+    scope.on('+elected-leader', ({ node, atMs }) => attempt?.node === node && attempt.judge(atMs));
     scope.on('+new-epoch', ({ epoch }) => attempt !== null && epoch > attempt.epoch && cancel());
     scope.on('+vote-for-leader', ({ candidate }) => candidate !== attempt?.node && cancel());
     scope.on(['+sentinel', '+elected-leader', '+switch-master'], cancel);
-    scope.afterAction(cancel);
   },
 });
 
@@ -110,9 +112,8 @@ export const switchFollowed = defineProperty({
   name: 'switch-followed',
   statement:
     'Once the leader confirms a promotion, every Sentinel that it reaches promptly switches to the new master.',
-  precondition: 'calm',
   assumptions: [
-    'no timeline action occurs within the limit; the leader awaits no reply on the connection, which would delay its hello (S-PERIOD-6); the receiving Sentinel runs no failover of its own',
+    'no fault hits the two Sentinels within the limit; the leader awaits no reply on the connection, which would delay its hello (S-PERIOD-6); the receiving Sentinel runs no failover of its own',
   ],
   formula: `2 × ${TICK_TEXT} + round-trip time`,
   exercisedWhen: 'the leader could reach another Sentinel after a promotion',
@@ -121,15 +122,17 @@ export const switchFollowed = defineProperty({
     const sentinels = observeSentinels(scope);
     let interruptions = 0;
     const highestEpochs = new Map<string, number>();
-    scope.afterAction(() => interruptions++);
+    const network = networkOf(scope);
     sentinels.on('+promoted-slave', ({ node, master: name, subject, epoch, atMs }, view) => {
       const before = ++interruptions;
       if (epoch <= (highestEpochs.get(name) ?? 0)) return;
       highestEpochs.set(name, epoch);
       for (const { sentinel: peer, master } of connectedPeers(sentinels, view)) {
         if (master.step.value !== null || view.sentinel.awaitsReplyFrom(peer.node)) continue;
-        scope.at(atMs + 2 * TICK_MS + roundTripMs(scope.cluster, node, peer.node), () => {
-          if (interruptions === before)
+        scope.at(atMs + 2 * TICK_MS + network.roundTripMs(view.sentinel.machine, peer.machine), () => {
+          const { isConnected, connectedMs } = view.sentinel.linkTo(peer.node);
+          const sinceMs = Math.max(connectedMs, network.undisturbedSinceMs(view.sentinel, peer));
+          if (interruptions === before && isConnected && sinceMs < atMs && peer.isKnown)
             scope.assert(
               master.node === subject,
               `${peer.node} did not learn in time that ${node} promoted ${subject}`,

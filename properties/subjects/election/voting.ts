@@ -1,57 +1,82 @@
 /** Safety properties of votes, leader elections and epochs (S-VOTE-1..6, S-ELECT-2). */
+
 import type { Hello } from '../../../models/commands.ts';
-import type { ClusterEvent } from '../../../src/library/clusterEvents.ts';
-import { defineProperty } from '../../definition/defineProperty.ts';
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import type { MasterRecord, PeerReport } from '../../records/masterRecord.ts';
 import { helloIn } from '../../records/messages.ts';
-import { observeSentinels, type View } from '../../records/observeSentinels.ts';
+import {
+  observeSentinels,
+  onSentinelMessage,
+  sentinelRecordsOf,
+  type View,
+} from '../../records/observeSentinels.ts';
 
 export const oneVoteAnEpoch = defineProperty({
   name: 'one-vote-an-epoch',
   statement:
     'A Sentinel votes only in its current epoch, and once per master and epoch, even across restarts.',
-  precondition: 'unattended',
+  assumptions: ['SENTINEL REMOVE and a restart with an unsaved config file lose the vote'],
   exercisedWhen: 'a Sentinel voted',
   rules: ['S-VOTE-1', 'S-VOTE-2', 'S-VOTE-6'],
   check(scope) {
     const sentinels = observeSentinels(scope);
+    const lastEpochs = new Map<string, number>();
     sentinels.on('+vote-for-leader', ({ node, epoch }, { sentinel, master }) => {
+      const key = `${node} ${master.config.name}`;
+      const last = Math.max(
+        master.vote.epoch,
+        epoch > sentinel.forgottenEpoch ? (lastEpochs.get(key) ?? 0) : 0,
+      );
+      lastEpochs.set(key, epoch);
       scope.assert(
         epoch === sentinel.epoch,
         `${node} voted in epoch ${epoch}, but its current epoch is ${sentinel.epoch}`,
       );
-      scope.assert(
-        epoch > master.vote.epoch,
-        `${node} voted in epoch ${epoch} after voting in epoch ${master.vote.epoch}`,
-      );
+      scope.assert(epoch > last, `${node} voted in epoch ${epoch} after voting in epoch ${last}`);
     });
   },
 });
 
+export const EXCLUSIVE_ELECTION_ASSUMPTION =
+  'a leader does not count after SENTINEL FAILOVER, until it has rediscovered the peers that it forgot, or in an epoch whose vote a Sentinel has lost';
+
+/** Calls the handler for each election whose votes rule out another leader in the leader's current epoch. */
+export function onExclusiveElection(scope: PropertyScope, handler: (leader: View) => void): void {
+  const records = sentinelRecordsOf(scope);
+  observeSentinels(scope).on('+elected-leader', (_, view) => {
+    const { sentinel, master } = view;
+    const voterCount = records.filter(
+      ({ masters, hasForgotten }) => hasForgotten || masters.has(master.config.name),
+    ).length;
+    const isExempt =
+      master.request === 'forced' ||
+      (master.vote.candidate === sentinel.id && master.vote.epoch < sentinel.epoch) ||
+      ((sentinel.hasForgotten || sentinel.nowMs < 0) && 2 * master.votesNeeded <= voterCount) ||
+      records.some(({ forgottenEpoch }) => forgottenEpoch >= sentinel.epoch);
+    if (!isExempt) handler(view);
+  });
+}
+
 export const oneLeaderAnEpoch = defineProperty({
   name: 'one-leader-an-epoch',
+  dependsOnSettings: true,
   statement: 'At most one leader is elected per master and epoch.',
-  precondition: 'unattended',
   assumptions: [
+    EXCLUSIVE_ELECTION_ASSUMPTION,
     'the epoch of the votes counts, which another master’s failover may have advanced past the epoch of the attempt (S-ELECT-3)',
     'the leader has not voted for itself in an earlier epoch (that vote still counts, and it could vote again in this epoch: S-ELECT-7)',
   ],
   parameters: ['quorum'],
   exercisedWhen: 'a leader was elected',
   rules: ['S-VOTE-2', 'S-ELECT-2', 'S-ELECT-3', 'S-ELECT-7'],
-  check({ on, assert, cluster }) {
-    const epochs = new Map<string, number>();
-    const votes = new Map<string, ClusterEvent<'+vote-for-leader'>>();
-    const leaders = new Map<string, string>();
-    cluster.world.rewindable([epochs, votes, leaders]);
-    on('+new-epoch', ({ node, epoch }) => epochs.set(node, epoch));
-    on('+vote-for-leader', (vote) => votes.set(`${vote.node} ${vote.master}`, vote));
-    on('+elected-leader', ({ node, master }) => {
-      const epoch = epochs.get(node) ?? 0;
-      const ownVote = votes.get(`${node} ${master}`);
-      if (ownVote?.candidate === node && ownVote.epoch < epoch) return;
-      const key = `${master} ${epoch}`;
-      assert(!leaders.has(key), () => `${leaders.get(key)} and ${node} were both elected in epoch ${epoch}`);
+  check(scope) {
+    const leaders = scope.cluster.world.rewindable(new Map<string, string>());
+    onExclusiveElection(scope, ({ sentinel: { node, epoch }, master }) => {
+      const key = `${master.config.name} ${epoch}`;
+      scope.assert(
+        !leaders.has(key),
+        () => `${leaders.get(key)} and ${node} were both elected in epoch ${epoch}`,
+      );
       leaders.set(key, node);
     });
   },
@@ -75,7 +100,7 @@ export function countVotes(
 export const electionNeedsMajority = defineProperty({
   name: 'election-needs-majority',
   statement: 'A leader needs votes from a quorum and from a majority of all Sentinels it has ever known.',
-  precondition: 'unattended',
+  assumptions: ['SENTINEL FAILOVER needs no votes, and SENTINEL RESET forgets the known Sentinels'],
   parameters: ['quorum'],
   formula: 'votes ≥ max(quorum, floor(known / 2) + 1)',
   exercisedWhen: 'a leader was elected',
@@ -85,6 +110,7 @@ export const electionNeedsMajority = defineProperty({
     const cast = scope.cluster.world.rewindable(new Set<string>());
     scope.on('+vote-for-leader', ({ node }, { message }) => cast.add(`${node} ${message}`));
     sentinels.on('+elected-leader', ({ node }, view) => {
+      if (view.master.request === 'forced') return;
       const votes = countVotes(view, ({ candidate, epoch }, peer) =>
         cast.has(`${peer} ${candidate} ${epoch}`),
       );
@@ -101,7 +127,6 @@ export const epochsGrow = defineProperty({
   name: 'epochs-grow',
   statement:
     'A Sentinel’s epoch never decreases, and each is logged once, even across restarts. Its configuration epochs never exceed it, nor decrease while it runs.',
-  precondition: 'unattended',
   assumptions: [
     'a configuration epoch that arrives with an unchanged address is not saved, so a restart may lose it (S-HELLO-10)',
     'a leader’s promotion sets the configuration epoch to that of its attempt, even if it has since adopted a higher one (S-ROLE-4, S-HELLO-10)',
@@ -115,6 +140,7 @@ export const epochsGrow = defineProperty({
     const floors = new Map<MasterRecord, { current: number; config: number }>();
     const raise = (master: MasterRecord, { currentEpoch, masterConfigEpoch }: Hello) => {
       const { current = 0, config = 0 } = floors.get(master) ?? {};
+      if (currentEpoch <= current && masterConfigEpoch <= config) return;
       floors.set(master, {
         current: Math.max(current, currentEpoch),
         config: Math.max(config, masterConfigEpoch),
@@ -122,24 +148,20 @@ export const epochsGrow = defineProperty({
     };
     scope.on('+new-epoch', ({ node, epoch }) => {
       const before = logged.get(node) ?? 0;
-      scope.assert(epoch > before, `${node} logged +new-epoch ${epoch} after epoch ${before}`);
+      const { forgottenEpoch } = sentinelRecordsOf(scope).find((each) => each.node === node)!;
+      scope.assert(
+        epoch > before || epoch <= forgottenEpoch,
+        `${node} logged +new-epoch ${epoch} after epoch ${before}`,
+      );
       logged.set(node, epoch);
-    });
-    scope.on('+monitor', ({ node, master }) => {
-      for (const view of sentinels.viewsOf(master))
-        if (view.sentinel.node === node) floors.delete(view.master);
     });
     sentinels.on('+promoted-slave', (_, { master }) =>
       floors.set(master, { current: 0, config: master.attemptEpoch }),
     );
-    sentinels.onMessage('read', (message, { masters, id }, end) => {
-      const hello = message.kind === 'message' && end.open ? helloIn(message) : null;
-      const master = hello && masters.get(hello.masterName);
-      if (master && hello.sentinelRunId !== id && master.peerIds.has(hello.sentinelRunId))
-        raise(master, hello);
-    });
-    sentinels.onMessage('sent', (message, { node, masters, epoch }) => {
-      const hello = message.kind === 'PUBLISH' ? helloIn(message) : null;
+    for (const { helloHandlers } of sentinelRecordsOf(scope))
+      helloHandlers.push((hello, master) => master.peerIds.has(hello.sentinelRunId) && raise(master, hello));
+    onSentinelMessage(scope, 'sent', ['PUBLISH'], (message, { node, masters, epoch }) => {
+      const hello = helloIn(message);
       const master = hello && masters.get(hello.masterName);
       if (!master) return;
       const { current = 0, config = 0 } = floors.get(master) ?? {};

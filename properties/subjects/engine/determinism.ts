@@ -2,20 +2,14 @@
  * Determinism properties: a run is a pure function of deployment, scenario and seed, also when forked at any
  * instant.
  */
-import { createStream, drawBelow, type RandomStream } from '../../../models/random.ts';
+
+import { createStream, drawBelow } from '../../../models/random.ts';
 import type { Action, Target } from '../../../src/domain/scenario/scenario.ts';
 import type { SimulationEvent, World } from '../../../src/engine/world.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import { isSampled, SAMPLE_ONE_IN } from '../../definition/sampling.ts';
 import { clusterFingerprint } from './clusterFingerprint.ts';
-
-/** A second simulation or a fork of the world is expensive, so only one run in this many is checked. */
-const SAMPLE_ONE_IN = 128;
-
-/** True for one run in {@link SAMPLE_ONE_IN}, chosen by its seed. */
-function isSampled(random: RandomStream): boolean {
-  return drawBelow(random, SAMPLE_ONE_IN) === 0;
-}
 
 function formatEvent({ atUs, node, event, message }: SimulationEvent): string {
   return `${node} logged ${event} ${message} at ${(atUs / 1000).toFixed(3)} ms of engine time`;

@@ -1,19 +1,23 @@
 /** Safety properties of the start of a failover (S-START-1) and of promotion (S-ROLE-4). */
+
 import type { EventName } from '../../../models/events.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
+import { EXCLUSIVE_ELECTION_ASSUMPTION, onExclusiveElection } from '../election/voting.ts';
 
 export const noFailoverWithoutOdown = defineProperty({
   name: 'no-failover-without-odown',
   statement:
-    'A Sentinel starts a failover only while it marks the master as ODOWN, in a new epoch, and one at a time.',
-  precondition: 'unattended',
+    'A Sentinel starts a failover only while it marks the master as ODOWN or on request, in a new epoch, and one at a time.',
   exercisedWhen: 'a failover was started',
   rules: ['S-START-1'],
   check(scope) {
     const sentinels = observeSentinels(scope);
     sentinels.on('+try-failover', ({ node, subject }, { sentinel, master }) => {
-      scope.assert(master.odown.value, `${node} started a failover of ${subject} without ODOWN`);
+      scope.assert(
+        master.odown.value || master.request !== null,
+        `${node} started a failover of ${subject} without ODOWN`,
+      );
       scope.assert(master.step.value === null, `${node} started a failover of ${subject} during another`);
       scope.assert(sentinel.epoch > master.vote.epoch, `${node} started a failover without a new epoch`);
     });
@@ -22,24 +26,24 @@ export const noFailoverWithoutOdown = defineProperty({
 
 export const onePromotionAConfigEpoch = defineProperty({
   name: 'one-promotion-a-config-epoch',
+  dependsOnSettings: true,
   statement: 'At most one replica is promoted per master and configuration epoch.',
-  precondition: 'unattended',
   assumptions: [
+    EXCLUSIVE_ELECTION_ASSUMPTION,
     'the leader was elected in the epoch of its attempt (if another master’s failover advances the epoch, two attempts with the same epoch can win: S-ELECT-3, S-ELECT-7)',
   ],
   exercisedWhen: 'a replica was promoted',
   rules: ['S-VOTE-2', 'S-ROLE-4', 'S-ELECT-2', 'S-ELECT-3'],
-  check({ on, assert }) {
-    const epochs = new Map<string, number>();
+  check(scope) {
+    const { on, assert } = scope;
     const wonInOwnEpoch = new Set<string>();
     const promoted = new Map<string, string>();
-    on('+new-epoch', ({ node, epoch }) => epochs.set(node, epoch));
-    on('+elected-leader', ({ node, master, epoch }) => {
-      if (epochs.get(node) === epoch) wonInOwnEpoch.add(`${node} ${master} ${epoch}`);
+    onExclusiveElection(scope, ({ sentinel: { node, epoch }, master }) => {
+      if (master.attemptEpoch === epoch) wonInOwnEpoch.add(`${node} ${master.config.name} ${epoch}`);
     });
     on('+promoted-slave', ({ node, master, epoch, subject }) => {
       const key = `${master} ${epoch}`;
-      if (!wonInOwnEpoch.has(`${node} ${key}`)) return;
+      if (!wonInOwnEpoch.delete(`${node} ${key}`)) return;
       assert(
         (promoted.get(key) ?? subject) === subject,
         `both ${promoted.get(key)} and ${subject} were promoted in epoch ${epoch}`,
@@ -81,19 +85,17 @@ export const noActionInTilt = defineProperty({
   name: 'no-action-in-tilt',
   statement:
     'In TILT mode a Sentinel changes no SDOWN or ODOWN state, advances no failover and reconfigures no server.',
-  precondition: 'unattended',
   exercisedWhen: 'a Sentinel was in TILT mode',
   rules: ['S-TILT-3', 'S-TILT-4', 'S-TILT-5', 'S-ROLE-2'],
-  check({ on, fail, markExercised }) {
-    const inTilt = new Set<string>();
-    on('+tilt', ({ node }) => {
-      markExercised();
-      inTilt.add(node);
-    });
-    // A Sentinel logs +monitor when it starts.
-    on(['-tilt', '+monitor'], ({ node }) => inTilt.delete(node));
-    on(['+try-failover', ...SUPPRESSED_IN_TILT], ({ node, event, message }) => {
-      if (inTilt.has(node)) fail(`${node} logged ${event} ${message} in TILT mode`);
-    });
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    scope.on('+tilt', scope.markExercised);
+    sentinels.on(
+      ['+try-failover', ...SUPPRESSED_IN_TILT],
+      ({ node, event, message }, { sentinel, master }) => {
+        const isRequested = event === '+try-failover' && master.request !== null;
+        if (sentinel.isInTilt && !isRequested) scope.fail(`${node} logged ${event} ${message} in TILT mode`);
+      },
+    );
   },
 });

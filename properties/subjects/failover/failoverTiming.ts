@@ -4,23 +4,17 @@ import type { ClusterEvent } from '../../../src/library/clusterEvents.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import type { KnownNode, MasterRecord } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';
+import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type View } from '../../records/observeSentinels.ts';
 import { NEVER } from '../../records/processRecord.ts';
-import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
-import { roundTripMs } from '../../world/clusterQueries.ts';
+import { serverRecordsOf } from '../../records/serverRecord.ts';
+import { MIN_TICK_MS, TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
+import { FAST_INFO_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
 
 /** The longest random delay that an attempt or a vote adds to the timers (S-START-3). */
 const MAX_DESYNC_MS = 1000;
-/** S-PERIOD-3. */
-const FAILOVER_INFO_PERIOD_MS = 1000;
 /** S-RECONF-5. */
 const RECONFIGURATION_TIMEOUT_MS = 10_000;
-/**
- * The shortest tick interval: 1000 ms divided by Sentinel's highest `hz`, 19, rounded down to whole
- * milliseconds (S-TIMER-2).
- */
-const MIN_TICK_MS = 52;
-
 /** S-FSM-3. */
 const electionTimeoutMs = ({ config }: MasterRecord): number => Math.min(10_000, config.failoverTimeoutMs);
 
@@ -28,7 +22,6 @@ export const failoverStarts = defineProperty({
   name: 'failover-starts',
   statement:
     'A Sentinel that marks a master as ODOWN starts a failover at once, or as soon as its retry delay is over.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['failover-timeout'],
   formula: `2 × failover-timeout + 1 s (random delay) + ${TICK_TEXT} after the last attempt or vote for another`,
@@ -58,9 +51,8 @@ export const retryDelay = defineProperty({
   name: 'retry-delay',
   statement:
     'A Sentinel starts no failover for 2 × failover-timeout after its last attempt or vote for another, unless the master changes.',
-  precondition: 'unattended',
   assumptions: [
-    'the Sentinel’s clock does not jump; +switch-master or a restart resets the delay (S-SWITCH-3)',
+    'SENTINEL FAILOVER is exempt; the Sentinel’s clock does not jump; +switch-master or a restart resets the delay (S-SWITCH-3)',
   ],
   parameters: ['failover-timeout'],
   formula: 'at least 2 × failover-timeout',
@@ -68,14 +60,17 @@ export const retryDelay = defineProperty({
   rules: ['S-START-2', 'S-START-3', 'S-VOTE-4'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    sentinels.on('+try-failover', ({ node, atMs }, { sentinel, master: { timersFromMs, config } }) => {
-      if (sentinel.clockChangedMs < timersFromMs)
-        scope.assertAtLeast(
-          atMs - timersFromMs,
-          2 * config.failoverTimeoutMs,
-          `${node} retried the failover too soon`,
-        );
-    });
+    sentinels.on(
+      '+try-failover',
+      ({ node, atMs }, { sentinel, master: { timersFromMs, config, request } }) => {
+        if (request === null && sentinel.clockChangedMs < timersFromMs)
+          scope.assertAtLeast(
+            atMs - timersFromMs,
+            2 * config.failoverTimeoutMs,
+            `${node} retried the failover too soon`,
+          );
+      },
+    );
   },
 });
 
@@ -83,7 +78,6 @@ export const electionWithin = defineProperty({
   name: 'election-within',
   statement:
     'An election is won or aborted in time, counted from its start or from the last vote for another Sentinel.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['failover-timeout'],
   formula: `min(10 s, failover-timeout) + 1 s (random delay) + ${TICK_TEXT}`,
@@ -107,7 +101,6 @@ export const promotionWithin = defineProperty({
   name: 'promotion-within',
   statement:
     'The leader sends REPLICAOF NO ONE and confirms the promotion, each within failover-timeout, or aborts.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['failover-timeout'],
   formula: `failover-timeout + ${TICK_TEXT} for each of the two steps`,
@@ -132,24 +125,28 @@ export const promotionWithin = defineProperty({
 export const promotedSoon = defineProperty({
   name: 'promoted-soon',
   statement: 'The leader confirms the promotion of a reachable replica with its next INFO.',
-  precondition: 'calm',
   assumptions: [
     'the replica refuses no command, as it does while it loads; no other Sentinel runs a failover',
-    'the Sentinel is not paused and its clock does not jump',
+    'no fault hits the leader, the replica or the network between them',
   ],
   formula: `INFO period during a failover (1 s) + 2 × ${TICK_TEXT} + 2 × round-trip time, if failover-timeout is longer`,
   exercisedWhen: 'the leader sent REPLICAOF NO ONE to a reachable replica',
   rules: ['S-FSM-5', 'S-PERIOD-3', 'S-ROLE-4'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    // Another leader may point the selected replica at a different one.
+    const [network, servers] = [networkOf(scope), serverRecordsOf(scope)];
+    // Another leader, or an operator, may point the selected replica at a different one.
     let interruptedMs = NEVER;
-    sentinels.always(({ sentinel, master: { step, selected, config } }) => {
+    sentinels.always(({ sentinel, master: { step, selected, config, request } }) => {
       if (step.value === null) return;
       if (sentinels.viewsOf(config.name).filter(({ master }) => master.step.value !== null).length > 1)
         interruptedMs = scope.nowMs();
       const link = sentinel.linkTo(selected);
+      const replica = servers.find(({ node }) => node === selected);
       if (
+        replica === undefined ||
+        request === 'coordinated' ||
+        network.undisturbedSinceMs(sentinel, replica) >= step.sinceMs ||
         !link.isConnected ||
         Math.max(link.connectedMs, link.errorReplyMs, interruptedMs + TICK_MS) >= step.sinceMs
       )
@@ -159,11 +156,11 @@ export const promotedSoon = defineProperty({
         sentinels.assertNotOverdue(sentinel, step.sinceMs, 0, 'send REPLICAOF NO ONE');
       if (step.value !== '+failover-state-wait-promotion') return;
       const limitMs =
-        FAILOVER_INFO_PERIOD_MS + TICK_MS + 2 * roundTripMs(scope.cluster, sentinel.node, selected);
+        FAST_INFO_PERIOD_MS + TICK_MS + 2 * network.roundTripMs(sentinel.machine, replica.machine);
       sentinels.assertNotOverdue(sentinel, step.sinceMs, limitMs, `confirm the promotion of ${selected}`);
     });
-    scope.afterAction(() => {
-      interruptedMs = scope.nowMs();
+    scope.on('role-changed', ({ role, atMs }) => {
+      if (role === 'replica') interruptedMs = atMs;
     });
   },
 });
@@ -172,7 +169,6 @@ export const switchWithin = defineProperty({
   name: 'switch-within',
   statement:
     'After a promotion the leader logs +switch-master in time, unless the promoted replica goes down.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['failover-timeout'],
   formula: `failover-timeout + ${TICK_TEXT} per monitored master`,
@@ -186,6 +182,7 @@ export const switchWithin = defineProperty({
       reconfiguredMs.set(master.nodes.get(subject), atMs),
     );
     sentinels.always(({ sentinel, master: { step, selected, nodes, config } }) => {
+      if (step.value === null) return;
       if (step.value === '+failover-end')
         sentinels.assertNotOverdue(
           sentinel,
@@ -201,11 +198,7 @@ export const switchWithin = defineProperty({
       )
         return;
       sentinels.assertNotOverdue(sentinel, step.sinceMs, config.failoverTimeoutMs, 'end the failover');
-      if (
-        config.knownReplicas.length > 0 ||
-        [...nodes.keys()].some((node) => sentinel.linkTo(node).isAmbiguous)
-      )
-        return;
+      if ([...nodes.keys()].some((node) => sentinel.linkTo(node).isAmbiguous)) return;
       const finishedMs = [...nodes]
         .filter(([node, { role }]) => role === 'replica' && node !== selected)
         .map(
@@ -225,7 +218,6 @@ export const switchWithin = defineProperty({
 export const noEarlyTimeout = defineProperty({
   name: 'no-early-timeout',
   statement: 'No step of a failover is given up before its timeout.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel’s clock does not jump'],
   parameters: ['failover-timeout'],
   formula:

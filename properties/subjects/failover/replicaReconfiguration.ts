@@ -1,6 +1,9 @@
-/** Property: `parallel-syncs` limits how many replicas are pointed to the new master at once (S-RECONF-3). */
+/** Properties of the last phase of a failover, in which the leader points the replicas to the new master. */
+
 import { RECONF_INPROG, RECONF_SENT, UPDATE_CONFIG } from '../../../models/sentinel/flags.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
+import type { KnownNode } from '../../records/masterRecord.ts';
+import { observeSentinels } from '../../records/observeSentinels.ts';
 import { emittingSentinelOf, instancesOf } from '../../world/clusterQueries.ts';
 
 export const parallelSyncs = defineProperty({
@@ -35,6 +38,57 @@ export const parallelSyncs = defineProperty({
         scope.fail(
           `${raw.node} reconfigured ${inProgress.length} replicas at once, but parallel-syncs is ${master.parallelSyncs}`,
         );
+      }
+    });
+  },
+});
+
+export const failoverEndsComplete = defineProperty({
+  name: 'failover-ends-complete',
+  statement:
+    'A leader confirms only what INFO has shown. It ends a failover only with a working new master, and after every replica follows it, is down or has timed out.',
+  parameters: ['failover-timeout'],
+  formula: 'a replica that ignores REPLICAOF gets it twice, and is then skipped',
+  exercisedWhen: 'a leader confirmed a promotion',
+  rules: ['S-ROLE-4', 'S-ROLE-7', 'S-RECONF-5', 'S-RECONF-6', 'S-RECONF-8'],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    const finished = new Set<KnownNode | undefined>();
+    sentinels.on('+promoted-slave', ({ node, subject }, { sentinel, master }) => {
+      const { info, isAmbiguous } = sentinel.linkTo(subject);
+      const isAwaited = master.step.value === '+failover-state-wait-promotion' && master.selected === subject;
+      scope.assert(
+        isAwaited && (isAmbiguous || info?.role === 'master'),
+        `${node} confirmed a promotion of ${subject} that it had not requested or seen`,
+      );
+    });
+    sentinels.on(
+      ['+slave-reconf-inprog', '+slave-reconf-done', '-slave-reconf-sent-timeout'],
+      ({ event, node, subject }, { sentinel, master }) => {
+        const [known, { info, isAmbiguous }] = [master.nodes.get(subject), sentinel.linkTo(subject)];
+        const {
+          master_host: host = '',
+          master_port: port = 0,
+          master_link_status: status,
+        } = info?.replica ?? {};
+        const isJustified = {
+          '+slave-reconf-inprog': [master.selected, host].includes(sentinel.nodeAt(host, port)),
+          '+slave-reconf-done': status === 'up',
+          '-slave-reconf-sent-timeout': !finished.has(known),
+        }[event];
+        scope.assert(isJustified || isAmbiguous, `${node} logged ${event} for ${subject} without a reason`);
+        if (event !== '+slave-reconf-inprog') finished.add(known);
+      },
+    );
+    sentinels.on('+failover-end-for-timeout', (_, { master }) => {
+      for (const known of master.nodes.values()) finished.add(known);
+    });
+    sentinels.on('+failover-end', ({ node }, { master }) => {
+      for (const known of master.nodes.values()) {
+        if (known.role !== 'replica' || known.link.isAmbiguous) continue;
+        const isReady =
+          known.node === master.selected ? !known.sdown.value : known.sdown.value || finished.has(known);
+        scope.assert(isReady, `${node} ended the failover without waiting for ${known.node}`);
       }
     });
   },

@@ -7,6 +7,22 @@ import { type Instance, linkOf } from '../../../models/sentinel/state.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { type EmittingSentinel, emittingSentinelOf, instancesOf } from '../../world/clusterQueries.ts';
 
+/** Takes the figures from the replica's last INFO again, so that a mistake in reading them shows. */
+function replicasOf({ state, master }: EmittingSentinel): Instance[] {
+  return instancesOf(state, master.replicaIds).map((replica) => {
+    const reported = replica.info?.replica;
+    if (!reported) return replica;
+    const masterLinkDownMs = 1000 * (reported.master_link_down_since_seconds ?? 0);
+    return {
+      ...replica,
+      runId: replica.info!.run_id,
+      masterLinkDownMs,
+      slavePriority: reported.slave_priority,
+      slaveReplOffset: reported.slave_repl_offset,
+    };
+  });
+}
+
 /** Lists the reasons why a replica is not eligible for promotion (S-SELECT-2). */
 function disqualifications({ state, master, wallUs }: EmittingSentinel, replica: Instance): string[] {
   const { periods } = state;
@@ -19,7 +35,7 @@ function disqualifications({ state, master, wallUs }: EmittingSentinel, replica:
     [link.disconnected, 'disconnected'],
     [wallUs - link.lastAvailUs > 5000 * periods.pingMs, 'no recent PING reply'],
     [replica.slavePriority === 0, 'replica-priority 0'],
-    [wallUs - replica.infoRefreshUs > 1000 * infoLimitMs, 'stale INFO'],
+    [replica.info === null || wallUs - replica.infoRefreshUs > 1000 * infoLimitMs, 'stale INFO'],
     [replica.masterLinkDownMs > downForMs + 10 * master.downAfterMs, 'master link down for too long'],
   ];
   return reasons.filter(([applies]) => applies).map(([, name]) => name);
@@ -46,17 +62,14 @@ export const bestReplica = defineProperty({
     scope.on('-failover-abort-no-good-slave', ({ node }, raw) => {
       const emitter = emittingSentinelOf(cluster, raw);
       const eligible =
-        emitter &&
-        instancesOf(emitter.state, emitter.master.replicaIds).find(
-          (each) => disqualifications(emitter, each).length === 0,
-        );
+        emitter && replicasOf(emitter).find((each) => disqualifications(emitter, each).length === 0);
       if (eligible) scope.fail(`${node} selected no replica, although ${eligible.name} is eligible`);
     });
     scope.on('+selected-slave', (_, raw) => {
       const emitter = emittingSentinelOf(cluster, raw);
       if (emitter === null) return;
       const [, name] = raw.message.split(' ');
-      const replicas = instancesOf(emitter.state, emitter.master.replicaIds);
+      const replicas = replicasOf(emitter);
       const chosen = replicas.find((replica) => replica.name === name);
       if (chosen === undefined) {
         scope.fail(`${raw.node} selected the unknown replica ${name}`);

@@ -1,16 +1,14 @@
-/** Properties of failure detection: how often Sentinel sends PING, and when it marks a node as down. */
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { formatTime } from '../../../src/util/text/format.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import type { MasterRecord } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';
+import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type View } from '../../records/observeSentinels.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
 import { ASK_PERIOD_MS } from './quorum.ts';
+import { RECONNECT_PERIOD_MS } from './sentinelPeriods.ts';
 
-/** S-PERIOD-5. */
-const pingPeriodMs = ({ config }: MasterRecord): number => Math.min(config.downAfterMs, 1000);
 /** A master that reports the replica role gets two INFO periods more (S-SDOWN-5). */
 const WRONG_ROLE_MS = 20_000;
 
@@ -29,7 +27,6 @@ export const sdownWithin = defineProperty({
   name: 'sdown-within',
   statement:
     'SDOWN follows down-after-milliseconds without a valid reply, never earlier and at most one timer tick later.',
-  precondition: 'unattended',
   assumptions: [
     'other limits apply to a master that reports the replica role or has rebooted (S-SDOWN-5)',
     'the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump',
@@ -50,14 +47,33 @@ export const sdownWithin = defineProperty({
           () => `${node} marked ${subject} as down after only ${formatTime(silentMs)}`,
         );
     });
+    sentinels.on('+reboot', ({ node, subject, role, atMs }, { sentinel, master }) => {
+      const limitMs = master.config.masterRebootDownAfterMs;
+      const known = master.nodes.get(subject);
+      if (role !== 'master' || limitMs === 0 || known === undefined) return;
+      scope.at(atMs + limitMs + TICK_MS, () => {
+        const isUndisturbed = sentinel.isKnown && sentinel.isSteady && sentinel.responsiveSinceMs < atMs;
+        if (
+          isUndisturbed &&
+          master.nodes.get(subject) === known &&
+          known.link.readyMs < atMs &&
+          !known.link.isAmbiguous
+        )
+          scope.assert(master.sdown.value, `${node} did not mark the restarted ${subject} as down in time`);
+      });
+    });
     // The address of a Service can lead to another pod with each connection.
     if (scope.cluster.scenario.deployment.kubernetes !== undefined) return;
     sentinels.always(({ sentinel, master }) => {
       const { downAfterMs } = master.config;
-      for (const [node, { sdown, knownSinceMs }] of master.nodes) {
-        const { isAmbiguous, unansweredSinceMs } = sentinel.linkTo(node);
-        if (sdown.value || isAmbiguous || unansweredSinceMs === null) continue;
-        const sinceMs = Math.max(unansweredSinceMs, knownSinceMs);
+      for (const { node, role, link, sdown, knownSinceMs } of master.nodes.values()) {
+        if (sdown.value || link.isAmbiguous) continue;
+        const wrongRoleMs = (role === 'master' ? link.replicaSinceMs : null) ?? Infinity;
+        if (role === 'master' && (master.sdown.value || sentinel.clockChangedMs >= wrongRoleMs)) continue;
+        const sinceMs = Math.max(
+          Math.min(link.unansweredSinceMs ?? Infinity, wrongRoleMs + WRONG_ROLE_MS),
+          knownSinceMs,
+        );
         if (scope.nowMs() - sinceMs > downAfterMs)
           sentinels.assertNotOverdue(sentinel, sinceMs, downAfterMs, `mark ${node} as down`);
       }
@@ -68,7 +84,6 @@ export const sdownWithin = defineProperty({
 export const pingsInTime = defineProperty({
   name: 'pings-in-time',
   statement: 'A valid reply to PING ends SDOWN, and the next PING follows within one period.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['down-after-milliseconds'],
   formula: `min(down-after-milliseconds, 1 s) + ${TICK_TEXT}`,
@@ -78,8 +93,7 @@ export const pingsInTime = defineProperty({
     const sentinels = observeSentinels(scope);
     sentinels.always((view) => {
       const { sentinel, master } = view;
-      for (const [node, { role, sdown }] of master.nodes) {
-        const link = sentinel.linkTo(node);
+      for (const { node, link, role, sdown } of master.nodes.values()) {
         if (
           !link.isConnected ||
           link.unansweredSinceMs !== null ||
@@ -87,12 +101,7 @@ export const pingsInTime = defineProperty({
         )
           continue;
         if (link.congestedUntilMs < link.validReplyMs)
-          sentinels.assertNotOverdue(
-            sentinel,
-            link.validReplyMs,
-            pingPeriodMs(master),
-            `send PING to ${node}`,
-          );
+          sentinels.assertNotOverdue(sentinel, link.validReplyMs, master.pingPeriodMs, 'send PING to', node);
         if (
           sdown.value &&
           scope.nowMs() - unresponsiveFromMs(view, node) < master.config.downAfterMs &&
@@ -112,31 +121,40 @@ export const pingsInTime = defineProperty({
 /** How long ago the Sentinel must have marked a crashed node as down. Negative if it still has time. */
 function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: View, node: string): number {
   const process = cluster.processByName.has(node) ? processOf(cluster, node) : null;
-  const { isAmbiguous, validReplyMs } = sentinel.linkTo(node);
-  if (process?.status !== 'down' || isAmbiguous || !sentinel.isSteadyFor(TICK_MS)) return NEVER;
+  const { isAmbiguous, validReplyMs, congestedUntilMs } = sentinel.linkTo(node);
+  if (process?.status !== 'down' || isAmbiguous || !sentinel.isSteady) return NEVER;
   const sinceMs = Math.max(
     (process.stoppedAtUs - zeroUs) / 1000,
     validReplyMs,
+    congestedUntilMs,
+    sentinel.responsiveSinceMs,
     master.nodes.get(node)!.knownSinceMs,
   );
-  return sentinel.nowMs - sinceMs - master.config.downAfterMs - pingPeriodMs(master) - 2 * TICK_MS;
+  // After a jump back, the Sentinel waits until its clock has caught up with the last PING.
+  if (sentinel.clockChangedMs > validReplyMs) return NEVER;
+  // The PING of the first reconnection starts the time again (S-SDOWN-2).
+  return sentinel.nowMs - sinceMs - master.config.downAfterMs - RECONNECT_PERIOD_MS - 2 * TICK_MS;
 }
 
 export const deadAreDown = defineProperty({
   name: 'dead-are-down',
   statement: 'Every Sentinel that knows a crashed node marks it as down (SDOWN) in time.',
-  precondition: 'calm',
-  assumptions: ['the state is checked once a second'],
+  assumptions: [
+    'the state is checked once a second; the time counts from the last pause, TILT mode or SENTINEL SET',
+  ],
   parameters: ['down-after-milliseconds'],
-  formula: `down-after-milliseconds + min(down-after-milliseconds, 1 s) + 2 × ${TICK_TEXT}`,
+  formula: `down-after-milliseconds + 1 s + 2 × ${TICK_TEXT}`,
   exercisedWhen: 'a node was down for longer than the limit',
   rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-SDOWN-5', 'S-PERIOD-5', 'S-PING-1'],
   check(scope) {
     const sentinels = observeSentinels(scope);
     sentinels.always((view) => {
-      for (const [node, { sdown }] of view.master.nodes)
-        if (overdueMs(scope, view, node) > 0)
-          scope.assert(sdown.value, `${view.sentinel.node} did not mark ${node} as down (SDOWN) in time`);
+      for (const { node, sdown, link } of view.master.nodes.values())
+        if (!link.isConnected && overdueMs(scope, view, node) > 0)
+          scope.assert(
+            sdown.value,
+            () => `${view.sentinel.node} did not mark ${node} as down (SDOWN) in time`,
+          );
     });
   },
 });
@@ -145,27 +163,32 @@ export const odownWithin = defineProperty({
   name: 'odown-within',
   statement:
     'A Sentinel marks a crashed master as ODOWN in time if it is connected to a quorum that sees it down.',
-  precondition: 'calm',
-  assumptions: ['the state is checked once a second'],
+  assumptions: [
+    'the state is checked once a second; a peer counts if it is undisturbed, and a round trip takes under 0.33 s',
+  ],
   parameters: ['down-after-milliseconds', 'quorum'],
   formula: 'the limit of dead-are-down + 2 × ask-period (1 s)',
   exercisedWhen: 'a Sentinel logged +odown or reached the limit',
   rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-PERIOD-5', 'S-ASK-4', 'S-ODOWN-1'],
   check(scope) {
     const sentinels = observeSentinels(scope);
+    const network = networkOf(scope);
     const agreementMs = 2 * ASK_PERIOD_MS;
     scope.on('+odown', scope.markExercised);
     sentinels.always((view) => {
       const { sentinel, master } = view;
-      if (overdueMs(scope, view, master.node) <= agreementMs) return;
+      if (!master.sdown.value || master.odown.value || overdueMs(scope, view, master.node) <= agreementMs)
+        return;
       const agreeing = sentinels.viewsOf(master.config.name).filter((peer) => {
         const link = sentinel.linkTo(peer.sentinel.node);
         const sinceMs = Math.max(
           link.connectedMs,
+          network.undisturbedSinceMs(sentinel, peer.sentinel),
           master.nodes.get(peer.sentinel.node)?.knownSinceMs ?? Infinity,
         );
         return (
           link.isConnected &&
+          network.roundTripMs(sentinel.machine, peer.sentinel.machine) < ASK_PERIOD_MS / 3 &&
           scope.nowMs() - sinceMs > agreementMs &&
           peer.master.address === master.address &&
           overdueMs(scope, peer, master.node) > agreementMs

@@ -1,9 +1,8 @@
-/** Properties of the quorum: how Sentinels ask each other, and when they mark a master as ODOWN. */
 import { isNumeric } from '../../../models/network/address.ts';
 import type { End } from '../../../models/network/connection.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { REPLY_LIFETIME_MS, type Vote } from '../../records/masterRecord.ts';
-import { observeSentinels, type View } from '../../records/observeSentinels.ts';
+import { observeSentinels, onSentinelMessage, type View } from '../../records/observeSentinels.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { parseDownReply } from '../../records/sentinelRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
@@ -42,7 +41,6 @@ export const odownNeedsQuorum = defineProperty({
   name: 'odown-needs-quorum',
   statement:
     'ODOWN requires the Sentinel’s own SDOWN and recent reports from a quorum of Sentinels, itself included.',
-  precondition: 'unattended',
   parameters: ['quorum'],
   formula: `reports ≥ quorum; age of each report ≤ 5 × ask-period (1 s) + ${TICK_TEXT}`,
   exercisedWhen: 'a Sentinel logged +odown',
@@ -64,7 +62,6 @@ export const odownNeedsQuorum = defineProperty({
 export const odownFollowsReports = defineProperty({
   name: 'odown-follows-reports',
   statement: 'ODOWN begins when a quorum reports the master as down, and ends when it no longer does.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   parameters: ['quorum'],
   formula: `one ${TICK_TEXT}`,
@@ -81,6 +78,7 @@ export const odownFollowsReports = defineProperty({
     });
     sentinels.always((view) => {
       const { sdown, odown, config } = view.master;
+      if (!sdown.value && !odown.value) return;
       const { node, nowMs, isSteady } = view.sentinel;
       if (!isSteady || nowMs - sdown.sinceMs <= TICK_MS) return;
       if (odown.value)
@@ -101,15 +99,13 @@ export const asksWhileDown = defineProperty({
   name: 'asks-while-down',
   statement:
     'While it marks a master as down, a Sentinel asks its peers every second, and for their votes only during a failover.',
-  precondition: 'unattended',
   assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
   formula: `ask-period (1 s) after the last reply, and at most one ${TICK_TEXT} more`,
   exercisedWhen: 'a Sentinel asked a peer',
   rules: ['S-ASK-1', 'S-ASK-3', 'S-ASK-4'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    sentinels.onMessage('sent', (request, sentinel, end, atMs) => {
-      if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR') return;
+    onSentinelMessage(scope, 'sent', ['IS-MASTER-DOWN-BY-ADDR'], (request, sentinel, end, atMs) => {
       const { node, epoch, id } = sentinel;
       const master = sentinel.masterAt(request);
       if (!master?.sdown.value)
@@ -133,7 +129,7 @@ export const asksWhileDown = defineProperty({
         const lastMs = Math.max(repliedMs, knownSinceMs);
         if (role !== 'sentinel' || !link.isConnected || sentinel.clockChangedMs >= lastMs) continue;
         const dueMs = Math.max(master.sdown.sinceMs, link.connectedMs, askedMs, lastMs + ASK_PERIOD_MS);
-        sentinels.assertNotOverdue(sentinel, dueMs, 0, `ask ${peer}`);
+        sentinels.assertNotOverdue(sentinel, dueMs, 0, 'ask', peer);
       }
     });
   },
@@ -143,18 +139,16 @@ export const truthfulReplies = defineProperty({
   name: 'truthful-replies',
   statement:
     'A Sentinel reports a master as down exactly if it marks it so outside TILT mode, and votes for the first candidate of an epoch.',
-  precondition: 'unattended',
   exercisedWhen: 'a Sentinel answered a peer',
   rules: ['S-ASK-6', 'S-ASK-7', 'S-VOTE-1', 'S-VOTE-2', 'S-VOTE-3'],
   check(scope) {
-    const sentinels = observeSentinels(scope);
+    observeSentinels(scope);
     /** By connection: the reply that the request being handled must get. */
     const expected = new Map<End, string>();
     const textOf = (isDown: boolean, { candidate, epoch }: Vote) =>
       `${isDown ? 'down' : 'up'} ${candidate} ${epoch}`;
     const noVote = { candidate: '*', epoch: 0 };
-    sentinels.onMessage('read', (request, sentinel, end) => {
-      if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR') return;
+    onSentinelMessage(scope, 'read', ['IS-MASTER-DOWN-BY-ADDR'], (request, sentinel, end) => {
       const { ip: host, runId: candidate, epoch } = request;
       const master = sentinel.masterAt(request);
       if (master === undefined) {
@@ -167,7 +161,7 @@ export const truthfulReplies = defineProperty({
       const vote = candidate === '*' ? noVote : mayVote ? { candidate, epoch } : master.vote;
       expected.set(end, textOf(master.sdown.value && !sentinel.isInTilt, vote));
     });
-    sentinels.onMessage('sent', (message, { node }, end) => {
+    onSentinelMessage(scope, 'sent', ['array', 'error'], (message, { node }, end) => {
       const text = expected.get(end);
       if (!expected.delete(end)) return;
       const reply = parseDownReply(message);

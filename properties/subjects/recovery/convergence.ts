@@ -1,159 +1,139 @@
-/** Convergence properties: the state that a cluster must reach once all faults are repaired. */
-import type { ClientState } from '../../../models/client/state.ts';
-import { isReplica } from '../../../models/redis/state.ts';
-import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
-import { masterByName } from '../../../models/sentinel/state.ts';
-import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
-import { reportedNodeAt } from '../../../src/simulation/run/addressResolution.ts';
-import { rootsByServer } from '../../../src/simulation/run/nodeRoles.ts';
+import { writeDenial } from '../../../models/redis/refuse.ts';
+import { S_DOWN } from '../../../models/sentinel/flags.ts';
+import { monitorsOf } from '../../../src/experiment/runner/elections.ts';
+import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import { haveWritableConfigs, isUnattended } from '../../definition/preconditions.ts';
-import { instancesOf, runningSentinels, runningServers } from '../../world/clusterQueries.ts';
+import { haveWritableConfigs } from '../../definition/preconditions.ts';
+import { networkOf } from '../../records/networkRecord.ts';
+import { observeSentinels } from '../../records/observeSentinels.ts';
+import { serverRecordsOf } from '../../records/serverRecord.ts';
+import { stateOf } from '../replication/onEachServer.ts';
+import { majoritySideOf, mayHaveBadSettings, obstaclesOf, type Side } from './majoritySide.ts';
+import { discoveringClientsOf, lastAcknowledgedMs } from './writesResume.ts';
 
-/** Latency, jitter, loss and bandwidth of every network path, as one comparable string. */
+/** True if every fault of the group has been undone, and SENTINEL SET has raised no timeout above the time that was given. */
+function isHealed(
+  scope: PropertyScope,
+  { group, members, voters, servers }: Side,
+  initialConditions: string,
+): boolean {
+  const { scenario, world } = scope.cluster;
+  const { network, machines, names } = world.state;
+  const configured = monitorsOf(scenario.deployment, group);
+  return (
+    members.length === group.servers.length + group.sentinels.length &&
+    voters.length === group.sentinels.length &&
+    // A failed save stays in force until the next one, and FAILOVER without TIMEOUT can wait for ever.
+    servers.map(stateOf).every((state) => writeDenial(state!) === null && state!.failover.phase === 'none') &&
+    networkConditionsText(scope) === initialConditions &&
+    network.isolation.every((number) => number === 0) &&
+    machines.every(({ diskWritable, name }) => diskWritable && names.has(name)) &&
+    voters.every(
+      ({ record, master }) =>
+        !record.isInTilt &&
+        configured.some(
+          ({ downAfterMs, failoverTimeoutMs }) =>
+            master.downAfterMs <= downAfterMs && master.failoverTimeoutMs <= failoverTimeoutMs,
+        ),
+    )
+  );
+}
+
+/** The conditions of every network path, as one comparable string. */
 function networkConditionsText({ cluster }: PropertyScope): string {
-  const { paths } = cluster.world.network;
-  return paths
+  return cluster.world.network.paths
     .map(
-      (path) => `${path.latencyUs} ${path.jitterUs} ${path.lossPerMillion} ${path.bandwidthBytesPerSecond}`,
+      (path) =>
+        `${path.cuts} ${path.latencyUs} ${path.jitterUs} ${path.lossPerMillion} ${path.bandwidthBytesPerSecond}`,
     )
     .join();
 }
 
-/**
- * True if the Sentinel still monitors all its configured masters with their original timeouts. SENTINEL
- * REMOVE and SET can change both.
- */
-function monitorsAllMasters({ sentinels: all }: Deployment, sentinel: string, state: SentinelState): boolean {
-  const configured = all.find(({ name }) => name === sentinel)!.config.masters;
-  return configured.every(({ name, downAfterMs, failoverTimeoutMs }) => {
-    const record = masterByName(state, name);
-    return record?.downAfterMs === downAfterMs && record.failoverTimeoutMs === failoverTimeoutMs;
-  });
-}
-
-/** True if every fault of the timeline has been undone. */
-function isHealed(scope: PropertyScope, initialConditions: string): boolean {
-  const { cluster } = scope;
-  const { deployment } = cluster.scenario;
-  const { network, machines, names } = cluster.world.state;
-  const nodeCount = deployment.redis.length + deployment.sentinels.length;
-  return (
-    runningServers(cluster).length + runningSentinels(cluster).length === nodeCount &&
-    network.paths.every(({ cuts }) => cuts === 0) &&
-    networkConditionsText(scope) === initialConditions &&
-    network.isolation.every((number) => number === 0) &&
-    machines.every(({ diskWritable, name }) => diskWritable && names.has(name)) &&
-    runningSentinels(cluster).every(
-      ({ process, state }) => !state.tilt && monitorsAllMasters(deployment, process.name, state),
-    )
-  );
-}
-
-/**
- * Lists the problems in the final state: broken replication links, groups without exactly one master, and
- * Sentinels with a wrong view.
- */
-function findFinalProblems({ cluster }: PropertyScope): string[] {
-  const groups = rootsByServer(cluster);
+function roleProblemsOf({ group, servers, voters }: Side): string[] {
+  const masters = servers.filter(({ config }) => config.replicaof === null).map(({ node }) => node);
   const problems: string[] = [];
-  const masters = new Map<string, string[]>();
-  for (const { process, state } of runningServers(cluster)) {
-    const group = groups.get(process.name)!;
-    if (!masters.has(group)) masters.set(group, []);
-    if (!isReplica(state)) masters.get(group)!.push(process.name);
-    else if (state.link.phase !== 'connected')
-      problems.push(`${process.name} is not connected to its master`);
+  const discoverable = voters.map(({ record }) => record.node);
+  for (const server of servers) {
+    const { node, process, cluster } = server;
+    const { phase, connection } = stateOf(server)!.link;
+    const upstream = cluster.world.state.processes[process.ends[connection ?? 0]?.peer.process ?? -1]?.name;
+    if (masters.includes(upstream ?? node)) discoverable.push(node);
+    if (masters.includes(node)) continue;
+    if (phase !== 'connected') problems.push(`${node} is not connected to its master`);
+    // Sentinel does not discover the replica of a replica.
+    else if (
+      upstream !== undefined &&
+      !masters.includes(upstream) &&
+      voters.some(({ entriesOf }) => entriesOf(node).length > 0)
+    )
+      problems.push(`${node} follows the replica ${upstream}`);
   }
-  for (const [group, names] of masters) {
-    if (names.length !== 1)
+  if (masters.length !== 1)
+    problems.push(
+      `${masters.length} masters in the group of ${group.master}${masters.length === 0 ? '' : ` (${masters.join(', ')})`}`,
+    );
+  for (const { record, master, announced } of voters) {
+    if (!masters.includes(announced))
       problems.push(
-        `${names.length} masters in the group of ${group}${names.length === 0 ? '' : ` (${names.join(', ')})`}`,
+        `${record.node} reports ${announced || master.address.hostname} as master of ${group.name}`,
       );
+    if ((master.flags & S_DOWN) !== 0)
+      problems.push(`${record.node} marks ${announced || master.address.hostname} as down`);
   }
-  for (const { process, state } of runningSentinels(cluster)) {
-    for (const view of sentinelViews(state)) {
-      const reportedMaster = reportedNodeAt(cluster, view.address, process.name) ?? view.address.host;
-      if (!(masters.get(groups.get(reportedMaster) ?? '') ?? []).includes(reportedMaster)) {
-        problems.push(`${process.name} reports ${reportedMaster} as master of ${view.name}`);
-      }
-      if (view.flags.includes('s_down')) problems.push(`${process.name} marks ${reportedMaster} as down`);
-    }
-  }
-  return problems;
-}
-
-/**
- * A client that can find the master gets a write acknowledged at least this often. Single writes may still be
- * refused (R-MINREP-10).
- */
-const MAX_WRITE_GAP_US = 10_000_000;
-
-/**
- * True if a master requires more replicas than its group has, or has a `min-replicas-max-lag` so low that it
- * flaps between accepting and refusing writes.
- */
-function refusesWritesPermanently({ cluster }: PropertyScope): boolean {
-  const groups = rootsByServer(cluster);
-  return runningServers(cluster).some(({ process, state }) => {
-    const group = groups.get(process.name);
-    const others = [...groups.values()].filter((each) => each === group).length - 1;
-    const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
-    return !isReplica(state) && (minReplicasToWrite > others || minReplicasMaxLagSec <= 1);
-  });
-}
-
-/**
- * Describes each client that uses Sentinel discovery and a timeout but has had no recent write acknowledged.
- */
-function describeStalledClients(scope: PropertyScope): string[] {
-  const { cluster } = scope;
-  const { state: world } = cluster.world;
-  if (refusesWritesPermanently(scope)) return [];
-  return cluster.scenario.clients.flatMap(({ name, discover, timeoutUs, writeUs }) => {
-    const process = cluster.processByName.get(name);
-    if (process === undefined || discover === null || timeoutUs === null || writeUs === null) return [];
-    const { ackedAtUs } = world.processes[process]!.state as ClientState;
-    const last = ackedAtUs.at(-1) ?? Number.NEGATIVE_INFINITY;
-    return world.nowUs - last > MAX_WRITE_GAP_US + 2 * writeUs
-      ? [`${name} had no write acknowledged in the last 10 s`]
-      : [];
-  });
-}
-
-/**
- * True if Sentinels report different masters for the same configuration epoch. This does not resolve itself,
- * because a Sentinel adopts another's master only from a greater epoch (S-HELLO-10).
- */
-function hasSplitEpoch({ cluster }: PropertyScope): boolean {
-  const ipByEpoch = new Map<string, string>();
-  return runningSentinels(cluster).some(({ state }) =>
-    instancesOf(state, state.masterIds).some(({ name, configEpoch, address }) => {
-      const key = `${name} ${configEpoch}`;
-      const other = ipByEpoch.get(key) ?? address.ip;
-      ipByEpoch.set(key, other);
-      return other !== address.ip;
+  if (problems.length > 0) return problems;
+  return voters.flatMap(({ record, entriesOf }) =>
+    discoverable.flatMap((node) => {
+      const count = entriesOf(node).filter(({ flags }) => (flags & S_DOWN) === 0).length;
+      // S-HOST-4, S-HOST-7: a hostname and an address can be two entries.
+      const mayRepeat = record.hasFailedLookup || !record.isKnown || record.configFile.announceHostnames;
+      return node === record.node || count === 1 || (count > 1 && mayRepeat)
+        ? []
+        : `${record.node} has ${count} working entries for ${node}`;
     }),
   );
 }
 
-/**
- * Checks the final state of a run whose faults were all repaired. With `allowSplit`, it tolerates Sentinels
- * that report different masters for one configuration epoch, provided there were several elections:
- * overlapping failovers can cause that.
- */
-function checkConvergence(scope: PropertyScope, allowSplit: boolean): void {
+/** Single writes may be refused (R-MINREP-10). */
+const MAX_WRITE_GAP_MS = 10_000;
+
+function clientProblemsOf(scope: PropertyScope, { group }: Side): string[] {
+  return discoveringClientsOf(scope, group)
+    .filter(
+      (client) =>
+        scope.nowMs() - lastAcknowledgedMs(scope, client) > MAX_WRITE_GAP_MS + (2 * client.writeUs!) / 1000,
+    )
+    .map(({ name }) => `${name} had no write acknowledged in the last 10 s`);
+}
+
+/** With `hasExceptions`, a group is not judged if operators or overlapping failovers have left it a known obstacle. */
+function checkConvergence(scope: PropertyScope, hasExceptions: boolean): void {
   const initialConditions = networkConditionsText(scope);
+  const servers = serverRecordsOf(scope);
+  observeSentinels(scope);
+  networkOf(scope);
   const elections = new Map<string, number>();
-  scope.on('+elected-leader', ({ master: name }) => {
-    elections.set(name, (elections.get(name) ?? 0) + 1);
-  });
+  /** The nodes whose role or settings an operator has changed, or whose role was not saved. */
+  const changed = new Set<string>();
+  scope.on('+elected-leader', ({ master }) => elections.set(master, (elections.get(master) ?? 0) + 1));
+  scope.on(['+set', 'user-failover'], ({ node }) => changed.add(node));
+  scope.on('role-changed', ({ node }, { process }) => servers[process]!.isSavingRole || changed.add(node));
   scope.atEnd(() => {
-    if (!isHealed(scope, initialConditions)) return;
-    scope.markExercised();
-    const problems = [...findFinalProblems(scope), ...describeStalledClients(scope)];
-    const mayBeSplit = allowSplit && Math.max(0, ...elections.values()) > 1;
-    if (problems.length > 0 && !(mayBeSplit && hasSplitEpoch(scope))) scope.fail(problems.join('; '));
+    for (const group of masterGroupsOf(scope.cluster.scenario.deployment)) {
+      const side = majoritySideOf(scope, group);
+      if (!isHealed(scope, side, initialConditions)) continue;
+      const obstacles = obstaclesOf(scope, side);
+      const wasChanged =
+        side.members.some(({ node }) => changed.has(node)) ||
+        side.voters.some(({ record }) => record.hasForgotten);
+      const mayBeExcused =
+        hasExceptions && (wasChanged || mayHaveBadSettings(side) || (elections.get(group.name) ?? 0) > 1);
+      if (mayBeExcused && obstacles.some((each) => each !== 'refused-writes')) continue;
+      const problems = [
+        ...roleProblemsOf(side),
+        ...(obstacles.includes('refused-writes') ? [] : clientProblemsOf(scope, side)),
+      ];
+      scope.assert(problems.length === 0, problems.join('; '));
+    }
   });
 }
 
@@ -170,17 +150,18 @@ const WRITES_FLOW_ASSUMPTION =
 export const convergence = defineProperty({
   ...SHARED_FIELDS,
   name: 'convergence',
+  dependsOnSettings: true,
   statement:
     'After all faults are repaired, each group ends with one master. All Sentinels report it, all replicas are connected, and writes succeed.',
   assumptions: [
     WRITES_FLOW_ASSUMPTION,
-    'the whole run is unattended, there are no pods, and every server can write its config file (otherwise it may restart as a replica of its own replica)',
-    'two masters with one configuration epoch are tolerated after overlapping failovers (S-HELLO-10, S-SWITCH-2, S-ELECT-7)',
+    'there are no pods, and every node can write its config file (otherwise a server may restart as a replica of its own replica)',
+    'a group is not judged if random settings, commands, unsaved config files or overlapping failovers leave it outside the assumptions of writes-resume',
   ],
   rules: ['S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6', 'S-SWITCH-2', 'S-ELECT-7'],
   check(scope) {
-    const { scenario } = scope.cluster;
-    const isApplicable = isUnattended(scenario) && haveWritableConfigs(scenario.deployment.redis);
+    const { kubernetes, redis, sentinels } = scope.cluster.scenario.deployment;
+    const isApplicable = kubernetes === undefined && haveWritableConfigs([...redis, ...sentinels]);
     if (isApplicable) checkConvergence(scope, true);
   },
 });

@@ -64,6 +64,7 @@ function compareServers(scope: PropertyScope, diff: KeyspaceDiff): void {
 
 export const sameDataAtTheSameOffset = defineProperty({
   name: 'same-data-at-the-same-offset',
+  dependsOnSettings: true,
   statement: 'Two servers with the same replication ID and offset have the same data.',
   assumptions: [
     'key counts are compared every 2 s, and all data at one random time and at the end',

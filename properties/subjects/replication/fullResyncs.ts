@@ -1,6 +1,8 @@
 /** Property: a replica gets a full resync only when a partial resync is impossible. */
+
 import type { RedisDisk } from '../../../models/redis/spec.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
+import { traitsOf } from '../../../src/domain/deployment/versions.ts';
 import type { SimulationEvent } from '../../../src/engine/world.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { runningServers } from '../../world/clusterQueries.ts';
@@ -28,8 +30,8 @@ interface ReplicationRecord {
  * Replication state after a start: restored from the RDB file (R-RST-2). With an AOF, neither id nor offset
  * is restored (R-AOF-7).
  */
-function recordAtStart(isMaster: boolean, appendonly: boolean, { rdb }: RedisDisk): ReplicationRecord {
-  const repl = appendonly ? null : (rdb?.repl ?? null);
+function recordAtStart(isMaster: boolean, ignoresRdb: boolean, { rdb }: RedisDisk): ReplicationRecord {
+  const repl = ignoresRdb ? null : (rdb?.repl ?? null);
   return { isMaster, hasPosition: isMaster || repl !== null, former: isMaster ? repl : null };
 }
 
@@ -58,6 +60,11 @@ function checkFullSync(scope: PropertyScope): void {
     const hasPosition = isMaster || state.link.phase === 'connected';
     records[cluster.processByName.get(process.name)!] = { isMaster, hasPosition, former: null };
   }
+  // R-BKLG-2: a master whose backlog has expired begins a new history.
+  scope.on('full-resync-needed', (_, { process }) => {
+    const record = records[process];
+    if (record && (processes[process]!.state as RedisState).backlog === null) record.former = null;
+  });
   const checkFullResync = ({ process, node }: SimulationEvent) => {
     const replica = processes[process]!.state as RedisState;
     const { connection, syncSent } = replica.link;
@@ -82,13 +89,17 @@ function checkFullSync(scope: PropertyScope): void {
       const { disk, state } = processes[process]!;
       if (event === 'ready') {
         const config = (disk as RedisDisk).config ?? redis[process]!.config;
-        records[process] = recordAtStart(config.replicaof === null, config.appendonly, disk as RedisDisk);
+        const isMaster = config.replicaof === null;
+        const isForgetful = isMaster && traitsOf(redis[process]!.server).forgetsHistoryOnRestart === true;
+        records[process] = recordAtStart(isMaster, config.appendonly || isForgetful, disk as RedisDisk);
         return;
       }
       const record = records[process];
       if (record === undefined) return;
-      if (event === 'full-resync-started') checkFullResync(raw);
-      else if (event !== 'role-changed') {
+      if (event === 'full-resync-started') {
+        checkFullResync(raw);
+        record.hasPosition = false;
+      } else if (event !== 'role-changed') {
         record.hasPosition = true;
         record.former = null;
       } else if (message === 'master') {

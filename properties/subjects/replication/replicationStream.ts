@@ -1,28 +1,19 @@
 /** Properties of the replication stream: the choice of a resync, output buffers, and what reaches a replica. */
+
 import type { Message, StreamItem } from '../../../models/commands.ts';
 import type { End } from '../../../models/network/connection.ts';
 import { SOCKET_BUFFER_BYTES } from '../../../models/network/throughput.ts';
-import type { RedisState, Replica } from '../../../models/redis/state.ts';
-import type { Process } from '../../../src/engine/worldState.ts';
+import type { Replica } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { onMessage } from '../../records/messages.ts';
+import type { ServerRecord } from '../../records/serverRecord.ts';
+import { onEachServer, stateOf } from './onEachServer.ts';
 
 /** The backlog and a connection exceed their sizes by at most two blocks of 16 kB. */
 const SLACK_BYTES = 32_768;
 
 const bytesOf = (items: readonly StreamItem[]): number => items.reduce((sum, { bytes }) => sum + bytes, 0);
-const stateOf = ({ state }: Process) => state as RedisState | null;
-
-function onEachServer(
-  check: (scope: PropertyScope, server: Process, index: number) => void,
-): (scope: PropertyScope) => void {
-  return (scope) => {
-    const { world, scenario } = scope.cluster;
-    for (const index of scenario.deployment.redis.keys()) check(scope, world.state.processes[index]!, index);
-  };
-}
-
-function checkResyncKind(scope: PropertyScope, server: Process, index: number): void {
+function checkResyncKind(scope: PropertyScope, server: ServerRecord): void {
   let request: Message | null = null;
   const assertKind = (isPartial: boolean) => {
     if (request?.kind !== 'PSYNC') return;
@@ -33,18 +24,18 @@ function checkResyncKind(scope: PropertyScope, server: Process, index: number): 
     const isCovered = backlog !== null && gapBytes >= 0 && gapBytes <= backlog.histlen;
     scope.assert(
       isPartial === (isSameHistory && isCovered),
-      `${server.name} chose a ${isPartial ? 'partial' : 'full'} resync for ${isSameHistory ? 'its own' : 'another'} history, a gap of ${gapBytes} bytes and a backlog of ${backlog?.histlen ?? 0}`,
+      `${server.node} chose a ${isPartial ? 'partial' : 'full'} resync for ${isSameHistory ? 'its own' : 'another'} history, a gap of ${gapBytes} bytes and a backlog of ${backlog?.histlen ?? 0}`,
     );
   };
-  onMessage(scope, index, 'read', (message) => {
+  onMessage(scope, server.index, 'read', ['PSYNC', 'SYNC'], (message) => {
     request = message;
   });
-  onMessage(scope, index, 'sent', ({ kind }) => kind === 'continue' && assertKind(true));
-  scope.on('full-resync-needed', (_, { process }) => process === index && assertKind(false));
+  onMessage(scope, server.index, 'sent', ['continue'], () => assertKind(true));
+  scope.on('full-resync-needed', (_, { process }) => process === server.index && assertKind(false));
 }
 
 /** Judges a backlog that has been written to since the last second, because only a write trims it. */
-function checkBacklogSize(scope: PropertyScope, server: Process): void {
+function checkBacklogSize(scope: PropertyScope, server: ServerRecord): void {
   let last = { backlog: {}, firstOffset: 0, offset: 0, sizeBytes: 0, wasTooLarge: false };
   scope.everySecond(() => {
     const state = stateOf(server);
@@ -62,7 +53,7 @@ function checkBacklogSize(scope: PropertyScope, server: Process): void {
     const isComparable = backlog === last.backlog && sizeBytes === last.sizeBytes && offset > last.offset;
     if (isComparable && (isTooSmall || (isTooLarge && last.wasTooLarge)))
       scope.fail(
-        `the backlog of ${server.name} holds ${histlen} bytes, but repl-backlog-size is ${sizeBytes}`,
+        `the backlog of ${server.node} holds ${histlen} bytes, but repl-backlog-size is ${sizeBytes}`,
       );
     last = { backlog, firstOffset, offset, sizeBytes, wasTooLarge: isTooLarge };
   });
@@ -78,16 +69,13 @@ export const partialResyncIfCovered = defineProperty({
     'partial ⇔ (same ID, or the previous ID up to the promotion) and 0 ≤ master offset − replica offset ≤ bytes in the backlog',
   exercisedWhen: 'a master answered PSYNC',
   rules: ['R-PSYNC-1', 'R-BKLG-1', 'R-BKLG-3'],
-  check: onEachServer((scope, server, index) => {
-    checkResyncKind(scope, server, index);
-    checkBacklogSize(scope, server);
-  }),
+  check: onEachServer(checkResyncKind, checkBacklogSize),
 });
 
 /** Redis counts whole seconds, and looks at a buffer only when it adds to it. */
 const SOFT_LIMIT_SLACK_SEC = 3;
 
-function checkOutputLimit(scope: PropertyScope, server: Process): void {
+function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
   const seen = new Map<Replica, { bytes: number; limits: string; overSoftSec: number }>();
   // An action can set the clock.
   scope.afterAction(() => seen.clear());
@@ -111,7 +99,7 @@ function checkOutputLimit(scope: PropertyScope, server: Process): void {
       if (hasGrown)
         scope.assert(
           bytes < maxBytes && overSoftSec <= softSeconds + SOFT_LIMIT_SLACK_SEC,
-          `${server.name} keeps a replica with ${bytes} bytes in its output buffer, against the limits ${limits}`,
+          `${server.node} keeps a replica with ${bytes} bytes in its output buffer, against the limits ${limits}`,
         );
     }
   });
@@ -129,40 +117,37 @@ export const outputBufferWithinLimit = defineProperty({
   check: onEachServer(checkOutputLimit),
 });
 
-function checkDelivery(scope: PropertyScope, server: Process, index: number): void {
+function checkDelivery(scope: PropertyScope, server: ServerRecord): void {
   const { processes } = scope.cluster.world.state;
   const unreadBytes = new Map<End, number>();
   scope.afterAction(() => unreadBytes.clear());
-  onMessage(scope, index, 'sent', (message, end) => {
-    if (message.kind !== 'stream' || processes[end.peer.process]?.status !== 'stopped') return;
+  onMessage(scope, server.index, 'sent', ['stream'], (message, end) => {
+    if (processes[end.peer.process]?.status !== 'stopped') return;
     const bytes = (unreadBytes.get(end) ?? 0) + bytesOf(message.items);
     unreadBytes.set(end, bytes);
     scope.assert(
       bytes <= SOCKET_BUFFER_BYTES + SLACK_BYTES,
-      `${server.name} has sent ${bytes} bytes to a paused replica`,
+      `${server.node} has sent ${bytes} bytes to a paused replica`,
     );
   });
   // Each connection starts at the offset that its handshake names.
   const deliveredOffsets = new Map<End, number>();
-  onMessage(
-    scope,
-    index,
-    'sent',
-    (message, end) => message.kind === 'PSYNC' && deliveredOffsets.set(end, message.offset - 1),
+  onMessage(scope, server.index, 'sent', ['PSYNC'], (message, end) =>
+    deliveredOffsets.set(end, message.offset - 1),
   );
-  onMessage(scope, index, 'read', (message, end) => {
+  onMessage(scope, server.index, 'read', ['fullresync', 'stream'], (message, end) => {
     if (message.kind === 'fullresync') deliveredOffsets.set(end, message.offset);
-    else if (message.kind === 'stream' && deliveredOffsets.has(end))
+    else if (deliveredOffsets.has(end))
       deliveredOffsets.set(end, deliveredOffsets.get(end)! + bytesOf(message.items));
   });
   scope.everySecond(() => {
     const state = stateOf(server);
     if (state?.link.phase !== 'connected' || state.link.syncSent) return;
-    const delivered = deliveredOffsets.get(server.ends[state.link.connection!]!);
+    const delivered = deliveredOffsets.get(server.process.ends[state.link.connection!]!);
     if (delivered !== undefined)
       scope.assert(
         state.offset <= delivered,
-        `${server.name} is at offset ${state.offset}, but has received only ${delivered}`,
+        `${server.node} is at offset ${state.offset}, but has received only ${delivered}`,
       );
   });
 }

@@ -1,97 +1,152 @@
-/**
- * Property: a Sentinel keeps its id, epoch, vote and master address across a restart (S-VOTE-5, S-VOTE-6,
- * S-PERSIST-3..5).
- */
-import type { SentinelState } from '../../../models/sentinel/index.ts';
-import { masterByName } from '../../../models/sentinel/state.ts';
-import type { HostPort } from '../../../src/domain/deployment/addressResolution.ts';
-import { parseSwitch, parseVote } from '../../../src/domain/runResult/eventPayloads.ts';
-import type { SimulationEvent } from '../../../src/engine/world.ts';
-import { nodeAt } from '../../../src/simulation/run/addressResolution.ts';
-import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import { incarnationIdOf, instancesOf, sentinelStateOf } from '../../world/clusterQueries.ts';
+/** Property: a restart keeps everything that Sentinel saves (S-PERSIST-3..5). */
 
-/** State observed in a Sentinel that must survive its restart. */
-interface DurableState {
-  readonly myId: string;
-  incarnationId: number;
-  currentEpoch: number;
-  votedEpoch: number;
-  /** By master name: the address and configuration epoch of the last switch. */
-  readonly switched: Map<string, { readonly to: HostPort; readonly configEpoch: number }>;
-}
+import { isNumeric } from '../../../models/network/address.ts';
+import type { MonitoredMaster, SentinelConfig } from '../../../models/sentinel/config.ts';
+import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
+import type { Instance, SentinelState } from '../../../models/sentinel/state.ts';
+import { hasContainer } from '../../../src/simulation/run/scriptedNodes.ts';
+import { defineProperty } from '../../definition/defineProperty.ts';
+import { observeSentinels, onSentinelMessage, sentinelRecordsOf } from '../../records/observeSentinels.ts';
+import type { SentinelRecord } from '../../records/sentinelRecord.ts';
+import { instancesOf } from '../../world/clusterQueries.ts';
 
-/** Describes each part of the expected state that the Sentinel has lost. */
-function describeLostState(
-  { cluster }: PropertyScope,
-  node: string,
-  durable: DurableState,
+const SETTINGS = [
+  'myId',
+  'announceIp',
+  'announcePort',
+  'resolveHostnames',
+  'announceHostnames',
+  'sentinelUser',
+  'sentinelPass',
+] as const;
+const MASTER_SETTINGS = [
+  ...([
+    'quorum',
+    'downAfterMs',
+    'failoverTimeoutMs',
+    'parallelSyncs',
+    'masterRebootDownAfterMs',
+    'leaderEpoch',
+  ] as const),
+  ...(['authUser', 'authPass', 'notificationScript', 'clientReconfigScript'] as const),
+];
+
+/** The events of a start and of each change that must be saved. */
+const CHANGES = [
+  ...(['+monitor', '-monitor', '+set', '+slave', '+sentinel', '+sentinel-address-switch'] as const),
+  ...(['+new-epoch', '+vote-for-leader', '+promoted-slave', '+switch-master'] as const),
+];
+
+const isAt = (
+  { address }: Instance,
+  { host, port }: { readonly host: string; readonly port: number },
+): boolean =>
+  address.port === port &&
+  (address.ip === host || address.hostname === host || (address.hostname !== address.ip && isNumeric(host)));
+
+/** Names what differs between a master in memory and in the file. Values stay out, because some are passwords. */
+function masterDifferences(
   state: SentinelState,
+  master: Instance,
+  saved: MonitoredMaster,
+  isEpochSaved: boolean,
 ): string[] {
-  const votes = instancesOf(state, state.masterIds).map(({ leaderEpoch }) => leaderEpoch);
-  const lost: string[] = [];
-  if (state.myId !== durable.myId) lost.push('its ID');
-  if (state.currentEpoch < durable.currentEpoch) lost.push(`epoch ${durable.currentEpoch}`);
-  if (Math.max(...votes) < durable.votedEpoch) lost.push(`its vote in epoch ${durable.votedEpoch}`);
-  for (const [name, { to, configEpoch }] of durable.switched) {
-    const master = masterByName(state, name);
-    if (master === null || master.configEpoch > configEpoch) continue;
-    if (master.configEpoch < configEpoch) lost.push(`configuration epoch ${configEpoch} of ${name}`);
-    const { hostname: host, port } = master.address;
-    const [actual, expected] = [{ host, port }, to].map((address) => nodeAt(cluster, address, node));
-    if (actual !== expected) lost.push(`the switch of ${name} to ${to.host}`);
-  }
-  return lost;
+  const servers = [master, ...instancesOf(state, master.replicaIds)];
+  const current = master.failoverState >= RECONF_SLAVES ? state.instances[master.promotedSlaveId]! : master;
+  const peers = instancesOf(state, master.sentinelIds);
+  const { knownReplicas, knownSentinels } = saved;
+  const agreements = {
+    address: isAt(current, saved),
+    configEpoch: !isEpochSaved || master.configEpoch === saved.configEpoch,
+    replicas:
+      servers.every((server) => server === current || knownReplicas.some((line) => isAt(server, line))) &&
+      knownReplicas.every(
+        (line) => line.isAlias || servers.some((server) => server !== current && isAt(server, line)),
+      ),
+    Sentinels:
+      peers.length === knownSentinels.length &&
+      peers.every((peer) => knownSentinels.some((line) => line.runId === peer.runId && isAt(peer, line))),
+    renamedCommands: JSON.stringify(master.renamedCommands ?? {}) === JSON.stringify(saved.renamedCommands),
+  };
+  return [
+    ...MASTER_SETTINGS.filter((key) => master[key] !== saved[key]),
+    ...Object.entries(agreements).flatMap(([name, agrees]) => (agrees ? [] : name)),
+  ].map((name) => `${name} of ${master.name}`);
 }
 
-function checkPersistence(scope: PropertyScope): void {
-  const { cluster } = scope;
-  const durableStates = new Map<number, DurableState>();
-
-  function record(raw: SimulationEvent, durable: DurableState, state: SentinelState): void {
-    const { event, message } = raw;
-    if (event === '+monitor') return;
-    durable.currentEpoch = Math.max(durable.currentEpoch, state.currentEpoch);
-    if (event === '+vote-for-leader') durable.votedEpoch = parseVote(message).epoch;
-    if (event !== '+switch-master') return;
-    const { master: name, to: host, toPort } = parseSwitch(message);
-    const master = masterByName(state, name);
-    if (master !== null)
-      durable.switched.set(name, { to: { host, port: Number(toPort) }, configEpoch: master.configEpoch });
-  }
-
-  function compare({ node }: SimulationEvent, durable: DurableState, state: SentinelState): void {
-    if (durable.votedEpoch > 0 || durable.switched.size > 0) scope.markExercised();
-    const lost = describeLostState(scope, node, durable, state);
-    if (lost.length > 0) scope.fail(`${node} lost ${lost.join(', ')} in a restart`);
-  }
-
-  scope.on(['+monitor', '+new-epoch', '+vote-for-leader', '+switch-master'], (_, raw) => {
-    const state = sentinelStateOf(cluster, raw);
-    if (state === null) return;
-    const incarnationId = incarnationIdOf(cluster, raw);
-    const { process } = raw;
-    let durable = durableStates.get(process);
-    if (durable === undefined) {
-      const { myId } = state;
-      const zeroEpochs = { currentEpoch: 0, votedEpoch: 0 };
-      durable = { myId, incarnationId, ...zeroEpochs, switched: new Map() };
-      durableStates.set(process, durable);
-    }
-    if (durable.incarnationId !== incarnationId) {
-      durable.incarnationId = incarnationId;
-      compare(raw, durable, state);
-    }
-    record(raw, durable, state);
-  });
+/** `withEpoch` has the masters whose configuration epoch has just been saved or loaded. */
+function differencesOf(state: SentinelState, file: SentinelConfig, withEpoch: ReadonlySet<string>): string[] {
+  const masters = instancesOf(state, state.masterIds);
+  // A new attempt saves its epoch with its vote, which SENTINEL FAILOVER leaves to the next tick.
+  const isVotePending = masters.some(({ failoverEpoch, leaderEpoch }) => failoverEpoch > leaderEpoch);
+  const savedEpoch = Math.max(file.currentEpoch, ...file.masters.map(({ configEpoch }) => configEpoch));
+  return [
+    ...SETTINGS.filter((key) => state[key] !== file[key]),
+    ...(isVotePending || state.currentEpoch === savedEpoch ? [] : ['currentEpoch']),
+    ...(masters.length === file.masters.length ? [] : ['the number of masters']),
+    ...masters.flatMap((master) => {
+      const saved = file.masters.find(({ name }) => name === master.name);
+      return saved ? masterDifferences(state, master, saved, withEpoch.has(master.name)) : master.name;
+    }),
+  ];
 }
 
 export const restartRemembers = defineProperty({
   name: 'restart-remembers',
-  statement: 'A restarted Sentinel keeps its ID, epoch, last vote and last master switch.',
-  precondition: 'unattended',
-  assumptions: ['the state is compared at the Sentinel’s first event after the restart'],
-  exercisedWhen: 'a Sentinel restarted after a vote or a master switch',
-  rules: ['S-VOTE-5', 'S-VOTE-6', 'S-PERSIST-3', 'S-PERSIST-4', 'S-PERSIST-5'],
-  check: checkPersistence,
+  statement:
+    'A Sentinel that restarts at any time keeps its ID, epochs, votes, settings, masters, replicas and peers.',
+  assumptions: [
+    'memory and config file are compared after each change and each start',
+    'not checked from a failed rewrite or SENTINEL RESET until the next rewrite, or where a container’s script can replace the file',
+    'a configuration epoch that arrives with an unchanged address is not saved (S-HELLO-10)',
+  ],
+  exercisedWhen: 'a Sentinel restarted, or changed its state',
+  rules: ['S-VOTE-5', 'S-VOTE-6', 'S-PERSIST-3', 'S-PERSIST-4', 'S-PERSIST-5', 'S-PERSIST-7'],
+  check(scope) {
+    observeSentinels(scope);
+    const due = new Map<SentinelRecord, Set<string>>();
+    const compare = (sentinel: SentinelRecord): void => {
+      const withEpoch = due.get(sentinel)!;
+      due.delete(sentinel);
+      if (
+        !sentinel.isKnown ||
+        sentinel.isFileStale ||
+        hasContainer(scope.cluster.scenario.deployment, sentinel.node)
+      )
+        return;
+      const differences = differencesOf(
+        sentinel.process.state as SentinelState,
+        sentinel.configFile,
+        withEpoch,
+      );
+      if (differences.length > 0)
+        scope.fail(
+          `${sentinel.node} differs from its config file, which a restart loads, in ${differences.join(', ')}`,
+        );
+      if (scope.nowMs() >= 0) scope.markExercised();
+    };
+    /** A change is complete when the Sentinel has handled its input. */
+    const compareSoon = (sentinel: SentinelRecord): Set<string> => {
+      if (!due.has(sentinel)) {
+        due.set(sentinel, new Set());
+        scope.at(scope.nowMs() + 0.001, () => compare(sentinel));
+      }
+      return due.get(sentinel)!;
+    };
+    onSentinelMessage(
+      scope,
+      'read',
+      ['SENTINEL'],
+      ({ words }, sentinel) => /^config$/i.test(words[0] ?? '') && compareSoon(sentinel),
+    );
+    scope.on(CHANGES, (change, { process }) => {
+      const withEpoch = compareSoon(sentinelRecordsOf(scope).find(({ index }) => index === process)!);
+      if (
+        change.event === '+monitor' ||
+        change.event === '+promoted-slave' ||
+        change.event === '+switch-master'
+      )
+        withEpoch.add(change.master);
+    });
+  },
 });

@@ -1,9 +1,10 @@
 /** Properties of Redis server restarts: a server keeps its role and its persisted data. */
+
 import type { RedisState } from '../../../models/redis/index.ts';
 import type { Keyspace } from '../../../models/redis/keyspace.ts';
-import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { hasContainer } from '../../../src/simulation/run/scriptedNodes.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { forEachServer } from '../../world/clusterQueries.ts';
 import { createRestartDetector, type Restart, targetMatcher } from './restartTracking.ts';
 
@@ -16,24 +17,26 @@ function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
   return one?.host === other?.host && one?.port === other?.port;
 }
 
-/**
- * The servers, as the timeline names them, whose config file may not match their role, because an operator
- * sent REPLICAOF or recreated their containers, or the disk was full.
- */
-function targetsWithUnsavedRole({ timeline }: Scenario) {
-  return timeline.flatMap(({ verb }) => {
-    if (verb.do === 'disk' || verb.do === 'recreate') return [verb.target];
-    const isRoleChange = verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '');
-    return isRoleChange ? [verb.target] : [];
-  });
-}
-
 function checkRole(scope: PropertyScope): void {
   const { scenario } = scope.cluster;
-  const mayHaveUnsavedRole = targetMatcher(scope, targetsWithUnsavedRole(scenario));
+  const servers = serverRecordsOf(scope);
+  const isRecreated = targetMatcher(
+    scope,
+    scenario.timeline.flatMap(({ verb }) => (verb.do === 'recreate' ? [verb.target] : [])),
+  );
+  const withUnsavedRole = new Set<string>();
+  scope.on('role-changed', ({ node }, { process }) => {
+    if (servers[process]!.isSavingRole) withUnsavedRole.delete(node);
+    else withUnsavedRole.add(node);
+  });
   const checkRestart = ({ process, node, before, after }: Restart) => {
     const isWritable = before.configFile === 'writable';
-    if (hasContainer(scenario.deployment, node) || (isWritable && mayHaveUnsavedRole(node))) return;
+    if (
+      hasContainer(scenario.deployment, node) ||
+      isRecreated(node) ||
+      (isWritable && withUnsavedRole.delete(node))
+    )
+      return;
     scope.markExercised();
     const expectedRole = isWritable
       ? before.config.replicaof
@@ -51,7 +54,7 @@ export const restartKeepsTheRole = defineProperty({
   statement:
     'A server restarts in its last role, or in its configured role if it cannot rewrite its config file.',
   assumptions: [
-    'a server with a writable config file is checked only if no operator sends it REPLICAOF and its disk is never full',
+    'not checked after a role change by an operator or with a full disk, which the config file may lack',
     'not checked for a server in a pod or with a start script, which chooses its role',
   ],
   exercisedWhen: 'a server restarted',
@@ -93,6 +96,7 @@ class PersistedData {
 
   probe(state: RedisState): void {
     if (state.load !== null) return;
+    if (deletesRdb(state)) this.#rdbSize = EMPTY;
     const size = sizeOf(state.keyspace);
     if (state.child === null) {
       this.#idleSize = size;
@@ -108,9 +112,9 @@ class PersistedData {
    * Records an RDB save, which began after the last probe without a child process. Returns false if the file
    * lacks a replication id and offset that it should have.
    */
-  recordSave({ disk }: RedisState): boolean {
+  recordSave(state: RedisState): boolean {
     this.#rdbSize = this.#idleSize;
-    return !this.#hasPosition || (disk.rdb !== null && disk.rdb.repl !== null);
+    return !this.#hasPosition || !hasReplicationPosition(state) || Boolean(state.disk.rdb?.repl);
   }
 
   /** Records a full resync. R-RDB-2: the received file becomes the RDB file. */
@@ -138,7 +142,8 @@ class PersistedData {
     // During the load of a full resync the files are in an intermediate state (R-AOF-6, R-FULL-8).
     if (before.load !== null) return EMPTY;
     if (after.config.appendonly) return this.#guaranteedByAof(before);
-    return savedOnShutdown(before) ? sizeOf(before.keyspace) : this.#rdbSize;
+    if (savedOnShutdown(before)) return sizeOf(before.keyspace);
+    return deletesRdb(before) ? EMPTY : this.#rdbSize;
   }
 
   #guaranteedByAof({ config, persistence, keyspace }: RedisState): DataSize {
@@ -150,6 +155,9 @@ class PersistedData {
       : EMPTY;
   }
 }
+
+/** R-RDB-2. */
+const deletesRdb = ({ config }: RedisState): boolean => config.rdbDelSyncFiles && config.save.length === 0;
 
 /** True for a master with a backlog, or a replica with a backlog that is or was connected (R-RST-1). */
 function hasReplicationPosition({ config, link, backlog }: RedisState): boolean {
@@ -220,13 +228,22 @@ function checkData(scope: PropertyScope): void {
     const { state, machine } = processes[process]!;
     const data = persisted[process]!;
     if (event === 'full-resync-done') {
+      const { child } = state as RedisState;
+      if (child !== null && child.kind !== 'rdb-socket')
+        scope.fail(`${node} still saves the data that its full resync has replaced`);
       data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
     } else if (!data.recordSave(state as RedisState)) {
       scope.fail(`${node} saved its data without its replication ID and offset`);
     }
   });
   scope.everySecond(() => {
-    forEachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
+    forEachServer(cluster, (state, { name }, index) => {
+      persisted[index]!.probe(state);
+      const { config, persistence, load, link } = state;
+      const isServing = load === null && (config.replicaof === null || link.phase === 'connected');
+      if (isServing && config.appendonly && persistence.aof === 'off')
+        scope.fail(`${name} writes no AOF, despite appendonly yes`);
+    });
   });
   scope.afterAction(() => {
     for (let process = 0; process < redis.length; process++) {

@@ -37,7 +37,6 @@ export const acknowledgedWithGoodReplicas = defineProperty({
 export const fencedInTime = defineProperty({
   name: 'fenced-in-time',
   statement: 'With min-replicas-to-write, a master that stops receiving ACKs refuses writes in time.',
-  precondition: 'unattended',
   assumptions: ['the master was not paused and its clock did not jump within the limit (R-MINREP-11)'],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
   formula:

@@ -32,6 +32,7 @@ export interface PropertyInfo {
   readonly statement: string;
   /** False if users commonly expect the property but a real Sentinel violates it. */
   readonly holds: boolean;
+  readonly dependsOnSettings?: boolean;
   /** The time limit as a formula over configuration values. Null if the property has no limit. */
   readonly formula: string | null;
   /** What must happen in a run to exercise the property. */

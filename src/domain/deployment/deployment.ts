@@ -202,6 +202,8 @@ export interface RunConditions extends DataWorkload {
 }
 
 export interface Deployment {
+  /** Its settings were drawn at random, so real servers need not recover with them. */
+  readonly isRandom?: true;
   readonly name: string;
   readonly redis: readonly RedisNode[];
   readonly sentinels: readonly SentinelNode[];

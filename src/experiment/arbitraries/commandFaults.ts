@@ -180,6 +180,7 @@ export function buildCommandFault(
     case 'set': {
       const target = isForAll ? targets.sentinels : sentinel;
       const set = ['SENTINEL', 'SET', master.name];
+      if (draft.other % 6 === 4 && master.authPass === '') return [send(target, ...set, 'auth-pass', '')];
       if (draft.other % 6 < 5) return [send(target, ...set, ...pickSetting(SENTINEL_VALUES, draft.extra))];
       // Every server refuses to change its role meanwhile.
       const rename = [...set, 'rename-command', 'SLAVEOF'];

@@ -103,7 +103,7 @@ const WEIGHTED_STEPS: readonly (readonly [weight: number, FailoverStep])[] = [
   // The master is busy or in trouble when it fails.
   [3, { events: null, target: 'master', kinds: ['disk', 'disk', 'wait', 'wait', 'save', 'client-pause', 'handover'], length: 'failover' }],
   [2, { events: ['+sdown', '+promoted-slave', '+failover-end'], target: 'successor', kinds: ['wait', 'disk'] }],
-  [1, { events: ['+failover-end'], target: 'successor', kinds: ['disk'], withinMs: 5000 }],
+  [3, { events: ['+failover-end'], target: 'successor', kinds: ['disk'], length: 'failover', withinMs: 5000 }],
   // A Sentinel misses the failover, or takes part with another state.
   [2, { events: null, target: 'sentinel', peer: 'sentinels', kinds: [...OUTAGES, ...CUTS], length: 'failover' }],
   [2, { events: null, target: 'sentinel', kinds: [...ON_SENTINEL, ...RESTARTS] }],

@@ -96,7 +96,7 @@ export function faultKindsFor({ kubernetes }: Deployment): readonly FaultKind[] 
 
 export const ALL_KINDS: readonly FaultKind[] = [...FAULT_KINDS, ...POD_KINDS];
 
-/** The kinds that end the precondition `unattended`, without which Sentinel may never converge. */
+/** The kinds that end the precondition `unattended`. */
 export const ATTENDED_KINDS: readonly FaultKind[] = [...OPERATOR_KINDS, 'disk', 'names', 'sleep'];
 
 /** The words that stand for several kinds, or for a kind with another name. */

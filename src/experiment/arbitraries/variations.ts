@@ -158,7 +158,7 @@ const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
   [40, version],
   [20, shortReplicationTimers],
   [25, wait],
-  [10, load],
+  [13, load],
   [20, slowSnapshots],
   ...[60, 60, 50, 50, 40, 40].map((percent) => [percent, serverSetting] as const),
   [15, oneSentinelSetting],
@@ -183,10 +183,10 @@ export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrar
   return fc
     .noBias(fc.tuple(fc.tuple(...picks), commonDeploymentOf(constraints)))
     .map(([drawn, common]) =>
-      drawn.reduce(
+      drawn.reduce<Deployment>(
         (deployment, pick, index) =>
           pick === null ? deployment : VARIATIONS[index]![1](deployment, pick, constraints),
-        common,
+        { ...common, isRandom: true },
       ),
     );
 }

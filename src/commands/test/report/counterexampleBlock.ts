@@ -36,7 +36,7 @@ const KIND_WIDTH = 9;
  */
 const MAX_STEPS = 4;
 const SIMULATOR_BUG_NOTICE =
-  'Real Sentinel satisfies this property, so this is a bug in sentinelsim. Please report it with the saved scenario.';
+  'Real Sentinel satisfies this property and no setting explains the failure, so it may be a bug in sentinelsim. Please report it with the saved scenario.';
 
 interface TimelineLine {
   readonly at: number;
@@ -147,11 +147,18 @@ function block(label: string, texts: readonly string[]): string[] {
   return withLabelColumn(label, lines, LABEL_WIDTH).map((line) => `  ${line}`);
 }
 
-function bugNoticeLines({ check, counterexample }: SearchFinding): string[] {
-  const isKnown =
-    counterexample !== null &&
-    knownViolationOf(check.name, counterexample.prepared.scenario.deployment) !== null;
-  return block('', check.property?.holds === true && !isKnown ? [SIMULATOR_BUG_NOTICE] : []);
+function bugNoticeLines(
+  { finding: { check }, counterexample: { prepared } }: SavedCounterexample,
+  causes: readonly Cause[],
+  tried: FailureAdvice | undefined,
+): string[] {
+  if (check.property?.holds !== true) return [];
+  const isExplained =
+    check.property.dependsOnSettings ||
+    tried?.suspect ||
+    causes.some(({ lasting }) => lasting) ||
+    knownViolationOf(check.name, prepared.scenario.deployment) !== null;
+  return block('', isExplained ? [] : [SIMULATOR_BUG_NOTICE]);
 }
 
 /** Untried fixes, unless one was found. Advice on the placement replaces that of the causes, which know only the events. */
@@ -193,7 +200,7 @@ export function counterexampleLines(
     ...block('Result', counterexample.violation === null ? [] : [counterexample.violation]),
     ...block('Why', causes.filter(isMissingFromTimeline).flatMap(causeLines)),
     ...block('Hint', fixes.length > 1 ? fixes.map((fix) => `- ${fix}`) : fixes),
-    ...bugNoticeLines(finding),
+    ...bugNoticeLines(saved, causes, tried),
     '',
     command('Explain', explainArgs),
     command('Replay', replayArgs),

@@ -1,0 +1,151 @@
+/** Properties of promotions and demotions: why they happen, and what they do to a server's clients. */
+import { entryOf } from '../../../models/connectionTable.ts';
+import type { RedisState } from '../../../models/redis/state.ts';
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { KnownNode } from '../../records/masterRecord.ts';
+import { isOpen, onMessage } from '../../records/messages.ts';
+import { networkOf } from '../../records/networkRecord.ts';
+import { observeSentinels, onSentinelMessage } from '../../records/observeSentinels.ts';
+import type { View } from '../../records/sentinelRecord.ts';
+import { serverRecordsOf } from '../../records/serverRecord.ts';
+import { TICK_MS } from '../../records/tickTolerance.ts';
+import { HELLO_PERIOD_MS, INFO_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
+
+/** Why a Sentinel that runs no failover may not point this server at its master. Null if it may (S-ROLE-5..9). */
+function objectionToRepair(
+  { sentinel, master }: View,
+  { node, link, downMs }: KnownNode,
+  atMs: number,
+): string | null {
+  const own = master.nodes.get(master.node)!;
+  if (master.sdown.value || own.link.replicaSinceMs !== null) return 'its master is down or a replica';
+  if (link.info === null) return 'it has not seen its role';
+  const { replica } = link.info;
+  if (replica === null && master.step.value === '+selected-slave' && master.selected === node)
+    return 'it has selected that server';
+  const isHandingOver = link.info.master_failover_state !== 'no-failover';
+  if (
+    replica !== null &&
+    !isHandingOver &&
+    replica.master_host === master.address.split(' ')[0] &&
+    sentinel.nodeAt(replica.master_host, replica.master_port) === master.node
+  )
+    return 'that was its master already';
+  const sinceMs = Math.max(link.replicaofChangedMs, downMs);
+  const infoMs = Math.max(own.link.infoMs, own.knownSinceMs);
+  if (sentinel.clockChangedMs >= Math.min(sinceMs, infoMs) || isHandingOver) return null;
+  if (atMs - infoMs > 2 * INFO_PERIOD_MS + TICK_MS) return 'it has no recent INFO of its master';
+  const waitMs = replica === null ? 4 * HELLO_PERIOD_MS : master.config.failoverTimeoutMs;
+  return atMs - sinceMs < waitMs ? `it has not waited ${waitMs} ms for a newer configuration` : null;
+}
+
+/** Why a Sentinel may not send REPLICAOF with this target, or with none. Null if it may. */
+function objectionTo(view: View, server: KnownNode, target: string | null, atMs: number): string | null {
+  const { step, selected, node, announcedNode } = view.master;
+  if (target === null)
+    return step.value === '+selected-slave' && selected === server.node
+      ? null
+      : 'it has not selected that server';
+  if (target === server.node) return 'that is the server itself';
+  if (target === node) return objectionToRepair(view, server, atMs);
+  return target === announcedNode ? null : 'that is not its master';
+}
+
+/** A failover begins only if the Sentinel really had no working master. */
+function checkOutage(scope: PropertyScope): void {
+  const [network, servers] = [networkOf(scope), serverRecordsOf(scope)];
+  observeSentinels(scope).on('+try-failover', ({ node, subject, atMs }, { sentinel, master }) => {
+    const server = servers.find((each) => each.node === subject);
+    const { isConnected, connectedMs, subscribedMs, errorReplyMs, replicaSinceMs, isSubscribed } =
+      sentinel.linkTo(subject);
+    if (master.request !== null || !server || !isConnected || !isSubscribed || replicaSinceMs !== null)
+      return;
+    const { downAfterMs, masterRebootDownAfterMs } = master.config;
+    const sinceMs = Math.max(
+      network.undisturbedSinceMs(sentinel, server),
+      connectedMs,
+      subscribedMs,
+      errorReplyMs,
+    );
+    const isFarAway = network.roundTripMs(sentinel.machine, server.machine) + TICK_MS > downAfterMs;
+    if (!isFarAway && masterRebootDownAfterMs === 0 && atMs - sinceMs > downAfterMs + 2 * master.pingPeriodMs)
+      scope.fail(`${node} began a failover, although ${subject} was a working master that it could reach`);
+  });
+}
+
+export const roleChangeHasCause = defineProperty({
+  name: 'role-change-has-cause',
+  statement:
+    'A server changes its role only on request. A Sentinel requests it only in a failover of a master that it really lacked, or to repair a role that has long been wrong.',
+  assumptions: ['an operator may request any role, and any failover'],
+  parameters: ['failover-timeout'],
+  formula:
+    'a repair needs a working master, and waits 8 s for a second master or failover-timeout for a replica of another',
+  exercisedWhen: 'a Sentinel sent REPLICAOF',
+  rules: ['S-FSM-5', 'S-RECONF-3', 'S-RECONF-6', 'S-ROLE-5', 'S-ROLE-6', 'S-ROLE-8', 'S-ROLE-9'],
+  check(scope) {
+    checkOutage(scope);
+    onSentinelMessage(scope, 'sent', ['REPLICAOF'], ({ to }, sentinel, end, atMs) => {
+      const node = sentinel.nodeBehind(end);
+      const target = to && sentinel.nodeAt(to.host, to.port);
+      const [view, other] = sentinel.views.filter(({ master }) => master.nodes.has(node));
+      if (!view || other || [node, view.master.node].some((each) => sentinel.linkTo(each).isAmbiguous))
+        return;
+      if (target !== null && !scope.cluster.processByName.has(target)) return;
+      const objection = objectionTo(view, view.master.nodes.get(node)!, target, atMs);
+      scope.assert(
+        objection === null,
+        `${sentinel.node} sent REPLICAOF ${target ?? 'NO ONE'} to ${node}, although ${objection}`,
+      );
+    });
+    const servers = serverRecordsOf(scope);
+    const allowances = servers.map(() => 0);
+    for (const { index } of servers)
+      onMessage(scope, index, 'read', ['REPLICAOF', 'FAILOVER', 'PSYNC', 'UNKNOWN'], (request) => {
+        // An aborted FAILOVER changes the role back, and an unknown name may be that of a renamed one.
+        allowances[index]! +=
+          request.kind === 'PSYNC' ? Number(request.failover) : request.kind === 'REPLICAOF' ? 1 : 2;
+      });
+    scope.on('role-changed', ({ node, role }, { process }) => {
+      if (allowances[process]!-- <= 0) scope.fail(`${node} became a ${role} without a request`);
+    });
+  },
+});
+
+export const roleChangeCompletes = defineProperty({
+  name: 'role-change-completes',
+  statement:
+    'A server whose role a Sentinel changes saves it and disconnects its clients and subscribers. No client stays blocked on a demoted master.',
+  assumptions: ['saving needs a writable config file and disk'],
+  exercisedWhen: 'a server changed its role',
+  rules: ['S-RECONF-1', 'R-DEMOTE-1', 'R-WAIT-4', 'R-ROLE-6'],
+  check(scope) {
+    const servers = serverRecordsOf(scope);
+    const { processes } = scope.cluster.world.state;
+    scope.on('role-changed', ({ node, role }, { process: index }) => {
+      const { process, isSavingRole, sentinelTransaction } = servers[index]!;
+      const state = process.state as RedisState;
+      const dismissed = process.ends.filter(
+        (end) =>
+          isOpen(end) &&
+          end !== sentinelTransaction &&
+          end.peer.process >= servers.length &&
+          entryOf(state.clients, end.id) !== undefined &&
+          (sentinelTransaction !== null || (role === 'replica' && state.waiting.includes(end.id))),
+      );
+      const mustSave = isSavingRole && state.configFile === 'writable';
+      const fileBefore = state.disk.config;
+      scope.at(scope.nowMs() + 0.001, () => {
+        const kept = dismissed.find(isOpen);
+        scope.assert(
+          kept === undefined,
+          () => `${node} became a ${role}, but kept its client ${processes[kept!.peer.process]!.name}`,
+        );
+        scope.assert(
+          !mustSave || state.disk.config !== fileBefore,
+          `${node} became a ${role}, but did not save that`,
+        );
+      });
+    });
+  },
+});

@@ -1,0 +1,161 @@
+/** Property: a Sentinel's periodic requests and reconnections keep their periods. */
+
+import type { End } from '../../../models/network/connection.ts';
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { LinkRecord } from '../../records/linkRecord.ts';
+import type { KnownNode } from '../../records/masterRecord.ts';
+import { helloIn } from '../../records/messages.ts';
+import {
+  observeSentinels,
+  onSentinelMessage,
+  type SentinelObserver,
+} from '../../records/observeSentinels.ts';
+import { NEVER } from '../../records/processRecord.ts';
+import type { View } from '../../records/sentinelRecord.ts';
+import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
+
+/** S-PERIOD-2, S-PERIOD-3, S-PERIOD-6, S-LINK-3. */
+export const INFO_PERIOD_MS = 10_000;
+export const FAST_INFO_PERIOD_MS = 1000;
+export const HELLO_PERIOD_MS = 2000;
+export const RECONNECT_PERIOD_MS = 1000;
+/** A younger connection is kept even if it is silent (S-SDOWN-3, S-SDOWN-4). */
+const MIN_CONNECTION_AGE_MS = 15_000;
+
+/** Since when the node must get INFO every second. Infinite if it need not. */
+function urgentSinceMs({ master: { odown, step } }: View, { role, link }: KnownNode): number {
+  if (role !== 'replica') return Infinity;
+  if (link.info?.replica?.master_link_down_since_seconds) return link.infoMs;
+  return Math.min(odown.value ? odown.sinceMs : Infinity, step.value === null ? Infinity : step.sinceMs);
+}
+
+function checkRequests(sentinels: SentinelObserver, view: View, known: KnownNode): void {
+  const { sentinel, master } = view;
+  const { node, role, link, helloMs, knownSinceMs } = known;
+  if (link.pendingCount > 0 || !link.isConnected || (role !== 'sentinel' && !link.isSubscribed)) return;
+  // After a switch, the master's entry keeps the times of the old one (S-PERIOD-4).
+  if (sentinel.clockChangedMs !== NEVER && (helloMs === knownSinceMs || link.infoMs < knownSinceMs)) return;
+  const readyMs = Math.max(link.connectedMs, link.subscribedMs, link.congestedUntilMs, link.errorReplyMs);
+  // S-COORD-6: a server that is handing over gets no hello.
+  const isHandingOver =
+    master.request === 'coordinated' || (link.info?.master_failover_state ?? 'no-failover') !== 'no-failover';
+  if (sentinel.clockChangedMs < helloMs && !isHandingOver)
+    sentinels.assertNotOverdue(
+      sentinel,
+      Math.max(helloMs + HELLO_PERIOD_MS, readyMs, link.infoMs, master.step.sinceMs),
+      0,
+      'send a hello to',
+      node,
+    );
+  if (role === 'sentinel' || sentinel.clockChangedMs >= link.infoMs) return;
+  const lastMs = Math.max(link.infoMs, knownSinceMs, sentinel.blockedUntilMs);
+  const dueMs = Math.min(
+    lastMs + INFO_PERIOD_MS,
+    Math.max(lastMs + FAST_INFO_PERIOD_MS, urgentSinceMs(view, known)),
+  );
+  sentinels.assertNotOverdue(sentinel, Math.max(dueMs, readyMs), 0, 'send INFO to', node);
+}
+
+function checkReconnection(
+  scope: PropertyScope,
+  { sentinel, master }: View,
+  { node, role, link, knownSinceMs }: KnownNode,
+): void {
+  const silentFromMs = Math.max(link.pongMs, link.unansweredSinceMs ?? Infinity);
+  const commandsDueMs = Math.max(
+    link.connectedMs + MIN_CONNECTION_AGE_MS,
+    silentFromMs + master.config.downAfterMs / 2,
+  );
+  const hellosDueMs =
+    role === 'sentinel'
+      ? Infinity
+      : Math.max(link.subscribedMs + MIN_CONNECTION_AGE_MS, link.pushMs + 3 * HELLO_PERIOD_MS);
+  const dueMs = Math.max(Math.min(commandsDueMs, hellosDueMs), knownSinceMs);
+  if (dueMs > sentinel.nowMs || sentinel.isInTilt || link.end === null) return;
+  if (
+    sentinel.clockChangedMs <
+    (role === 'sentinel' ? link.connectedMs : Math.min(link.connectedMs, link.subscribedMs))
+  )
+    scope.assert(
+      sentinel.nowMs - Math.max(dueMs, sentinel.responsiveSinceMs) <= RECONNECT_PERIOD_MS + 2 * TICK_MS,
+      () => `${sentinel.node} kept a silent connection to ${node}`,
+    );
+}
+
+function checkLowerLimits(scope: PropertyScope): void {
+  const lastPings = new Map<LinkRecord, { end: End; atMs: number; connectedMs: number }>();
+  onSentinelMessage(scope, 'sent', ['PING', 'INFO', 'PUBLISH'], (request, sentinel, end, atMs) => {
+    const node = sentinel.nodeBehind(end);
+    const masterName = helloIn(request)?.masterName;
+    const views = sentinel.views.filter(
+      ({ master }) => master.nodes.has(node) && (masterName ?? master.config.name) === master.config.name,
+    );
+    // The masters of a peer share one link, and each may send on it.
+    if (views.length !== 1) return;
+    const { master } = views[0]!;
+    const known = master.nodes.get(node)!;
+    const { link } = known;
+    const assertWaited = (sinceMs: number, periodMs: number, what: string): void => {
+      // Times within one tick differ by its disk writes.
+      if (
+        atMs - sinceMs < periodMs - TICK_MS &&
+        !link.isAmbiguous &&
+        Math.max(sentinel.responsiveSinceMs, known.knownSinceMs) < sinceMs
+      )
+        scope.assertAtLeast(atMs - sinceMs, periodMs, `${sentinel.node} ${what} ${node} too soon`);
+    };
+    if (request.kind === 'INFO')
+      assertWaited(
+        link.infoMs,
+        urgentSinceMs(views[0]!, known) === Infinity ? INFO_PERIOD_MS : FAST_INFO_PERIOD_MS,
+        'sent INFO to',
+      );
+    // A promotion is announced at once (S-PERIOD-7).
+    else if (request.kind === 'PUBLISH' && master.step.sinceMs < known.helloMs)
+      assertWaited(known.helloMs, HELLO_PERIOD_MS, 'sent a hello to');
+    if (request.kind !== 'PING') return;
+    const last = lastPings.get(link);
+    if (last?.end === end) assertWaited(last.atMs, master.pingPeriodMs / 2, 'sent PING to');
+    else if (last !== undefined) assertWaited(last.connectedMs, RECONNECT_PERIOD_MS, 'reconnected to');
+    lastPings.set(link, { end, atMs, connectedMs: link.connectedMs });
+  });
+}
+
+export const sentinelKeepsPeriods = defineProperty({
+  name: 'sentinel-keeps-periods',
+  statement:
+    'A Sentinel sends INFO and hello messages at their periods, replaces connections that are silent or have old credentials, and does nothing more often than it should.',
+  assumptions: [
+    'the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump; a period counts from the last reply',
+  ],
+  parameters: ['down-after-milliseconds'],
+  formula: `INFO: 10 s, or 1 s for a replica without a master link or during ODOWN or a failover; hello: 2 s; reconnection: 1 s; each within one ${TICK_TEXT}`,
+  exercisedWhen: 'a Sentinel was connected to a node',
+  rules: [
+    'S-PERIOD-2',
+    'S-PERIOD-3',
+    'S-PERIOD-5',
+    'S-PERIOD-6',
+    'S-LINK-3',
+    'S-LINK-11',
+    'S-SDOWN-3',
+    'S-SDOWN-4',
+  ],
+  check(scope) {
+    const sentinels = observeSentinels(scope);
+    checkLowerLimits(scope);
+    sentinels.on('+set', ({ node, message }, { sentinel, master }) => {
+      if (!/ auth-(?:pass|user) /i.test(message) || sentinel.traits.keepsConnectionsOnNewAuth) return;
+      for (const { role, link } of master.nodes.values())
+        if (role !== 'sentinel' && link.isConnected)
+          scope.fail(`${node} kept a connection with its old credentials`);
+    });
+    sentinels.always((view) => {
+      for (const known of view.master.nodes.values()) {
+        if (known.link.isAmbiguous) continue;
+        checkRequests(sentinels, view, known);
+        checkReconnection(scope, view, known);
+      }
+    });
+  },
+});

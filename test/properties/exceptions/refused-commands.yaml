@@ -1,0 +1,20 @@
+name: refused-commands
+about: The best replica refuses REPLICAOF, and is selected every time.
+topology:
+  redis:
+    r1: []
+    r2: [replicaof r1 6379, replica-priority 1, 'rename-command SLAVEOF ""']
+    r3: [replicaof r1 6379]
+  sentinels:
+    s1: &sentinel
+      - sentinel resolve-hostnames yes
+      - sentinel monitor mymaster r1 6379 2
+      - sentinel down-after-milliseconds mymaster 1000
+      - sentinel failover-timeout mymaster 3000
+    s2: *sentinel
+    s3: *sentinel
+duration: 105s
+clients:
+  - { name: app, discover: sentinel, write: 500ms }
+timeline:
+  - { at: 0s, crash: r1 }

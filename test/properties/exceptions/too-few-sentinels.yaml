@@ -1,0 +1,23 @@
+name: too-few-sentinels
+about: Without a master, Sentinels that were reset cannot discover anything.
+topology:
+  redis:
+    r1: []
+    r2: [replicaof r1 6379]
+    r3: [replicaof r1 6379]
+  sentinels:
+    s1: &sentinel
+      - sentinel resolve-hostnames yes
+      - sentinel monitor mymaster r1 6379 2
+      - sentinel down-after-milliseconds mymaster 1000
+      - sentinel failover-timeout mymaster 3000
+    s2: *sentinel
+    s3: *sentinel
+duration: 105s
+clients:
+  - { name: app, discover: sentinel, write: 500ms }
+timeline:
+  - { at: 0s, crash: r1 }
+  - { at: 200ms, command: [s1, SENTINEL, RESET, mymaster] }
+  - { at: 200ms, command: [s2, SENTINEL, RESET, mymaster] }
+  - { at: 200ms, command: [s3, SENTINEL, RESET, mymaster] }
