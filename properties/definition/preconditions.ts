@@ -4,6 +4,7 @@
  */
 
 import type { EventName } from '../../models/events.ts';
+import { isReadOnlyCommand } from '../../models/redis/readOnlyCommands.ts';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import {
   type Action,
@@ -17,7 +18,7 @@ import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
 export const PRECONDITIONS = {
   always: 'Under any fault or command.',
   unattended:
-    'Until the first operator command, full disk or DNS fault. Every Sentinel must be able to write its config file. With container scripts, until one restarts a Sentinel, or a pod or container begins to stop or restarts.',
+    'Until the first command that does more than read, full disk or DNS fault. Every Sentinel must be able to write its config file. With container scripts, until one restarts a Sentinel, or a pod or container begins to stop or restarts.',
   calm: 'Until the first action other than a crash, host down or start. The network must lose no packets. On pods, until a pod or container begins to stop or restarts.',
   healed: 'After all faults are repaired and the cluster has had time to converge.',
 } as const;
@@ -51,7 +52,10 @@ function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): bool
  * infinity if it holds throughout.
  */
 export function preconditionEndUs(precondition: Precondition, scenario: Scenario): number {
-  const { timeline, network, deployment } = scenario;
+  const { network, deployment } = scenario;
+  const timeline = scenario.timeline.filter(
+    ({ verb }) => verb.do !== 'command' || !isReadOnlyCommand(verb.words),
+  );
   const firstActionUs = (breaksPrecondition: (verb: Action) => boolean) =>
     timeline.find(({ verb }) => breaksPrecondition(verb))?.atUs ?? Number.POSITIVE_INFINITY;
   // A start script may write a new config file, without the Sentinel's id and epoch.
@@ -68,7 +72,7 @@ export function preconditionEndUs(precondition: Precondition, scenario: Scenario
     case 'calm':
       return isLossless(network) ? firstActionUs((verb) => !CRASH_AND_START_ACTIONS.has(verb.do)) : 0;
     case 'healed':
-      return hasTimeToConverge(scenario) ? Number.POSITIVE_INFINITY : 0;
+      return hasTimeToConverge({ ...scenario, timeline }) ? Number.POSITIVE_INFINITY : 0;
   }
 }
 

@@ -2,6 +2,7 @@
  * All individually written mutants (as opposed to Stryker's generated ones), in the order of docs/reference/protocol-rules.md.
  */
 
+import { historyMutants } from './list/history.ts';
 import { bookkeepingMutants } from './list/bookkeeping.ts';
 import { networkAndClientMutants } from './list/networkAndClients.ts';
 import { redisReplicationMutants } from './list/redisReplication.ts';
@@ -25,4 +26,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...redisServerMutants,
   ...networkAndClientMutants,
   ...bookkeepingMutants,
+  ...historyMutants,
 ];

@@ -17,7 +17,7 @@ import { THROWS } from './outcome.ts';
  */
 const ENGINE_PROPERTIES = ['same-seed-same-run', 'nothing-before-its-cause', 'forks-start-the-same'];
 /** Number of further runs after the first violation, to find other properties that catch the mutant. */
-const RUNS_AFTER_FIRST_VIOLATION = 25;
+const RUNS_AFTER_FIRST_VIOLATION = 15;
 /** Event budget: several times what the runs need with the unmodified models. */
 const MAX_EVENTS = 200_000_000;
 

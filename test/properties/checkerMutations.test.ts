@@ -2,6 +2,7 @@
  * Shows that every checker can fail: each property must catch a mutation of the event stream or of the
  * model's state.
  */
+
 import { describe, expect, test } from 'vitest';
 import { drawUint32 } from '../../models/random.ts';
 import type { RedisState } from '../../models/redis/index.ts';
@@ -9,6 +10,7 @@ import type { SentinelState } from '../../models/sentinel/index.ts';
 import type { CheckContext, Verdict } from '../../properties/definition/property.ts';
 import { CheckerSet } from '../../properties/runner/checkRun.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
+import { readVerdicts } from '../../scripts/mutants/savedVerdicts.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
@@ -25,7 +27,7 @@ interface Mutant {
   readonly after?: (run: RunDocument, context: CheckContext) => RunDocument;
   readonly seeds?: number;
   readonly durationMs?: number;
-  /** Defaults to `dead-master` for properties with the `calm` precondition, otherwise `isolated-master`. */
+  /** Defaults to `dead-master` for the properties of a crash, otherwise `isolated-master`. */
   readonly scenario?: keyof typeof SCENARIOS;
 }
 
@@ -529,13 +531,21 @@ const SCENARIOS = {
   'full-disk': prepare('test/properties/mutationScenarios/full-disk.yaml'),
 };
 
+const NEED_A_CRASH = [
+  'dead-are-down',
+  'odown-within',
+  'lone-candidate-elected',
+  'promoted-soon',
+  'switch-followed',
+];
+
 function evaluateMutant(
   name: string,
   { intercept, after = (run) => run, durationMs, scenario }: Mutant,
   seed: number,
 ): Verdict {
   const property = catalogue.find((each) => each.name === name)!;
-  const base = SCENARIOS[scenario ?? (property.arena === 'calm' ? 'dead-master' : 'isolated-master')];
+  const base = SCENARIOS[scenario ?? (NEED_A_CRASH.includes(name) ? 'dead-master' : 'isolated-master')];
   const durationUs = durationMs === undefined ? base.scenario.durationUs : durationMs * 1000;
   const prepared = { ...base, scenario: { ...base.scenario, durationUs } };
   const simulation = new Simulation(prepared, seed);
@@ -546,8 +556,9 @@ function evaluateMutant(
 
 const holdingNames = catalogue.filter(({ holds }) => holds).map(({ name }) => name);
 
-test('every property that holds has a mutant', () => {
-  expect(Object.keys(MUTANTS).sort()).toEqual([...holdingNames].sort());
+test('every property that holds has a mutant here, or one in the models that it alone catches', () => {
+  const caughtAlone = [...readVerdicts().values()];
+  expect(holdingNames.filter((name) => !(name in MUTANTS) && !caughtAlone.includes(name))).toEqual([]);
 });
 
 describe.each(Object.keys(MUTANTS))('1 master, 2 replicas, 3 sentinels: %s', (name) => {

@@ -61,7 +61,7 @@ test("--about prints a property's statement, formula, assumptions, witness, prec
     property.formula!,
     ...property.assumptions,
     property.witness,
-    PRECONDITIONS.unattended,
+    PRECONDITIONS.always,
     'R-CLK-1',
   ])
     expect(describeProperty(property).replace(/\s+/g, ' ')).toContain(part);

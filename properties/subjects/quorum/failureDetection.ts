@@ -67,7 +67,8 @@ export const sdownWithin = defineProperty({
     sentinels.always(({ sentinel, master }) => {
       const { downAfterMs } = master.config;
       for (const { node, role, link, sdown, knownSinceMs } of master.nodes.values()) {
-        if (sdown.value || link.isAmbiguous) continue;
+        // A new entry counts from its creation, not from its first PING.
+        if (sdown.value || link.isAmbiguous || sentinel.clockChangedMs >= Math.max(knownSinceMs, link.validReplyMs)) continue;
         const wrongRoleMs = (role === 'master' ? link.replicaSinceMs : null) ?? Infinity;
         if (role === 'master' && (master.sdown.value || sentinel.clockChangedMs >= wrongRoleMs)) continue;
         const sinceMs = Math.max(

@@ -1,11 +1,8 @@
 /** Tells from the text of a job whether it only reads from Redis. */
 
-import { specOf } from '../../../models/redis/commandSpecs.ts';
+import { isReadOnlyCommand } from '../../../models/redis/readOnlyCommands.ts';
 
 const CLI = /\b(?:redis|valkey)-cli\b/;
-/** Besides the commands of the ACL category @read. A background save changes no data and no role. */
-const READING =
-  /^(?:ping|echo|info|role|time|lastsave|bgsave|monitor|p?subscribe|pubsub|slowlog|latency|memory|command|config get|client (?:list|info)|acl (?:list|whoami|users|log)|sentinel (?:get-\S+|masters?|primary|primaries|replicas|slaves|sentinels|ckquorum|myid|info-cache|config get))(?: |$)/i;
 const READING_MODE = /^--(?:rdb|scan|stat|latency\S*|(?:big|mem|hot)keys|version|help)$/;
 const OPTION_WITH_VALUE = /^-(?:[hpaunsrit]|-(?:user|pass|cert|key|cacert|cacertdir|sni|pattern|count))$/;
 const ADMIN = String.raw`(?:flush_?(?:all|db)|(?:replica|slave)_?of|config\W{0,4}_?set|client\W{0,4}_?(?:pause|kill)|acl\W{0,4}_?(?:set|del)user|sentinel\W{0,4}_?(?:remove|reset|failover|set|monitor))\b`;
@@ -45,7 +42,7 @@ function onlyReads(args: string, hasInput: boolean): boolean {
       rest.findIndex((word) => !word.startsWith('$')),
     ),
   );
-  return READING.test(command.join(' ')) || specOf(command)?.categories.includes('read') === true;
+  return isReadOnlyCommand(command);
 }
 
 /** A call of redis-cli whose command is unknown counts as a change. An application's own reads and writes do not. */
