@@ -5,7 +5,7 @@
 
 import type { EventName } from '../../models/events.ts';
 import { isReadOnlyCommand } from '../../models/redis/readOnlyCommands.ts';
-import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import {
   type Action,
   type NetworkPlan,
@@ -38,8 +38,13 @@ function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
 }
 
-export function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
+function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
   return nodes.every(({ configFile }) => configFile === 'writable');
+}
+
+/** True if every node restarts from the config file that it has written. */
+export function keepsConfigFiles({ kubernetes, redis, sentinels }: Deployment): boolean {
+  return kubernetes === undefined && haveWritableConfigs([...redis, ...sentinels]);
 }
 
 function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {

@@ -38,12 +38,14 @@ export const onePromotionAConfigEpoch = defineProperty({
     const { on, assert } = scope;
     const wonInOwnEpoch = new Set<string>();
     const promoted = new Map<string, string>();
+    // A Sentinel that has lost its state can use an epoch twice.
+    on('+try-failover', ({ node, master, epoch }) => wonInOwnEpoch.delete(`${node} ${master} ${epoch}`));
     onExclusiveElection(scope, ({ sentinel: { node, epoch }, master }) => {
       if (master.attemptEpoch === epoch) wonInOwnEpoch.add(`${node} ${master.config.name} ${epoch}`);
     });
     on('+promoted-slave', ({ node, master, epoch, subject }) => {
       const key = `${master} ${epoch}`;
-      if (!wonInOwnEpoch.delete(`${node} ${key}`)) return;
+      if (!wonInOwnEpoch.has(`${node} ${key}`)) return;
       assert(
         (promoted.get(key) ?? subject) === subject,
         `both ${promoted.get(key)} and ${subject} were promoted in epoch ${epoch}`,

@@ -137,6 +137,8 @@ export const promotedSoon = defineProperty({
     const [network, servers] = [networkOf(scope), serverRecordsOf(scope)];
     // Another leader, or an operator, may point the selected replica at a different one.
     let interruptedMs = NEVER;
+    const demotedMs = new Map<string, number>();
+    scope.on('role-changed', ({ node, role, atMs }) => role === 'replica' && demotedMs.set(node, atMs));
     sentinels.always(({ sentinel, master: { step, selected, config, request } }) => {
       if (step.value === null) return;
       if (sentinels.viewsOf(config.name).filter(({ master }) => master.step.value !== null).length > 1)
@@ -148,7 +150,7 @@ export const promotedSoon = defineProperty({
         request === 'coordinated' ||
         network.undisturbedSinceMs(sentinel, replica) >= step.sinceMs ||
         !link.isConnected ||
-        Math.max(link.connectedMs, link.errorReplyMs, interruptedMs + TICK_MS) >= step.sinceMs
+        Math.max(link.connectedMs, link.errorReplyMs, demotedMs.get(selected) ?? NEVER, interruptedMs + TICK_MS) >= step.sinceMs
       )
         return;
       // A Sentinel sends nothing to a replica while it lacks one of its two connections.
@@ -158,9 +160,6 @@ export const promotedSoon = defineProperty({
       const limitMs =
         FAST_INFO_PERIOD_MS + TICK_MS + 2 * network.roundTripMs(sentinel.machine, replica.machine);
       sentinels.assertNotOverdue(sentinel, step.sinceMs, limitMs, `confirm the promotion of ${selected}`);
-    });
-    scope.on('role-changed', ({ role, atMs }) => {
-      if (role === 'replica') interruptedMs = atMs;
     });
   },
 });

@@ -82,7 +82,7 @@ export const roleChangeHasCause = defineProperty({
   formula:
     'a repair needs a working master, and waits 8 s for a second master or failover-timeout for a replica of another',
   exercisedWhen: 'a Sentinel sent REPLICAOF',
-  rules: ['S-FSM-5', 'S-RECONF-3', 'S-RECONF-6', 'S-ROLE-5', 'S-ROLE-6', 'S-ROLE-8', 'S-ROLE-9'],
+  rules: ['S-FSM-5', 'S-RECONF-3', 'S-RECONF-6', 'S-ROLE-5', 'S-ROLE-6', 'S-ROLE-8', 'S-ROLE-9', 'R-RSM-10'],
   check(scope) {
     checkOutage(scope);
     onSentinelMessage(scope, 'sent', ['REPLICAOF'], ({ to }, sentinel, end, atMs) => {
@@ -106,7 +106,11 @@ export const roleChangeHasCause = defineProperty({
         allowances[index]! +=
           request.kind === 'PSYNC' ? Number(request.failover) : request.kind === 'REPLICAOF' ? 1 : 2;
       });
-    scope.on('role-changed', ({ node, role }, { process }) => {
+    const lastChanges: string[] = [];
+    scope.on('role-changed', ({ node, role }, { process, message }) => {
+      const change = `${servers[process]!.process.incarnation} ${message}`;
+      if (lastChanges[process] === change) scope.fail(`${node} began again in the role that it had`);
+      lastChanges[process] = change;
       if (allowances[process]!-- <= 0) scope.fail(`${node} became a ${role} without a request`);
     });
   },

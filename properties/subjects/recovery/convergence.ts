@@ -1,9 +1,10 @@
+import { type Obstacle } from './majoritySide.ts';
 import { writeDenial } from '../../../models/redis/refuse.ts';
 import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import { monitorsOf } from '../../../src/experiment/runner/elections.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import { haveWritableConfigs } from '../../definition/preconditions.ts';
+import { keepsConfigFiles } from '../../definition/preconditions.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
@@ -125,9 +126,10 @@ function checkConvergence(scope: PropertyScope, hasExceptions: boolean): void {
       const wasChanged =
         side.members.some(({ node }) => changed.has(node)) ||
         side.voters.some(({ record }) => record.hasForgotten);
-      const mayBeExcused =
-        hasExceptions && (wasChanged || mayHaveBadSettings(side) || (elections.get(group.name) ?? 0) > 1);
-      if (mayBeExcused && obstacles.some((each) => each !== 'refused-writes')) continue;
+      const wasUpset = wasChanged || (elections.get(group.name) ?? 0) > 1;
+      const isExcuse = (obstacle: Obstacle): boolean =>
+        obstacle !== 'refused-writes' && (wasUpset || (obstacle !== 'equal-epochs' && mayHaveBadSettings(side)));
+      if (hasExceptions && obstacles.some(isExcuse)) continue;
       const problems = [
         ...roleProblemsOf(side),
         ...(obstacles.includes('refused-writes') ? [] : clientProblemsOf(scope, side)),
@@ -160,9 +162,7 @@ export const convergence = defineProperty({
   ],
   rules: ['S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6', 'S-SWITCH-2', 'S-ELECT-7'],
   check(scope) {
-    const { kubernetes, redis, sentinels } = scope.cluster.scenario.deployment;
-    const isApplicable = kubernetes === undefined && haveWritableConfigs([...redis, ...sentinels]);
-    if (isApplicable) checkConvergence(scope, true);
+    if (keepsConfigFiles(scope.cluster.scenario.deployment)) checkConvergence(scope, true);
   },
 });
 

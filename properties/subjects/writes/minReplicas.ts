@@ -1,9 +1,21 @@
 /** Properties of `min-replicas-to-write`: when a master must accept writes, and when it must refuse them. */
+import { isOpen } from '../../records/messages.ts';
+import { onMessage } from '../../records/messages.ts';
+import { serverRecordsOf } from '../../records/serverRecord.ts';
+import { type PropertyScope } from '../../definition/defineProperty.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { observeServers, RECOUNT_INTERVAL_MS, type ServerRecord } from '../../records/serverRecord.ts';
 
 /** An ACK is too old once its age in whole seconds exceeds `min-replicas-max-lag` (R-MINREP-1). */
 const maxLagMs = ({ config }: ServerRecord): number => 1000 * (config.minReplicasMaxLagSec + 1);
+
+/** The masters that have logged that they refuse writes. */
+function refusingServers(scope: PropertyScope): ReadonlySet<string> {
+  const refusing = scope.cluster.world.rewindable(new Set<string>());
+  scope.on('writes-refused', ({ node }) => refusing.add(node));
+  scope.on(['writes-accepted', 'role-changed', 'ready'], ({ node }) => refusing.delete(node));
+  return refusing;
+}
 
 export const acknowledgedWithGoodReplicas = defineProperty({
   name: 'acknowledged-with-good-replicas',
@@ -17,12 +29,8 @@ export const acknowledgedWithGoodReplicas = defineProperty({
   rules: ['R-MINREP-1', 'R-MINREP-2', 'R-MINREP-3'],
   check(scope) {
     const servers = observeServers(scope);
-    const refusing = scope.cluster.world.rewindable(new Set<string>());
-    scope.on('writes-refused', ({ node }) => {
-      scope.markExercised();
-      refusing.add(node);
-    });
-    scope.on(['writes-accepted', 'role-changed', 'ready'], ({ node }) => refusing.delete(node));
+    scope.on('writes-refused', scope.markExercised);
+    const refusing = refusingServers(scope);
     servers.on('writes-accepted', (server, atMs) => {
       if (server.required > 0 && server.lagMs(atMs) >= maxLagMs(server))
         scope.fail(`${server.node} resumed writes with too few good replicas`);
@@ -82,6 +90,14 @@ export const refusedForAReason = defineProperty({
         () => `${node} refused writes despite enough good replicas (${good}, with ${required} required)`,
       );
     servers.on('writes-refused', (server, atMs) => assertTooFew(server, server.countGood(atMs)));
+    const refusing = refusingServers(scope);
+    // A replica that resumes is counted at once, before its first ACK.
+    for (const server of serverRecordsOf(scope))
+      onMessage(scope, server.index, 'sent', ['continue'], (_, end, atMs) =>
+        scope.at(scope.nowMs() + 0.001, () => {
+          if (refusing.has(server.node) && isOpen(end)) assertTooFew(server, server.countGood(atMs) + 1);
+        }),
+      );
     servers.onWrite('refused', (server, atMs) =>
       assertTooFew(
         server,

@@ -133,4 +133,22 @@ export const bookkeepingMutants: readonly Mutant[] = [
       wrong: 'a replica that disconnects counts until the next cron',
     },
   ]),
+  ...mutantsOf('sentinel/info.ts', [
+    {
+      id: 'third-replica-learned-late',
+      find: "announce(state, host, '+slave', replica);",
+      replace: "announce(state, host, '+slave', replica); if (master.replicaIds.length === 2) return void flushConfig(state, host);",
+      rule: 'S-INFO-4',
+      wrong: 'the third replica is learned only from the next INFO',
+    },
+  ]),
+  ...mutantsOf('redis/wait.ts', [
+    {
+      id: 'wait-counts-every-online-replica',
+      find: ' && replica.ackOffset >= target',
+      replace: '',
+      rule: 'R-WAIT-3',
+      wrong: 'WAIT counts replicas that lack the write',
+    },
+  ]),
 ];

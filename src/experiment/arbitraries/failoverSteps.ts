@@ -120,6 +120,8 @@ const WEIGHTED_STEPS: readonly (readonly [weight: number, FailoverStep])[] = [
   [2, { events: ['+failover-state-wait-promotion'], target: 'replica', peer: 'successor', kinds: [...CUTS, 'bad-auth', 'client-pause'], length: 'failover' }],
   [2, { events: ['+slave-reconf-sent', '+slave-reconf-inprog', '+convert-to-slave'], target: 'subject', peer: 'emitter', kinds: [...OUTAGES, ...CUTS, ...ON_SERVER] }],
   [1, { events: ['+failover-state-wait-promotion'], target: 'replica', peer: 'emitter', kinds: CUTS, length: 'failover' }],
+  // An operator demotes the master without Sentinel.
+  [3, { events: ['+failover-end'], target: 'successor', peer: 'replica', kinds: ['replicaof', 'handover'], withinMs: 5000 }],
   // Replication under the new master.
   [1, { events: ['full-resync-started', 'bgsave-for-sync'], target: 'successor', kinds: [...OUTAGES, 'client-kill'], withinMs: 2000 }],
   [3, { events: RESYNC, target: 'emitter', peer: 'successor', kinds: [...RESTARTS, ...CUTS, ...ON_SERVER], withinMs: 2000 }],

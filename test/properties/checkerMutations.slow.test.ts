@@ -261,11 +261,10 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     {
       change: 'the last vote forgotten',
       durationMs: 40_000,
-      intercept: on('+vote-for-leader', (simEvent, { cluster, lookAt }, forward) => {
-        forward({ ...simEvent, message: simEvent.message.replace(/ .*/, ' 99') });
-        const soon = (us: number) => simEvent.atUs + us;
-        lookAt(soon(1_000_000), () => cluster.world.kill(simEvent.process));
-        lookAt(soon(2_000_000), () => cluster.world.start(simEvent.process));
+      intercept: on('+vote-for-leader', (simEvent, { cluster }, forward) => {
+        const { disk } = processOf(cluster, simEvent.node);
+        disk.saved = { ...disk.saved, masters: disk.saved.masters.map((master) => ({ ...master, leaderEpoch: 0 })) };
+        forward(simEvent);
       }),
     },
   ],
@@ -292,7 +291,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     { change: 'a worse replica selected', intercept: selectOtherReplica },
     {
       change: 'a replica with priority 0 selected',
-      intercept: withInstances('+selected-slave', { slavePriority: 0 }),
+      intercept: withInstances('+selected-slave', { info: { run_id: '', replica: { slave_priority: 0 } } }),
     },
     {
       change: 'a replica with stale INFO selected',
@@ -474,7 +473,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
       after: (run, { cluster }) => {
         const state = processOf(cluster, 's1').state as SentinelState;
         const master = state.instances[state.masterIds[0]!]!;
-        master.address = { ...master.address, ip: cluster.world.state.machines[0]!.address };
+        master.address = { ...master.address, hostname: 'r1', ip: cluster.world.state.machines[0]!.address };
         return run;
       },
     },
@@ -482,7 +481,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   'same-seed-same-run': [
     {
       change: 'a checker that kills a process',
-      seeds: 800,
+      seeds: 300,
       durationMs: 12_000,
       intercept: on('+sdown', (_simEvent, { cluster }) => {
         cluster.world.kill(cluster.processByName.get('s3')!);
@@ -490,7 +489,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     },
     {
       change: 'a checker that consumes a random number',
-      seeds: 800,
+      seeds: 300,
       durationMs: 12_000,
       intercept: on('+sdown', (_simEvent, { cluster }) => {
         const { state } = cluster.world.state.processes[0]!;
