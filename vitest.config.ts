@@ -10,10 +10,24 @@ const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts
 
 /** In starting order. Those that only simulate come first: V8's code gets slower with each new kind of input. */
 const LONG_FILES = [
-  ...['conformance', 'advisedOptions', 'surprises', 'exampleDeployment', 'plannedRuns', 'randomClusters'],
+  ...['conformance', 'advisedOptions', 'surprises', 'randomClusters'],
   ...['deployments', 'consistency/advice', 'brokenLinks', 'repair/commands', 'everyOutput', 'pageLayout'],
   ...['manual', 'installed', 'page', 'pageSteps'],
 ];
+
+/** Sweeps over many recordings or inputs, which a merge does not wait for. `.ci/run release` runs them. */
+const SWEEPS = [
+  ...['conformance/conformance', 'advisedOptions', 'realClients', 'surprises', 'realShells', 'clientsPage'],
+  ...[
+    'builtInTargets',
+    'listedFlags',
+    'brokenLinks',
+    'mutatedFiles',
+    'queueFailover',
+    'properties/counterexamples',
+  ],
+].map((name) => `test/**/${name}.slow.test.ts`);
+const globalSetup = ['test/support/globalSetup.ts'];
 
 function rank({ moduleId }: TestSpecification): number {
   const index = LONG_FILES.findIndex((name) => moduleId.endsWith(`/${name}.slow.test.ts`));
@@ -61,10 +75,8 @@ export default defineConfig({
     sequence: { sequencer: LongFilesFirst },
     projects: [
       { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [SLOW_TESTS] } },
-      {
-        extends: true,
-        test: { name: 'slow', globalSetup: ['test/support/globalSetup.ts'], include: [SLOW_TESTS] },
-      },
+      { extends: true, test: { name: 'slow', globalSetup, include: [SLOW_TESTS], exclude: SWEEPS } },
+      { extends: true, test: { name: 'sweeps', globalSetup, include: SWEEPS } },
     ],
   },
 });
