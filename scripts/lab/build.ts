@@ -60,6 +60,7 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/simulation/kubernetes/kubernetesPlan.ts': 'containers',
   'src/simulation/run/podActions.ts': 'containers',
   'src/commands/lab/podHistories.ts': 'containers',
+  'src/analysis/explain/outputLimitFix.ts': 'outputLimitFix',
   'models/redis/configCommands.ts': 'operatorCommands',
   'models/redis/copyOnWrite.ts': 'operatorCommands',
   'models/redis/memoryAccount.ts': 'operatorCommands',

@@ -1,5 +1,6 @@
 /** Explains what happened to the servers and their data: a lost data set, OOM kills, two masters and full resyncs. */
 
+import { outputLimitFix } from './outputLimitFix.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { lostDatasetText } from '../../domain/metrics/lostDataset.ts';
 import {
@@ -12,7 +13,6 @@ import { restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
 import { eventsWithStartUp, type FullResync, type RunEvent } from '../../domain/runResult/runDocument.ts';
 import { placeSuffix } from '../../domain/verdict/notChecked.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
-import { outputLimitAdvice } from '../../experiment/runner/resyncLoops.ts';
 import { hasExtraMaster, healthProblemsOf } from '../../simulation/run/clusterHealth.ts';
 import { describeHealthProblem } from '../../simulation/run/finalState.ts';
 import { groupBy } from '../../util/sorted.ts';
@@ -137,21 +137,6 @@ function extraMasterFindings({ document, context: { deployment } }: Evidence): F
       steps: [],
     },
   ];
-}
-
-/** Undefined if the run cannot be repeated with another limit. */
-function outputLimitFix(run: Evidence['run'], replica: string): string | undefined {
-  if (!run?.scenario.workload?.loadBytesPerSecond) return undefined;
-  const { scenario } = run;
-  const roots = replicationRootsOf(scenario.deployment);
-  const peers = scenario.deployment.redis.filter(
-    ({ name, config }) => config.replicaof && roots.get(name) === roots.get(replica),
-  );
-  const node = peers.find(({ name }) => name === replica) ?? peers[0];
-  // The trial has no timeline, so it would lack the slower link.
-  if (node === undefined || scenario.timeline.some(({ verb }) => verb.do === 'network')) return undefined;
-  const { text, factor } = outputLimitAdvice(scenario, node.name);
-  return factor === null ? text : `${text}. Trade-off: more memory use`;
 }
 
 function resyncFindings({ document, context, run }: Evidence): Finding[] {
