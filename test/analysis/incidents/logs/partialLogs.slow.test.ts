@@ -11,8 +11,8 @@ const RUNS = Number(process.env.LOG_RUNS ?? 20);
 const EXCERPTS_PER_RUN = 20;
 
 const example = prepare('examples/redis-ha');
-// After a clock fault, the times in a log are not those of the run.
-const kinds = FAULT_KINDS.filter((kind) => kind !== 'clock');
+// After a clock fault, the times in a log are not those of the run. The check assumes right passwords.
+const kinds = FAULT_KINDS.filter((kind) => kind !== 'clock' && kind !== 'bad-auth');
 
 // The check knows a node by its first address, so the containers keep theirs.
 const { dynamicAddresses: _, ...wiring } = example.scenario.deployment.wiring;
