@@ -31,6 +31,7 @@ const inMs = (seconds: readonly number[]): number[] => seconds.map((each) => 100
 const DOWN_AFTER_MS = inMs([
   0.5, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 300, 600,
 ]);
+const LAGS_SEC = [1, 2, 3, 5, 10, 15, 20, 30, 60];
 const OUTAGES = ['takes-over', 'writes-go-on', 'downtime', 'failover'];
 
 function optionChanges(options: Options, timeoutFactor: number, prefix = ''): Change[] {
@@ -86,6 +87,7 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
     changesOf: () => [{ name, value }],
   });
   const hasMinReplicas = configs.every((each) => each.minReplicasToWrite > 0);
+  const lagSec = Math.max(...numbersOf('min-replicas-max-lag')) || LAGS_SEC.at(-1)!;
   const sentinels = scenario.deployment.sentinels.length;
   const majorityOf = (count: number) => Math.floor(count / 2) + 1;
   const client = clientTunable(scenario);
@@ -98,7 +100,7 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
     }),
     numeric(
       'min-replicas-max-lag',
-      [1, 2, 3, 5, 10, 15, 20, 30, 60].filter((sec) => hasMinReplicas || sec <= 10),
+      hasMinReplicas ? LAGS_SEC : [...LAGS_SEC.filter((sec) => sec < lagSec), lagSec],
       {
         current: configs.map(
           (each) => (each.minReplicasToWrite > 0 && each.minReplicasMaxLagSec) || Infinity,
