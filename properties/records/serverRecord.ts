@@ -1,4 +1,4 @@
-/** A checker's own account of a server and its good replicas, from its events and messages. Of the model's state it reads only the settings. */
+/** A checker's own account of a server and its good replicas, from its events and messages. Of the model's state it reads only the settings, and whether it is paused. */
 
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
@@ -23,15 +23,6 @@ interface ReplicaRecord {
   readonly goodSinceMs: number;
 }
 
-/** The events that end a load or a FAILOVER. */
-const RESUMPTIONS: ReadonlySet<string> = new Set([
-  'loaded',
-  'ready',
-  'handover-aborted',
-  'partial-resync',
-  'full-resync-started',
-]);
-
 const WITHOUT_ACK = { ackSec: NEVER, goodSinceMs: Infinity };
 
 export class ServerRecord extends ProcessRecord {
@@ -48,10 +39,10 @@ export class ServerRecord extends ProcessRecord {
   /** The connection of the write that the server is handling. */
   private writer: End | null = null;
   private readMs = NEVER;
-  /** The latest end of a CLIENT PAUSE, or of a shutdown's wait for replicas. */
-  private heldUntilMs = NEVER;
   private lostMs = NEVER;
-  private servingSinceMs = NEVER;
+  /** When the server was last seen loading or holding commands, or first seen free of that. */
+  private heldMs = NEVER;
+  private wasHolding = false;
 
   constructor(context: CheckContext, index: number) {
     super(context, index);
@@ -69,7 +60,15 @@ export class ServerRecord extends ProcessRecord {
   }
 
   override get responsiveSinceMs(): number {
-    return Math.max(super.responsiveSinceMs, this.heldUntilMs, this.servingSinceMs);
+    this.#noteHolding();
+    return this.wasHolding ? Infinity : Math.max(super.responsiveSinceMs, this.heldMs);
+  }
+
+  #noteHolding(): void {
+    const state = this.process.state as { readonly load: unknown; readonly held: readonly unknown[]; readonly pauses: { readonly failoverUs: number } } | null;
+    const isHolding = state !== null && (state.load !== null || state.held.length > 0 || state.pauses.failoverUs > 0);
+    if (isHolding || this.wasHolding) this.heldMs = this.nowMs;
+    this.wasHolding = isHolding;
   }
 
   /** The connection of the Sentinel whose transaction the server is executing. Null if there is none, or it was held. */
@@ -146,20 +145,16 @@ export class ServerRecord extends ProcessRecord {
     if (event === 'replica-buffer-overrun') this.writer = null;
     if (event === 'replica-buffer-overrun' || event === 'replica-timeout' || event === 'master-timeout')
       this.linkLimitMs = atMs;
+    if (event === 'loaded' || event === 'writes-unpaused') this.heldMs = atMs;
     if (event === 'replica-auth-failed') this.refusedMs = atMs;
     if (event === 'replica-link-lost') this.lostMs = atMs;
     if (event === 'role-changed' && message === 'master') this.lostMs = NEVER;
-    if (event === 'writes-paused' || event === 'shutdown-waits') {
-      const forMs = event === 'writes-paused' ? Number(message) : 1000 * this.config.shutdownTimeoutSec;
-      this.heldUntilMs = Math.max(this.heldUntilMs, atMs + forMs + RECOUNT_INTERVAL_MS);
-    }
-    if (event === 'loading' || event === 'handover-requested') this.servingSinceMs = Infinity;
-    else if (this.servingSinceMs === Infinity && RESUMPTIONS.has(event)) this.servingSinceMs = atMs;
   }
 
   #addRead(message: Message, end: End, atMs: number): void {
     this.writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
     if (this.writer !== null) this.readMs = this.nowMs;
+    this.#noteHolding();
     this.lastExec =
       message.kind === 'EXEC' && isSentinel(this.context.cluster, end.peer.process)
         ? { end, atMs: this.nowMs }
@@ -183,6 +178,7 @@ export class ServerRecord extends ProcessRecord {
 
   #addSent(message: Message, end: End, atMs: number): void {
     if (message.kind === 'error' && /^(?:EXECABORT|ERR max number)/.test(message.text)) this.refusedMs = atMs;
+    this.#noteHolding();
     if (message.kind === 'continue')
       this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
     if (message.kind === 'rdb-end') this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });

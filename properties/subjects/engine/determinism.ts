@@ -81,7 +81,7 @@ function checkCausality(scope: PropertyScope): void {
     const { scenario } = prepared;
     const { redis, sentinels } = scenario.deployment;
     const nodes = [...redis, ...sentinels];
-    const atUs = drawBelow(random, scenario.durationUs);
+    const atUs = drawBelow(random, cluster.world.nowUs - zeroUs);
     const verb = UNIVERSAL_ACTIONS[drawBelow(random, UNIVERSAL_ACTIONS.length)]!([
       nodes[drawBelow(random, nodes.length)]!.name,
     ]);

@@ -37,12 +37,13 @@ const CHANGES = [
   ...(['+new-epoch', '+vote-for-leader', '+promoted-slave', '+switch-master'] as const),
 ];
 
+/** A hostname may resolve to another address than when it was saved, or to none. */
 const isAt = (
   { address }: Instance,
   { host, port }: { readonly host: string; readonly port: number },
 ): boolean =>
   address.port === port &&
-  (address.ip === host || address.hostname === host || (address.hostname !== address.ip && isNumeric(host)));
+  (address.ip === host || address.hostname === host || (address.hostname !== address.ip && (host === '' || isNumeric(host))));
 
 /** Names what differs between a master in memory and in the file. Values stay out, because some are passwords. */
 function masterDifferences(
