@@ -186,6 +186,7 @@ for (let load = 0; load < LOADS; load++) loads.push(await measureColdLoad(url));
 writeFileSync(join(folder, 'start.js'), inputScript(createLabInput(prepare('bench/lab.yaml'), 1)));
 const browser = await launch();
 const page = await openPage(browser, url);
+await page.click('#events');
 await page.waitForSelector('.beats li');
 const playing = [];
 for (const pace of PLAYBACK_SPEEDS) playing.push(await measurePlayback(browser, page, pace));

@@ -2,9 +2,11 @@
  * Builds the lab as static files that need no server: one HTML file with the code for the first render, plus
  * scripts that are loaded on demand.
  */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
+import { lessonFilesIn, loadCourse } from '../../src/commands/lab/course.ts';
 import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
 import { inputListScript, inputScript } from '../../src/commands/lab/inputScripts.ts';
 import type { InputListEntry } from '../../src/commands/lab/labInput.ts';
@@ -143,12 +145,11 @@ const LESSONS_FOLDER = 'examples/lessons';
 /** Writes one script per lesson, and one that lists all lessons. */
 function writeLessons(folder: string): void {
   mkdirSync(`${folder}/lessons`, { recursive: true });
-  const names = readdirSync(LESSONS_FOLDER).filter((name) => name.endsWith('.md'));
-  const lessons = names.sort().map((name): InputListEntry => {
-    const labInput = loadLesson(`${LESSONS_FOLDER}/${name}`, prepare);
-    const file = `lessons/${name.replace(/\.md$/, '.js')}`;
+  const course = loadCourse(lessonFilesIn(LESSONS_FOLDER), (path) => loadLesson(path, prepare));
+  const lessons = course.map((labInput, index): InputListEntry => {
+    const file = `lessons/${index + 1}.js`;
     writeFileSync(`${folder}/${file}`, inputScript(labInput));
-    return { title: labInput.title, file };
+    return { title: labInput.title, chapter: labInput.chapter, file };
   });
   writeFileSync(`${folder}/lessons.js`, inputListScript(lessons, 'Lesson'));
 }

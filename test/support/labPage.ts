@@ -1,13 +1,15 @@
 /** Operates the lab in a browser. */
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 
 export const waitForTitle = (page: Page, title: string) =>
   page.waitForFunction(`document.querySelector('h1').textContent === ${JSON.stringify(title)}`);
 
-/** Goes from the start page to the example cluster. */
+/** Goes from the start page to the example cluster, and opens its events. */
 export async function showExample(page: Page): Promise<void> {
   await page.click('#example');
   await page.waitForSelector('.assumes');
+  if (await page.isVisible('#events[aria-expanded=false]')) await page.dispatchEvent('#events', 'click');
 }
 
 export async function pickMenuItem(page: Page, opener: string, label: string): Promise<void> {
@@ -18,12 +20,14 @@ export async function pickMenuItem(page: Page, opener: string, label: string): P
 /** Leaves a lesson's steps, so that the narration and all panels appear. */
 export const exploreRun = (page: Page) => pickMenuItem(page, '#menu', 'Explore the whole run');
 
-/** Opens a lesson from the list, with its question unanswered. `number` is that of its file, from 0. */
-export async function showLesson(page: Page, number: number): Promise<void> {
-  await page.click('#list');
-  const item = page.locator('.pop button').nth(number);
-  const title = (await item.textContent())!.replace(/^\d+/, '');
-  await item.click();
+/** Opens a lesson from the list, with its question unanswered: by its title, or a built-in one by the number of its file. */
+export async function showLesson(page: Page, lesson: number | string): Promise<void> {
+  const files = readdirSync('examples/lessons').filter((name) => name.endsWith('.md'));
+  const title =
+    typeof lesson === 'string'
+      ? lesson
+      : /^# (.*)/m.exec(readFileSync(`examples/lessons/${files[lesson]}`, 'utf8'))![1]!;
+  await pickMenuItem(page, '#list', title);
   await waitForTitle(page, title);
 }
 

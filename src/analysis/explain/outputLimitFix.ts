@@ -1,6 +1,6 @@
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
-import { type Evidence } from './evidence.ts';
 import { outputLimitAdvice } from '../../experiment/runner/resyncLoops.ts';
+import type { Evidence } from './evidence.ts';
 
 /** Undefined if the run cannot be repeated with another limit. */
 export function outputLimitFix(run: Evidence['run'], replica: string): string | undefined {

@@ -1,7 +1,5 @@
 /** Explains what happened to the servers and their data: a lost data set, OOM kills, two masters and full resyncs. */
 
-import { outputLimitFix } from './outputLimitFix.ts';
-import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { lostDatasetText } from '../../domain/metrics/lostDataset.ts';
 import {
   FULL_RESYNC_REASONS,
@@ -20,6 +18,7 @@ import { capitalize, formatBytes, pluralize } from '../../util/text/format.ts';
 import { eventsOf, findRedisNode } from './eventContext.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step, withImportance } from './explanation.ts';
+import { outputLimitFix } from './outputLimitFix.ts';
 
 const DEFAULTS = { until: null, ahead: null, toChange: [], unknown: [] };
 

@@ -22,6 +22,7 @@ import {
   sentinelSnapshots,
   serverSnapshot,
 } from './nodeSnapshots.ts';
+import { type PartitionSnapshot, partitionSnapshot } from './partitionSnapshot.ts';
 import { type ReplicationSnapshot, replicationSnapshot } from './replicationSnapshot.ts';
 import { type DataSnapshot, ServerData, WriteLog } from './serverData.ts';
 
@@ -44,6 +45,7 @@ export interface Trace {
   /** State history by Sentinel name, then by master name. A null snapshot means that the Sentinel is down. */
   readonly sentinels: Readonly<Record<string, Readonly<Record<string, MonitorHistory>>>>;
   readonly clients: Readonly<Record<string, Track<ClientSnapshot>>>;
+  readonly partitions: Track<PartitionSnapshot>;
   readonly messages: MessageTable;
 }
 
@@ -119,6 +121,7 @@ class SnapshotRecorder {
   readonly #data: Record<string, Track<DataSnapshot>> = {};
   readonly #replication: Record<string, Track<ReplicationSnapshot | null>> = {};
   readonly #serverData = new Map<string, ServerData>();
+  readonly #partitions: Track<PartitionSnapshot> = [];
   readonly #writeLog = new WriteLog();
   readonly #sentinels: Record<string, Record<string, MonitorHistory>> = {};
   readonly #clients: Record<string, Track<ClientSnapshot>> = {};
@@ -148,6 +151,7 @@ class SnapshotRecorder {
     const t = toMs(nowUs);
     for (const [name, track] of Object.entries(this.#servers))
       appendIfChanged(track, t, serverSnapshot(cluster, name, processOf(cluster, name)));
+    appendIfChanged(this.#partitions, t, partitionSnapshot(cluster, Object.keys(this.#clients)));
     this.#writeLog.update(cluster, zeroUs);
     for (const [name, data] of this.#serverData) {
       const { status, state } = processOf(cluster, name);
@@ -187,6 +191,7 @@ class SnapshotRecorder {
       replication: this.#replication,
       sentinels: this.#sentinels,
       clients: this.#clients,
+      partitions: this.#partitions,
     };
   }
 }

@@ -17,7 +17,7 @@ export interface LabRequest extends LoadOptions {
   readonly seed?: number;
   /** Initial playback position, in ms after time zero. */
   readonly at?: number;
-  readonly port: number;
+  readonly port?: number;
   /** The HTML file to write instead of starting a server. */
   readonly export?: string;
 }
@@ -61,7 +61,11 @@ export function registerLab(program: Command, accept: (request: LabRequest) => v
       integerParser(0, MAX_SEED),
     )
     .option('--at <time>', 'initial playback position, such as 5.1s', parseAtOption)
-    .option('--port <n>', 'port to listen on; 0 picks a free port', integerParser(0, MAX_PORT), 0)
+    .option(
+      '--port <n>',
+      'port to listen on; 0 picks a free one (default: a fixed one, if free)',
+      integerParser(0, MAX_PORT),
+    )
     .addOption(
       new Option('--export <file>', 'write one self-contained HTML page and exit')
         .argParser(parseExportOption)

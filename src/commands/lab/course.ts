@@ -1,4 +1,4 @@
-/** Loads a course: a folder of lessons, in the order of their file names. */
+/** Loads a course: a folder of lessons, by their `order` and then their file names. */
 import { join } from 'node:path';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
@@ -29,5 +29,5 @@ export function loadCourse(files: readonly string[], load: (file: string) => Pag
       });
   }
   throwIfErrors(problems);
-  return lessons;
+  return lessons.sort(({ order: a = Infinity }, { order: b = Infinity }) => a - b || 0);
 }

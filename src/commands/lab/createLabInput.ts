@@ -17,7 +17,7 @@ function describeNodes(scenario: PreparedRun['scenario'], master: string): strin
   const [sentinelsText, replicasText] = canAddNodes
     ? ['{sentinels}', '{replicas}']
     : [pluralize(sentinels.length, 'Sentinel'), pluralize(redis.length - 1, 'replica')];
-  return `${master} has ${replicasText} and is monitored by ${sentinelsText}.`;
+  return `${master} has ${replicasText} and ${sentinelsText}`;
 }
 
 /** Adds a full stop, and capitalizes only a leading article or "no", so that node names keep their case. */
@@ -38,10 +38,10 @@ export function createLabInput(original: PreparedRun, requestedSeed?: number): S
     prepared.isDeployment && master !== undefined ? `What happens when ${master.name} ${fault}?` : name;
   const hasOneMaster = master !== undefined && otherMasters.length === 0;
   const nodesText = !hasOneMaster
-    ? `There are ${pluralize(otherMasters.length + 1, 'master')} and ${pluralize(deployment.sentinels.length, 'Sentinel')}.`
+    ? `There are ${pluralize(otherMasters.length + 1, 'master')} and ${pluralize(deployment.sentinels.length, 'Sentinel')}`
     : describeNodes(prepared.scenario, master.name);
   const masterSettings = hasOneMaster ? ', min-replicas-to-write {min-replicas}' : '';
-  const setupText = `${nodesText} Settings: ${SENTINEL_SETTINGS}${masterSettings}, network latency {latency} each way.`;
+  const setupText = `${nodesText}, with ${SENTINEL_SETTINGS}${masterSettings} and a network latency of {latency} each way.`;
   const ask = prepared.isDeployment || about === '' ? setupText : `${toSentence(about)} ${setupText}`;
   return {
     title,

@@ -61,7 +61,7 @@ export function inputScriptsOf(inputs: readonly PageInput[]): ScriptOverrides {
   const start = ['start.js', inputScript(first)] as const;
   if (inputs.length === 1) return new Map([start]);
   const files = inputs.map((input, index) => ({ input, file: `runs/${index + 1}.js` }));
-  const list = files.map(({ input: { title }, file }): InputListEntry => ({ title, file }));
+  const list = files.map(({ input: { title, chapter }, file }): InputListEntry => ({ title, chapter, file }));
   return new Map([
     start,
     ['lessons.js', inputListScript(list, isLesson(first) ? 'Lesson' : 'Run')],

@@ -7,15 +7,25 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import type { ClusterLayout } from './layout/clusterLayout.ts';
 import type { Exercise } from './layout/exercise.ts';
-import type { LessonStep } from './lessonSteps.ts';
+import type { LessonCondition, LessonStep } from './lessonSteps.ts';
 import type { RichText } from './richText.ts';
 import type { ScenarioChange } from './scenarioChanges.ts';
 import type { VisibleParts } from './visibleParts.ts';
 
+export interface Choice {
+  readonly text: RichText;
+  /** The right answer in the lesson's own run. */
+  readonly isTrue: boolean;
+  /** It is right in every run of which all these are true. */
+  readonly when?: readonly LessonCondition[];
+  /** The explanation in such a run. */
+  readonly answer?: RichText;
+}
+
 /** A multiple-choice question that the user answers before watching the run. */
 export interface Prediction {
-  readonly choices: readonly { readonly text: RichText; readonly isTrue: boolean }[];
-  /** Explanation shown after the user has chosen. It applies only to the unchanged run. */
+  readonly choices: readonly Choice[];
+  /** Explanation shown after the user has chosen. It applies only while a choice with `isTrue` is right. */
   readonly answer: RichText;
 }
 
@@ -24,6 +34,10 @@ export type QuizChoice = number | 'skipped';
 
 interface LabInputBase {
   readonly title: string;
+  /** Of a lesson in a course. Default: that of the previous lesson. */
+  readonly chapter?: string;
+  /** Lessons with an order come first in a course. */
+  readonly order?: number;
   /** Introductory text. A placeholder such as `{down-after}` becomes a button that changes that parameter. */
   readonly ask: RichText;
   /** Set for a lesson, even if it has none. */
@@ -63,7 +77,7 @@ export interface RecordedInput extends LabInputBase {
 export type LabInput = SimulatedInput | RecordedInput;
 
 /** A layout for the editor. */
-export interface LayoutInput extends Pick<LabInputBase, 'title' | 'ask'> {
+export interface LayoutInput extends Pick<LabInputBase, 'title' | 'ask' | 'chapter' | 'order'> {
   readonly layout: ClusterLayout;
   readonly exercise: Exercise | null;
 }
@@ -73,6 +87,7 @@ export type PageInput = LabInput | LayoutInput;
 /** An entry in the page's list of lessons or runs. `file` is the script that holds the input. */
 export interface InputListEntry {
   readonly title: string;
+  readonly chapter?: string | undefined;
   readonly file: string;
 }
 

@@ -2,8 +2,10 @@
  * Loads a lesson: a Markdown file with front matter that names a scenario, then a question, answer choices,
  * an explanation and steps. An exercise has a `goal` and a solution instead.
  */
+
 import { dirname } from 'node:path';
 import * as z from 'zod';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
@@ -21,9 +23,12 @@ import { child, childText, readYaml, type YamlNode } from '../../util/parsing/ya
 import type { LayoutInput, SimulatedInput } from './labInput.ts';
 import { layoutOfScenario } from './layout/layoutScenario.ts';
 import { type LessonBody, parseLessonBody } from './lessonBody.ts';
-import { type LessonStep, type SteppedRun, timeSteps } from './lessonSteps.ts';
+import { readConditions } from './lessonConditions.ts';
+import { acceptedChoices, conditionsOf } from './lessonRun.ts';
+import { allHold, type LessonStep, timeSteps } from './lessonSteps.ts';
 import { parseTimeMs } from './parseTime.ts';
 import { type PartList, readPartLists } from './partLists.ts';
+import { heldConditionsOf } from './runView.ts';
 import { PART_KEYS, type VisibleParts } from './visibleParts.ts';
 
 const timeSchema = z
@@ -36,6 +41,8 @@ const namesSchema = z.union([z.string(), z.array(z.string())]).optional();
 
 const frontMatterSchema = z.strictObject({
   scenario: z.string(),
+  chapter: z.coerce.string().optional(),
+  order: countSchema,
   seed: countSchema,
   from: timeSchema.optional(),
   to: timeSchema.optional(),
@@ -84,20 +91,35 @@ function parseLesson(text: string, file: string, problems: Problems): ParsedLess
   return { ...body, head: head! };
 }
 
-function withUnreachedAsText(
-  steps: LessonBody['steps'],
-  run: SteppedRun,
+/** Warns where a lesson is not true of its own run. A step that the run does not reach is shown as text. */
+function checkedAgainst(
+  run: RunDocument,
+  input: SimulatedInput,
+  { steps, choices }: LessonBody,
   warnings: Problems,
-): LessonBody['steps'] {
-  const timed = timeSteps(steps, run);
-  return steps.map((step, index) => {
-    if (!timed[index]!.isMissing) return step;
-    addWarning(warnings, step.position, 'the run does not reach this step, so it is shown as text', {
+): SimulatedInput {
+  const held = heldConditionsOf(conditionsOf(input), run, input.prepared.scenario);
+  const accepted = input.prediction === null ? [] : acceptedChoices(input.prediction, held, true);
+  for (const [index, { isTrue, position }] of choices.entries())
+    if (isTrue !== accepted.includes(index))
+      addWarning(
+        warnings,
+        position,
+        `the conditions make this choice ${isTrue ? 'wrong' : 'right'} in the lesson's own run`,
+        {
+          expected: '[x] on the choice whose conditions hold',
+        },
+      );
+  const reached = new Set(timeSteps(input.steps!, run, held).map(({ index }) => index));
+  const checked = input.steps!.map((step, index) => {
+    if (reached.has(index) || !allHold(step.when, held)) return step;
+    addWarning(warnings, steps[index]!.position, 'the run does not reach this step, so it is shown as text', {
       expected: 'an event or time between the previous step and the end of the run',
       hint: 'sentinelsim run SCENARIO --json lists the events and their nodes',
     });
-    return { ...step, at: null, text: step.wholeText };
+    return { ...step, at: null, text: steps[index]!.wholeText };
   });
+  return { ...input, steps: checked };
 }
 
 function partListsOf(head: YamlNode): PartList[] {
@@ -123,8 +145,9 @@ function withParts(
     if (text === null) return { text, at, parts: previous };
     const { parts, rejected } = readPartLists(lists, defaults, scenario, warnings);
     previous = parts;
-    const content = rejected.map((list) => list.text);
-    return { text: content.length === 0 ? text : [text, { tag: 'ul', content }], at, parts };
+    const { rejected: unread, ...conditions } = readConditions(lists, scenario, warnings);
+    const content = [...rejected, ...unread].map((list) => list.text);
+    return { text: content.length === 0 ? text : [text, { tag: 'ul', content }], at, parts, ...conditions };
   });
 }
 
@@ -155,11 +178,11 @@ function exerciseOf(
   return { title, ask, layout: layout!, exercise };
 }
 
-/** Reads a lesson file and loads its scenario with `prepare`. With `simulate`, it checks that every step occurs. */
+/** Reads a lesson file and loads its scenario with `prepare`. With `simulate`, it checks the answer and the steps. */
 export function loadLesson(
   file: string,
   prepare: (path: string) => PreparedRun,
-  simulate?: (prepared: PreparedRun, seed: number) => { readonly document: SteppedRun },
+  simulate?: (prepared: PreparedRun, seed: number) => { readonly document: RunDocument },
   warnings: Problems = [],
 ): SimulatedInput | LayoutInput {
   const opened = readText(file);
@@ -172,25 +195,27 @@ export function loadLesson(
     throw toInputError(problems);
   }
   const lesson = parseLesson(opened.text, file, warnings);
-  const { head, title, ask, choices, answer } = lesson;
+  const { head, title, ask, answer } = lesson;
   const prepared = withoutSecrets(prepare(targetFrom(dirname(file), childText(head, 'scenario')!)));
   const goal = child(head, 'goal');
-  if (goal !== undefined) return exerciseOf(lesson, goal, prepared);
+  const [chapter, order] = [childText(head, 'chapter'), childText(head, 'order')];
+  const place = { ...(chapter && { chapter }), ...(order && { order: Number(order) }) };
+  if (goal !== undefined) return { ...exerciseOf(lesson, goal, prepared), ...place };
   const timeMsOf = (key: string) => parseTimeMs(childText(head, key) ?? '');
   const [from, to] = [timeMsOf('from'), timeMsOf('to')];
   const seed = Number(childText(head, 'seed') ?? 1);
   const startAt = timeMsOf('at') ?? -500;
-  const withStart = (all: LessonBody['steps']) =>
-    all.map((step, index) => (index === 0 ? { ...step, at: step.at ?? startAt } : step));
-  const steps =
-    simulate === undefined || lesson.steps.length === 0
-      ? lesson.steps
-      : withUnreachedAsText(withStart(lesson.steps), simulate(prepared, seed).document, warnings);
+  const steps = lesson.steps.map((step, index) => (index === 0 ? { ...step, at: step.at ?? startAt } : step));
+  const choices = lesson.choices.map(({ lists, position: _, ...choice }) => {
+    const { when } = readConditions(lists, prepared.scenario, warnings);
+    return { ...choice, ...(when && { when }) };
+  });
   const { parts } = readPartLists(partListsOf(head), {}, prepared.scenario, warnings);
-  return {
+  const input: SimulatedInput = {
     title,
+    ...place,
     ask,
-    steps: withParts(withStart(steps), parts, prepared, warnings),
+    steps: withParts(steps, parts, prepared, warnings),
     parts,
     prediction: choices.length === 0 ? null : { choices, answer },
     prepared,
@@ -199,4 +224,6 @@ export function loadLesson(
     at: lesson.steps[0]?.at == null ? startAt : null,
     changes: [],
   };
+  const isCheckable = simulate !== undefined && (steps.length > 0 || conditionsOf(input).length > 0);
+  return isCheckable ? checkedAgainst(simulate(prepared, seed).document, input, lesson, warnings) : input;
 }

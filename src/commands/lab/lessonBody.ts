@@ -1,22 +1,33 @@
 /** Parses the Markdown of a lesson into its title, question, steps and solution. */
+
 import type { ListItem, Nodes, RootContent } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { EVENTS } from '../../../models/events.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
-import type { Prediction } from './labInput.ts';
+import type { Choice } from './labInput.ts';
+import { FIGURES, isFigureName } from './lessonRun.ts';
 import type { LessonStep } from './lessonSteps.ts';
 import { isParameterName, PARAMETERS } from './parameters.ts';
 import { parseTimeMs } from './parseTime.ts';
-import type { PartList } from './partLists.ts';
 import { PLACEHOLDER, plainTextOf, type RichElement, type RichText } from './richText.ts';
 import { PART_KEYS } from './visibleParts.ts';
+
+const STEP_KEYS = [...PART_KEYS, 'when', 'goal'] as const;
+
+/** An item such as `nodes: r1, app` or `when: no failover`, in a list under a step or choice. */
+export interface KeyLine {
+  readonly key: (typeof STEP_KEYS)[number];
+  readonly value: string;
+  readonly text: RichText;
+  readonly position: Position;
+}
 
 export interface LessonBody {
   title: string;
   readonly ask: RichText[];
-  readonly choices: Prediction['choices'][number][];
+  readonly choices: (Choice & { readonly lists: readonly KeyLine[]; readonly position: Position })[];
   readonly answer: RichText[];
   readonly solution: RichText[];
   readonly steps: ParsedStep[];
@@ -24,7 +35,7 @@ export interface LessonBody {
 
 interface ParsedStep extends LessonStep {
   readonly position: Position;
-  readonly lists: readonly (PartList & { readonly text: RichText })[];
+  readonly lists: readonly KeyLine[];
   /** The text with its leading time or event. */
   readonly wholeText: LessonStep['text'];
 }
@@ -53,11 +64,11 @@ function richTextOf(node: Nodes, source: Source): RichText {
   if (node.type === 'definition') return [];
   if (node.type === 'text') {
     for (const { 0: found, 1: name, index } of node.value.matchAll(PLACEHOLDER)) {
-      if (isParameterName(name!)) continue;
+      if (isParameterName(name!) || isFigureName(name!)) continue;
       const position = positionOf(node, source, node.value.slice(0, index).split('\n').length - 1);
       addError(source.problems, position, 'unknown setting', {
         found,
-        expected: Object.keys(PARAMETERS).join(', '),
+        expected: Object.keys({ ...PARAMETERS, ...FIGURES }).join(', '),
       });
     }
     return node.value.replaceAll('\n', ' ');
@@ -87,7 +98,16 @@ function isChoice(item: ListItem): boolean {
 function choiceOf(item: ListItem, source: Source): LessonBody['choices'][number] {
   const [first, ...rest] = inlinesOf(item).map((each) => richTextOf(each, source));
   const marked = plainTextOf(first!);
-  return { text: [marked.slice('[x] '.length), ...rest], isTrue: marked[1] !== ' ' };
+  const lists = takeKeyLines(item, ['when'], source);
+  const answer = lists.length === 0 ? [] : item.children.slice(1).map((each) => richTextOf(each, source));
+  const text = [marked.slice('[x] '.length), ...rest];
+  return {
+    text,
+    isTrue: marked[1] !== ' ',
+    ...(answer.length > 0 && { answer }),
+    lists,
+    position: positionOf(item, source),
+  };
 }
 
 /** Removes a leading "At `+sdown on s1`:" or "At `2s`:" from the item, and returns its meaning. */
@@ -95,15 +115,18 @@ function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
   const inlines = inlinesOf(item);
   const [word, code, rest] = inlines;
   if (word?.type !== 'text' || !/^at\s$/i.test(word.value) || code?.type !== 'inlineCode') return null;
-  const [event = '', node = null] = code.value.split(/\s+on\s+/);
+  const [, offset = '0s', direction, trigger = code.value] =
+    /^(\S+)\s+(before|after)\s+(.+)/.exec(code.value) ?? [];
+  const offsetMs = parseTimeMs(offset);
+  const [event = '', node = null] = trigger.split(/\s+on\s+/);
   const ms = parseTimeMs(code.value);
-  if (ms === null && !Object.hasOwn(EVENTS, event)) {
+  if (ms === null && (offsetMs === null || !Object.hasOwn(EVENTS, event))) {
     addWarning(
       source.problems,
       positionOf(item, source),
       `unknown event ${event}, so this step is shown as text`,
       {
-        expected: 'a time or an event, such as 2s, +odown or +sdown on s1',
+        expected: 'a time or an event, such as 2s, +odown, +sdown on s1 or 1s after +odown',
         hint: typoSuggestion(event, Object.keys(EVENTS)) || 'sentinelsim explain --glossary lists the events',
       },
     );
@@ -111,16 +134,16 @@ function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
   }
   inlines.splice(0, 2);
   if (rest?.type === 'text') rest.value = rest.value.replace(/^[:,]?\s*/, '');
-  return ms ?? { event, node };
+  return ms ?? { event, node, ...(offsetMs && { offsetMs: direction === 'before' ? -offsetMs : offsetMs }) };
 }
 
 /** Removes the items such as `- nodes: r1, app` from the lists nested in a step, and returns them. */
-function takePartLists(step: ListItem, source: Source): ParsedStep['lists'] {
-  const lists: ParsedStep['lists'][number][] = [];
+function takeKeyLines(step: ListItem, keys: readonly KeyLine['key'][], source: Source): KeyLine[] {
+  const lists: KeyLine[] = [];
   for (const block of step.children.filter((each) => each.type === 'list'))
     for (const item of block.children) {
       const text = richTextOf(item, { ...source, problems: [] });
-      const key = PART_KEYS.find((each) => plainTextOf(text).startsWith(`${each}:`));
+      const key = keys.find((each) => plainTextOf(text).startsWith(`${each}:`));
       if (key === undefined) continue;
       lists.push({
         key,
@@ -158,7 +181,7 @@ export function parseLessonBody(
     else if (isExercise && /^solution$/i.test(headingOf(block))) section = body.solution;
     else if (block.type === 'list' && isStepList(index))
       for (const item of block.children) {
-        const lists = takePartLists(item, source);
+        const lists = takeKeyLines(item, STEP_KEYS, source);
         const wholeText = item.children.map((each) => richTextOf(each, { ...source, problems: [] }));
         const at = takeStepTime(item, source);
         const text = item.children.map((each) => richTextOf(each, source));

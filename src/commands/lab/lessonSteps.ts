@@ -1,22 +1,46 @@
 /** The steps of a lesson, and their times in a run. */
+
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
+import type { Expectation } from '../../domain/scenario/scenario.ts';
+import { clamp } from '../../util/clamp.ts';
 import type { RichText } from './richText.ts';
 import type { VisibleParts } from './visibleParts.ts';
+
+/** A threshold on a run, such as `no full resync`. */
+export interface LessonCondition {
+  readonly text: string;
+  readonly expectation: Expectation;
+  /** Written with a leading `not`. */
+  readonly isNegated: boolean;
+}
+
+/** `held` has the texts of the conditions that are true of the run. */
+export const allHold = (
+  conditions: readonly LessonCondition[] | undefined,
+  held: readonly string[],
+): boolean => conditions?.every(({ text }) => held.includes(text)) ?? true;
 
 export interface LessonStep {
   /** Null for the step that shows the lesson's introduction and question. */
   readonly text: RichText | null;
   /** An event, or a time in ms after time zero. Null keeps the time of the previous step. */
-  readonly at: { readonly event: string; readonly node: string | null } | number | null;
+  readonly at:
+    | { readonly event: string; readonly node: string | null; readonly offsetMs?: number }
+    | number
+    | null;
   readonly parts?: VisibleParts;
+  /** The step is shown only in a run of which all these are true. */
+  readonly when?: readonly LessonCondition[];
+  /** What the reader should make true with an edit. */
+  readonly goal?: readonly LessonCondition[];
 }
 
-interface TimedStep extends LessonStep {
+export interface TimedStep extends LessonStep {
+  /** Among all steps of the lesson. */
+  readonly index: number;
   readonly t: number;
   /** The node on which the step's event occurs. */
   readonly node?: string | undefined;
-  /** The run has no such event or time after the previous step, whose time is used instead. */
-  readonly isMissing: boolean;
 }
 
 export interface SteppedRun {
@@ -24,25 +48,36 @@ export interface SteppedRun {
   readonly durationMs: number;
 }
 
-/** Each step takes the first unused event of its kind from the previous step on. */
-export function timeSteps(steps: readonly LessonStep[], { events, durationMs }: SteppedRun): TimedStep[] {
-  const used = new Set<RunEvent | undefined>();
+/**
+ * The steps that apply to a run: their conditions hold, and the run has their event or time from the previous step on.
+ * Once a step is at an event, only a step `after` it can refer to the same event.
+ */
+export function timeSteps(
+  steps: readonly LessonStep[],
+  { events, durationMs }: SteppedRun,
+  held: readonly string[] = [],
+): TimedStep[] {
+  const used = new Set<RunEvent>();
   let t = Number.NEGATIVE_INFINITY;
-  return steps.map((step) => {
+  return steps.flatMap((step, index): TimedStep | [] => {
     const { at } = step;
-    const found =
-      at === null || typeof at === 'number'
-        ? undefined
-        : events.find(
-            (each) =>
-              each.t >= t &&
-              each.event === at.event &&
-              (at.node ?? each.node) === each.node &&
-              !used.has(each),
-          );
-    used.add(found);
-    const next = typeof at === 'number' && at >= t && at <= durationMs ? at : found?.t;
-    t = next ?? t;
-    return { ...step, t, node: found?.node, isMissing: at !== null && next === undefined };
+    if (!allHold(step.when, held)) return [];
+    if (at === null || typeof at === 'number') {
+      if (at !== null && (at < t || at > durationMs)) return [];
+      t = at ?? t;
+      return { ...step, index, t };
+    }
+    const { event, node, offsetMs = 0 } = at;
+    const found = events.find(
+      (each) =>
+        each.t >= t &&
+        each.event === event &&
+        (node ?? each.node) === each.node &&
+        (offsetMs > 0 || !used.has(each)),
+    );
+    if (found === undefined) return [];
+    if (offsetMs === 0) used.add(found);
+    t = clamp(found.t + offsetMs, t, durationMs);
+    return { ...step, index, t, node: found.node };
   });
 }

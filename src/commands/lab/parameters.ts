@@ -32,7 +32,7 @@ function nodeCountParameter(name: 'replicas' | 'sentinels'): Pick<Parameter, 'wr
 /** A parameter that is set for every master on every Sentinel. */
 function monitorParameter(
   label: string,
-  key: 'downAfterMs' | 'failoverTimeoutMs' | 'quorum' | 'parallelSyncs',
+  key: 'downAfterMs' | 'failoverTimeoutMs' | 'quorum' | 'parallelSyncs' | 'masterRebootDownAfterMs',
 ): Pick<Parameter, 'label' | 'read' | 'write'> {
   return {
     label,
@@ -105,6 +105,44 @@ export const PARAMETERS = {
     choices: [1, 2, 4],
     text: formatPlain,
     ...monitorParameter('parallel-syncs', 'parallelSyncs'),
+  },
+  'reboot-period': {
+    choices: [0, 1000, 5000, 30_000],
+    text: (value) => (value === 0 ? 'off' : formatExactMs(value)),
+    ...monitorParameter('master-reboot-down-after-period', 'masterRebootDownAfterMs'),
+  },
+  wait: {
+    label: 'replicas that WAIT asks for',
+    choices: [0, 1, 2],
+    text: (value) => pluralize(value, 'replica'),
+    read: ({ workload }) => workload?.waitReplicas ?? 0,
+    write: (scenario, waitReplicas) => ({ ...scenario, workload: { ...scenario.workload, waitReplicas } }),
+  },
+  'config-files': {
+    label: 'config files of the servers',
+    choices: [0, 1],
+    text: (value) => (value === 0 ? 'read-only' : 'writable'),
+    read: ({ deployment }) => Number(deployment.redis.every(({ configFile }) => configFile === 'writable')),
+    write: ({ deployment, ...rest }, value) => {
+      const redis = deployment.redis.map(
+        (node): RedisNode => ({ ...node, configFile: value === 0 ? 'read-only' : 'writable' }),
+      );
+      return { ...rest, deployment: { ...deployment, redis } };
+    },
+  },
+  'clock-jump': {
+    label: 'forward jump of the clocks',
+    choices: [500, 1500, 3000, 60_000],
+    text: formatExactMs,
+    read: ({ timeline }) =>
+      timeline.flatMap(({ verb }) => (verb.do === 'clock' ? verb.byUs / 1000 : []))[0] ?? null,
+    write: (scenario, value) => ({
+      ...scenario,
+      timeline: scenario.timeline.map(({ atUs, verb }) => ({
+        atUs,
+        verb: verb.do === 'clock' ? { ...verb, byUs: 1000 * value } : verb,
+      })),
+    }),
   },
   'min-replicas': {
     choices: [0, 1, 2],

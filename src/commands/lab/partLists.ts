@@ -1,17 +1,13 @@
 /** Reads the lists of nodes, messages and panels in a lesson. */
+
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { nodeNamesOf } from './failureDomains.ts';
+import type { KeyLine } from './lessonBody.ts';
 import { MESSAGE_GROUPS, PANELS, type PartKey, type VisibleParts } from './visibleParts.ts';
 
-/** Such as `nodes: r1, app`. */
-export interface PartList {
-  readonly key: PartKey;
-  readonly value: string;
-  readonly position: Position;
-}
+export type PartList = Omit<KeyLine, 'text'>;
 
 /** A list with an unknown name gets only a warning, because in an older lesson it may be ordinary text. */
 export function readPartLists<List extends PartList>(
@@ -29,6 +25,7 @@ export function readPartLists<List extends PartList>(
   const rejected: List[] = [];
   for (const list of lists) {
     const { key, value, position } = list;
+    if (key === 'when' || key === 'goal') continue;
     const names = value.match(/[^\s,[\]]+/g) ?? ['none'];
     const unknown = names.find((name) => !known[key].includes(name));
     if (unknown !== undefined) {

@@ -13,8 +13,11 @@ import { type RunMetrics, runMetricsOf } from '../../domain/metrics/runMetrics.t
 import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { judgeExpectation } from '../../simulation/run/evaluateExpectations.ts';
+import type { LessonCondition } from './lessonSteps.ts';
 import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
 import { type PodHistory, podHistoriesOf } from './podHistories.ts';
 
@@ -23,6 +26,8 @@ export interface RunAnalysis {
   readonly remarks: readonly string[];
   /** What the simulation assumed, as short phrases. Empty for a recorded run. */
   readonly assumptions: readonly string[];
+  /** The texts of the lesson's conditions that are true of the run. */
+  readonly heldConditions: readonly string[];
   readonly pods: readonly PodHistory[];
   readonly figures: RunMetrics;
   /** Phases of the first failover that promoted a replica. Null if there is none. */
@@ -33,11 +38,30 @@ export interface RunView extends RunAnalysis {
   readonly trace: Trace;
 }
 
-export function analyzeRun(prepared: PreparedRun, seed: number, { document, startMs }: Trace): RunAnalysis {
+export function heldConditionsOf(
+  conditions: readonly LessonCondition[],
+  run: RunDocument,
+  scenario: Scenario,
+): string[] {
+  return conditions.flatMap(({ text, expectation, isNegated }) =>
+    judgeExpectation(expectation, run, scenario).held === isNegated ? [] : text,
+  );
+}
+
+/** The page has no command line. */
+const withoutFlags = (item: string): string => item.replace(/ \(--[^)]*\)/, '');
+
+export function analyzeRun(
+  prepared: PreparedRun,
+  seed: number,
+  { document, startMs }: Trace,
+  conditions: readonly LessonCondition[] = [],
+): RunAnalysis {
   const explanation = explainRun(prepared, seed);
   return {
     ...analysisWithoutNarration(document),
-    assumptions: [...assumptionItems(assumptionsOfRun(prepared)), `seed ${seed}`],
+    assumptions: [...assumptionItems(assumptionsOfRun(prepared)).map(withoutFlags), `seed ${seed}`],
+    heldConditions: heldConditionsOf(conditions, document, prepared.scenario),
     pods: podHistoriesOf(document, prepared.scenario.deployment),
     narration: narrationOf(explanation, startMs, {
       scenario: prepared.scenario,
@@ -59,6 +83,7 @@ export function recordedRunView(recording: ExplainedRecording): RunView {
     trace: {
       document,
       startMs: -TRACE_LEAD_MS,
+      partitions: [],
       replication: {},
       servers: {},
       data: {},
@@ -92,6 +117,7 @@ export function analysisWithoutNarration(document: RunDocument, fromMs = -TRACE_
     narration: [],
     remarks: [],
     assumptions: [],
+    heldConditions: [],
     pods: [],
     figures: runMetricsOf(document),
     phases: failover === undefined ? null : phasesOf(failover, document.events, document.actions),

@@ -55,7 +55,7 @@ describeLab('data, steps and courses in Chromium', () => {
     expect(await page.locator('.ask li').allTextContents()).toEqual(['{a} <img src=x>', 'web script file']);
     expect(await page.locator('.ask :is(a, code, img)').allTextContents()).toEqual(['{a}', 'web']);
 
-    await showLesson(page, 1);
+    await showLesson(page, 'Why does a failover take 6 seconds?');
     for (const button of ['#skip', '#continue', '#continue']) await page.click(button);
     const seconds = await secondsShown(page);
     await page.reload();

@@ -59,6 +59,7 @@ describeLab('hosts and the editor in Chromium', () => {
 
     await page.click('.failures button');
     await waitForTitle(page, 'host-1 goes down');
+    await page.click('#events');
     await page.click('.beats button:has-text("loses the election")');
     expect(await textOf(page, '.meters')).toContain('✗ majority 2');
     await page.click('#back');

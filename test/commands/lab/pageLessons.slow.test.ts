@@ -111,7 +111,7 @@ describeLab('lessons in Chromium', () => {
     expect(await page.locator('.legend li:visible').allTextContents()).toEqual(
       expect.arrayContaining(['SDOWN', 'ODOWN']),
     );
-    expect(await textOf(page, '.assumes')).toMatch(/^Assumes Redis 7 · generic client.* · seed 1/);
+    expect(await textOf(page, '.assumes p')).toMatch(/^Assumes Redis 7 · generic client.* · seed 1/);
     const [stage, player, narration] = await Promise.all(
       ['.stage', 'footer', 'aside'].map((part) => page.locator(part).boundingBox()),
     );

@@ -12,7 +12,7 @@ function diagramProblems() {
   const all = (selector) => [...document.querySelectorAll(`.stage :is(${selector})`)];
   const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
   const dots = all('.dot').map((dot) => dot.getBoundingClientRect());
-  const segments = all('.routes, .links path').flatMap((path) => {
+  const segments = all('.routes, .links path, .partition path').flatMap((path) => {
     const matrix = path.getScreenCTM();
     return path
       .getAttribute('d')
@@ -120,12 +120,16 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
       await page.keyboard.press('Escape');
       for (const [lesson, selector] of [
         [20, '.backlog'],
+        [22, '.goal'],
         [7, '.discarded'],
       ]) {
         await showLesson(page, lesson);
         while (await continueLesson(page));
         await check(selector);
       }
+      await page.click('#list');
+      await check('.pop .chapter');
+      await page.keyboard.press('Escape');
       await page.click('#explore');
       await check('.beats');
       await showLesson(page, 16);

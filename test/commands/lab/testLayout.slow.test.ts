@@ -57,6 +57,12 @@ test.each([
     missed: ['Use at least 2 sites'],
   },
   {
+    name: '23-repair-timing',
+    repair: (layout) => withSettings(layout, { downAfterMs: 5000, failoverTimeoutMs: 10_000 }),
+    evade: (layout) => withSettings(layout, { quorum: 1 }),
+    missed: ['Resume writes within 30 s'],
+  },
+  {
     name: '18-repair-settings',
     repair: (layout) => withSettings(layout, { quorum: 2, minReplicasToWrite: 1, downAfterMs: 5000 }),
     evade: (layout) => withSettings(layout, { quorum: 2, minReplicasToWrite: 0 }),
@@ -65,7 +71,7 @@ test.each([
 ])('$name is solved by its solution, and not by avoiding the question', ({ name, repair, evade, missed }) => {
   const { layout, exercise } = loadLesson(`examples/lessons/${name}.md`, prepare) as LayoutInput;
   const goalsWith = (edited, isEnough?) => goalsOf(exercise!, edited, firstReportWith(edited, isEnough));
-  expect(goalsWith(layout)[0]!.isMet).toBe(false);
+  expect(goalsWith(layout).map(({ isMet }) => isMet)).toContain(false);
   expect(goalsWith(repair(layout)).filter(({ isMet }) => !isMet)).toEqual([]);
   expect(
     goalsWith(evade(layout), () => true).flatMap(({ text, isMet }) => (isMet === false ? text : [])),

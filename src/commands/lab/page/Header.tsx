@@ -3,36 +3,38 @@
  */
 
 import type { JSX } from 'preact';
-import { formatRoughTime } from '../../../util/text/format.ts';
-import { isLesson, type Prediction } from '../labInput.ts';
-import { detectionOutageOf } from '../outcomeSummary.ts';
-import { isParameterName, PARAMETERS, type ParameterName } from '../parameters.ts';
-import { PLACEHOLDER, plainTextOf, type RichText } from '../richText.ts';
+import { isLesson } from '../labInput.ts';
 import { describeChange } from '../scenarioChanges.ts';
-import { advance, isExploring, lessonStep, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
+import { LessonText } from './LessonText.tsx';
+import {
+  advance,
+  isExploring,
+  isGoalMet,
+  lessonStep,
+  lessonStepIndex,
+  lessonSteps,
+} from './lessonProgress.ts';
 import { showEditor } from './loadInput.ts';
-import { NextButton, openInputList, openMainMenu, openParameterMenu } from './menus.tsx';
-import { setPlaying } from './playback.ts';
+import { NextButton, openInputList, openMainMenu } from './menus.tsx';
+import { Quiz } from './Quiz.tsx';
 import { renderRichText } from './renderRichText.tsx';
 import { openShareMenu } from './ShareMenu.tsx';
 import { shortenNames } from './shortNames.ts';
 import {
   changes,
+  currentChapter,
   errorMessage,
+  fitsLesson,
   inputList,
   inputListKind,
   isEditorShown,
   isLoading,
   isQuizOpen,
-  isRecorded,
   labInput,
   layoutInput,
   listIndex,
-  originalView,
   outcomeChange,
-  prepared,
-  quizChoice,
-  seed,
+  question,
   showsOriginal,
   undo,
 } from './store.ts';
@@ -79,6 +81,7 @@ export function Header(): JSX.Element {
       <p class="loading" role="status">
         {isLoading.value ? 'Loading …' : null}
       </p>
+      {currentChapter.value !== undefined && <p class="chapter">{currentChapter.value}</p>}
       <h1 tabIndex={-1}>
         {input === null ? (layout?.title ?? 'sentinelsim lab') : shortenNames.value(input.title)}
       </h1>
@@ -86,14 +89,19 @@ export function Header(): JSX.Element {
       {input !== null && (
         <div class="lesson">
           <div class="ask prose" aria-live={step === undefined ? 'off' : 'polite'} aria-atomic="true">
-            <TextWithParameters text={step?.text ?? input.ask} />
-            {step?.text != null && !isOriginalRun() && (
-              <p class="muted">
-                {step.isMissing ? 'This does not happen in the edited run.' : ORIGINAL_NOTE}
+            <LessonText text={step?.text ?? input.ask} />
+            {isGoalMet.value !== null && (
+              <p class="goal" data-met={isGoalMet.value}>
+                {isGoalMet.value ? '✓ Solved.' : 'Not solved yet. Change an underlined value.'}
               </p>
             )}
+            {step?.text == null &&
+              isLesson(input) &&
+              (!fitsLesson.value || question.value !== input.prediction) && (
+                <p class="muted">The lesson has no answer for this edited run.</p>
+              )}
           </div>
-          {input.prediction !== null && step?.text == null && <Quiz prediction={input.prediction} />}
+          {question.value !== null && step?.text == null && <Quiz prediction={question.value} />}
         </div>
       )}
       <div class="actions">
@@ -110,13 +118,10 @@ export function Header(): JSX.Element {
   );
 }
 
-const ORIGINAL_NOTE = 'This refers to the original settings and seed.';
-const isOriginalRun = () => changes.value.length === 0 && seed.value === labInput.value!.seed;
-
 /** Offers the whole run after the last step, and the way back. */
 function ExploreButton(): JSX.Element | null {
   const isAtEnd = !isQuizOpen.value && lessonStepIndex.value === lessonSteps.value.length - 1;
-  if (!labInput.value!.steps?.length || !(isExploring.value || isAtEnd)) return null;
+  if (!labInput.value!.steps?.length || !fitsLesson.value || !(isExploring.value || isAtEnd)) return null;
   return (
     <button
       type="button"
@@ -152,90 +157,6 @@ function StepButtons(): JSX.Element {
   );
 }
 
-/** Links of earlier releases hold a lesson's text as a string, with `**terms**` in it. */
-const withBoldTerms = (text: string) =>
-  text.split(/\*\*(\w[\w -]*)\*\*/).map((part, index) => (index % 2 === 0 ? part : <b key={part}>{part}</b>));
-
-/** Renders text with a button for each `{parameter}` placeholder. */
-function TextWithParameters({ text }: { readonly text: RichText }): JSX.Element {
-  const renderPiece = (piece: string, index: number) => {
-    if (index % 2 === 0) return typeof text === 'string' ? withBoldTerms(piece) : piece;
-    return isParameterName(piece) ? <ParameterButton name={piece} /> : `{${piece}}`;
-  };
-  return (
-    <>{renderRichText(text, (plain) => shortenNames.value(plain).split(PLACEHOLDER).map(renderPiece))}</>
-  );
-}
-
-function ParameterButton({ name }: { readonly name: ParameterName }): JSX.Element | null {
-  const { label, read, text } = PARAMETERS[name];
-  const value = read(prepared.value!.scenario);
-  if (value === null) return null;
-  const isChanged = changes.value.some((each) => each.kind === 'value' && each.dial === name);
-  return (
-    <button
-      type="button"
-      class="dial"
-      data-dial={name}
-      data-changed={isChanged ? '' : undefined}
-      aria-label={`${label}: ${text(value)}. Change it`}
-      onClick={(event) => openParameterMenu(name, event.currentTarget)}
-    >
-      {text(value)}
-    </button>
-  );
-}
-
-const focusOnMount = (element: HTMLElement | null) => {
-  // Stepping back to the answer must not take the focus from the player.
-  if (element !== null && !document.activeElement?.closest('.steps, footer')) element.focus();
-};
-
-/**
- * The lesson's quiz. Choosing starts playback, unless there are steps; the answer replaces the buttons and takes focus, so screen
- * readers announce it.
- */
-function Quiz({ prediction: { choices, answer } }: { readonly prediction: Prediction }): JSX.Element {
-  const chosen = quizChoice.value;
-  const hasSteps = lessonSteps.value.length > 0;
-  if (chosen !== null)
-    return (
-      <div class="guess prose" tabIndex={-1} ref={focusOnMount}>
-        <b>
-          {chosen !== 'skipped' && choices[chosen]?.isTrue
-            ? 'Correct.'
-            : `Correct answer: ${plainTextOf(choices.find(({ isTrue }) => isTrue)?.text ?? '')}.`}
-        </b>{' '}
-        {isOriginalRun() ? <TextWithParameters text={answer} /> : ORIGINAL_NOTE} {!hasSteps && <NextButton />}
-      </div>
-    );
-  return (
-    <fieldset class="guess" aria-label="Choose an answer">
-      {choices.map(({ text }, index) => (
-        <button
-          type="button"
-          key={index}
-          onClick={() => {
-            quizChoice.value = index;
-            setPlaying(!hasSteps);
-          }}
-        >
-          {renderRichText(text)}
-        </button>
-      ))}
-      <button
-        type="button"
-        id="skip"
-        onClick={() => {
-          quizChoice.value = 'skipped';
-        }}
-      >
-        Skip
-      </button>
-    </fieldset>
-  );
-}
-
 /**
  * The status line, which compares the changed run with the original. Screen readers announce changes to its
  * text, but not to its buttons.
@@ -251,7 +172,7 @@ function StatusLine(): JSX.Element {
         aria-atomic="true"
         class={isShort && errorMessage.value !== '' ? 'trouble' : undefined}
       >
-        {isShort && (errorMessage.value || (isCompared ? <Comparison /> : <Hint />))}
+        {isShort && (errorMessage.value || (isCompared && <Comparison />))}
       </span>
       {isCompared && (
         <>
@@ -270,27 +191,6 @@ function StatusLine(): JSX.Element {
         </>
       )}
     </div>
-  );
-}
-
-/** Shows the write downtime and a usage hint. A lesson has its own text for both. */
-function Hint(): JSX.Element {
-  const outage =
-    isLesson(labInput.value!) || originalView.value === null ? null : detectionOutageOf(originalView.value);
-  const hint =
-    isRecorded.value || isLesson(labInput.value!)
-      ? ''
-      : 'Edit an underlined value, or click a node, host or message.';
-  return (
-    <>
-      {outage !== null && (
-        <>
-          <b>Write downtime {formatRoughTime(outage.ms)}.</b> The first Sentinel marks{' '}
-          {shortenNames.value(outage.master)} as down after {formatRoughTime(outage.silentMs)}.{' '}
-        </>
-      )}
-      <span class="muted wide">{hint}</span>
-    </>
   );
 }
 

@@ -1,10 +1,12 @@
 /** The narration panel: the current step with its reason, the next step, and the list of all steps. */
 
-import { computed } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
+import { isLesson } from '../labInput.ts';
 import type { Sentence } from '../narration.ts';
+import { detectionOutageOf } from '../outcomeSummary.ts';
 import { describeUnhealthyNodes } from '../unhealthyNodes.ts';
 import { Meters } from './Meters.tsx';
 import { NextButton } from './menus.tsx';
@@ -23,6 +25,7 @@ import {
   isAnalysisPending,
   isQuizOpen,
   isRecorded,
+  labInput,
   layoutInput,
   quizChoice,
   shownView,
@@ -30,9 +33,6 @@ import {
 } from './store.ts';
 
 const NOW_THRESHOLD_MS = 60;
-const HEALTHY_TEXT =
-  'Every master accepts writes, every replica is connected, and every Sentinel gets replies from its masters.';
-
 /** Descriptions of the unhealthy nodes, shown before the first step. */
 const problems = computed(() =>
   shownView.value === null ? [] : describeUnhealthyNodes(shownView.value.trace, now.value),
@@ -49,14 +49,43 @@ const toSentence = (text: string) => (text === '' ? '' : capitalize(text).replac
 export const formatSeconds = (t: number) =>
   Math.abs(t) < 9995 ? (t / 1000).toFixed(2) : (t / 1000).toFixed(1);
 
+const listChoice = signal<boolean | null>(null);
+/** A recording has no diagram, and in a lesson the reader has asked for the whole run. */
+const isListOpen = computed(() => listChoice.value ?? (isRecorded.value || isLesson(labInput.value!)));
+
 export function Narration(): JSX.Element {
+  const isOpen = isListOpen.value;
   return (
     <>
       <LiveRegion />
       <CurrentStep />
       <Meters />
-      <StepList />
+      <button
+        type="button"
+        id="events"
+        aria-expanded={isOpen}
+        onClick={() => {
+          listChoice.value = !isOpen;
+        }}
+      >
+        Events
+      </button>
+      {isOpen && <Outage />}
+      {isOpen && <StepList />}
     </>
+  );
+}
+
+/** A lesson has its own text on the downtime. */
+function Outage(): JSX.Element | null {
+  const outage = isLesson(labInput.value!) ? null : detectionOutageOf(shownView.value!);
+  return (
+    outage && (
+      <p class="outage">
+        <b>Write downtime {formatRoughTime(outage.ms)}.</b> The first Sentinel marks{' '}
+        {shortenNames.value(outage.master)} as down after {formatRoughTime(outage.silentMs)}.
+      </p>
+    )
   );
 }
 
@@ -102,9 +131,7 @@ function CurrentStep(): JSX.Element {
       ) : step === undefined ? (
         <>
           <h2>{healthHeadline}</h2>
-          <p>
-            {problems.value.length === 0 ? HEALTHY_TEXT : `${shortenNames.value(problems.value.join('. '))}.`}
-          </p>
+          {problems.value.length > 0 && <p>{shortenNames.value(problems.value.join('. '))}.</p>}
         </>
       ) : (
         <div>
@@ -117,9 +144,11 @@ function CurrentStep(): JSX.Element {
       {isQuizOpen.value ? (
         <p class="next">Choose an answer to see what happens.</p>
       ) : next !== undefined ? (
-        <p class="next">
-          Next, in {formatMs(next.t - now.value)}: {next.sentences[0].text}
-        </p>
+        isListOpen.value && (
+          <p class="next">
+            Next, in {formatMs(next.t - now.value)}: {next.sentences[0].text}
+          </p>
+        )
       ) : (
         !isAnalysisPending.value && <ClosingRemarks />
       )}

@@ -1,17 +1,23 @@
 /** What the lab opens on without a target. */
+
 import type { JSX } from 'preact';
-import { showEditor, showInputFile } from './loadInput.ts';
+import { continueCourse, showEditor, showInputFile } from './loadInput.ts';
 import { chooseFiles } from './openFiles.ts';
+import { courseProgress } from './savedPlace.ts';
 import { errorMessage, inputList, isLoading } from './store.ts';
 
 export function StartPage(): JSX.Element {
   const lessons = inputList.value;
+  const { done, place } = courseProgress.value;
+  const doneCount = lessons.filter(({ title }) => done.includes(title)).length;
   const choices = [
     [
       'course',
-      'Take the course',
-      `${lessons.length} lessons and exercises, starting with one server.`,
-      () => showInputFile(lessons[0]!.file),
+      place === null ? 'Take the course' : 'Continue the course',
+      place === null
+        ? `${lessons.length} lessons and exercises, starting with one server.`
+        : `${doneCount} of ${lessons.length} done. ${place.title}`,
+      continueCourse,
     ],
     ['example', 'Try a cluster', 'Crash a node and watch the failover.', () => showInputFile('example.js')],
     ['build', 'Build a cluster', 'Place nodes on hosts, and test the layout.', () => showEditor()],

@@ -1,10 +1,12 @@
 /** The current step of a lesson. It follows the playback position, and choosing a step moves that position. */
-import { batch, computed, signal } from '@preact/signals';
-import { timeSteps } from '../lessonSteps.ts';
+
+import { batch, computed, effect, signal } from '@preact/signals';
+import { withFigures } from '../lessonRun.ts';
+import { allHold, timeSteps } from '../lessonSteps.ts';
 import { plainTextOf } from '../richText.ts';
 import type { Panel, VisibleParts } from '../visibleParts.ts';
-import { fromScreen, now, playBetween, stepBy, stopAt, toScreen } from './playback.ts';
-import { endAt, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
+import { fromScreen, now, playBetween, seek, setPlaying, stepBy, stopAt, toScreen } from './playback.ts';
+import { endAt, fitsLesson, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
 
 /** Event times are rounded, so the state that an event causes may be recorded slightly later. */
 const ROUNDING_MS = 0.02;
@@ -14,9 +16,13 @@ const LEAD_IN_SEC = 1.2;
 export const isExploring = signal(false);
 
 export const lessonSteps = computed(() =>
-  shownView.value === null || isEditorShown.value || isExploring.value
+  shownView.value === null || isEditorShown.value || isExploring.value || !fitsLesson.value
     ? []
-    : timeSteps(labInput.value?.steps ?? [], shownView.value.trace.document).map((step) => ({
+    : timeSteps(
+        labInput.value?.steps ?? [],
+        shownView.value.trace.document,
+        shownView.value.heldConditions,
+      ).map((step) => ({
         ...step,
         t: Math.min(endAt.value, Math.max(startAt.value, step.t + ROUNDING_MS)),
       })),
@@ -37,7 +43,7 @@ export const lessonStepIndex = computed(() => {
   const steps = openSteps.value;
   const reached = Math.max(
     0,
-    steps.findLastIndex(({ t, isMissing }) => t <= now.value && !isMissing),
+    steps.findLastIndex(({ t }) => t <= now.value),
   );
   const chosenAt = steps[chosenStepIndex.value]?.t;
   return chosenAt === stopAt.value || chosenAt === steps[reached]?.t ? chosenStepIndex.value : reached;
@@ -46,7 +52,10 @@ export const lessonStepIndex = computed(() => {
 export const lessonStep = computed(() => lessonSteps.value[lessonStepIndex.value]);
 
 export const visibleParts = computed(
-  (): VisibleParts => (isExploring.value ? undefined : (lessonStep.value ?? labInput.value)?.parts) ?? {},
+  (): VisibleParts =>
+    (isExploring.value || (!fitsLesson.value && labInput.value?.steps?.length)
+      ? undefined
+      : (lessonStep.value ?? labInput.value)?.parts) ?? {},
 );
 
 export const isNodeShown = (name: string) => visibleParts.value.nodes?.includes(name) ?? true;
@@ -58,9 +67,35 @@ export const isPanelShown = (panel: Panel) =>
 
 /** A step concerns the node of its event, and those that its text names. */
 export const highlightedNames = computed(() => {
-  const { text, node } = lessonStep.value ?? {};
-  return new Set([node, ...(plainTextOf(text ?? '').match(/\w(?:[\w.-]*\w)?/g) ?? [])]);
+  const step = lessonStep.value;
+  const text =
+    step?.text == null ? '' : withFigures(plainTextOf(step.text), shownView.value!.trace.document, step);
+  return new Set([step?.node, ...(text.match(/\w(?:[\w.-]*\w)?/g) ?? [])]);
 });
+
+/** An edit changes the steps and their times. The reader stays on the same step, or on the next that remains. */
+export function keepStepAcrossEdits(): void {
+  let last: { readonly input: unknown; readonly view: unknown; readonly index: number } | null = null;
+  effect(() => {
+    const [input, view, step] = [labInput.value, shownView.value, lessonStep.value];
+    if (step === undefined) return;
+    const wanted = last?.input === input && last.view !== view ? last.index : null;
+    last = { input, view, index: wanted ?? step.index };
+    if (wanted === null) return;
+    const steps = openSteps.peek();
+    const position = Math.min(steps.length - 1, steps.filter(({ index }) => index < wanted).length);
+    chosenStepIndex.value = position;
+    setPlaying(false);
+    seek(steps[position]!.t);
+  });
+}
+
+/** Null unless the step has a goal. */
+export const isGoalMet = computed(() =>
+  lessonStep.value?.goal === undefined
+    ? null
+    : allHold(lessonStep.value.goal, shownView.value!.heldConditions),
+);
 
 /** Moves by one step of the lesson, or by one event if it has no steps. */
 export function advance(direction: 1 | -1): void {

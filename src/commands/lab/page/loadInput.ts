@@ -3,7 +3,7 @@
  * `file://`.
  */
 
-import { signal } from '@preact/signals';
+import { effect, signal, untracked } from '@preact/signals';
 import { modulesOf } from '../../../../models/redis/modules.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { isLesson } from '../labInput.ts';
@@ -13,15 +13,25 @@ import { decodeShareLink } from '../shareLink.ts';
 import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
 import { currentProgress, loadFileSupport } from './exportRun.ts';
-import { chosenStepIndex, isExploring, lessonSteps } from './lessonProgress.ts';
+import { chosenStepIndex, isExploring, isGoalMet, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
 import { hasScript, loadScript } from './loadScript.ts';
 import { seek, setPlaying, visibleRange } from './playback.ts';
-import { type Place, savedPlace, savePlaceOnLeaving } from './savedPlace.ts';
+import {
+  courseProgress,
+  loadCourseProgress,
+  markDone,
+  type Place,
+  placeBeforeReload,
+  resetProgress,
+  saveCoursePlace,
+  savePlaceOnLeaving,
+} from './savedPlace.ts';
 import {
   endAt,
   errorMessage,
   inputList,
   inputListKind,
+  isQuizOpen,
   labInput,
   layoutInput,
   openEditor,
@@ -130,6 +140,7 @@ export const showLayoutRun = (run: LabInput) => void navigate(run, layoutInput.v
 export const hasStartPage = signal(false);
 
 export function showStartPage(): void {
+  saveCoursePlace(currentPlace());
   setPlaying(false);
   screen.value = 'start';
   errorMessage.value = '';
@@ -156,18 +167,42 @@ function currentPlace(): Place | null {
   return { title: input.title, progress, layouts: [...(loadedEditor()?.histories ?? [])] };
 }
 
-/** The lesson that was open before a reload, as the student left it. Otherwise `initial`. */
-async function resumedInput(initial: PageInput | null): Promise<PageInput | null> {
-  const place = savedPlace();
+/** The lesson as the student left it. Otherwise `initial`. */
+async function resumedInput<Initial extends PageInput | null>(
+  place: Place | null,
+  initial: Initial,
+): Promise<PageInput | Initial> {
   if (place === null) return initial;
   if (place.layouts.length > 0 && hasScript('editor.js')) {
     await loadScript('editor.js');
     for (const [title, history] of place.layouts) loadedEditor()!.histories.set(title, history);
   }
-  const found = [initial, ...inputList.value, NEW_LAYOUT].find((each) => each?.title === place.title);
+  const found = [initial as PageInput | null, ...inputList.value, NEW_LAYOUT].find(
+    (each) => each?.title === place.title,
+  );
   return found == null
     ? initial
     : { ...('file' in found ? await load(found.file) : found), ...place.progress };
+}
+
+export const continueCourse = (): Promise<void> =>
+  navigate(load(inputList.value[0]!.file).then((first) => resumedInput(courseProgress.value.place, first)));
+
+export function restartCourse(): void {
+  resetProgress();
+  loadedEditor()?.histories.clear();
+  void continueCourse();
+}
+
+/** A lesson is finished at its last step, once any goal there is met. */
+export function trackProgress(): void {
+  effect(() => {
+    const input = labInput.value;
+    if (input === null || screen.value !== 'run' || layoutInput.value !== null || !isLesson(input)) return;
+    const isAtEnd = input.steps!.length === 0 || lessonStepIndex.value === lessonSteps.value.length - 1;
+    if (isAtEnd && !isQuizOpen.value && isGoalMet.value !== false) markDone(input.title);
+    untracked(() => saveCoursePlace(currentPlace()));
+  });
 }
 
 /**
@@ -184,12 +219,20 @@ export async function showInitialInput(): Promise<void> {
   try {
     const [text] = await Promise.all([first, listed]);
     hasStartPage.value = text === '';
-    const input = await resumedInput(linked ?? (text === '' ? null : parseStoredInput(text)));
+    loadCourseProgress();
+    const initial = linked ?? (text === '' ? null : parseStoredInput(text));
+    const title = initial?.title ?? '';
+    savePlaceOnLeaving(title, currentPlace);
+    // A teacher's course has no start page on which to continue.
+    const isCourse = linked === null && inputList.value[0]?.file.startsWith('runs/');
+    const input = await resumedInput(
+      placeBeforeReload(title) ?? (isCourse ? courseProgress.value.place : null),
+      initial,
+    );
     if (input === null) showStartPage();
     else await showInput(input);
   } catch (error) {
     loadError = (error as Error).message;
   }
-  savePlaceOnLeaving(currentPlace);
   if (loadError !== '') errorMessage.value = loadError;
 }

@@ -1,12 +1,13 @@
 /** The main menu, and those for parameter values, the list of lessons or runs, and keyboard shortcuts. */
 
 import { computed } from '@preact/signals';
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
 import { isExploring, lessonSteps, visibleParts } from './lessonProgress.ts';
-import { hasStartPage, showEditor, showInputFile, showStartPage } from './loadInput.ts';
+import { hasStartPage, restartCourse, showEditor, showInputFile, showStartPage } from './loadInput.ts';
 import { hasScript } from './loadScript.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
+import { courseProgress } from './savedPlace.ts';
 import {
   addChange,
   inputList,
@@ -37,17 +38,27 @@ export function openParameterMenu(name: ParameterName, anchor: Element): void {
 }
 
 export function openInputList(anchor: Element): void {
-  openPopover(anchor, `${inputListKind.value}s`, () =>
-    inputList.value.map(({ file, title }, index) => (
-      <MenuItem
-        key={file}
-        mark={String(index + 1)}
-        label={title}
-        isChosen={index === listIndex.value}
-        onSelect={() => void showInputFile(file)}
-      />
-    )),
-  );
+  const list = inputList.value;
+  const beginsChapter = (chapter: string | undefined, index: number): boolean =>
+    chapter !== undefined &&
+    chapter !== list.slice(0, index).findLast((each) => each.chapter !== undefined)?.chapter;
+  openPopover(anchor, `${inputListKind.value}s`, () => (
+    <>
+      {list.map(({ file, title, chapter }, index) => (
+        <Fragment key={file}>
+          {beginsChapter(chapter, index) && <h3 class="chapter">{chapter}</h3>}
+          <MenuItem
+            mark={String(index + 1)}
+            label={title}
+            note={courseProgress.value.done.includes(title) ? 'done' : ''}
+            isChosen={index === listIndex.value}
+            onSelect={() => void showInputFile(file)}
+          />
+        </Fragment>
+      ))}
+      {courseProgress.value.place !== null && <MenuItem label="Reset progress" onSelect={restartCourse} />}
+    </>
+  ));
 }
 
 export function openMainMenu(anchor: Element): void {

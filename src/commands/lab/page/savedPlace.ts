@@ -1,6 +1,9 @@
-/** Keeps a student's place in a course across a reload of the tab. */
+/** Keeps a student's place in a course across a reload of the tab, and the progress in it across visits. */
+
+import { signal } from '@preact/signals';
 import type { LabInput } from '../labInput.ts';
 import type { ClusterLayout } from '../layout/clusterLayout.ts';
+import { inputList, listIndex } from './store.ts';
 
 export interface Place {
   readonly title: string;
@@ -11,22 +14,59 @@ export interface Place {
   readonly layouts: readonly (readonly [string, readonly ClusterLayout[]])[];
 }
 
-const storageKey = () => `sentinelsim ${location.href}`;
+interface CourseProgress {
+  /** The titles of the finished lessons. */
+  readonly done: readonly string[];
+  readonly place: Place | null;
+}
+
+const NO_PROGRESS: CourseProgress = { done: [], place: null };
+export const courseProgress = signal(NO_PROGRESS);
+
+/** Several courses can share an address, and one course can move or grow. */
+const courseKey = (): string => `sentinelsim course ${inputList.value[0]?.title}`;
+/** The same address can serve another target later. */
+const tabKey = (initialTitle: string): string => `sentinelsim ${location.href} ${initialTitle}`;
 
 /** A browser may deny storage, such as in a sandboxed frame. The lab then starts from the beginning. */
-function withStorage<Result>(use: (storage: Storage) => Result): Result | null {
+function tryStorage<Result>(use: () => Result): Result | null {
   try {
-    return use(sessionStorage);
+    return use();
   } catch {
     return null;
   }
 }
 
-export const savedPlace = (): Place | null =>
-  withStorage((storage) => JSON.parse(storage.getItem(storageKey()) ?? 'null'));
+export function loadCourseProgress(): void {
+  const saved = tryStorage(() => JSON.parse(localStorage.getItem(courseKey()) ?? 'null'));
+  if (Array.isArray(saved?.done)) courseProgress.value = saved;
+}
 
-export function savePlaceOnLeaving(currentPlace: () => Place | null): void {
-  const save = () => withStorage((storage) => storage.setItem(storageKey(), JSON.stringify(currentPlace())));
+/** Reads first, because another tab may have gone on. */
+function updateProgress(change: (progress: CourseProgress) => Partial<CourseProgress>): void {
+  loadCourseProgress();
+  courseProgress.value = { ...courseProgress.peek(), ...change(courseProgress.peek()) };
+  tryStorage(() => localStorage.setItem(courseKey(), JSON.stringify(courseProgress.peek())));
+}
+
+export const resetProgress = (): void => updateProgress(() => NO_PROGRESS);
+
+export function markDone(title: string): void {
+  updateProgress(({ done }) => ({ done: [...new Set([...done, title])] }));
+}
+
+export function saveCoursePlace(place: Place | null): void {
+  if (place !== null && listIndex.peek() >= 0) updateProgress(() => ({ place }));
+}
+
+export const placeBeforeReload = (initialTitle: string): Place | null =>
+  tryStorage(() => JSON.parse(sessionStorage.getItem(tabKey(initialTitle)) ?? 'null'));
+
+export function savePlaceOnLeaving(initialTitle: string, currentPlace: () => Place | null): void {
+  const save = (): void => {
+    tryStorage(() => sessionStorage.setItem(tabKey(initialTitle), JSON.stringify(currentPlace())));
+    saveCoursePlace(currentPlace());
+  };
   addEventListener('pagehide', save);
   // A phone may discard a background tab without a pagehide event.
   addEventListener('visibilitychange', save);

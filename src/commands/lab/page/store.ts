@@ -1,7 +1,9 @@
 /** The lab's state: the current input, the user's changes, and the resulting runs. */
+
 import { batch, computed, signal } from '@preact/signals';
 import type { Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, QuizChoice } from '../labInput.ts';
+import { conditionsOf, hasConditionalAnswer } from '../lessonRun.ts';
 import { compareOutcomes } from '../outcomeSummary.ts';
 import { analysisWithoutNarration, type RunView } from '../runView.ts';
 import { applyChanges, type ScenarioChange, withChange } from '../scenarioChanges.ts';
@@ -22,8 +24,6 @@ export const changedView = signal<RunView | null>(null);
 export const showsOriginal = signal(false);
 /** Null until the user has answered or skipped the lesson's question. */
 export const quizChoice = signal<QuizChoice | null>(null);
-/** While the question is open, the page must show nothing that happens after the playback position. */
-export const isQuizOpen = computed(() => labInput.value?.prediction != null && quizChoice.value === null);
 export const errorMessage = signal('');
 
 /** The editor's input, while the editor or one of its runs is on display. */
@@ -33,6 +33,12 @@ export const isEditorShown = computed(() => screen.value === 'editor');
 /** The position in the list of what is on display, or -1. */
 export const listIndex = computed(() =>
   inputList.value.findIndex(({ title }) => title === (layoutInput.value ?? labInput.value)?.title),
+);
+
+export const currentChapter = computed(
+  () =>
+    inputList.value.findLast(({ chapter }, index) => index <= listIndex.value && chapter !== undefined)
+      ?.chapter,
 );
 
 const pendingLoads = signal(0);
@@ -48,6 +54,27 @@ export function whileLoading<Result>(work: Promise<Result>): Promise<Result> {
 export const shownView = computed(
   () => (showsOriginal.value ? null : changedView.value) ?? originalView.value,
 );
+export const isOriginalRun = computed(
+  () => shownView.value === originalView.value && seed.value === labInput.value?.seed,
+);
+/** Conditions cover other settings and seeds, but not the faults that a reader adds. */
+export const fitsLesson = computed(
+  () =>
+    isOriginalRun.value ||
+    (labInput.value !== null &&
+      conditionsOf(labInput.value).length > 0 &&
+      (showsOriginal.value || changes.value.every(({ kind }) => kind === 'value'))),
+);
+/** The lesson's question. Null if its answer is not known for the run on display. */
+export const question = computed(() => {
+  const prediction = labInput.value?.prediction ?? null;
+  return prediction !== null &&
+    (isOriginalRun.value || (fitsLesson.value && hasConditionalAnswer(prediction)))
+    ? prediction
+    : null;
+});
+/** While the question is open, the page must show nothing that happens after the playback position. */
+export const isQuizOpen = computed(() => question.value !== null && quizChoice.value === null);
 export const prepared = computed(() => {
   const base = labInput.value?.prepared ?? null;
   return base === null ? null : applyChanges(base, changes.value);
@@ -86,11 +113,17 @@ async function simulateAndShow(
 ): Promise<boolean> {
   const requestId = ++latestRequestId;
   const isNew = next !== labInput.value || nextSeed !== seed.value || isAnalysisPending.value;
+  const conditions = conditionsOf(next);
   let isShown = false;
   try {
     // Show the very first trace without waiting for its analysis.
     const showEarly = (trace: Trace) => {
-      if (originalView.value !== null || requestId !== latestRequestId || nextChanges.length > 0) return;
+      if (
+        originalView.value !== null ||
+        requestId !== latestRequestId ||
+        nextChanges.length + conditions.length > 0
+      )
+        return;
       isShown = true;
       batch(() => {
         quizChoice.value = next.quizChoice ?? null;
@@ -105,11 +138,13 @@ async function simulateAndShow(
       ? originalView.value
       : run === null
         ? await whileLoading(requestRunView({ told: next.told }))
-        : await whileLoading(requestRunView({ prepared: run, seed: nextSeed }, showEarly));
+        : await whileLoading(requestRunView({ prepared: run, seed: nextSeed, conditions }, showEarly));
     const nextChanged =
       run === null || nextChanges.length === 0
         ? null
-        : await whileLoading(requestRunView({ prepared: applyChanges(run, nextChanges), seed: nextSeed }));
+        : await whileLoading(
+            requestRunView({ prepared: applyChanges(run, nextChanges), seed: nextSeed, conditions }),
+          );
     if (requestId !== latestRequestId) return false;
     batch(() => {
       isAnalysisPending.value = false;

@@ -1,14 +1,21 @@
 /** Entry point of the Web Worker that simulates. */
+
 import { type InspectionTarget, inspect } from '../../../analysis/trace/inspect.ts';
 import type { Field } from '../../../analysis/trace/messageFields.ts';
 import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
+import type { LessonCondition } from '../lessonSteps.ts';
 import { analyzeRun, type RunAnalysis, recordedRunView } from '../runView.ts';
 import { missingScriptOf } from '../shims/lazyBundle.ts';
 
 export type WorkerTask =
-  | { readonly prepared: PreparedRun; readonly seed: number; readonly target?: InspectionTarget }
+  | {
+      readonly prepared: PreparedRun;
+      readonly seed: number;
+      readonly target?: InspectionTarget;
+      readonly conditions?: readonly LessonCondition[];
+    }
   | { readonly told: ExplainableRun };
 
 /** A task, or the source code of an on-demand bundle. */
@@ -32,7 +39,7 @@ function perform(task: WorkerTask, onTrace: (trace: Trace) => void): RunAnalysis
   if (target !== undefined) return inspect(prepared, seed, target);
   const trace = recordTrace(prepared, seed);
   onTrace(trace);
-  return analyzeRun(prepared, seed, trace);
+  return analyzeRun(prepared, seed, trace, task.conditions);
 }
 
 const respond = (response: WorkerResponse) => postMessage(response);

@@ -14,11 +14,13 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 /** Allowed request paths. Nothing but the lab's own files is served from disk. */
 const ALLOWED_PATH = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
+/** A browser keeps a student's progress for each port separately. */
+const USUAL_PORT = 8637;
 
 /** `labFolder` holds the built lab. Without inputs, it opens on the start page. */
 export async function serveLab(
   inputs: readonly PageInput[],
-  port: number,
+  port: number | undefined,
   labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
@@ -26,7 +28,9 @@ export async function serveLab(
   if (interrupted.aborted) return;
   const scripts = inputScriptsOf(inputs);
   const server = createServer((request, response) => respond(request, response, labFolder, scripts));
-  const boundPort = await listenOnLoopback(server, port);
+  const boundPort = await (port === undefined
+    ? listenOnLoopback(server, USUAL_PORT).catch(() => listenOnLoopback(server, 0))
+    : listenOnLoopback(server, port));
   const stopped = untilInterrupted(interrupted);
   printText(output, `http://${HOST}:${boundPort}/   Press Ctrl-C to stop.`);
   await stopped;

@@ -16,6 +16,7 @@ import { type Layout, layoutOf, type Point } from './diagramLayout.ts';
 import { MessageLegend, Messages } from './Messages.tsx';
 import { MessageAnimator } from './messageAnimation.ts';
 import { NodeCard } from './NodeCard.tsx';
+import { Partitions } from './Partitions.tsx';
 import { routeBetween, svgPathOf } from './routes.ts';
 
 const containerSize = signal<Point>([880, 390]);
@@ -61,6 +62,8 @@ export function ClusterDiagram(): JSX.Element {
         <svg viewBox={`0 0 ${layout.width} ${layout.height}`}>
           <DomainFrames layout={layout} />
           <ReplicationLinks layout={layout} />
+          <ClientLinks layout={layout} />
+          <Partitions layout={layout} />
           <Messages layout={layout} dots={dots} />
           {[...layout.places.values()].map((place) => (
             <NodeCard key={place.name} place={place} layout={layout} />
@@ -88,6 +91,32 @@ function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element 
         data-resync={isResyncing}
         d={svgPathOf(routeBetween(from, to, layout))}
       />
+    );
+  });
+  return <g class="links">{links}</g>;
+}
+
+/** Draws a line from each client to its server. While it has none, the line to its last one is dashed. */
+function ClientLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+  const links = Object.entries(shownView.value!.trace.clients).map(([name, track]) => {
+    const {
+      t: sinceMs,
+      snapshot: { server, failure },
+    } = trackEntryAt(track, now.value);
+    const last =
+      server ??
+      track.findLast(({ t, snapshot }) => t <= sinceMs && snapshot.server !== null)?.snapshot.server;
+    const [from, to] = [layout.places.get(name), layout.places.get(last ?? '')];
+    return (
+      from &&
+      to && (
+        <path
+          key={name}
+          data-client={name}
+          data-failing={server === null || failure !== null}
+          d={svgPathOf(routeBetween(from, to, layout))}
+        />
+      )
     );
   });
   return <g class="links">{links}</g>;

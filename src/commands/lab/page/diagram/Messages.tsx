@@ -1,4 +1,5 @@
 /** The messages in flight, and their legend. A click on a message shows its fields. */
+
 import type { ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { clamp } from '../../../../util/clamp.ts';
@@ -13,6 +14,7 @@ import { isQuizOpen } from '../store.ts';
 import { textWidth } from '../textWidth.ts';
 import type { Box, Layout } from './diagramLayout.ts';
 import type { Dot } from './messageAnimation.ts';
+import { PartitionLegend } from './Partitions.tsx';
 
 const LABEL_FONT_SIZE = 12;
 const LABEL_HEIGHT = 20;
@@ -171,6 +173,7 @@ export function MessageLegend({ dots }: DotsProps): JSX.Element | null {
           {entry.isReply ? 'replies' : entry.group}
         </li>
       ))}
+      <PartitionLegend />
     </ul>
   );
 }

@@ -102,7 +102,6 @@ export function NodeCard(props: NodeProps): JSX.Element {
       )}
       data-node={name}
       data-highlighted={highlightedNames.value.has(name)}
-      data-partitioned={isPartitioned}
       {...svgButtonProps((anchor) => openNodeMenu(place, anchor))}
     >
       <rect class="card" width={width} height={height} rx={symbol === null ? height / 2.6 : 9} />

@@ -2,6 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { type Exercise, goalsOf } from '../../layout/exercise.ts';
 import { renderRichText } from '../renderRichText.tsx';
 import { StatusMark } from '../StatusMark.tsx';
@@ -10,10 +11,14 @@ import { layout, type PageServices, report } from './state.ts';
 export function Goals({
   exercise,
   next,
-}: { readonly exercise: Exercise } & Pick<PageServices, 'next'>): JSX.Element {
+  onSolved,
+}: { readonly exercise: Exercise } & Pick<PageServices, 'next' | 'onSolved'>): JSX.Element {
   const isRevealed = useSignal(false);
   const goals = goalsOf(exercise, layout.value, report.value);
   const isSolved = goals.every(({ isMet }) => isMet);
+  useEffect(() => {
+    if (isSolved) onSolved();
+  }, [isSolved, onSolved]);
   const showsSolution = isSolved || isRevealed.value;
   const reveal = () => {
     isRevealed.value = true;

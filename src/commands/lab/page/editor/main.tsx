@@ -18,7 +18,9 @@ export function mount(element: HTMLElement, input: LayoutInput, page: PageServic
   render(
     <>
       <main aria-label="Layout editor">
-        {input.exercise !== null && <Goals exercise={input.exercise} next={page.next} />}
+        {input.exercise !== null && (
+          <Goals exercise={input.exercise} next={page.next} onSolved={page.onSolved} />
+        )}
         <Toolbar input={input} lastScenario={page.lastScenario} />
         <Board />
         <ResultsLink />

@@ -10,6 +10,7 @@ import type { TestRequest, TestResponse } from './worker.ts';
 
 export interface PageServices {
   showRun(input: SimulatedInput): void;
+  onSolved(): void;
   readonly next: { readonly label: string; show(): void };
   /** The scenario that the page showed before the editor. */
   readonly lastScenario: Scenario | null;
