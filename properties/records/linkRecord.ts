@@ -10,6 +10,7 @@ export class LinkRecord {
   subscription: End | null = null;
   connectedMs = NEVER;
   subscribedMs = NEVER;
+  pingMs = NEVER;
   /** The oldest PING without a valid reply. */
   unansweredSinceMs: number | null = null;
   /** The earliest time from which Sentinel may count the node as unresponsive (S-SDOWN-1). */
@@ -65,6 +66,7 @@ export class LinkRecord {
       this.end = end;
       this.connectedMs = atMs;
     } else if (this.unansweredSinceMs === null) this.silentFromMs = atMs;
+    this.pingMs = atMs;
     this.unansweredSinceMs ??= atMs;
   }
 

@@ -156,6 +156,7 @@ export function addReply(
     report.down = { value: isDown, sinceMs: atMs };
   report.repliedMs = atMs;
   if (candidate === '*') return;
-  const isRepeated = vote?.epoch === epoch && vote.candidate === candidate && atMs - vote.repliedMs <= REPLY_LIFETIME_MS;
+  const isRepeated =
+    vote?.epoch === epoch && vote.candidate === candidate && atMs - vote.repliedMs <= REPLY_LIFETIME_MS;
   report.vote = { candidate, epoch, repliedMs: atMs, sinceMs: isRepeated ? vote.sinceMs : atMs };
 }

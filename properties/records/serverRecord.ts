@@ -65,8 +65,13 @@ export class ServerRecord extends ProcessRecord {
   }
 
   #noteHolding(): void {
-    const state = this.process.state as { readonly load: unknown; readonly held: readonly unknown[]; readonly pauses: { readonly failoverUs: number } } | null;
-    const isHolding = state !== null && (state.load !== null || state.held.length > 0 || state.pauses.failoverUs > 0);
+    const state = this.process.state as {
+      readonly load: unknown;
+      readonly held: readonly unknown[];
+      readonly pauses: { readonly failoverUs: number };
+    } | null;
+    const isHolding =
+      state !== null && (state.load !== null || state.held.length > 0 || state.pauses.failoverUs > 0);
     if (isHolding || this.wasHolding) this.heldMs = this.nowMs;
     this.wasHolding = isHolding;
   }

@@ -2,8 +2,8 @@
  * All individually written mutants (as opposed to Stryker's generated ones), in the order of docs/reference/protocol-rules.md.
  */
 
-import { historyMutants } from './list/history.ts';
 import { bookkeepingMutants } from './list/bookkeeping.ts';
+import { historyMutants } from './list/history.ts';
 import { networkAndClientMutants } from './list/networkAndClients.ts';
 import { redisReplicationMutants } from './list/redisReplication.ts';
 import { redisServerMutants } from './list/redisServer.ts';

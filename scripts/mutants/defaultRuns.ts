@@ -1,7 +1,6 @@
 /** The runs on which the properties are checked for every mutant. */
 
 import fc from 'fast-check';
-import { bitsOf } from '../../models/random.ts';
 import { type ArbitraryRun, clusterOf } from '../../properties/index.ts';
 
 /** Runs as a user draws them. Each is drawn when it is needed, because that simulates the mutant too. */

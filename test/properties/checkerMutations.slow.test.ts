@@ -263,7 +263,10 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
       durationMs: 40_000,
       intercept: on('+vote-for-leader', (simEvent, { cluster }, forward) => {
         const { disk } = processOf(cluster, simEvent.node);
-        disk.saved = { ...disk.saved, masters: disk.saved.masters.map((master) => ({ ...master, leaderEpoch: 0 })) };
+        disk.saved = {
+          ...disk.saved,
+          masters: disk.saved.masters.map((master) => ({ ...master, leaderEpoch: 0 })),
+        };
         forward(simEvent);
       }),
     },

@@ -11,7 +11,11 @@ function verdictsAfter(command, properties = catalogue.filter(({ holds }) => hol
   run.advance('140s');
   const { judgements } = checkRun(parseScenario(run.toScenario()), run.seed, properties);
   expect(judgements.flatMap(({ verdict }) => verdict.violation ?? [])).toEqual([]);
-  return new Map(judgements.filter(({ verdict }) => verdict.witnessed).map(({ property, verdict }) => [property.name, verdict]));
+  return new Map(
+    judgements
+      .filter(({ verdict }) => verdict.witnessed)
+      .map(({ property, verdict }) => [property.name, verdict]),
+  );
 }
 
 test.each([
@@ -22,13 +26,22 @@ test.each([
   'sentinel-1 SENTINEL FAILOVER mymaster',
 ])('after %s, the next failover is checked', (command) => {
   expect([...verdictsAfter(command.split(' ')).keys()]).toEqual(
-    expect.arrayContaining(['dead-are-down', 'odown-needs-quorum', 'election-needs-majority', 'one-leader-an-epoch', 'promoted-soon', 'convergence']),
+    expect.arrayContaining([
+      'dead-are-down',
+      'odown-needs-quorum',
+      'election-needs-majority',
+      'one-leader-an-epoch',
+      'promoted-soon',
+      'convergence',
+    ]),
   );
 });
 
 test('a limit follows SENTINEL SET', () => {
   const boundOf = (command) => verdictsAfter(command).get('sdown-within').observed.bound;
-  expect(boundOf('@sentinels SENTINEL SET mymaster down-after-milliseconds 4000'.split(' ')) - boundOf()).toBe(3000);
+  expect(
+    boundOf('@sentinels SENTINEL SET mymaster down-after-milliseconds 4000'.split(' ')) - boundOf(),
+  ).toBe(3000);
 });
 
 test('a command that only reads does not end the precondition of a user’s property', () => {

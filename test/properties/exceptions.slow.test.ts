@@ -18,10 +18,16 @@ function check(name) {
     name: 'obstacles',
     check: (scope) =>
       scope.atEnd(() => {
-        obstacles = obstaclesOf(scope, majoritySideOf(scope, masterGroupsOf(scope.cluster.scenario.deployment)[0]));
+        obstacles = obstaclesOf(
+          scope,
+          majoritySideOf(scope, masterGroupsOf(scope.cluster.scenario.deployment)[0]),
+        );
       }),
   });
-  const { document, judgements } = checkRun(`${FOLDER}/${name}.yaml`, 1, [...propertiesNamed('writes-resume'), observer]);
+  const { document, judgements } = checkRun(`${FOLDER}/${name}.yaml`, 1, [
+    ...propertiesNamed('writes-resume'),
+    observer,
+  ]);
   const [fromMs, untilMs] = document.clients[0].gaps.at(-1);
   for (const real of recorded[name]) {
     // One write interval, and one count of the good replicas.

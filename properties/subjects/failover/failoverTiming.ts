@@ -150,7 +150,12 @@ export const promotedSoon = defineProperty({
         request === 'coordinated' ||
         network.undisturbedSinceMs(sentinel, replica) >= step.sinceMs ||
         !link.isConnected ||
-        Math.max(link.connectedMs, link.errorReplyMs, demotedMs.get(selected) ?? NEVER, interruptedMs + TICK_MS) >= step.sinceMs
+        Math.max(
+          link.connectedMs,
+          link.errorReplyMs,
+          demotedMs.get(selected) ?? NEVER,
+          interruptedMs + TICK_MS,
+        ) >= step.sinceMs
       )
         return;
       // A Sentinel sends nothing to a replica while it lacks one of its two connections.

@@ -68,7 +68,12 @@ export const sdownWithin = defineProperty({
       const { downAfterMs } = master.config;
       for (const { node, role, link, sdown, knownSinceMs } of master.nodes.values()) {
         // A new entry counts from its creation, not from its first PING.
-        if (sdown.value || link.isAmbiguous || sentinel.clockChangedMs >= Math.max(knownSinceMs, link.validReplyMs)) continue;
+        if (
+          sdown.value ||
+          link.isAmbiguous ||
+          sentinel.clockChangedMs >= Math.max(knownSinceMs, link.validReplyMs)
+        )
+          continue;
         const wrongRoleMs = (role === 'master' ? link.replicaSinceMs : null) ?? Infinity;
         if (role === 'master' && (master.sdown.value || sentinel.clockChangedMs >= wrongRoleMs)) continue;
         const sinceMs = Math.max(
@@ -101,7 +106,7 @@ export const pingsInTime = defineProperty({
           (role !== 'sentinel' && !(isOpen(link.subscription) && link.subscribedMs < link.validReplyMs))
         )
           continue;
-        if (link.congestedUntilMs < link.validReplyMs)
+        if (link.congestedUntilMs < link.validReplyMs && sentinel.clockChangedMs < link.pingMs)
           sentinels.assertNotOverdue(sentinel, link.validReplyMs, master.pingPeriodMs, 'send PING to', node);
         if (
           sdown.value &&
@@ -122,7 +127,7 @@ export const pingsInTime = defineProperty({
 /** How long ago the Sentinel must have marked a crashed node as down. Negative if it still has time. */
 function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: View, node: string): number {
   const process = cluster.processByName.has(node) ? processOf(cluster, node) : null;
-  const { isAmbiguous, validReplyMs, congestedUntilMs } = sentinel.linkTo(node);
+  const { isAmbiguous, validReplyMs, congestedUntilMs, pingMs } = sentinel.linkTo(node);
   if (process?.status !== 'down' || isAmbiguous || !sentinel.isSteady) return NEVER;
   const sinceMs = Math.max(
     (process.stoppedAtUs - zeroUs) / 1000,
@@ -132,7 +137,7 @@ function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: Vie
     master.nodes.get(node)!.knownSinceMs,
   );
   // After a jump back, the Sentinel waits until its clock has caught up with the last PING.
-  if (sentinel.clockChangedMs > validReplyMs) return NEVER;
+  if (sentinel.clockChangedMs > Math.min(validReplyMs, pingMs)) return NEVER;
   // The PING of the first reconnection starts the time again (S-SDOWN-2).
   return sentinel.nowMs - sinceMs - master.config.downAfterMs - RECONNECT_PERIOD_MS - 2 * TICK_MS;
 }

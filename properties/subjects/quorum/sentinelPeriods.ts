@@ -38,7 +38,9 @@ function checkRequests(sentinels: SentinelObserver, view: View, known: KnownNode
   const readyMs = Math.max(link.connectedMs, link.subscribedMs, link.congestedUntilMs, link.errorReplyMs);
   // S-COORD-6: a server that is handing over gets no hello.
   const isHandingOver =
-    role !== 'sentinel' && sentinel.traits.coordinatedFailover && (master.request === 'coordinated' || link.info?.master_failover_state !== 'no-failover');
+    role !== 'sentinel' &&
+    sentinel.traits.coordinatedFailover &&
+    (master.request === 'coordinated' || link.info?.master_failover_state !== 'no-failover');
   if (sentinel.clockChangedMs < helloMs && !isHandingOver)
     sentinels.assertNotOverdue(
       sentinel,

@@ -1,4 +1,3 @@
-import { type Obstacle } from './majoritySide.ts';
 import { writeDenial } from '../../../models/redis/refuse.ts';
 import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import { monitorsOf } from '../../../src/experiment/runner/elections.ts';
@@ -9,7 +8,7 @@ import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { stateOf } from '../replication/onEachServer.ts';
-import { majoritySideOf, mayHaveBadSettings, obstaclesOf, type Side } from './majoritySide.ts';
+import { majoritySideOf, mayHaveBadSettings, type Obstacle, obstaclesOf, type Side } from './majoritySide.ts';
 import { discoveringClientsOf, lastAcknowledgedMs } from './writesResume.ts';
 
 /** True if every fault of the group has been undone, and SENTINEL SET has raised no timeout above the time that was given. */
@@ -128,7 +127,8 @@ function checkConvergence(scope: PropertyScope, hasExceptions: boolean): void {
         side.voters.some(({ record }) => record.hasForgotten);
       const wasUpset = wasChanged || (elections.get(group.name) ?? 0) > 1;
       const isExcuse = (obstacle: Obstacle): boolean =>
-        obstacle !== 'refused-writes' && (wasUpset || (obstacle !== 'equal-epochs' && mayHaveBadSettings(side)));
+        obstacle !== 'refused-writes' &&
+        (wasUpset || (obstacle !== 'equal-epochs' && mayHaveBadSettings(side)));
       if (hasExceptions && obstacles.some(isExcuse)) continue;
       const problems = [
         ...roleProblemsOf(side),

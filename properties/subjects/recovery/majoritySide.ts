@@ -5,6 +5,7 @@ import { RECONF_SLAVES, S_DOWN } from '../../../models/sentinel/flags.ts';
 import { type Instance, masterByName, type SentinelState } from '../../../models/sentinel/state.ts';
 import { haveAddressesChanged, presentNodeAt } from '../../../src/simulation/run/addressResolution.ts';
 import type { MasterGroup } from '../../../src/simulation/run/masterGroups.ts';
+import { isChainedReplica } from '../../../src/simulation/run/masterGroups.ts';
 import { groupBy } from '../../../src/util/sorted.ts';
 import type { PropertyScope } from '../../definition/defineProperty.ts';
 import { networkOf } from '../../records/networkRecord.ts';
@@ -157,7 +158,8 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
     ...members.flatMap((one) => members.map((other) => network.roundTripMs(one.machine, other.machine))),
   );
   const retryMs = 40_000 + 2 * Math.max(0, ...voters.map(({ master }) => master.failoverTimeoutMs));
-  const hasForgotten =
+  const mayLackNodes =
+    servers.some(({ node }) => isMaster(node) && isChainedReplica(scope.cluster.scenario.deployment, node)) ||
     haveAddressesChanged(scope.cluster) ||
     sentinelRecordsOf(scope).some((each) => each.hasForgotten || each.hasFailedLookup);
   const present: Record<Obstacle, boolean> = {
@@ -171,7 +173,7 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
       voters.some(
         ({ record, master, entriesOf }) =>
           (!newest.every(isMaster) && voters.length < master.quorum) ||
-          (hasForgotten &&
+          (mayLackNodes &&
             (2 * voters.length <= master.sentinelIds.length + 1 ||
               members.some(({ node }) => node !== record.node && entriesOf(node).length === 0))),
       ),

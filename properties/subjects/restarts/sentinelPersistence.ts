@@ -43,7 +43,9 @@ const isAt = (
   { host, port }: { readonly host: string; readonly port: number },
 ): boolean =>
   address.port === port &&
-  (address.ip === host || address.hostname === host || (address.hostname !== address.ip && (host === '' || isNumeric(host))));
+  (address.ip === host ||
+    address.hostname === host ||
+    (address.hostname !== address.ip && (host === '' || isNumeric(host))));
 
 /** Names what differs between a master in memory and in the file. Values stay out, because some are passwords. */
 function masterDifferences(

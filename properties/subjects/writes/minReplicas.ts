@@ -1,10 +1,13 @@
 /** Properties of `min-replicas-to-write`: when a master must accept writes, and when it must refuse them. */
-import { isOpen } from '../../records/messages.ts';
-import { onMessage } from '../../records/messages.ts';
-import { serverRecordsOf } from '../../records/serverRecord.ts';
-import { type PropertyScope } from '../../definition/defineProperty.ts';
-import { defineProperty } from '../../definition/defineProperty.ts';
-import { observeServers, RECOUNT_INTERVAL_MS, type ServerRecord } from '../../records/serverRecord.ts';
+
+import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import { isOpen, onMessage } from '../../records/messages.ts';
+import {
+  observeServers,
+  RECOUNT_INTERVAL_MS,
+  type ServerRecord,
+  serverRecordsOf,
+} from '../../records/serverRecord.ts';
 
 /** An ACK is too old once its age in whole seconds exceeds `min-replicas-max-lag` (R-MINREP-1). */
 const maxLagMs = ({ config }: ServerRecord): number => 1000 * (config.minReplicasMaxLagSec + 1);

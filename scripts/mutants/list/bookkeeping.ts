@@ -137,7 +137,8 @@ export const bookkeepingMutants: readonly Mutant[] = [
     {
       id: 'third-replica-learned-late',
       find: "announce(state, host, '+slave', replica);",
-      replace: "announce(state, host, '+slave', replica); if (master.replicaIds.length === 2) return void flushConfig(state, host);",
+      replace:
+        "announce(state, host, '+slave', replica); if (master.replicaIds.length === 2) return void flushConfig(state, host);",
       rule: 'S-INFO-4',
       wrong: 'the third replica is learned only from the next INFO',
     },

@@ -225,7 +225,7 @@ export function briefCounterexampleLines(
     freeLines -= lines.length;
     return lines;
   };
-  const notice = firstThatFits(bugNoticeLines(finding));
+  const notice = firstThatFits(bugNoticeLines(saved, causes, tried));
   const ranked = [...causes.filter(isMissingFromTimeline), ...causes];
   const statedBelow = adviceOn(finding.check, counterexample.prepared.scenario);
   const fixes = fixesOf(saved, ranked, tried).filter((text) => !statedBelow.includes(text));
