@@ -5,9 +5,13 @@ import { expectationsOf, originOfTarget } from '../analysis/search/saveCounterex
 import { type Check, titleOf } from '../analysis/search/searchPlan.ts';
 import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../analysis/search/sharedRuns.ts';
 import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
+import { failedOperationsOf, operationFailures } from '../analysis/verdict/operationFailures.ts';
+import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
+import { projectThresholdsOf } from '../experiment/requirements/requirements.ts';
+import { runOperations } from '../experiment/runner/operationRuns.ts';
 import { isAsLoaded } from '../input/load/prepare.ts';
 import { simulate } from '../simulation/run/simulate.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
@@ -64,6 +68,9 @@ function violationError({ run, check, verdict }: RunVerdict): Error {
   );
 }
 
+const originOf = (target: PreparedRun) =>
+  isAsLoaded(target) ? originOfTarget(target) : clusterOriginOf(target);
+
 /** A property cannot know how many runs will follow, so each of its runs fails if any run of `test` does. */
 function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
   const { target, singleFaults: runs } = suite;
@@ -98,9 +105,8 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
     const result =
       outcome().failure ??
       (isExtra ? runs.at(check, runId, random.nextInt(1, MAX_SEED)) : ofTest()[runId % ofTest().length]!);
-    const origin = isAsLoaded(target) ? originOfTarget(target) : clusterOriginOf(target);
     const expect = expectationsOf(result.check).filter((yaml) => yaml !== '');
-    const printable = printableRun(result.run.prepared, result.run.seed, { ...origin, expect });
+    const printable = printableRun(result.run.prepared, result.run.seed, { ...originOf(target), expect });
     generated.set(printable, result);
     return new fc.Value<[ArbitraryRun]>([printable], undefined);
   };
@@ -109,13 +115,34 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
   return property;
 }
 
+/** The routine operations have runs of their own, which are simulated once. */
+function restartPropertyOf({ target, knownFailures }: Suite, name: string): fc.IProperty<[ArbitraryRun]> {
+  const operations = lazy(() => runOperations(target, 1));
+  const worstRun = fc.constant(null).map((): ArbitraryRun => {
+    const failure = failedOperationsOf(operations())[0]?.failure;
+    const { prepared, seed } = failure?.run ?? { prepared: target, seed: 1 };
+    return printableRun(prepared, seed, {
+      ...originOf(target),
+      expect: failure ? [`{ check: ${failure.check} }`] : [],
+    });
+  });
+  return fc.property(worstRun, () => {
+    const [failure] = operationFailures(operations(), target.scenario.deployment, true);
+    if (failure)
+      throw new Error(`${name}: ${failure.required === 'failed' ? '' : 'INCONCLUSIVE: '}${failure.text}`);
+    warnOfKnownFailures(knownFailures());
+  });
+}
+
 /** One property for each built-in pass/fail check and each threshold. */
 export function deploymentPropertiesOf(
   target: PreparedRun,
-  thresholds: readonly string[],
+  required: readonly string[],
   protocol: ProtocolChecks,
 ): DeploymentProperty[] {
   const { deployment, timeline } = target.scenario;
+  const thresholds = required.filter((text) => !isRestartRequirement(text));
+  const restarts = [...required, ...projectThresholdsOf(target)].find(isRestartRequirement);
   const singleFaults = new SharedRuns(target, 'single', thresholds, protocol);
   const hasTimeline = !target.isDeployment && timeline.length > 0;
   const allRuns = [
@@ -136,11 +163,22 @@ export function deploymentPropertiesOf(
     hasTimeline ? unfinishedPartOf(simulate(target, 1).document, target.scenario) : null,
   );
   const listed = singleFaults.checks.filter(({ property }) => property === null);
-  return listed.map((check) => ({
+  const suite = { target, singleFaults, allRuns, listed, unfinishedPart, knownFailures };
+  const properties = listed.map((check) => ({
     name: check.name,
     statement: check.statement,
     title: titleOf(check),
-    property: propertyOf({ target, singleFaults, allRuns, listed, unfinishedPart, knownFailures }, check),
+    property: propertyOf(suite, check),
+  }));
+  if (restarts !== undefined)
+    properties.push({
+      name: restarts,
+      statement: 'The cluster comes back from each routine operation, with its data.',
+      title: restarts,
+      property: restartPropertyOf(suite, restarts),
+    });
+  return properties.map((each) => ({
+    ...each,
     get knownFailures() {
       return knownFailures();
     },

@@ -238,7 +238,7 @@ async function testOnce(
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab(findingInputs(saved, result.findings, plan), labFolder, output, interrupted);
   }
-  return { ...tested, knownFailures, splitVote: assessed };
+  return { ...tested, knownFailures, splitVote: assessed, operations };
 }
 
 interface TestOutcome {

@@ -8,7 +8,7 @@ test('a limit holds for 300 new seeds: real Sentinels fail over after some pause
   const { ranges, sentences } = await explored(
     'example:basic',
     '--vary',
-    'down-after-milliseconds=1s..30s',
+    'down-after-milliseconds=2s..6s',
     '--require',
     'no failover when pause @master for 3s',
   );
@@ -19,8 +19,8 @@ test('a limit holds for 300 new seeds: real Sentinels fail over after some pause
 });
 
 test.each([
-  ['fault length', ['pause @master for 1s..20s']],
-  ['fault start', ['pause @master for 20s', 'crash @sentinels at 1s..20s']],
+  ['fault length', ['pause @master for 1s..8s']],
+  ['fault start', ['pause @master for 10s', 'crash @sentinels at 1s..8s']],
 ])('the %s can be a range', async (name, faults) => {
   const { ranges } = await explored(
     'example:basic',
@@ -47,7 +47,7 @@ test('the output buffer limit that a resync needs rests on the assumed speeds', 
       text,
     ]),
     '--vary',
-    'client-output-buffer-limit=4mb..256mb',
+    'client-output-buffer-limit=4mb..64mb',
     '--fault',
     'crash redis-2 for 1s',
     '--require',

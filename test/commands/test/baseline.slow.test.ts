@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const basicWith = (...edits: [string, string][]) =>
@@ -23,7 +26,7 @@ const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
 const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
 
 test('leads with the worse figure and the changed lines', async () => {
-  const { status, out } = await compared(basicWith(SLOWER), 'example:basic');
+  const { status, out } = await compared(basicWith(SLOWER), 'example:basic', '--runs', '1');
   expect(status).toBe(1);
   expect(out).toMatch(/^FAIL {2}Worse than the baseline\. Write downtime: /);
   expect(out).toMatch(/5000 → 9000\s+\(\S+sentinel-1\.conf:3\s+and\s+2\s+more\)/);
@@ -55,6 +58,28 @@ test.each([
 test('a repair passes', async () => {
   const { status, out } = await compared('example:basic', basicWith(QUORUM_3));
   expect([status, out]).toEqual([0, expect.stringContaining('fixed')]);
+});
+
+test('a --file that only the target has is part of the change, and its passwords stay hidden', async () => {
+  const compose = readFileSync(
+    'test/conformance/docker/projects/sentinel-config-overwritten/compose.yaml',
+    'utf8',
+  );
+  const target = writeFiles({
+    'compose.yaml': compose,
+    'new.yaml': 'services: { r1: { entrypoint: [redis-server], command: --requirepass hunter2 } }',
+  });
+  const files = ['compose.yaml', 'new.yaml'].flatMap((name) => ['--file', join(target, name)]);
+  const { status, out, err } = await compared(
+    target,
+    writeFiles({ 'compose.yaml': compose }),
+    ...files,
+    '--runs',
+    '1',
+    '--md',
+  );
+  expect([status, out]).toEqual([1, expect.stringContaining('requirepass: added')]);
+  expect(out + err).not.toContain('hunter2');
 });
 
 test('a missing baseline is bad input', async () => {

@@ -1,6 +1,8 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { propertiesOf } from '../../../properties/index.ts';
 import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
@@ -35,6 +37,33 @@ test('a failed operation leads a WARN, breaks no threshold, and can be replayed'
   const replay = await runCli(/^Replay +sentinelsim (.*)/m.exec(out)[1].split(' '), { cwd });
   expect(replay.out).toMatch(/^FAIL {2}Writes do not resume/);
   expect(readFileSync(join(cwd, 'found/.gitignore'), 'utf8')).toBe('*\n');
+});
+
+test('propertiesOf takes the requirement from its caller or from the project', () => {
+  const stated = projectOf(
+    `${readFileSync(OVERWRITTEN, 'utf8')}\nx-sentinelsim: { require: [survives restarts] }\n`,
+  );
+  expect(propertiesOf(OVERWRITTEN, ['survives restarts']).at(-1).name).toBe('survives restarts');
+  const { errorInstance, counterexample } = fc.check(propertiesOf(stated).at(-1).property);
+  expect(String(errorInstance)).toContain('survives restarts: Writes do not resume');
+  expect(fc.stringify(counterexample)).toContain('restart');
+});
+
+test('a goal is missed if the requirement fails', async () => {
+  const { status, out } = await runCli(['explore', OVERWRITTEN, ...REQUIRED, '--workers', '1']);
+  expect([status, out]).toEqual([1, expect.stringMatching(/^FAIL {2}Writes do not resume/)]);
+});
+
+test('an operation that the baseline fails too does not hide one that newly fails', async () => {
+  const [before, after] = [SOUND, readFileSync(OVERWRITTEN, 'utf8')].map((text) =>
+    projectOf(text.replace(/"\w+:\/data"/g, '/data')),
+  );
+  const { status, out } = await runTest(after, ['--baseline', before]);
+  expect([status, out]).toEqual([
+    1,
+    expect.stringMatching(/^FAIL {2}Worse than the baseline\. Writes do not resume/),
+  ]);
+  expect((await runTest(before, ['--baseline', before, ...REQUIRED])).status).toBe(0);
 });
 
 test('allow accepts it', async () => {

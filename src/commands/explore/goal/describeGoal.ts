@@ -128,7 +128,8 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
     ({ check, verdict }) => check.requirement && verdict === 'not tested',
   );
   if (untested) return [`"${untested.check.name}" cannot be measured.`, howToExercise(untested.check)];
-  const goal = ['the threshold', 'both thresholds'][plan.requirements.length - 1] ?? 'all thresholds';
+  const thresholds = plan.requirements.length + (plan.requiresRestarts ? 1 : 0);
+  const goal = ['the threshold', 'both thresholds'][thresholds - 1] ?? 'all thresholds';
   const count = changes.length + repaired.repairs.length;
   const counted = `${pluralize(count, 'change')} ${count === 1 ? 'meets' : 'meet'} ${goal}.`;
   const values = changes.map(

@@ -15,9 +15,10 @@ export interface ChangedLines {
 /** The values of these settings, and the text of other lines, may be secret. */
 const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
 
+export const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
+
 /** The file that has the same place in the baseline as `file` has in the target. */
 export function counterpartOf(file: string, target: string, baseline: string): string {
-  const folderOf = (path: string) => (pathKind(path) === 'folder' ? path : dirname(path));
   if (resolve(file) === resolve(target) && pathKind(baseline) !== 'folder') return baseline;
   return join(folderOf(baseline), relative(folderOf(target), file));
 }

@@ -1,5 +1,6 @@
 /** `sentinelsim test --baseline`: tests two deployments, and fails only on what has become worse. */
 
+import { relative, sep } from 'node:path';
 import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts.ts';
 import { recordSearch } from '../../../analysis/search/recordedSearch.ts';
 import { saveCounterexamples } from '../../../analysis/search/saveCounterexamples.ts';
@@ -42,7 +43,7 @@ import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { TestRequest } from '../arguments.ts';
 import { searchJson } from '../report/ciOutputs.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
-import { changedLinesOf, counterpartOf } from './changedLines.ts';
+import { changedLinesOf, counterpartOf, folderOf } from './changedLines.ts';
 import type { Tested } from './compareTests.ts';
 import { type Difference, differencesOf, verdictOfDifferences } from './differences.ts';
 import {
@@ -77,8 +78,8 @@ async function runTest(
       omitsWorstRuns: true,
     };
     const test = await recordSearch(plan, options, interrupted);
-    const { assessed, knownFailures } = await qualifyResult(base, test, setup);
-    return { ...test, knownFailures, splitVote: assessed };
+    const { assessed, knownFailures, operations } = await qualifyResult(base, test, setup);
+    return { ...test, knownFailures, splitVote: assessed, operations };
   } finally {
     progress.clear();
   }
@@ -97,9 +98,12 @@ function loadTarget(request: TestRequest): { base: PreparedRun; files: string[] 
 
 /** It has its own copy of each `--file`, and no thresholds but those of the target. */
 function loadBaseline(request: TestRequest, path: string): PreparedRun {
-  const file = request.file?.map((each) => {
+  const file = request.file?.flatMap((each) => {
     const own = counterpartOf(each, request.target, path);
-    return pathKind(own) === 'missing' ? each : own;
+    if (pathKind(own) !== 'missing') return own;
+    // A file that only the target's folder has is part of the change.
+    const isOutside = relative(folderOf(request.target), each).startsWith(`..${sep}`);
+    return isOutside ? each : [];
   });
   const loaded = prepareDespiteFailedStarts(path, { ...request, ...(file && { file }) });
   const { require: _, ...deployment } = loaded.scenario.deployment;
@@ -199,7 +203,10 @@ export async function baselineCommand(
     method: `${pluralize(after.summary.runs, 'run')}, and ${before.summary.runs} of the baseline, seed ${plan.seed}`,
     next: saved[0]
       ? shellCommand(saved[0].explainArgs)
-      : suggestedCommand('test', request, clientArgs(request)),
+      : suggestedCommand('test', request, [
+          ...clientArgs(request),
+          ...request.require.flatMap((text) => ['--require', text]),
+        ]),
   };
   if (request.junit !== undefined)
     writeFile(request.junit, baselineJunit(comparison, target, request.failOn === 'warning'), '--junit');
@@ -227,6 +234,8 @@ export async function baselineCommand(
         [],
         after.knownFailures,
         after.splitVote && { ...after.splitVote, replay: null },
+        undefined,
+        after.operations,
       ),
     );
     printText(output, JSON.stringify({ ...own, verdict, baseline }));

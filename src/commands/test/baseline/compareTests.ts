@@ -17,6 +17,7 @@ import { situationsOf } from '../../../domain/metrics/situations.ts';
 import { exceedsVariation } from '../../../domain/metrics/variation.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { repeaterOf } from './repeatRun.ts';
@@ -24,6 +25,7 @@ import { repeaterOf } from './repeatRun.ts';
 export interface Tested extends RecordedSearch {
   readonly knownFailures: readonly KnownFailure[];
   readonly splitVote: SplitVote | null;
+  readonly operations: OperationResults | null;
 }
 
 export interface CheckChange {

@@ -6,12 +6,17 @@ import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/se
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
-import { isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
+import {
+  failedOperationsOf,
+  isOperationFailure,
+  operationFailures,
+} from '../../../analysis/verdict/operationFailures.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { exceedsVariation } from '../../../domain/metrics/variation.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
-import { runOperations } from '../../../experiment/runner/operationRuns.ts';
+import { type OperationCase, runOperations } from '../../../experiment/runner/operationRuns.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/deploymentReport.ts';
 import { type CheckChange, compareChecks, type Tested } from './compareTests.ts';
@@ -95,37 +100,59 @@ function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Te
 /** Restarts are races, so the baseline may have passed by chance. Its test may also have left them out. */
 const RESTART_SEED_OFFSETS = [0, 1000, 2000, 3000];
 
-function survivesRestarts({ plan: { space, seed } }: Tested): boolean {
-  return (
-    'base' in space &&
-    RESTART_SEED_OFFSETS.every((offset) =>
-      runOperations(space.base, seed + offset).results.every(
-        ({ runs, failure }) => runs > 0 && failure === null,
-      ),
-    )
+function statusOfOperation(
+  { operation, isAfterFailover }: OperationCase,
+  { plan: { space, seed }, operations, knownFailures }: Tested,
+): Difference['status'] {
+  const known = operations?.results.find(
+    (each) => each.operation === operation && each.isAfterFailover === isAfterFailover,
   );
+  if (known?.failure || knownFailures.some(isStartFailure) || !('base' in space)) return 'still-fails';
+  let runs = 0;
+  for (const offset of RESTART_SEED_OFFSETS) {
+    const result = runOperations(space.base, seed + offset, { cases: [{ operation, isAfterFailover }] })
+      .results[0]!;
+    if (result.failure !== null) return 'still-fails';
+    runs += result.runs;
+  }
+  return runs > 0 ? 'newly-fails' : 'new-warning';
+}
+
+const reported = ({ code, text }: KnownFailure, status: Difference['status']): Difference => ({
+  label: code,
+  status,
+  before: status === 'still-fails' ? 'reported' : '-',
+  after: 'reported',
+  text,
+});
+
+/** A test reports only its worst operation, which must not hide that another newly fails. */
+function operationDifferences(before: Tested, { plan: { space }, operations }: Tested): Difference[] {
+  if (operations === null || !('base' in space)) return [];
+  const differences: Difference[] = [];
+  for (const result of failedOperationsOf(operations)) {
+    const [failure] = operationFailures(
+      { ...operations, results: [result] },
+      space.base.scenario.deployment,
+      true,
+    );
+    differences.push(reported(failure!, statusOfOperation(result, before)));
+    if (differences.some(isRegression)) break;
+  }
+  return firstOfEach(differences, ({ status }) => status);
 }
 
 function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
   // The project's libraries are tried only after a pass.
   const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
-  const statusOf = (failure: KnownFailure): Difference['status'] => {
-    if (before.knownFailures.some(({ code }) => code === failure.code)) return 'still-fails';
-    if (isOperationFailure(failure) && failure.outcome)
-      return survivesRestarts(before) ? 'newly-fails' : 'still-fails';
-    return isStartFailure(failure) || (failure.source === 'library' && hasTriedLibraries)
-      ? 'newly-fails'
-      : 'new-warning';
-  };
-  return after.knownFailures.map((failure) => {
-    const status = statusOf(failure);
-    return {
-      label: failure.code,
-      status,
-      before: status === 'still-fails' ? 'reported' : '-',
-      after: 'reported',
-      text: failure.text,
-    };
+  return after.knownFailures.flatMap((failure) => {
+    if (isOperationFailure(failure) && failure.outcome) return operationDifferences(before, after);
+    // One rule can be a warning in the baseline, and stop a node now.
+    const isShared = before.knownFailures.some(
+      (each) => each.code === failure.code && (isStartFailure(each) || !isStartFailure(failure)),
+    );
+    const fails = isStartFailure(failure) || (failure.source === 'library' && hasTriedLibraries);
+    return reported(failure, isShared ? 'still-fails' : fails ? 'newly-fails' : 'new-warning');
   });
 }
 
