@@ -71,9 +71,10 @@ class GoalSearch {
     return this.#counters.reduce((sum, { runs }) => sum + runs, 0);
   }
 
-  /** The repairs that `test` advises without thresholds. */
-  async repair(written: Revision, setup: TestSetup): Promise<Revision> {
-    const planOf = (prepared: PreparedRun) => ({ ...setup.planOf(prepared), requirements: [] });
+  /** The repairs that `test` advises with only the thresholds among `checks`. */
+  async repair(written: Revision, setup: TestSetup, checks: readonly Check[]): Promise<Revision> {
+    const requirements = checks.flatMap(({ requirement }) => requirement ?? []);
+    const planOf = (prepared: PreparedRun) => ({ ...setup.planOf(prepared), requirements });
     const trials = new Trials({ ...setup, planOf }, written);
     this.#counters.push(trials);
     return (await findPlan(written, trials)).revision;
@@ -168,15 +169,24 @@ export async function searchGoal(
     ];
     return { ...tuning, before, changes: all };
   };
-  let repaired = revisionOf(base);
+  const written = revisionOf(base);
+  let repaired = written;
   let tuning = await tuneWith(base, client);
   const { before } = tuning;
   const hasDefect = before.summary.findings.some(
     ({ check, verdict }) => verdict === 'falsified' && check.requirement === null,
   );
   if (!isMet(tuning) && hasDefect && !host.isOver()) {
-    repaired = await search.repair(repaired, setup);
+    repaired = await search.repair(written, setup, []);
     if (repaired.repairs.length > 0) tuning = await tuneWith(repaired.prepared()!, client);
+  }
+  // A defect can pass the built-in checks, and still break a threshold whatever the settings are.
+  const isRepairable = () =>
+    repaired.findings().some(({ severity, repairs }) => severity !== 'note' && repairs.length > 0);
+  if (tuning.conflict.some(({ requirement }) => requirement !== null) && !host.isOver() && isRepairable()) {
+    const further = await search.repair(written, setup, tuning.conflict);
+    const retuned = further.repairs.length > 0 && (await tuneWith(further.prepared()!, client));
+    if (retuned && isMet(retuned)) [repaired, tuning] = [further, retuned];
   }
   const resultOf = (final: Tuning, knownFailures: readonly KnownFailure[]) => ({
     ...final,
