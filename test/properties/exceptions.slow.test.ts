@@ -13,7 +13,7 @@ const FOLDER = 'test/properties/exceptions';
 const recorded = JSON.parse(readFileSync(`${FOLDER}/recordedGaps.json`, 'utf8'));
 
 function check(name) {
-  let obstacles;
+  let obstacles = [];
   const observer = defineProperty({
     name: 'obstacles',
     check: (scope) =>

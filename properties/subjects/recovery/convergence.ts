@@ -1,5 +1,4 @@
 import { writeDenial } from '../../../models/redis/refuse.ts';
-import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import { monitorsOf } from '../../../src/experiment/runner/elections.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
@@ -8,7 +7,7 @@ import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { stateOf } from '../replication/onEachServer.ts';
-import { majoritySideOf, mayHaveBadSettings, type Obstacle, obstaclesOf, type Side } from './majoritySide.ts';
+import { downForMs, majoritySideOf, mayHaveBadSettings, type Obstacle, obstaclesOf, type Side } from './majoritySide.ts';
 import { discoveringClientsOf, lastAcknowledgedMs } from './writesResume.ts';
 
 /** True if every fault of the group has been undone, and SENTINEL SET has raised no timeout above the time that was given. */
@@ -18,7 +17,7 @@ function isHealed(
   initialConditions: string,
 ): boolean {
   const { scenario, world } = scope.cluster;
-  const { network, machines, names } = world.state;
+  const { network, machines, names, lostNames } = world.state;
   const configured = monitorsOf(scenario.deployment, group);
   return (
     members.length === group.servers.length + group.sentinels.length &&
@@ -27,7 +26,7 @@ function isHealed(
     servers.map(stateOf).every((state) => writeDenial(state!) === null && state!.failover.phase === 'none') &&
     networkConditionsText(scope) === initialConditions &&
     network.isolation.every((number) => number === 0) &&
-    machines.every(({ diskWritable, name }) => diskWritable && names.has(name)) &&
+    machines.every(({ diskWritable, name }) => diskWritable && names.has(name) && !lostNames.has(name)) &&
     voters.every(
       ({ record, master }) =>
         !record.isInTilt &&
@@ -48,6 +47,9 @@ function networkConditionsText({ cluster }: PropertyScope): string {
     )
     .join();
 }
+
+/** A lost packet can cause a short SDOWN, and single writes may be refused (R-MINREP-10). */
+const MAX_GAP_MS = 10_000;
 
 function roleProblemsOf({ group, servers, voters }: Side): string[] {
   const masters = servers.filter(({ config }) => config.replicaof === null).map(({ node }) => node);
@@ -77,13 +79,13 @@ function roleProblemsOf({ group, servers, voters }: Side): string[] {
       problems.push(
         `${record.node} reports ${announced || master.address.hostname} as master of ${group.name}`,
       );
-    if ((master.flags & S_DOWN) !== 0)
+    if (downForMs(record, master) > MAX_GAP_MS)
       problems.push(`${record.node} marks ${announced || master.address.hostname} as down`);
   }
   if (problems.length > 0) return problems;
   return voters.flatMap(({ record, entriesOf }) =>
     discoverable.flatMap((node) => {
-      const count = entriesOf(node).filter(({ flags }) => (flags & S_DOWN) === 0).length;
+      const count = entriesOf(node).filter((entry) => downForMs(record, entry) <= MAX_GAP_MS).length;
       // S-HOST-4, S-HOST-7: a hostname and an address can be two entries.
       const mayRepeat = record.hasFailedLookup || !record.isKnown || record.configFile.announceHostnames;
       return node === record.node || count === 1 || (count > 1 && mayRepeat)
@@ -93,14 +95,11 @@ function roleProblemsOf({ group, servers, voters }: Side): string[] {
   );
 }
 
-/** Single writes may be refused (R-MINREP-10). */
-const MAX_WRITE_GAP_MS = 10_000;
-
 function clientProblemsOf(scope: PropertyScope, { group }: Side): string[] {
   return discoveringClientsOf(scope, group)
     .filter(
       (client) =>
-        scope.nowMs() - lastAcknowledgedMs(scope, client) > MAX_WRITE_GAP_MS + (2 * client.writeUs!) / 1000,
+        scope.nowMs() - lastAcknowledgedMs(scope, client) > MAX_GAP_MS + (2 * client.writeUs!) / 1000,
     )
     .map(({ name }) => `${name} had no write acknowledged in the last 10 s`);
 }

@@ -101,10 +101,13 @@ export function majoritySideOf(scope: PropertyScope, group: MasterGroup): Side {
   };
 }
 
+/** 0 unless the Sentinel marks the instance as down. */
+export function downForMs({ cluster, clockOffsetMs }: SentinelRecord, { flags, sDownSinceUs }: Instance): number {
+  return (flags & S_DOWN) === 0 ? 0 : (cluster.world.nowUs - sDownSinceUs) / 1000 + clockOffsetMs;
+}
+
 function isEligible(server: ServerRecord, { record, master }: Voter): boolean {
   const { config, link } = stateOf(server)!;
-  const wallUs = record.cluster.world.nowUs + 1000 * record.clockOffsetMs;
-  const downForMs = (master.flags & S_DOWN) === 0 ? 0 : (wallUs - master.sDownSinceUs) / 1000;
   const lostForMs = link.phase === 'connected' ? 0 : server.nowMs - (server.linkLostMs ?? server.nowMs);
   const isTimeKnown = link.phase === 'connected' || server.clockChangedMs < (server.linkLostMs ?? Infinity);
   // INFO rounds to whole seconds.
@@ -112,7 +115,7 @@ function isEligible(server: ServerRecord, { record, master }: Voter): boolean {
     config.replicaof !== null &&
     config.replicaPriority > 0 &&
     isTimeKnown &&
-    lostForMs + 1000 < downForMs + 10 * master.downAfterMs
+    lostForMs + 1000 < downForMs(record, master) + 10 * master.downAfterMs
   );
 }
 
