@@ -31,7 +31,7 @@ test('each step of a failover comes in time, and writes resume', () => {
   const runs = runOf(defineCluster({ ...TIMERS, replicas: 2 }), {
     kinds: ['crash', 'pause'],
     untilMs: 8000,
-    durationMs: 25_000,
+    durationMs: 100_000,
   });
-  assertProperty(properties, runs, { numRuns: 12, mustReach: ['failover'] });
+  assertProperty(properties, runs, { numRuns: 6, mustReach: ['failover'] });
 });

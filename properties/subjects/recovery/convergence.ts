@@ -152,6 +152,7 @@ export const convergence = defineProperty({
   ...SHARED_FIELDS,
   name: 'convergence',
   dependsOnSettings: true,
+  exercisedWhen: `${SHARED_FIELDS.exercisedWhen}, without pods and with writable config files`,
   statement:
     'After all faults are repaired, each group ends with one master. All Sentinels report it, all replicas are connected, and writes succeed.',
   assumptions: [

@@ -106,7 +106,9 @@ function checkGroup(scope: PropertyScope, group: MasterGroup): void {
     const isAble = disturbedMs <= scope.nowMs() && obstaclesOf(scope, side).length === 0;
     const sinceMs = wait?.nodes === nodes ? Math.max(wait.sinceMs, disturbedMs) : scope.nowMs();
     const elapsedMs = scope.nowMs() - sinceMs;
-    if (isAble && (outage === null ? promotedMs > sinceMs : elapsedMs > limitMsOf(side)))
+    // A run that ends before the limit could not have failed.
+    const isEvidence = promotedMs > sinceMs && 1000 * (sinceMs + limitMsOf(side)) < scope.cluster.scenario.durationUs;
+    if (isAble && (outage === null ? isEvidence : elapsedMs > limitMsOf(side)))
       scope.assertAtMost(
         elapsedMs,
         limitMsOf(side),
@@ -135,7 +137,7 @@ export const writesResume = defineProperty({
   ],
   formula:
     '60 s + 2 × down-after-milliseconds + 6 × failover-timeout: an interrupted attempt, its retry delay, a whole failover, and the repair of the other roles',
-  exercisedWhen: 'a failover ended an outage, or the limit was reached',
+  exercisedWhen: 'a failover was due, and the run lasted beyond the limit',
   rules: ['S-SDOWN-5', 'S-START-2', 'S-ELECT-2', 'S-SELECT-2', 'S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6'],
   check(scope) {
     observeSentinels(scope);

@@ -103,7 +103,7 @@ export const restartRemembers = defineProperty({
     'not checked from a failed rewrite or SENTINEL RESET until the next rewrite, or where a container’s script can replace the file',
     'a configuration epoch that arrives with an unchanged address is not saved (S-HELLO-10)',
   ],
-  exercisedWhen: 'a Sentinel restarted, or changed its state',
+  exercisedWhen: 'a Sentinel without a start script restarted, or changed its state',
   rules: ['S-VOTE-5', 'S-VOTE-6', 'S-PERSIST-3', 'S-PERSIST-4', 'S-PERSIST-5', 'S-PERSIST-7'],
   check(scope) {
     observeSentinels(scope);
