@@ -41,7 +41,9 @@ export class ProcessRecord {
       if (this.process.status !== 'running') this.disturbedMs = this.nowMs;
     });
     world.bus.on('acted', () => {
-      if (this.clockOffsetMs !== this.offsetMs) this.clockChangedMs = this.nowMs;
+      // Work in progress has used the old clock, but has later times.
+      if (this.clockOffsetMs !== this.offsetMs)
+        this.clockChangedMs = Math.max(this.nowMs, (this.process.busyUntilUs - context.zeroUs) / 1000);
       this.offsetMs = this.clockOffsetMs;
     });
   }

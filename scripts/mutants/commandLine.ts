@@ -35,7 +35,7 @@ export function parseOptions(args: readonly string[]): Options {
       false,
     )
     .addOption(
-      new Option('--default-runs <n>', 'only the properties, on n runs of clusterOf instead of 1,000')
+      new Option('--default-runs <n>', 'only the properties, on n runs of clusterOf instead of 500')
         .argParser(parsePositiveInteger)
         .conflicts('write'),
     )

@@ -135,8 +135,10 @@ export const roleChangeCompletes = defineProperty({
           end !== sentinelTransaction &&
           end.peer.process >= servers.length &&
           entryOf(state.clients, end.id) !== undefined &&
-          (sentinelTransaction !== null || (role === 'replica' && state.waiting.includes(end.id))),
+          sentinelTransaction !== null,
       );
+      if (role === 'replica' && state.waiting.length > 0)
+        scope.fail(`${node} became a replica, but left a client blocked`);
       const mustSave = isSavingRole && state.configFile === 'writable';
       const fileBefore = state.disk.config;
       scope.at(scope.nowMs() + 0.001, () => {

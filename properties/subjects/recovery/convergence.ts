@@ -7,7 +7,14 @@ import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { stateOf } from '../replication/onEachServer.ts';
-import { downForMs, majoritySideOf, mayHaveBadSettings, type Obstacle, obstaclesOf, type Side } from './majoritySide.ts';
+import {
+  downForMs,
+  majoritySideOf,
+  mayHaveBadSettings,
+  type Obstacle,
+  obstaclesOf,
+  type Side,
+} from './majoritySide.ts';
 import { discoveringClientsOf, lastAcknowledgedMs } from './writesResume.ts';
 
 /** True if every fault of the group has been undone, and SENTINEL SET has raised no timeout above the time that was given. */

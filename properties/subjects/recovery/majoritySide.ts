@@ -102,7 +102,10 @@ export function majoritySideOf(scope: PropertyScope, group: MasterGroup): Side {
 }
 
 /** 0 unless the Sentinel marks the instance as down. */
-export function downForMs({ cluster, clockOffsetMs }: SentinelRecord, { flags, sDownSinceUs }: Instance): number {
+export function downForMs(
+  { cluster, clockOffsetMs }: SentinelRecord,
+  { flags, sDownSinceUs }: Instance,
+): number {
   return (flags & S_DOWN) === 0 ? 0 : (cluster.world.nowUs - sDownSinceUs) / 1000 + clockOffsetMs;
 }
 

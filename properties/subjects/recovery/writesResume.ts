@@ -107,7 +107,8 @@ function checkGroup(scope: PropertyScope, group: MasterGroup): void {
     const sinceMs = wait?.nodes === nodes ? Math.max(wait.sinceMs, disturbedMs) : scope.nowMs();
     const elapsedMs = scope.nowMs() - sinceMs;
     // A run that ends before the limit could not have failed.
-    const isEvidence = promotedMs > sinceMs && 1000 * (sinceMs + limitMsOf(side)) < scope.cluster.scenario.durationUs;
+    const isEvidence =
+      promotedMs > sinceMs && 1000 * (sinceMs + limitMsOf(side)) < scope.cluster.scenario.durationUs;
     if (isAble && (outage === null ? isEvidence : elapsedMs > limitMsOf(side)))
       scope.assertAtMost(
         elapsedMs,
