@@ -51,6 +51,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--about': ['--property', 'no-lost-write'],
   '--at': ['1s'],
+  '--baseline': [DEPLOYMENT],
   '--cacert': ['ca.pem'],
   '--cert': ['cert.pem', '--key', 'key.pem'],
   '--change': ['down-after-milliseconds=2s'],
@@ -75,6 +76,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--least': ['50'],
   '--map': ['10.0.0.1:6379=127.0.0.1:7001'],
   '--max-faults': ['2'],
+  'test --md': ['--baseline', DEPLOYMENT],
   '--metrics': ['metrics.txt'],
   '--name': ['10.0.0.1:6379=first'],
   '--names': ['names.yaml'],

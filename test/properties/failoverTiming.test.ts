@@ -30,8 +30,9 @@ test('each step of a failover comes in time, and writes resume', () => {
   );
   const runs = runOf(defineCluster({ ...TIMERS, replicas: 2 }), {
     kinds: ['crash', 'pause'],
+    maxFaults: 2,
     untilMs: 8000,
     durationMs: 100_000,
   });
-  assertProperty(properties, runs, { numRuns: 6, mustReach: ['failover'] });
+  assertProperty(properties, runs, { numRuns: 12, mustReach: ['failover'] });
 });

@@ -1,10 +1,12 @@
 /** Valkey 9's failovers on 1 master, 2 replicas and 3 Sentinels. Except for 9.0.0, the outcomes are those of a real 9.1.0. */
+
 import { describe, expect, test } from 'vitest';
 import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { createEventContext } from '../../../src/analysis/explain/eventContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { runNotesOf } from '../../../src/commands/run/report/runNotes.ts';
+import { knownViolationOf } from '../../../src/domain/deployment/versions.ts';
 import {
   eventsNamed,
   finalViewOf,
@@ -129,7 +131,7 @@ describe('SENTINEL FAILOVER COORDINATED', () => {
     const { judgements } = checkRun(
       prepared,
       1,
-      catalogue.filter(({ holds }) => holds),
+      catalogue.filter(({ holds, name }) => holds && !knownViolationOf(name, prepared.scenario.deployment)),
     );
     expect(judgements.flatMap(({ verdict }) => verdict.violation ?? [])).toEqual([]);
   });
