@@ -315,7 +315,13 @@ export class SentinelRecord extends ProcessRecord {
     master.address = `${masterHost} ${masterPort}`;
     // A hostname that did not resolve is logged as an empty address.
     if (masterHost === '') this.suspend();
-    if (host === '') this.linkTo(subject).isAmbiguous = true;
+    // Such an entry shows its node only once the name resolves, and may then be the node's second one.
+    if (
+      host === '' ||
+      id.startsWith(':') ||
+      (name === '+slave' && (master.nodes.has(subject) || master.nodes.has('')))
+    )
+      this.linkTo(subject).isAmbiguous = true;
     this.linkTo(subject).addAddress(`${host} ${port}`);
     const state = { value: name.startsWith('+'), sinceMs: atMs };
     if (name === '+monitor') this.#setMaster(master, subject, `${host} ${port}`, atMs);

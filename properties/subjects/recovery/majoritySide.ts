@@ -36,6 +36,8 @@ export const OBSTACLES = {
 
 export type Obstacle = keyof typeof OBSTACLES;
 
+const TWO_RETRANSMISSIONS_MS = 600;
+
 interface Voter {
   readonly record: SentinelRecord;
   readonly master: Instance;
@@ -163,6 +165,9 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
     0,
     ...members.flatMap((one) => members.map((other) => network.roundTripMs(one.machine, other.machine))),
   );
+  const isLossy = members.some((one) =>
+    members.some((other) => network.clearSinceMs(one.machine, other.machine) === Infinity),
+  );
   const retryMs = 40_000 + 2 * Math.max(0, ...voters.map(({ master }) => master.failoverTimeoutMs));
   const mayLackNodes =
     servers.some(({ node }) => isMaster(node) && isChainedReplica(scope.cluster.scenario.deployment, node)) ||
@@ -199,7 +204,8 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
       ),
     'short-timeouts': voters.some(
       ({ master }) =>
-        master.downAfterMs < 2 * tripMs + TICK_MS || master.failoverTimeoutMs < 2 * (tripMs + TICK_MS),
+        master.downAfterMs < 2 * tripMs + TICK_MS + (isLossy ? TWO_RETRANSMISSIONS_MS : 0) ||
+        master.failoverTimeoutMs < 2 * (tripMs + TICK_MS),
     ),
     'refused-writes': servers.some((server) => refusesWrites(server, side)),
     'refused-commands':

@@ -6,6 +6,8 @@ import { type ServerRecord, serverRecordsOf } from '../../records/serverRecord.t
 import { onEachServer, stateOf } from './onEachServer.ts';
 
 function checkInfo(scope: PropertyScope, server: ServerRecord): void {
+  // Replication starts before the checkers do, and may have failed already.
+  const unknownIncarnation = stateOf(server)?.link.downSinceSec ? server.process.incarnation : null;
   onMessage(scope, server.index, 'sent', ['info'], ({ info: { replica } }, _, atMs) => {
     const { config, link, offset, backlog } = stateOf(server)!;
     const assertField = (isTrue: boolean, field: keyof NonNullable<typeof replica>): void =>
@@ -17,6 +19,7 @@ function checkInfo(scope: PropertyScope, server: ServerRecord): void {
     assertField(replica.slave_priority === config.replicaPriority, 'slave_priority');
     if (backlog !== null) assertField(replica.slave_repl_offset === offset, 'slave_repl_offset');
     const { linkLostMs } = server;
+    if (linkLostMs === null && server.process.incarnation === unknownIncarnation) return;
     const seconds = replica.master_link_down_since_seconds;
     if (isUp || linkLostMs === null)
       assertField(seconds === (isUp ? null : -1), 'master_link_down_since_seconds');
