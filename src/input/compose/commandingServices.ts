@@ -11,7 +11,7 @@ import { child } from '../../util/parsing/yamlTree.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { containerOf } from './containerSpec.ts';
-import { administersRedis, keepsChangingRedis, mayChangeRedis } from './jobCommands.ts';
+import { administersRedis, ENDLESS_LOOP, keepsChangingRedis, mayChangeRedis } from './jobCommands.ts';
 import { referencedTexts } from './mayStartServer.ts';
 import { readHealthCheck } from './parser/healthCheck.ts';
 import { serviceArgs } from './serviceArgs.ts';
@@ -25,7 +25,7 @@ const CRON_FOLDERS = [
   ...['15min', 'hourly', 'daily', 'weekly'].map((name) => `/etc/periodic/${name}`),
 ];
 const SENDS_COMMANDS = 'sends commands that may change Redis or Sentinel';
-const REPEATS = /\bwhile\s+(?:true|:|sleep)|\bcrond?\b|\bwatch\s/;
+const REPEATS = new RegExp(String.raw`${ENDLESS_LOOP.source}|\bcrond?\b|\bwatch\s`);
 
 /** The command, the cron tables, and the scripts that these mention. */
 function scriptsOf(original: Container): string[] {

@@ -10,16 +10,19 @@ const ADMIN = String.raw`(?:flush_?(?:all|db)|(?:replica|slave)_?of|config\W{0,4
 const LIBRARY_CALL = new RegExp(String.raw`(?:\.|(?:command|call|send\w*|do)\(\W{1,3})${ADMIN}[ ('"]`, 'i');
 const RAW_COMMAND = new RegExp(String.raw`${ADMIN}|\b(?:shutdown|debug|failover)\b`, 'i');
 const RAW_CONNECTION = /\b(?:nc|ncat|netcat|socat|telnet) |\/dev\/tcp\//;
+export const ENDLESS_LOOP =
+  /\bwhile\s+(?:true|:|sleep|\[+ (?:1|true) \])|\buntil\s+false|\bfor\s*\(\( *; *; *\)\)/;
 
 /** Replaces the variables and one-line functions that stand for redis-cli with its options. */
 function withoutAliases(script: string): string {
   const definitions = [
-    ...script.matchAll(/\b(\w+)=["']((?:redis|valkey)-cli\b[^"'\n]*)["']/g),
+    ...script.matchAll(/\b(\w+)=[\w/]*((?:redis|valkey)-cli)\b/g),
+    ...script.matchAll(/\b(\w+)=["'][\w/]*((?:redis|valkey)-cli\b[^"'\n]*)["']/g),
     ...script.matchAll(/\b(\w+) ?\(\)\s*\{\s*((?:redis|valkey)-cli\b[^\n;]*)"\$@"[;\s]*\}/g),
   ];
   return definitions.reduce((text, [definition, name, call]) => {
     const use = new RegExp(
-      definition.endsWith('}') ? `(?<![\\w$-])${name}(?= )` : `\\$\\{?${name}\\b\\}?`,
+      definition.endsWith('}') ? `(?<![\\w$-])${name}(?= )` : `"\\$\\{?${name}\\}?"|\\$\\{?${name}\\b\\}?`,
       'g',
     );
     return use.test(text.replace(definition, ''))
@@ -51,6 +54,8 @@ export function mayChangeRedis(script: string): boolean {
     script
       .replace(/^\s*#.*/gm, '')
       .replaceAll('\\\n', ' ')
+      // A list of arguments, as a program passes it to a child process.
+      .replace(/\b(?:redis|valkey)-cli["'],[^\])]*/g, (list) => list.replace(/["',[\n]/g, ' '))
       // A message that only mentions the program, or the installation of its package.
       .replace(
         /\becho +(?:"(?:(?!\$\()[^"`\n])*"|'[^'\n]*')(?= *(?:$|[;&]|>&2))|\b(?:apk add|apt(?:-get)? install)[^\n;&|]*/gm,
@@ -70,10 +75,23 @@ export function mayChangeRedis(script: string): boolean {
 
 /** Many health checks write a key, which does no harm. */
 export const administersRedis = (script: string): boolean =>
-  CLI.test(script) && new RegExp(ADMIN, 'i').test(script);
+  CLI.test(script) && new RegExp(String.raw`${ADMIN}|\b(?:shutdown|debug sleep)\b`, 'i').test(script);
+
+/** The loop with which the text begins. Empty if a `break` of its own ends it. */
+function loopWithoutBreak(text: string): string {
+  let depth = 0;
+  for (const match of text.matchAll(/[;&\n)][ \t]*(do|done)\b|\bbreak\b/g)) {
+    if (match[1] === 'do') depth++;
+    else if (match[1] === 'done' && --depth === 0) return text.slice(0, match.index + 1);
+    else if (match[1] === undefined && depth === 1) return '';
+  }
+  return text;
+}
 
 /** Whether an endless loop may change Redis. One that ends only waits for the start. */
 export function keepsChangingRedis(script: string): boolean {
-  const body = /\bwhile\s+(?:true|:|sleep).*\bdone\b/s.exec(script)?.[0] ?? '';
-  return !/\bbreak\b/.test(body) && mayChangeRedis(body);
+  const text = withoutAliases(script);
+  return [...text.matchAll(new RegExp(ENDLESS_LOOP, 'g'))].some(({ index }) =>
+    mayChangeRedis(loopWithoutBreak(text.slice(index))),
+  );
 }

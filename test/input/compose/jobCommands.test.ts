@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
-import { mayChangeRedis } from '../../../src/input/compose/jobCommands.ts';
+import { keepsChangingRedis, mayChangeRedis } from '../../../src/input/compose/jobCommands.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -17,6 +17,8 @@ test.each([
   'printf "SENTINEL RESET main\\r\\n" | nc s1 26379',
   `python -c "redis.Redis('s1', 26379).sentinel_reset('*')"`,
   `client.call('SENTINEL', 'FAILOVER', 'main')`,
+  'CLI=/usr/bin/redis-cli; "$CLI" -h r1 flushall',
+  'subprocess.run(["redis-cli", "-h", host, "flushall"])',
 ])('may change Redis: %s', (script) => expect(mayChangeRedis(script)).toBe(true));
 
 test.each([
@@ -29,6 +31,7 @@ test.each([
   '# redis-cli flushall\nsleep infinity',
   'command -v redis-cli || echo "redis-cli is missing"',
   'print("waiting for the sentinel failover"); master.set("a", 1)',
+  'subprocess.run(["redis-cli", "-h", host, "info"])',
 ])('only reads: %s', (script) => expect(mayChangeRedis(script)).toBe(false));
 
 const PROJECT = readFileSync(
@@ -36,6 +39,15 @@ const PROJECT = readFileSync(
   'utf8',
 );
 const RESET = 'redis-cli -h s1 -p 26379 sentinel reset main';
+
+test.each([
+  [`while true; do redis-cli ping && break; done; while [ 1 ]; do ${RESET}; done`, true],
+  [`while :; do for i in 1 2; do redis-cli ping && break; done; ${RESET}; done`, true],
+  ['CLI="redis-cli -p 26379"; until false; do $CLI sentinel reset main; done', true],
+  [`while true; do ${RESET} && break; done`, false],
+  [`while sleep 9; do redis-cli info; done & for i in 1; do ${RESET}; done`, false],
+])('%s keeps changing Redis: %s', (script, expected) => expect(keepsChangingRedis(script)).toBe(expected));
+
 const loop = (command) => ({ command: ['sh', '-c', `while true; do sleep 30; ${command}; done`] });
 
 test.each([
