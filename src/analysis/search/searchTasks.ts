@@ -136,7 +136,16 @@ function shrink(
   { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
 ): Counterexample {
   const plan = withOnlyCheck(fullPlan, checkIndex);
-  const verdictOn = (run: ArbitraryRun) => judgeDrawnRun(run, plan, mayStopEarly(fullPlan)).verdicts[0]!;
+  const known = new Map<string, JudgedRun['verdicts'][number]>();
+  const judge = (run: ArbitraryRun) => judgeDrawnRun(run, plan, mayStopEarly(fullPlan)).verdicts[0]!;
+  // Many attempts shrink a choice that no fault uses, and so repeat a run on the same deployment.
+  const verdictOn = (run: ArbitraryRun) => {
+    if (plan.space.kind === 'clusters') return judge(run);
+    const { timeline, durationUs } = run.prepared.scenario;
+    const key = JSON.stringify([timeline, durationUs]);
+    if (!known.has(key)) known.set(key, judge(run));
+    return known.get(key)!;
+  };
   const reproduces = (run: ArbitraryRun) => {
     const { violation, value } = verdictOn(run);
     return minValue === null ? violation !== null : value !== undefined && value >= minValue;

@@ -118,7 +118,8 @@ export function runPlans(constraints: FaultConstraints): fc.Arbitrary<RunPlan> {
     fc.record({
       isUnattended: fc.noShrink(fc.constantFrom(false, false, kinds === undefined)),
       weights: fc.noShrink(fc.tuple(...ALL_KINDS.map(() => fc.constantFrom(0, 0, 1, 1, 3)))),
-      quietRank: fc.noShrink(fc.nat(99)),
+      // Shrinks towards no quiet phase before the faults shrink, so that their many attempts are short.
+      quietRank: fc.integer({ min: -99, max: 0 }).map((rank) => rank + 99),
       heals: heals === undefined ? fc.boolean() : fc.constant(heals),
       hasFailover: fc.constantFrom(false, true, true, true),
       repairStep: fc.oneof({ withCrossShrink: true }, { weight: 5, arbitrary: fc.constant(null) }, pick),
