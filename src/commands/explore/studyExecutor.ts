@@ -8,7 +8,7 @@ import { withTypicalFault } from '../../cli/longWork.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { inProcessMsFor } from '../../experiment/pool/workers.ts';
-import { makeFolder } from '../../util/files/folders.ts';
+import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { ExploreRequest } from './arguments.ts';
@@ -60,7 +60,7 @@ export async function openExecutor(
   stop: AbortSignal,
 ): Promise<JobExecutor> {
   const shardResults = from === undefined ? new Map() : readShardResults(study, from, warn);
-  makeFolder(out, '--out');
+  makeRunFolder(out, '--out');
   assertWritableFile(join(out, name));
   const executor =
     on === undefined

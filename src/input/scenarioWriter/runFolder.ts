@@ -10,11 +10,11 @@ import { pathKind } from '../../util/parsing/readFiles.ts';
 
 export const DEFAULT_RUN_FOLDER = 'found';
 
-/** Git ignores the default folder, unless it is one of the user's own. */
-export function makeRunFolder(folder: string): void {
-  const isNew = pathKind(folder) === 'missing';
-  makeFolder(folder);
-  if (isNew && folder === DEFAULT_RUN_FOLDER) writeFile(join(folder, '.gitignore'), '*\n');
+/** Git ignores the default folder, unless the user has put another .gitignore there. */
+export function makeRunFolder(folder: string, option?: string): void {
+  const ignoreFile = join(folder, '.gitignore');
+  makeFolder(folder, option);
+  if (folder === DEFAULT_RUN_FOLDER && pathKind(ignoreFile) === 'missing') writeFile(ignoreFile, '*\n');
 }
 
 /**
