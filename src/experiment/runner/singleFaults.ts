@@ -262,8 +262,10 @@ function refinementsOf(
 }
 
 export interface PlanningOptions {
-  /** If set, the worst runs are refined, and nodes take turns that neither their settings nor these thresholds tell apart. */
+  /** If set, nodes take turns that neither their settings nor these thresholds tell apart. */
   readonly turnsUnder?: readonly Expectation[] | undefined;
+  /** Adds cases near the worst runs. By default, only if nodes take turns. */
+  readonly isRefined?: boolean;
   /** Called before each simulation, with a rough number of cases. */
   readonly onPlanning?: ((expectedCases: number) => void) | undefined;
 }
@@ -272,7 +274,7 @@ export interface PlanningOptions {
 export function singleFaultCases(
   base: PreparedRun,
   seed: number,
-  { turnsUnder, onPlanning }: PlanningOptions = {},
+  { turnsUnder, isRefined = turnsUnder !== undefined, onPlanning }: PlanningOptions = {},
 ): SingleFaultPlan {
   const { failoverTest: _, ...scenario } = base.scenario;
   const { deployment } = scenario;
@@ -293,7 +295,7 @@ export function singleFaultCases(
   const replicas = groups.flatMap((group) => promotableReplicas(deployment, group)).map(({ name }) => name);
   const cases = inOrder(takeTurns(inOrder([...first, ...later]), symmetry));
   return {
-    cases: turnsUnder === undefined ? cases : [...cases, ...refinementsOf(cases, scenario, seed)],
+    cases: isRefined ? [...cases, ...refinementsOf(cases, scenario, seed)] : cases,
     untriedMasters: replicas.filter((name) => !hasHadTurn(name, tried, symmetry)),
   };
 }

@@ -13,6 +13,7 @@ import {
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { CaseSampler } from '../../../experiment/runner/caseSampler.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../experiment/runner/singleFaults.ts';
+import { groupBy } from '../../../util/sorted.ts';
 import { domainLabel } from '../failureDomains.ts';
 
 /** One fault of one node, host or site, over all its durations and masters. */
@@ -82,25 +83,33 @@ function adviceOn({ scenario: { deployment } }: PreparedRun): string | null {
 /** Yields the report after each run. Every row gets its first run before any gets a second. */
 export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
   const base = withTestClients(prepared);
-  const cases = singleFaultCases(base, SEED).cases.map((each) => ({ ...each, label: labelOf(each) }));
-  const firsts = cases
-    .filter((each) => each === cases.find(({ label }) => label === each.label))
+  // Identical nodes do not take turns, because each has rows of its own.
+  const { cases } = singleFaultCases(base, SEED, { isRefined: true });
+  const firsts = [...groupBy(cases, labelOf).values()]
+    .map(([first]) => first!)
     .sort(
       (a, b) =>
-        SCOPE_ORDER.indexOf(a.scope) - SCOPE_ORDER.indexOf(b.scope) || a.label.localeCompare(b.label, 'en'),
+        SCOPE_ORDER.indexOf(a.scope) - SCOPE_ORDER.indexOf(b.scope) ||
+        labelOf(a).localeCompare(labelOf(b), 'en'),
     );
   let rows = firsts.map(
-    ({ label }): FailureRow => ({ label, violation: null, downtimeMs: 0, lostWrites: 0, worst: null }),
+    (each): FailureRow => ({
+      label: labelOf(each),
+      violation: null,
+      downtimeMs: 0,
+      lostWrites: 0,
+      worst: null,
+    }),
   );
   const advice = adviceOn(prepared);
   const sampler = new CaseSampler(base.scenario.deployment);
   let [runs, finishedRuns] = [cases.length, 0];
   for (const each of new Set([...firsts, ...cases])) {
-    const { label, master, isAfterFailover } = each;
+    const { master, isAfterFailover } = each;
     if (sampler.isNeeded(each)) {
       const result = { ...judgeSingleFault(base, each), master, isAfterFailover };
       sampler.add(each, result.outcome);
-      rows = rows.map((row) => (row.label === label ? withResult(row, result) : row));
+      rows = rows.map((row) => (row.label === labelOf(each) ? withResult(row, result) : row));
       finishedRuns++;
     } else runs--;
     const isDone = finishedRuns === runs;
