@@ -193,8 +193,10 @@ function rebaseDeployment(document: Document, from: string, folder: string): voi
 function setTopology(document: Document, scenario: Scenario): void {
   const { containers, ...topology } = topologyValue(withoutUnusedAliases(scenario));
   document.set('topology', document.createNode(topology, { anchorPrefix: 'lines' }));
-  if (containers !== undefined)
-    document.setIn(['topology', 'containers'], flowItemList(document, containers));
+  if (containers === undefined) return;
+  // A lifecycle is too long for one line.
+  const items = containers.map((each) => document.createNode(each, { flow: !('lifecycle' in Object(each)) }));
+  document.setIn(['topology', 'containers'], document.createNode(items));
 }
 
 function maskComments(document: Document): void {
