@@ -18,8 +18,8 @@ function exportedPage(...args: string[]): string {
 
 test('without a target, the page holds every lesson and no password', () => {
   const page = exportedPage();
-  for (const name of readdirSync('examples/lessons').filter((each) => each.endsWith('.md')))
-    expect(page).toContain(`"lessons/${name.replace(/md$/, 'js')}":`);
+  const lessons = readdirSync('examples/lessons').filter((each) => each.endsWith('.md'));
+  for (const index of lessons.keys()) expect(page).toContain(`"lessons/${index + 1}.js":`);
   expect(page).not.toContain('redis_ha_pass');
 });
 
