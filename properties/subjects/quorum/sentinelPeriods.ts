@@ -74,6 +74,8 @@ function checkReconnection(
       : Math.max(link.subscribedMs + MIN_CONNECTION_AGE_MS, link.pushMs + 3 * HELLO_PERIOD_MS);
   const dueMs = Math.max(Math.min(commandsDueMs, hellosDueMs), knownSinceMs);
   if (dueMs > sentinel.nowMs || sentinel.isInTilt || link.end === null) return;
+  // The silence counts from a time that was read from the old clock.
+  if (sentinel.clockChangedMs > link.pongMs) return;
   // An attempt at the former address of a pod belongs to no node.
   if (sentinel.linkTo('').connectedMs > link.connectedMs) return;
   if (

@@ -69,10 +69,12 @@ function checkTiltEntry(scope: PropertyScope): void {
   let isDnsSlow = false;
   const expectTilt = (process: number, nowUs: number) => {
     const incarnationId = incarnationIdOf(cluster, { process });
+    const [cause] = interference.lastTouches(process);
     lookAt(nowUs + TICK_US + 1, () => {
       if (
         !isIncarnationRunning(cluster, process, incarnationId) ||
-        !interference.isFreeSince(process, nowUs + 1)
+        !interference.isFreeSince(process, nowUs + 1) ||
+        interference.lastTouches(process)[0] !== cause
       )
         return;
       scope.markExercised();

@@ -67,12 +67,19 @@ function voterOf(record: SentinelRecord, name: string): Voter[] {
       { host: state.traits.keepsResolvedAddresses ? ip : hostname, port },
       record.node,
     ) ?? '';
+  // A hostname is not resolved again while its old address answers, even if another node has taken that.
+  const watchedNodeOf = (entry: Instance): string =>
+    presentNodeAt(record.cluster, { host: entry.address.ip, port: entry.address.port }, record.node) ??
+    nodeOf(entry);
   const announced = nodeOf(
     master.failoverState >= RECONF_SLAVES ? state.instances[master.promotedSlaveId]! : master,
   );
   let entries: ReadonlyMap<string, Instance[]> | undefined;
   const entriesOf = (node: string): Instance[] => {
-    entries ??= groupBy(instancesOf(state, [master.id, ...master.replicaIds, ...master.sentinelIds]), nodeOf);
+    entries ??= groupBy(
+      instancesOf(state, [master.id, ...master.replicaIds, ...master.sentinelIds]),
+      watchedNodeOf,
+    );
     return entries.get(node) ?? [];
   };
   return [{ record, master, announced, entriesOf }];

@@ -2,6 +2,7 @@
 
 import type { Message } from '../../../models/commands.ts';
 import { callbackAfter } from '../../../models/redis/loadTiming.ts';
+import { awaitsRdb } from '../../../models/redis/socketLoad.ts';
 import type { Replica } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
@@ -61,6 +62,7 @@ function checkReplica(scope: PropertyScope, server: ServerRecord): void {
   ]);
   const phaseSinceMs = createAgeTracker(server);
   let syncedMs = NEVER;
+  let withoutInputMs = NEVER;
   scope.on(['full-resync-done', 'master-timeout'], ({ event, atMs }, { process }) => {
     if (process !== server.index) return;
     const { link, config } = stateOf(server)!;
@@ -88,8 +90,10 @@ function checkReplica(scope: PropertyScope, server: ServerRecord): void {
     if (server.clockChangedMs < silentFromMs - 1000)
       assertActed(scope, server, silentFromMs, latestMs(config.replTimeoutSec), 'give up its silent master');
     if (load?.kind !== 'sync' || !isOpen(server.process.ends[connection] ?? null)) return;
-    // A loading server runs only in its progress callbacks.
-    const dueUs = callbackAfter(load, Math.max(load.startedUs, scope.zeroUs + 1000 * (lastSentMs + 1000)));
+    // A loading server runs only in its progress callbacks, and a load from the socket has none without input.
+    if (awaitsRdb(state) && server.nowMs - readMs(connection) > 1000) withoutInputMs = server.nowMs;
+    const earliestMs = Math.max(lastSentMs, withoutInputMs) + 1000;
+    const dueUs = callbackAfter(load, Math.max(load.startedUs, scope.zeroUs + 1000 * earliestMs));
     if (dueUs + 1000 * CRON_MS < scope.cluster.world.nowUs && server.isSteadyFor(server.nowMs - lastSentMs))
       scope.fail(`${server.node} sent no sign of life while it loaded`);
   });
