@@ -6,12 +6,10 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import { integerParser } from '../src/cli/options/integerOptions.ts';
-import { groupBy } from '../src/util/sorted.ts';
-import { disagreementsOf, predict, record, type Trial } from './differential/batch.ts';
-import { configurations } from './differential/configurations.ts';
-import { faults } from './differential/faults.ts';
-import { load } from './differential/load.ts';
-import { RESTART_COUNT, restarts } from './differential/restarts.ts';
+import { predict, record, resultOf, type Trial } from './differential/batch.ts';
+import { batchReport, nameOf } from './differential/figures.ts';
+import { RESTART_COUNT } from './differential/restarts.ts';
+import { GENERATORS, type Kind, writeBatch } from './differential/storedBatch.ts';
 import { canCreateNamespaces } from './record/namespaceNetwork.ts';
 import { requestRealTimePriority } from './record/recordAll.ts';
 import { findBinaries } from './record/redisBinaries.ts';
@@ -26,7 +24,6 @@ interface Options {
   readonly restarts: number;
   readonly parallel: number;
   readonly minutes: number;
-  readonly predictAgain?: true;
 }
 
 const count = integerParser(0, 1_000_000_000);
@@ -47,7 +44,6 @@ const command = new Command('npm run differential --')
   )
   .option('--parallel <n>', 'clusters side by side', integerParser(1, 8), 8)
   .option('--minutes <n>', 'start no recording after this time; 0 only predicts', count, 120)
-  .option('--predict-again', 'compare with the present code instead of the stored predictions')
   .exitOverride(({ exitCode }) => process.exit(exitCode && 2));
 const options = command.parse().opts<Options>();
 
@@ -66,22 +62,6 @@ async function runInNamespaces(): Promise<number> {
   );
 }
 
-/** Prints the disagreements and a summary, and returns how many trials disagree. */
-async function report(kind: string, trials: readonly Trial[]): Promise<number> {
-  const kindsByTrial: string[][] = [];
-  for (const trial of trials) {
-    const found = await disagreementsOf(trial, options.predictAgain === true);
-    for (const each of found ?? []) process.stdout.write(`${trial.folder}: ${each.kind}: ${each.text}\n`);
-    if (found !== null) kindsByTrial.push(found.map((each) => each.kind));
-  }
-  const agreeing = kindsByTrial.filter(({ length }) => length === 0).length;
-  const counts = [...groupBy(kindsByTrial.flat(), String)].map(([name, { length }]) => `; ${name} ${length}`);
-  process.stdout.write(
-    `${kind}: ${kindsByTrial.length} of ${trials.length} recorded, ${agreeing} agree${counts.join('')}\n`,
-  );
-  return kindsByTrial.length - agreeing;
-}
-
 async function main(): Promise<number> {
   const controller = new AbortController();
   setMaxListeners(0, controller.signal);
@@ -90,16 +70,18 @@ async function main(): Promise<number> {
     ...findBinaries(path, path.replace(/server$/, 'sentinel')),
     wrapper: LIMITS,
   }));
-  const batches = (['configurations', 'faults', 'load', 'restarts'] as const).map((kind) => ({
-    kind,
-    trials: Array.from({ length: options[kind] }, (_, index): Trial => {
+  const trials = (Object.keys(GENERATORS) as Kind[]).flatMap((kind) =>
+    Array.from({ length: options[kind] }, (_, index): Trial => {
       const seed = options.seed + index;
       const programs = servers[seed % servers.length]!;
-      const folder = join(options.out, `${kind}-${seed}-${programs.version.replace(' ', '-')}`);
-      return { generator: { faults, configurations, load, restarts }[kind], seed, programs, folder };
+      return {
+        kind,
+        seed,
+        programs,
+        folder: join(options.out, nameOf({ kind, seed, server: programs.version })),
+      };
     }),
-  }));
-  const trials = batches.flatMap((batch) => batch.trials);
+  );
   for (const trial of trials) {
     await predict(trial);
     await setImmediate();
@@ -108,9 +90,11 @@ async function main(): Promise<number> {
   // At real-time priority, long saves would starve the Sentinels.
   if (options.minutes > 0 && options.restarts === 0) requestRealTimePriority();
   await record(trials, options.parallel, 60_000 * options.minutes, controller.signal);
-  let disagreeing = 0;
-  for (const batch of batches) disagreeing += await report(batch.kind, batch.trials);
-  return controller.signal.aborted ? 130 : Number(disagreeing > 0);
+  const results = (await Promise.all(trials.map(resultOf))).filter((result) => result !== null);
+  writeBatch(join(options.out, 'batch.jsonl'), results);
+  process.stdout.write(`${results.length} of ${trials.length} inputs are recorded.\n`);
+  if (results.length > 0) process.stdout.write(batchReport(results));
+  return controller.signal.aborted ? 130 : Number(results.some(({ blind }) => blind.length > 0));
 }
 
 process.exitCode = await (process.env.DIFFERENTIAL_IN_NAMESPACES ? main() : runInNamespaces());

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { writeFile } from '../../src/util/files/writeFiles.ts';
 import type { RedisBinaries } from '../record/redisBinaries.ts';
-import type { Disagreement, InputGenerator } from './generator.ts';
+import { GENERATORS, type Kind, type StoredTrial } from './storedBatch.ts';
 
 export interface Trial {
-  readonly generator: InputGenerator;
+  readonly kind: Kind;
   readonly seed: number;
   readonly programs: RedisBinaries;
   readonly folder: string;
@@ -22,17 +22,15 @@ async function stored(trial: Trial, name: string, compute: () => Promise<unknown
 const scenarioFileOf = ({ folder }: Trial): string => join(folder, 'scenario.yaml');
 const observationFileOf = ({ folder }: Trial): string => join(folder, 'observation.json');
 const inputOf = (trial: Trial) =>
-  stored(trial, 'input', () => trial.generator.draw(trial.seed, trial.programs));
+  stored(trial, 'input', () => GENERATORS[trial.kind].draw(trial.seed, trial.programs));
 
-/** Returns the stored prediction, or with `isFresh` that of the present code, which is not stored. */
-export async function predict(trial: Trial, isFresh = false): Promise<unknown> {
-  const { generator, folder } = trial;
-  mkdirSync(folder, { recursive: true });
+export async function predict(trial: Trial): Promise<unknown> {
+  const generator = GENERATORS[trial.kind];
+  mkdirSync(trial.folder, { recursive: true });
   const input = await inputOf(trial);
   const file = scenarioFileOf(trial);
   if (!existsSync(file)) writeFile(file, stringify(generator.scenarioOf(input)), '--out');
-  const compute = () => generator.predict(file, input);
-  return isFresh ? compute() : stored(trial, 'prediction', compute);
+  return stored(trial, 'prediction', () => generator.predict(file, input));
 }
 
 /** Starts no further cluster after `timeMs`. */
@@ -50,12 +48,12 @@ export async function record(
       trial !== undefined && performance.now() < deadline;
       trial = pending.shift()
     ) {
-      const { generator, programs, folder } = trial;
+      const { kind, programs, folder } = trial;
       const log = (_: number, text: string): void =>
         appendFileSync(join(folder, 'recorder.log'), `${text}\n`);
       const [file, input] = [scenarioFileOf(trial), await inputOf(trial)];
       await stored(trial, 'observation', () =>
-        generator.observe(file, input, { programs, hasNamespaces: true, interrupted, slot, log }),
+        GENERATORS[kind].observe(file, input, { programs, hasNamespaces: true, interrupted, slot, log }),
       );
     }
   };
@@ -64,9 +62,24 @@ export async function record(
     if (outcome.status === 'rejected' && !interrupted.aborted) throw outcome.reason;
 }
 
-/** Null if the trial has not been recorded. */
-export async function disagreementsOf(trial: Trial, isFresh: boolean): Promise<Disagreement[] | null> {
+/** Null if the trial has not been recorded. Its events and logs are large, and stay in its folder. */
+export async function resultOf(trial: Trial): Promise<StoredTrial | null> {
   const file = observationFileOf(trial);
   if (!existsSync(file)) return null;
-  return trial.generator.compare(await predict(trial, isFresh), JSON.parse(readFileSync(file, 'utf8')));
+  const { kind, seed, programs } = trial;
+  const { run: _run, logs: _logs, ...observation } = JSON.parse(readFileSync(file, 'utf8'));
+  const [input, prediction] = [await inputOf(trial), await predict(trial)];
+  const scenario = GENERATORS[kind].scenarioOf(input);
+  const blind = GENERATORS[kind].compare(prediction, observation);
+  return {
+    kind,
+    seed,
+    server: programs.version,
+    blind,
+    replayed: blind,
+    observation,
+    input,
+    scenario,
+    prediction,
+  };
 }
