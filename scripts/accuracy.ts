@@ -1,5 +1,5 @@
 /** `npm run accuracy`: replays a batch of `npm run differential` with the present code. Needs neither Redis nor root. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { Command, Option } from 'commander';
 import { integerParser } from '../src/cli/options/integerOptions.ts';
 import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
@@ -28,7 +28,11 @@ const { batch, every, write } = new Command('npm run accuracy --')
 const outcomeOf = ({ replayed }: StoredTrial): string => replayed.map(({ kind }) => kind).join();
 
 tuneV8ForManyRuns();
-const stored = readBatch(batch).filter((_, index) => index % every === 0);
+const stored = existsSync(batch) ? readBatch(batch).filter((_, index) => index % every === 0) : [];
+if (stored.length === 0) {
+  process.stderr.write(`${batch} is missing or empty.\nFix: Record a batch with npm run differential.\n`);
+  process.exit(2);
+}
 const trials: StoredTrial[] = [];
 for (const trial of stored) trials.push(await replay(trial));
 process.stdout.write(batchReport(trials));

@@ -126,7 +126,7 @@ function restartPropertyOf({ target, knownFailures }: Suite, name: string): fc.I
       expect: failure ? [`{ check: ${failure.check} }`] : [],
     });
   });
-  return fc.property(worstRun, () => {
+  return fc.property<[ArbitraryRun]>(worstRun, () => {
     const [failure] = operationFailures(operations(), target.scenario.deployment, true);
     if (failure)
       throw new Error(`${name}: ${failure.required === 'failed' ? '' : 'INCONCLUSIVE: '}${failure.text}`);
