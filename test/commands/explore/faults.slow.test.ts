@@ -18,7 +18,7 @@ test('variants are compared under the named fault', async () => {
 test('the first line has the limit, and the chart the figure', async () => {
   const { out } = await explored('quorum=2..3', 'down host-1', '--require', 'downtime within 15s');
   expect(out).toMatch(/^\w+ +quorum 2 meets "downtime within 15s" under "down host-1"; 3 does not\./);
-  expect(out).toContain('Confirmed at 2 with 2 new seeds');
+  expect(out).toContain('Confirmed at 2 with 2 seeds');
   expect(out).toMatch(/^✗ 3 +≥ [\d.]+ s █{20}/m);
 });
 

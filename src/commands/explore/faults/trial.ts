@@ -1,6 +1,7 @@
 /** Judges one configuration with the search of `test`. */
 
 import type { TestResult } from '../../../analysis/repair/trials.ts';
+import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.ts';
 import { type SearchFinding, search } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { failureText } from '../../../cli/faultSummary.ts';
@@ -28,7 +29,7 @@ export interface Trial {
   /** Under named faults, one search over all seeds. Otherwise one `test` for each seed, up to the first that fails. */
   readonly results: readonly TestResult[];
   readonly seeds: number;
-  /** The independent runs of each named fault, if all of them must pass. */
+  /** The runs of each named fault beyond those of the search, if all of them must pass. */
   readonly faultSeeds: number | undefined;
   /** The deciding checks that fail, or else the thresholds that lack evidence. */
   readonly unmetFindings: readonly SearchFinding[];
@@ -40,14 +41,14 @@ export interface Trial {
 /** What the runs are for: to search a range, to judge a variant or an end of the range, or to confirm a limit. */
 export type Purpose = 'search' | 'judge' | 'confirm';
 
+/** The seeds that have chosen a limit would flatter it, so its confirmation adds this many. */
+const NEW_SEEDS = 300;
+/** All count from `--seed`, so that the runs are those of `run` and `test`. */
 const SEEDS = {
-  ofTimeline: { search: 4, judge: 40, confirm: 300 },
+  ofTimeline: { search: 4, judge: 40, confirm: 4 + NEW_SEEDS },
   ofTest: { search: 1, judge: 3, confirm: 3 },
-  ofPercentile: { search: 100, judge: 100, confirm: 300 },
+  ofPercentile: { search: 100, judge: 100, confirm: 100 + NEW_SEEDS },
 } as const;
-
-/** The seeds that have chosen a limit would flatter it, so its confirmation starts after them. */
-const CONFIRMATION_SEED_OFFSET = SEEDS.ofPercentile.search;
 
 export function seedCountOf(
   { runs, require, isImplied }: FaultStudy,
@@ -89,8 +90,11 @@ export async function runTrial(
   const seeds = seedCountOf(study, prepared, purpose);
   const isTimeline = hasTimeline(prepared);
   const namesFault = isTimeline || study.require.some((text) => parseRequirement(text)?.when);
-  const firstSeed = study.seed + (namesFault && purpose === 'confirm' ? CONFIRMATION_SEED_OFFSET : 0);
-  const namedFaultSeeds = isTimeline ? seeds : purpose === 'confirm' ? SEEDS.ofTimeline.confirm : undefined;
+  const newSeeds = isTimeline
+    ? seeds - seedCountOf(study, prepared, 'search')
+    : purpose === 'confirm'
+      ? NEW_SEEDS
+      : 0;
   const settings = {
     property: [],
     require: study.require,
@@ -102,11 +106,13 @@ export async function runTrial(
   const results: TestResult[] = [];
   let unmetFindings: SearchFinding[] = [];
   do {
-    const { planOf, optionsOf } = setupOf(firstSeed + START_UPS * results.length);
+    const { planOf, optionsOf } = setupOf(study.seed + START_UPS * results.length);
     const plan = stoppingEarly(await interruptibly(() => planOf(prepared)));
     const options = {
       ...optionsOf(plan),
-      ...(results.length === 0 && { namedFaultSeeds }),
+      ...(results.length === 0 && {
+        namedFaultSeeds: isTimeline ? seeds : defaultNamedFaultSeeds(plan.requirements) + newSeeds,
+      }),
       // Workers would have to start again for each value.
       ...(isTimeline && purpose === 'search' && { processes: 1 }),
       stopsAtFirstFailure: stopsAtFirstFailure && ((check: Check) => decides(plan, check)),
@@ -132,9 +138,7 @@ export async function runTrial(
     results,
     seeds: isTimeline ? summary.coveredRuns : results.length,
     faultSeeds:
-      namesFault && plan.requirements.every(({ percentile }) => percentile === null)
-        ? namedFaultSeeds
-        : undefined,
+      namesFault && plan.requirements.every(({ percentile }) => percentile === null) ? newSeeds : undefined,
     unmetFindings,
     isCutShort,
     knownFailures,
