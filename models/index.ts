@@ -1,7 +1,32 @@
 /** The protocol, as pure state machines: Redis, Sentinel, clients and the network between them. */
 export { clientBehaviour } from './client/client.ts';
 export type { ClientSpec, ClientState } from './client/state.ts';
-export * from './commands.ts';
+export {
+  type Collection,
+  errorReply,
+  type Hello,
+  HELLO_CHANNEL,
+  helloText,
+  INFO,
+  type Message,
+  type NodeInfo,
+  OK,
+  type Payload,
+  PING,
+  PONG,
+  type Protocol,
+  type Push,
+  QUEUED,
+  type ReplicaInfo,
+  type ReplicaSideInfo,
+  type Replication,
+  type Reply,
+  type Request,
+  type Snapshot,
+  type StreamCommand,
+  type StreamItem,
+  type Value,
+} from './commands.ts';
 export { EVENTS, type EventDefinition, type EventLevel, type EventName } from './events.ts';
 export { DEFAULT_MACHINE, type Machine } from './machine.ts';
 export { parseRequest } from './parseRequest.ts';

@@ -21,7 +21,7 @@ export {
   type PropertyScope,
 } from './definition/defineProperty.ts';
 export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './definition/property.ts';
-export * from './deprecated.ts';
+export { type JudgedRun, type Judgement, judgeRun, lawsOf, type Observed } from './deprecated.ts';
 export { observeSentinels } from './records/observeSentinels.ts';
 export { observeServers } from './records/serverRecord.ts';
 export {

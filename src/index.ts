@@ -4,11 +4,49 @@
  */
 
 export type { EventName } from '../models/events.ts';
-export * from './deprecated.ts';
+export {
+  type Announcement,
+  type forUsOf,
+  type fromTheStart,
+  type Moment,
+  Play,
+  type Verb,
+} from './deprecated.ts';
 export type { Deployment, RedisNode, SentinelNode } from './domain/deployment/deployment.ts';
-export type * from './domain/runResult/runDocument.ts';
+export type {
+  eventsWithStartUp,
+  FinalView,
+  FullResync,
+  LostWrites,
+  RespJson,
+  RunAction,
+  RunClient,
+  RunConnections,
+  RunDocument,
+  RunEvent,
+  RunExpectation,
+  RunFailover,
+  RunLoad,
+  RunReceived,
+} from './domain/runResult/runDocument.ts';
 export type { PreparedRun } from './domain/scenario/preparedRun.ts';
-export type * from './domain/scenario/scenario.ts';
+export type {
+  Action,
+  actionDurationUs,
+  ClientPlan,
+  EventMatcher,
+  Expectation,
+  LibraryPlan,
+  LinkConditions,
+  NetworkOverride,
+  NetworkPlan,
+  PerSentinel,
+  Role,
+  Scenario,
+  startsNodes,
+  Target,
+  TimelineEntry,
+} from './domain/scenario/scenario.ts';
 export type { KnownFailure, Verdict } from './domain/verdict/verdict.ts';
 export { type SimulationEvent, World, type WorldEvents } from './engine/world.ts';
 export type { Program, WorldPlan } from './engine/worldPlan.ts';

@@ -5,7 +5,13 @@
 
 export { type FaultStudyOptions, type StudyOptions, studyOf } from './commands/explore/defineStudy.ts';
 export { type ExploreOptions, explore } from './commands/explore/explore.ts';
-export type * from './commands/explore/faults/faultAnswer.ts';
+export type {
+  FaultAnswer,
+  FaultVariant,
+  JudgedThreshold,
+  PassingRange,
+  WorstFigure,
+} from './commands/explore/faults/faultAnswer.ts';
 export type { Job, JobExecutor, JobResult } from './commands/explore/jobs.ts';
 export { createLocalExecutor } from './commands/explore/localExecutor.ts';
 export { runJob } from './commands/explore/runJob.ts';
@@ -15,9 +21,39 @@ export type {
   StudyRequirement as RequiredOfStudy,
   Variant,
 } from './commands/explore/studyDefinition.ts';
-export type * from './commands/explore/studyResult.ts';
+export type {
+  Advice,
+  Answer,
+  ComparedFigure,
+  Comparison,
+  Decision,
+  Estimate,
+  FaultShare,
+  FigureChange,
+  JudgedRequirement,
+  Outages,
+  RequirementVerdict,
+  SingleFaultFigures,
+  StudyFault,
+  StudyRequirement,
+  StudySetup,
+  VariantAnswer,
+  WorstRun,
+  YearFigureDescription,
+  YearFigures,
+} from './commands/explore/studyResult.ts';
 export type { StudySetting } from './commands/explore/studySetting.ts';
-export * from './deprecatedStudy.ts';
+export {
+  type Exploring,
+  type Fault,
+  type Length,
+  type MishapName,
+  onCores,
+  type Per,
+  type Player,
+  playJob,
+  type YearFigureWords,
+} from './deprecatedStudy.ts';
 export type { DurationDistribution } from './experiment/faults/durationDistributions.ts';
 export type { RateScope, StudyFaultKind, YearlyFault } from './experiment/faults/yearlyRates.ts';
 export { PRESETS } from './experiment/faults/yearlyRates.ts';

@@ -83,9 +83,10 @@ test('the TypeScript of the manual compiles in strict mode, and mistakes do not'
 const snippets = [...readFileSync('docs/reference/api.md', 'utf8').matchAll(/```js\n(.*?)```/gs)];
 
 test.each([
-  [0, /^redis-replica-[12] [56]\d\d\d/],
-  [1, /^redis-replica-[12]$/m],
-  [2, /^[A-Z].*\.$/m],
+  [0, /^redis-[23] 1$/],
+  [1, /^[A-Z].*\.$/m],
+  [2, /^redis-replica-[12] [56]\d\d\d/],
+  [3, /^redis-replica-[12]$/m],
 ])('snippet %i of docs/reference/api.md runs as written', async (index, output) => {
   const project = await installedProject();
   writeFileSync(join(project, 'snippet.mjs'), snippets[index][1]);

@@ -6,10 +6,18 @@ import { ASSIGNMENT, assignmentsIn, type ContainerText, isCode, unquoted } from 
 import { lowerWordsOf } from './publicWords.ts';
 import type { StandIns } from './standIns.ts';
 
+/** Names such as `REDIS_AUTH` or `DB_PASS_FILE`. */
 const MAY_HOLD_PASSWORD = /(?:pass(?:word)?|pwd?|auth|secret|token)[^/]*$/i;
+/** Names such as `REDIS_PASSWORD` or `/run/secrets/password.txt`. */
 const HOLDS_PASSWORD = /(?:pass(?:word)?|secret|token)(?:\.txt)?$/i;
-/** Excludes the patterns and formats with which scripts write a password. */
+/** Values such as `/run/secrets/redis` or `user=app`. */
+const PATH_OR_OPTIONS = /^\/|\w=[^=]/;
+/** Excludes the patterns and formats with which scripts write a password, such as `.*` or `%s`. */
 const LITERAL = /^[^\s$`*\\%{}()[\]|<>/"';&]{4,}$/;
+/** `$PASS` or `${PASS}`, and `$(cat /run/secrets/redis)`. Captures the variable or the file name. */
+const VARIABLE_OR_FILE = /\$\{?(\w+)|(?:\$\(|`)(?:cat|<) *[\w./-]*?([\w.-]+)[)`]/g;
+/** Code that ends with `$A`, `${A}` or `"$(…)"`. */
+const ENDS_WITH_EXPANSION = /(?:\$\w+|[})])"?$/;
 const MIN_PART_LENGTH = 6;
 
 function offsetsOf(part: string, text: string): number[] {
@@ -18,9 +26,17 @@ function offsetsOf(part: string, text: string): number[] {
   return offsets;
 }
 
-/** The variables and file names that scripts use where a password belongs. */
+/** `REDIS_PASSWORD=s3cret`, unless a script spells out the value too. */
+const isNamedAsPassword = (name: string, value: string, code: string): boolean =>
+  HOLDS_PASSWORD.test(name) && !PATH_OR_OPTIONS.test(value) && !code.includes(value);
+
+/** `s3cret` in `redis-cli -a s3cret`. One that also stands elsewhere may be the marker that a script replaces in a template. */
+const isLiteralPassword = (text: string, all: string): boolean =>
+  LITERAL.test(text) && offsetsOf(text, all).every((at) => isPasswordPosition(all, at));
+
+/** The variables and file names that scripts use where a password belongs, such as `KEY` in `redis-cli -a $KEY`. */
 function passwordSourcesIn(code: string): Set<string> {
-  const uses = [...code.matchAll(/\$\{?(\w+)|(?:\$\(|`)(?:cat|<) *[\w./-]*?([\w.-]+)[)`]/g)];
+  const uses = [...code.matchAll(VARIABLE_OR_FILE)];
   return new Set(
     uses
       .filter(({ index }) => isPasswordPosition(code, index))
@@ -32,7 +48,7 @@ function passwordSourcesIn(code: string): Set<string> {
 function addJoinedPasswords(values: readonly string[], code: string, standIns: StandIns): void {
   const isBesideVariable = (text: string) =>
     code.includes(`${text}$`) ||
-    offsetsOf(text, code).some((at) => /(?:\$\w+|[})])"?$/.test(code.slice(Math.max(0, at - 60), at)));
+    offsetsOf(text, code).some((at) => ENDS_WITH_EXPANSION.test(code.slice(Math.max(0, at - 60), at)));
   for (const password of [...standIns.replacements.keys()]) {
     if (values.some((value) => value.includes(password))) continue;
     const parts = values.filter((value) => value.length >= MIN_PART_LENGTH && password.includes(value));
@@ -55,6 +71,7 @@ export function containerPasswordReplacer(
   standIns: StandIns,
 ): (text: ContainerText) => string {
   const { replacements } = standIns;
+  /** Made of words that the output shows anyway, as `redis-master` is. */
   const isPublic = (text: string) =>
     lowerWordsOf(text).every((word) => publicWords.has(word) || word.length < 4);
   const withLead = ({ kind, name, text }: ContainerText) => (kind === 'command' ? name + text : text);
@@ -67,18 +84,11 @@ export function containerPasswordReplacer(
     .map(({ name, text }) => ({ name, text: text.trim() }))
     .filter(({ text }) => !text.includes('\n'));
   for (const { name, text } of values) {
-    const isNamed =
-      HOLDS_PASSWORD.test(name) && !isPublic(text) && !/^\/|\w=[^=]/.test(text) && !code.includes(text);
-    if (isNamed || replacements.has(sha256(text))) standIns.add(text);
+    const isHashedInAcl = replacements.has(sha256(text));
+    if ((isNamedAsPassword(name, text, code) && !isPublic(text)) || isHashedInAcl) standIns.add(text);
   }
-  // One that also stands elsewhere may be the marker that a script replaces in a template.
   for (const text of new Set(likelyPasswordsIn(all)))
-    if (
-      LITERAL.test(text) &&
-      !isPublic(text) &&
-      offsetsOf(text, all).every((at) => isPasswordPosition(all, at))
-    )
-      standIns.add(text);
+    if (!isPublic(text) && isLiteralPassword(text, all)) standIns.add(text);
   addJoinedPasswords(
     values.map(({ text }) => text).filter((text) => !isPublic(text)),
     code,

@@ -18,10 +18,15 @@ const TEXT_KEYS = [
   'message',
   'reply',
 ];
-/** The arguments end at the next option, line or shell command. */
+/** `KEY s3cret` in `--loadmodule /m.so KEY s3cret --port 6379`: they end at the next option, line or shell command. */
 const LOAD_IN_TEXT =
   /\b(?:loadmodule|module load(?:ex)?)[ \t]+\S{0,500}(?:\.so|\$)\S*(.*?)(?=$|\\n|; | --| [&|>])/gim;
 const MIN_LENGTH = 4;
+/** A port or a count, such as `6379`. */
+const SMALL_NUMBER = /^\d{1,5}$/;
+const BETWEEN_WORDS = /[\s"']+/;
+/** For a script that escapes an argument or joins it from several values, as in `user:s3cret`. */
+const BETWEEN_PARTS = /[^\p{L}\d_.+-]+/u;
 
 interface Found {
   readonly argumentLists: string[];
@@ -47,19 +52,20 @@ function collect(value: unknown, found: Found, key = '', isText = false): Found 
   return found;
 }
 
+/** Too common to be a secret, such as `on`, `appendonly` or `6379`. */
 const isOrdinary = (argument: string): boolean =>
   argument.length < MIN_LENGTH ||
   isShellWord(argument) ||
   lowerWordsOf(argument.replace(STAND_IN, '')).every((word) => redisWords().has(word)) ||
-  /^\d{1,5}$/.test(argument);
+  SMALL_NUMBER.test(argument);
 
 /** An argument is replaced wherever it stands, because a script may take it from a variable or a file. */
 export function moduleArgumentReplacer(value: unknown, standIns: StandIns): Redact {
   const { argumentLists, names } = collect(value, { argumentLists: [], names: new Set() });
   const lists = argumentLists.join(' ');
-  // The parts are for a script that escapes an argument, or joins it from several values.
-  const candidates = new Set([/[\s"']+/, /[^\p{L}\d_.+-]+/u].flatMap((separator) => lists.split(separator)));
+  const candidates = new Set([BETWEEN_WORDS, BETWEEN_PARTS].flatMap((separator) => lists.split(separator)));
   const allNames = [...names].join('\n');
+  /** The run depends on it elsewhere, as on the name `redis-1`. */
   const isName = (argument: string) => valueReplacer(new Map([[argument, '']]))(allNames) !== allNames;
   const secrets = [...candidates].filter(
     (each) => !isOrdinary(each) && !each.endsWith('\\') && !isName(each),

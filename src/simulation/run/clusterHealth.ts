@@ -1,4 +1,4 @@
-/** The one definition of a healthy cluster, which decides for every command whether it has recovered. */
+/** The definition of a healthy cluster, by which the checks and verdicts judge whether it has recovered. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { FinalView } from '../../domain/runResult/runDocument.ts';

@@ -9,18 +9,18 @@ import { MANIFEST } from '../../simulation/kubernetes/podRuns.ts';
 const DURATION_US = 45_000_000;
 
 test.each([
-  ['examples/redis-ha', [0, 6, 9, 15, 18, 24, 25, 31]],
-  [MANIFEST, [0, 4, 9, 13]],
-])('on %s, a run from a shared start-up equals one from scratch', (path, faults) => {
+  ['examples/redis-ha', ['crash', 'restart', 'host-down', 'partition', 'pause', 'shutdown', 'failover']],
+  [MANIFEST, ['crash', 'delete-pod', 'drain', 'rollout']],
+])('on %s, a run from a shared start-up equals one from scratch', (path, kinds) => {
   const base = withTestClients(prepare(path));
   const cases = singleFaultCases(base, 1).cases.filter(({ failover }) => failover === null);
-  const runs = faults.map((index) => {
-    const { prepared } = singleFaultRun(base, cases[index % cases.length]!, 0, false);
+  const runs = kinds.map((kind) => {
+    const { prepared } = singleFaultRun(base, cases.find((each) => each.kind === kind)!, 0, false);
     return { ...prepared, scenario: { ...prepared.scenario, durationUs: DURATION_US } };
   });
   const startUps = shareStartUps(runs[0]);
   // Seed 1 is reused at once, and after other seeds.
-  const seeds = [1, 1, 2, 1, 3, 2, 1, 1];
+  const seeds = [1, 1, 2, 1, 3, 2, 1];
   runs.forEach((prepared, index) => {
     const { simulation } = startUps(seeds[index]);
     for (const entry of prepared.scenario.timeline) simulation.add(entry);
