@@ -4,8 +4,8 @@ export type { ClientSpec, ClientState } from './client/state.ts';
 export {
   type Collection,
   errorReply,
-  type Hello,
   HELLO_CHANNEL,
+  type Hello,
   helloText,
   INFO,
   type Message,
