@@ -69,6 +69,7 @@ export function changeHz(state: RedisState, host: Host, before: number): void {
 export function delayTick(state: RedisState, untilUs: number): void {
   if (state.cron.nextUs < untilUs) {
     state.cron.nextUs = untilUs;
+    state.cron.resumedLoops = state.cron.loops;
     state.rescheduleNeeded = true;
   }
 }

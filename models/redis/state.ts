@@ -165,7 +165,7 @@ export interface Cron {
   replicationLoops: number;
   /** The tick that was asked for, as its number. */
   dueLoops: number;
-  /** The tick that follows the last SIGCONT; it comes before input of its instant, which a folded one would not (S-TIMER-6). */
+  /** The last tick that a pause or a long operation delayed. It may precede input of its instant, so it is never folded (S-TIMER-6). */
   resumedLoops: number;
 }
 
