@@ -57,7 +57,7 @@ export { type ClusterDefinition, type DefinedCluster, defineCluster } from './li
 export { loadDeployment, loadScenario, type PrepareOptions, parseScenario, prepare } from './library/load.ts';
 export type { RunEntry } from './library/runEntry.ts';
 export type { RunSummary } from './library/runSummary.ts';
-export type { RunView, SentinelView, ServerView } from './library/runView.ts';
+export type { RunView, SentinelInfo, ServerInfo } from './library/runView.ts';
 export { Simulation, simulate } from './library/simulation.ts';
 export { type Cluster, createCluster, type SimulationMode } from './simulation/run/cluster.ts';
 export type { MasterVerdict, StepVerdict } from './simulation/run/failoverTestVerdicts.ts';

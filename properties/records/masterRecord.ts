@@ -29,7 +29,7 @@ export interface PeerReport {
   vote: (Vote & { readonly sinceMs: number; readonly repliedMs: number }) | null;
 }
 
-export interface KnownNode {
+export interface NodeRecord {
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly knownSinceMs: number;
   readonly node: string;
@@ -73,7 +73,7 @@ export class MasterRecord {
   node = '';
   address = '';
   /** The master, and the replicas and Sentinels whose discovery was logged. */
-  readonly nodes = new Map<string, KnownNode>();
+  readonly nodes = new Map<string, NodeRecord>();
   /** By the peer's node. */
   readonly reports = new Map<string, PeerReport>();
   sdown: Since<boolean> = { value: false, sinceMs: NEVER };
@@ -133,7 +133,7 @@ export class MasterRecord {
     if (field !== undefined) this.config = { ...this.config, [field]: Number(value) };
   }
 
-  addNode(node: string, role: KnownNode['role'], link: LinkRecord, atMs: number): void {
+  addNode(node: string, role: NodeRecord['role'], link: LinkRecord, atMs: number): void {
     this.nodes.set(node, {
       node,
       role,

@@ -15,7 +15,7 @@ interface NodeView {
   readonly status: 'running' | 'paused' | 'down';
 }
 
-export interface ServerView extends NodeView {
+export interface ServerInfo extends NodeView {
   readonly role: 'master' | 'replica' | null;
   /** The node that a replica follows, and the state of that link. */
   readonly master: string | null;
@@ -37,7 +37,7 @@ export interface ServerView extends NodeView {
   } | null;
 }
 
-export interface SentinelView extends NodeView {
+export interface SentinelInfo extends NodeView {
   readonly currentEpoch: number;
   readonly tilt: boolean;
   /** The node that it reports. This and the following members are empty after SENTINEL REMOVE too. */
@@ -52,7 +52,7 @@ export interface SentinelView extends NodeView {
   readonly sentinels: number;
 }
 
-const NO_SERVER: Omit<ServerView, keyof NodeView> = {
+const NO_SERVER: Omit<ServerInfo, keyof NodeView> = {
   role: null,
   master: null,
   link: null,
@@ -90,7 +90,7 @@ export class RunView {
   }
 
   /** A copy of a server's state at this instant. */
-  server(node: string): ServerView {
+  server(node: string): ServerInfo {
     oneOf('server', this.servers)(node, 'run.server');
     const { status, state } = this.#processOf<RedisState>(node);
     if (state === null) return { node, status, ...NO_SERVER };
@@ -101,7 +101,7 @@ export class RunView {
   }
 
   /** A copy of what a Sentinel knows about a master at this instant. Default: the first in its config file. */
-  sentinel(node: string, masterName?: string): SentinelView {
+  sentinel(node: string, masterName?: string): SentinelInfo {
     oneOf('Sentinel', this.sentinels)(node, 'run.sentinel');
     this.#checkMasterName(masterName, 'run.sentinel');
     const { config } = this.#cluster.scenario.deployment.sentinels.find(({ name }) => name === node)!;

@@ -2,7 +2,7 @@
 
 import type { ClusterEvent } from '../../../src/library/clusterEvents.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
-import type { KnownNode, MasterRecord } from '../../records/masterRecord.ts';
+import type { MasterRecord, NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type View } from '../../records/observeSentinels.ts';
@@ -181,7 +181,7 @@ export const switchWithin = defineProperty({
   check(scope) {
     const sentinels = observeSentinels(scope);
     /** When a leader last finished with each replica. */
-    const reconfiguredMs = new Map<KnownNode | undefined, number>();
+    const reconfiguredMs = new Map<NodeRecord | undefined, number>();
     sentinels.on(['+slave-reconf-done', '-slave-reconf-sent-timeout'], ({ subject, atMs }, { master }) =>
       reconfiguredMs.set(master.nodes.get(subject), atMs),
     );

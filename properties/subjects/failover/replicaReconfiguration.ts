@@ -2,7 +2,7 @@
 
 import { RECONF_INPROG, RECONF_SENT, UPDATE_CONFIG } from '../../../models/sentinel/flags.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
-import type { KnownNode } from '../../records/masterRecord.ts';
+import type { NodeRecord } from '../../records/masterRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
 import { emittingSentinelOf, instancesOf } from '../../world/clusterQueries.ts';
 
@@ -53,7 +53,7 @@ export const failoverEndsComplete = defineProperty({
   rules: ['S-ROLE-4', 'S-ROLE-7', 'S-RECONF-5', 'S-RECONF-6', 'S-RECONF-8'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    const finished = new Set<KnownNode | undefined>();
+    const finished = new Set<NodeRecord | undefined>();
     sentinels.on('+promoted-slave', ({ node, subject }, { sentinel, master }) => {
       const { info, isAmbiguous } = sentinel.linkTo(subject);
       const isAwaited = master.step.value === '+failover-state-wait-promotion' && master.selected === subject;

@@ -2,7 +2,7 @@
 import { entryOf } from '../../../models/connectionTable.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import type { KnownNode } from '../../records/masterRecord.ts';
+import type { NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, onSentinelMessage } from '../../records/observeSentinels.ts';
@@ -14,7 +14,7 @@ import { HELLO_PERIOD_MS, INFO_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
 /** Why a Sentinel that runs no failover may not point this server at its master. Null if it may (S-ROLE-5..9). */
 function objectionToRepair(
   { sentinel, master }: View,
-  { node, link, downMs }: KnownNode,
+  { node, link, downMs }: NodeRecord,
   atMs: number,
 ): string | null {
   const own = master.nodes.get(master.node)!;
@@ -40,7 +40,7 @@ function objectionToRepair(
 }
 
 /** Why a Sentinel may not send REPLICAOF with this target, or with none. Null if it may. */
-function objectionTo(view: View, server: KnownNode, target: string | null, atMs: number): string | null {
+function objectionTo(view: View, server: NodeRecord, target: string | null, atMs: number): string | null {
   const { step, selected, node, announcedNode } = view.master;
   if (target === null)
     return step.value === '+selected-slave' && selected === server.node

@@ -3,7 +3,7 @@
 import type { End } from '../../../models/network/connection.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import type { LinkRecord } from '../../records/linkRecord.ts';
-import type { KnownNode } from '../../records/masterRecord.ts';
+import type { NodeRecord } from '../../records/masterRecord.ts';
 import { helloIn } from '../../records/messages.ts';
 import {
   observeSentinels,
@@ -23,13 +23,13 @@ export const RECONNECT_PERIOD_MS = 1000;
 const MIN_CONNECTION_AGE_MS = 15_000;
 
 /** Since when the node must get INFO every second. Infinite if it need not. */
-function urgentSinceMs({ master: { odown, step } }: View, { role, link }: KnownNode): number {
+function urgentSinceMs({ master: { odown, step } }: View, { role, link }: NodeRecord): number {
   if (role !== 'replica') return Infinity;
   if (link.info?.replica?.master_link_down_since_seconds) return link.infoMs;
   return Math.min(odown.value ? odown.sinceMs : Infinity, step.value === null ? Infinity : step.sinceMs);
 }
 
-function checkRequests(sentinels: SentinelObserver, view: View, known: KnownNode): void {
+function checkRequests(sentinels: SentinelObserver, view: View, known: NodeRecord): void {
   const { sentinel, master } = view;
   const { node, role, link, helloMs, knownSinceMs } = known;
   if (link.pendingCount > 0 || !link.isConnected || (role !== 'sentinel' && !link.isSubscribed)) return;
@@ -61,7 +61,7 @@ function checkRequests(sentinels: SentinelObserver, view: View, known: KnownNode
 function checkReconnection(
   scope: PropertyScope,
   { sentinel, master }: View,
-  { node, role, link, knownSinceMs }: KnownNode,
+  { node, role, link, knownSinceMs }: NodeRecord,
 ): void {
   const silentFromMs = Math.max(link.pongMs, link.unansweredSinceMs ?? Infinity);
   const commandsDueMs = Math.max(
