@@ -29,6 +29,8 @@ export class ServerRecord extends ProcessRecord {
   readonly writeHandlers: ((isAccepted: boolean, atMs: number, end: End) => void)[] = [];
   /** The connection of the Sentinel whose EXEC the server has read last, and when. */
   private lastExec: { readonly end: End; readonly atMs: number } | null = null;
+  /** The connections whose open transaction has a FAILOVER, which neither saves the role nor disconnects clients (S-COORD-4). */
+  private readonly handovers = new Set<End>();
   /** When it last refused a transaction or a connection, or its master refused its password. */
   refusedMs = NEVER;
   /** When a timeout or buffer limit last ended one of its replication links. */
@@ -76,7 +78,7 @@ export class ServerRecord extends ProcessRecord {
     this.wasHolding = isHolding;
   }
 
-  /** The connection of the Sentinel whose transaction the server is executing. Null if there is none, or it was held. */
+  /** The connection of the Sentinel whose transaction the server is executing. Null if there is none, it was held, or it is a handover. */
   get sentinelTransaction(): End | null {
     return this.lastExec?.atMs === this.nowMs ? this.lastExec.end : null;
   }
@@ -160,8 +162,11 @@ export class ServerRecord extends ProcessRecord {
     this.writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
     if (this.writer !== null) this.readMs = this.nowMs;
     this.#noteHolding();
+    if (message.kind === 'FAILOVER' && !message.abort) this.handovers.add(end);
     this.lastExec =
-      message.kind === 'EXEC' && isSentinel(this.context.cluster, end.peer.process)
+      message.kind === 'EXEC' &&
+      !this.handovers.delete(end) &&
+      isSentinel(this.context.cluster, end.peer.process)
         ? { end, atMs: this.nowMs }
         : null;
     if (message.kind === 'CONFIG SET') {
