@@ -194,6 +194,10 @@ export const topologySchema = lazy(() =>
       z.literal(true),
       'Stopped containers keep their hostname and address, as with Kubernetes pods or host networking.',
     ),
+    isRandom: optionalKey(
+      z.literal(true),
+      'Written for a cluster of `clusterOf`. The properties of recovery then skip a group whose settings prevent it.',
+    ),
     hosts: optionalKey(
       nodeGroupsSchema('host'),
       'Hosts, each with its nodes. Default: one server and one Sentinel on each host.',

@@ -179,6 +179,7 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
     wiring,
     containers: child(node, 'containers') !== undefined,
     ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
+    ...(child(node, 'isRandom') === undefined ? {} : { isRandom: true }),
     ...readTopologyScripts(node, problems),
     ...proxiesWithTls(readTopologyProxies(child(node, 'proxies'), draft), legacyTlsOf(draft.redis)),
     ...allowField(draft.allowed),

@@ -30,6 +30,7 @@ export interface TopologyValue extends PlacementValue {
   readonly sentinels: Readonly<Record<string, readonly string[]>>;
   readonly containers?: readonly unknown[];
   readonly keepsNames?: true;
+  readonly isRandom?: true;
   readonly allow?: readonly string[];
   readonly proxies?: Readonly<Record<string, unknown>>;
   readonly wiring?: Readonly<Record<string, unknown>>;
@@ -48,6 +49,7 @@ export function topologyValue(deployment: Deployment): TopologyValue {
     sentinels: Object.fromEntries(sentinels.map((node) => [node.name, intern(formatSentinelConf(node))])),
     ...(containers === undefined ? {} : { containers }),
     ...(containers !== undefined && keepsNames ? { keepsNames } : {}),
+    ...(deployment.isRandom && { isRandom: true }),
     ...placementValue(deployment),
     ...(wiring === undefined ? {} : { wiring }),
     ...(deployment.proxies === undefined ? {} : { proxies: proxiesValue(deployment.proxies) }),

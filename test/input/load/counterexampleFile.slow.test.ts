@@ -29,11 +29,11 @@ function textOf(scenario: PreparedRun['scenario'], origin: CounterexampleOrigin,
  * The parts of a scenario that affect a run: everything except its name, description and source positions.
  */
 function comparableParts({ deployment, ...scenario }: Scenario) {
-  const { redis, sentinels, boxes } = deployment;
+  const { redis, sentinels, boxes, isRandom } = deployment;
   const plain = (nodes: Deployment['redis'] | Deployment['sentinels']) =>
     nodes.map(({ name, config, configFile, stopGraceMs }) => ({ name, config, configFile, stopGraceMs }));
   const { name: _name, about: _about, ...rest } = scenario;
-  return { ...rest, redis: plain(redis), sentinels: plain(sentinels), boxes };
+  return { ...rest, redis: plain(redis), sentinels: plain(sentinels), boxes, isRandom };
 }
 
 it('a generated cluster (1 to 3 masters, 0 to 6 replicas, 1 to 9 Sentinels) round-trips through its file', () => {
