@@ -1,19 +1,28 @@
 /** Builds `dist/`, without declarations: `npm run build [-- part…]`. */
 
-import { chmodSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { bundleLua } from './bundle/lua.ts';
 import { bundleCommonJsTesting, bundleModules } from './bundle/node.ts';
 import { noticesText } from './bundle/notices.ts';
 import { shellExpressions } from './bundle/shell.ts';
 import { parseRuleCatalogue } from './rules/catalogue.ts';
 
-/** npm links only the commands of dependencies. This link makes `npx sentinelsim` work in the checkout. */
-function linkCommand(): void {
+/** Scripts, because Windows lets few users create a symbolic link. */
+const LAUNCHERS: Readonly<Record<string, string>> = {
+  sentinelsim: '#!/bin/sh\nexec node "$(dirname "$0")/../../dist/cli.js" "$@"\n',
+  'sentinelsim.cmd': '@node "%~dp0..\\..\\dist\\cli.js" %*\r\n',
+};
+
+/** npm installs only the commands of dependencies. This makes `npx sentinelsim` work in the checkout. */
+function installCommand(): void {
   if (!existsSync('node_modules/.bin')) return;
-  const command = 'node_modules/.bin/sentinelsim';
   chmodSync('dist/cli.js', 0o755);
-  rmSync(command, { force: true });
-  symlinkSync('../../dist/cli.js', command);
+  for (const [name, script] of Object.entries(LAUNCHERS)) {
+    const file = `node_modules/.bin/${name}`;
+    // An earlier build may have left a link, whose target must not be overwritten.
+    rmSync(file, { force: true });
+    writeFileSync(file, script, { mode: 0o755 });
+  }
 }
 
 /** In build order: the lab loads its lessons with the shell. */
@@ -23,7 +32,7 @@ const PARTS: Readonly<Record<string, (packages: Set<string>) => Promise<void>>> 
     // `explain --glossary` reads the protocol rules from this file.
     const { rules } = parseRuleCatalogue(readFileSync('docs/reference/protocol-rules.md', 'utf8'));
     writeFileSync('dist/rules.json', JSON.stringify(rules));
-    linkCommand();
+    installCommand();
   },
   async shell(packages) {
     for (const [name, expression] of Object.entries(await shellExpressions(packages)))

@@ -4,7 +4,7 @@
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { relative, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
 import { lessonFilesIn, loadCourse } from '../../src/commands/lab/course.ts';
 import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
@@ -84,11 +84,13 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/domain/scenario/resourceShortages.ts': 'operatorCommands',
 };
 
+const projectPathOf = (file: string): string => relative('.', file).replaceAll(sep, '/');
+
 const lazyModuleShims: Plugin = {
   name: 'lazy-module-shims',
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
-      const shim = LAZY_MODULES[relative('.', resolve(resolveDir, path))];
+      const shim = LAZY_MODULES[projectPathOf(resolve(resolveDir, path))];
       return shim === undefined ? undefined : { path: resolve(`${SHIMS_FOLDER}/${shim}.ts`) };
     });
   },
@@ -100,8 +102,8 @@ const unusedModules: Plugin = {
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
       const file = resolve(resolveDir, path);
-      return /^(models|src.(analysis|cli|domain|engine|experiment|input|simulation|util))\b/.test(
-        relative('.', file),
+      return /^(models|src\/(analysis|cli|domain|engine|experiment|input|simulation|util))\b/.test(
+        projectPathOf(file),
       )
         ? { path: file, sideEffects: false }
         : undefined;

@@ -1,45 +1,14 @@
-import {
-  chmodSync,
-  linkSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { join } from 'node:path';
+import { linkSync, mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openFileWriter } from '../../../src/util/files/fileWriter.ts';
 import { assertWritableFolder, makeFolder } from '../../../src/util/files/folders.ts';
 import { assertWritableFile, replaceFiles, writeFile } from '../../../src/util/files/writeFiles.ts';
-import { temporaryFolder } from '../../support/temporaryFolder.ts';
-
-function folderWith(...names) {
-  const folder = temporaryFolder();
-  for (const name of names) writeFileSync(join(folder, name), `old ${name}`);
-  const path = (name) => join(folder, name);
-  return { path, read: (name) => readFileSync(path(name), 'utf8'), list: () => readdirSync(folder).sort() };
-}
+import { folderWith } from './folderWith.ts';
 
 function* failingContent() {
   yield 'half';
   throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC', syscall: 'write' });
 }
-
-test('a replaced file keeps its mode, its symbolic links and its hard links', () => {
-  const { path, read, list } = folderWith('a', 'b');
-  chmodSync(path('a'), 0o640);
-  symlinkSync('a', path('link'));
-  symlinkSync('new', path('dangling'));
-  linkSync(path('b'), path('hard'));
-  for (const name of ['link', 'dangling', 'b']) writeFile(path(name), name);
-  expect([read('a'), read('new'), read('hard')]).toEqual(['link', 'dangling', 'b']);
-  expect(statSync(path('a')).mode & 0o777).toBe(0o640);
-  expect(lstatSync(path('link')).isSymbolicLink()).toBe(true);
-  expect(list()).toEqual(['a', 'b', 'dangling', 'hard', 'link', 'new']);
-});
 
 test('a write that fails halfway leaves the old file, and no new one', () => {
   const { path, read, list } = folderWith('a', 'b');
@@ -83,12 +52,10 @@ test('a file that is written in pieces appears only on commit', () => {
 test('checking a destination names the cause, and changes nothing', () => {
   const { path, read, list } = folderWith('a');
   mkdirSync(path('folder'));
-  symlinkSync('loop', path('loop'));
   const causes = {
     folder: 'it is a folder',
     'a/x': 'not a folder',
     'no/x': 'does not exist',
-    loop: 'form a loop',
   };
   for (const [name, cause] of Object.entries(causes))
     expect(() => assertWritableFile(path(name))).toThrow(cause);
@@ -99,5 +66,5 @@ test('checking a destination names the cause, and changes nothing', () => {
   assertWritableFile(path('a'));
   assertWritableFile(path('new'));
   assertWritableFolder(path('no/x'), '--save', { mayLackParents: true });
-  expect([read('a'), list()]).toEqual(['old a', ['a', 'folder', 'loop']]);
+  expect([read('a'), list()]).toEqual(['old a', ['a', 'folder']]);
 });
