@@ -29,7 +29,7 @@ export const SERVER_SCENARIOS = {
   'there are 2 masters': () => scenario([{ at: '0s', isolate: 'r1' }], { durationS: 20 }),
   'stays on the replaced master': () =>
     scenario([{ at: '0s', failover: true }], { durationS: 20, redis: everywhere('min-replicas-to-write 1') }),
-  'raise client-output-buffer-limit': () =>
+  'set client-output-buffer-limit replica': () =>
     withLoad([{ at: '0s', pause: 'r3', for: '10s' }], 'client-output-buffer-limit replica 8mb 0 0'),
   'raise repl-backlog-size': () => withLoad([{ at: '0s', isolate: 'r3', for: '20s' }], 'repl-timeout 12'),
   'r1 was OOM-killed at its memory limit': withSmallMemory,

@@ -169,7 +169,7 @@ describe('terminal report', () => {
   it('reports a violated property that a real Sentinel keeps as a simulator bug', () => {
     const simulatorBug = failedFinding(propertyCheck('one-vote-an-epoch'), 's1 votes twice in epoch 1');
     const files = [saved(simulatorBug, replayArgsFor('one-vote-an-epoch'), fileOf('one-vote-an-epoch'))];
-    expect(report([simulatorBug], files)).toContain('a bug in sentinelsim');
+    expect(report([simulatorBug], files)).toMatch(/may be a\s+bug in sentinelsim/);
   });
 
   it('has no line over 100 columns and no trailing whitespace', () => {
