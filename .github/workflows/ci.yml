@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick, slow 1/2, slow 2/2, sweeps, rest, recording]
+        group: [quick, slow 1/2, slow 2/2, cases, sweeps, rest, recording]
     container:
       # Debian 12 has Redis 7.0.15, the simulated version. Recording a real cluster needs network namespaces.
       image: node:20-bookworm
