@@ -10,9 +10,10 @@ import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, recoveryMs, runLengthOf } from '../../domain/scenario/timeSpans.ts';
 import { REPAIR_KINDS } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { replicationRootOf } from '../../experiment/faults/testClients.ts';
 import { monitorsOf } from '../../experiment/runner/elections.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
-import { OUTAGE_CHECKS, outageUntilRepairOf } from '../../simulation/run/builtInChecks.ts';
+import { OUTAGE_CHECKS, type Outage, outagesUntilRepairOf } from '../../simulation/run/builtInChecks.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
@@ -41,11 +42,18 @@ function hasEnoughLeft(
   );
 }
 
-/** Every layout must tolerate the failure of one host, one site, or one link between hosts. */
-function shouldTolerate(cluster: Cluster): boolean {
-  const { deployment, workload } = cluster.scenario;
+/**
+ * Every layout must tolerate the failure of one host, one site, or one link between hosts. Only the nodes of the
+ * client's own master count.
+ */
+function shouldTolerate(cluster: Cluster, client: string): boolean {
+  const { scenario } = cluster;
+  const { deployment, workload, clients } = scenario;
   const { network, machines } = cluster.world.state;
-  const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => processOf(cluster, name));
+  const root = replicationRootOf(scenario, clients.find(({ name }) => name === client)!);
+  const group = masterGroupsOf(deployment).find(({ servers }) => servers.some((name) => name === root));
+  if (group === undefined) return true;
+  const nodes = [...group.servers, ...group.sentinels].map((name) => processOf(cluster, name));
   const down = nodes.filter(
     ({ status, machine }) =>
       status !== 'running' || network.isolation[machine] !== 0 || !machines[machine]!.diskWritable,
@@ -63,9 +71,7 @@ function shouldTolerate(cluster: Cluster): boolean {
     new Set(failed).size <= 1 ||
     isOneDomain ||
     isOneLink ||
-    masterGroupsOf(deployment).every((group) =>
-      hasEnoughLeft(group, failed, deployment, workload?.waitReplicas ?? 0),
-    )
+    hasEnoughLeft(group, failed, deployment, workload?.waitReplicas ?? 0)
   );
 }
 
@@ -85,34 +91,41 @@ function withoutActionsFrom(untilUs: number, scenario: Scenario): Scenario {
   };
 }
 
-function needsRepairAt(atUs: number, client: string, { prepared, seed }: ArbitraryRun): boolean {
+function needsRepairAt(atUs: number, outages: readonly Outage[], { prepared, seed }: ArbitraryRun): boolean {
+  const waiting = outages.flatMap(({ client, from, to }) =>
+    atUs > 1000 * from && atUs <= 1000 * to ? client.name : [],
+  );
+  if (waiting.length === 0) return false;
   const experiment = new Experiment(
     { ...prepared, scenario: withoutActionsFrom(atUs, prepared.scenario) },
     seed,
   );
   const { said, cluster } = experiment.run();
-  const { hasOpenOutage, gaps } = said.clients.find(({ name }) => name === client)!;
-  const hasNotResumed = hasOpenOutage === true && 1000 * gaps.at(-1)![0] < atUs;
-  return hasNotResumed && shouldTolerate(cluster);
+  return said.clients.some(
+    ({ name, hasOpenOutage, gaps }) =>
+      waiting.includes(name) &&
+      hasOpenOutage &&
+      1000 * gaps.at(-1)![0] < atUs &&
+      shouldTolerate(cluster, name),
+  );
 }
 
-/** Clears the violations that only an expected outage has caused. */
+/** Clears the violations of outages if that of every client is expected. */
 export function withExpectedOutages(judged: JudgedRun, { questions }: RunChecks): JudgedRun {
   const { run, document, verdicts } = judged;
   const isOfOutage = (index: number) => OUTAGE_CHECKS.includes(questions[index]!);
   if (!verdicts.some(({ violation }, index) => violation !== null && isOfOutage(index))) return judged;
   const { scenario } = run.prepared;
-  const outage = outageUntilRepairOf(document, scenario);
-  if (outage === undefined) return judged;
+  const outages = outagesUntilRepairOf(document, scenario);
+  if (outages.length === 0) return judged;
   const repairsUs = scenario.timeline
     .flatMap((entry) =>
       entryEndUs(entry) > entry.atUs || REPAIR_KINDS.some((kind) => kind === entry.verb.do)
         ? entryEndUs(entry)
         : [],
     )
-    .concat(1000 * document.durationMs)
-    .filter((us) => us > 1000 * outage.from && us <= 1000 * outage.to);
-  if (repairsUs.some((us) => needsRepairAt(us, outage.client.name, run))) return judged;
+    .concat(1000 * document.durationMs);
+  if ([...new Set(repairsUs)].some((us) => needsRepairAt(us, outages, run))) return judged;
   return {
     ...judged,
     verdicts: verdicts.map((verdict, index) =>

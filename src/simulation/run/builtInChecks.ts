@@ -40,7 +40,7 @@ interface RunFacts {
   readonly writers: readonly RunClient[];
 }
 
-interface Outage {
+export interface Outage {
   readonly client: RunClient;
   readonly from: number;
   readonly to: number;
@@ -121,22 +121,21 @@ function collectFacts(run: CheckedRun, scenario: Scenario): RunFacts {
 const planOf = (client: RunClient, { clients }: Scenario) =>
   clients.find(({ name }) => name === client.name)!;
 
-/** An outage that still goes on at `atMs`, and by then has lasted longer than a failover takes. */
-function findOutageAt(
-  atMs: number,
-  { run, writers, faultAt, overAt, scenario }: RunFacts,
-): Outage | undefined {
-  if (atMs < run.durationMs && endsWithOperation(scenario.timeline)) return undefined;
+/** The outages that still go on at `atMs`, and by then have lasted longer than a failover takes. */
+function outagesAt(atMs: number, { run, writers, faultAt, overAt, scenario }: RunFacts): Outage[] {
+  if (atMs < run.durationMs && endsWithOperation(scenario.timeline)) return [];
   // After a split vote, a scenario with a permanent fault may end before Sentinel tries again.
-  if (overAt >= run.durationMs && countElections(run).split > 0) return undefined;
+  if (overAt >= run.durationMs && countElections(run).split > 0) return [];
   const toleratedMs = toleratedOutageMs(scenario.deployment);
   return writers
     .flatMap((client) => client.gaps.map(([from, to]) => ({ client, from, to })))
-    .find(({ client, from, to }) => {
+    .filter(({ client, from, to }) => {
       const nextWriteAt = from + (planOf(client, scenario).writeUs ?? 0) / 1000;
       return to >= atMs && atMs - Math.max(nextWriteAt, faultAt) > toleratedMs;
     });
 }
+
+const findOutageAt = (atMs: number, facts: RunFacts): Outage | undefined => outagesAt(atMs, facts)[0];
 
 function outageText({ client, from, to }: Outage, { run, overAt }: RunFacts): string {
   if (client.acked === 0) return 'no write succeeds, even before the fault';
@@ -186,19 +185,19 @@ const findLastingOutage = (facts: RunFacts) =>
 /** The checks that such an outage fails. */
 export const OUTAGE_CHECKS: readonly string[] = ['takes-over', 'writes-go-on'];
 
-/** Undefined if there is none, or if even the repair does not end it. */
-export function outageUntilRepairOf(run: CheckedRun, scenario: Scenario): Outage | undefined {
+/** Those of all clients. Empty if even the repair does not end one of them. */
+export function outagesUntilRepairOf(run: CheckedRun, scenario: Scenario): Outage[] {
   const facts = collectFacts(run, scenario);
   const outlastsRepair = facts.overAt < run.durationMs && findOutageAt(run.durationMs, facts) !== undefined;
-  return outlastsRepair ? undefined : findOutageAt(facts.overAt, facts);
+  return outlastsRepair ? [] : outagesAt(facts.overAt, facts);
 }
 
 /** The clients, on any host, that still could not write at the end of a fault that was long enough for a failover. */
 export function clientsAwaitingRepair(run: CheckedRun, scenario: Scenario): RunClient[] {
   const facts = collectFacts(run, scenario);
   if (Math.round(facts.overAt - facts.faultAt) < longFaultMs(scenario.deployment, false)) return [];
-  return run.clients.filter(
-    (client) => isWriter(client) && findOutageAt(facts.overAt, { ...facts, writers: [client] }),
+  return outagesAt(facts.overAt, { ...facts, writers: run.clients.filter(isWriter) }).map(
+    ({ client }) => client,
   );
 }
 

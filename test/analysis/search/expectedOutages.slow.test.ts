@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { withExpectedOutages } from '../../../src/analysis/search/expectedOutages.ts';
 import { judgeRun } from '../../../src/analysis/search/judgeRun.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
+import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { defineCluster, parseScenario } from '../../../src/index.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { writeFleet } from '../../support/fleet.ts';
 
 const CHECKS = { questions: ['writes-go-on'], properties: [], requirements: [] };
 const WRONG_PASSWORD = { masterauth: 'not-the-password' };
@@ -29,6 +32,19 @@ test.each([
   run.inject({ pause: nodes, for: '20s' });
   run.advance('70s');
   const judged = judgeRun({ prepared: prepareScenario(parseScenario(run.toScenario())), seed: 1 }, CHECKS);
+  expect(judged.verdicts[0]!.violation).toContain('writes stop');
+  expect(withExpectedOutages(judged, CHECKS).verdicts[0]!.violation === null).toBe(isExpected);
+});
+
+test.each([
+  ['', true],
+  ['replica-priority 0', false],
+])('the loss of one master\'s servers excuses no outage of another master, with "%s"', (line, isExpected) => {
+  const base = withTestClients(prepare(writeFleet(2, { 'redis-2-2': line, 'redis-2-3': line })));
+  const target = ['redis-1-1', 'redis-1-2', 'redis-1-3', 'redis-2-1'];
+  const timeline = [{ atUs: 0, verb: { do: 'pause', target, forUs: 70e6 } }];
+  const scenario = { ...base.scenario, failoverTest: undefined, timeline, durationUs: 120e6 };
+  const judged = judgeRun({ prepared: { ...base, scenario }, seed: 1 }, CHECKS);
   expect(judged.verdicts[0]!.violation).toContain('writes stop');
   expect(withExpectedOutages(judged, CHECKS).verdicts[0]!.violation === null).toBe(isExpected);
 });
