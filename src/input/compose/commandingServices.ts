@@ -9,9 +9,16 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import type { ComposeService } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { containerOf } from './containerSpec.ts';
-import { administersRedis, ENDLESS_LOOP, keepsChangingRedis, mayChangeRedis } from './jobCommands.ts';
+import {
+  administersRedis,
+  ENDLESS_LOOP,
+  keepsChangingRedis,
+  mayChangeRedis,
+  sleepsLong,
+} from './jobCommands.ts';
 import { referencedTexts } from './mayStartServer.ts';
 import { readHealthCheck } from './parser/healthCheck.ts';
 import { serviceArgs } from './serviceArgs.ts';
@@ -25,7 +32,17 @@ const CRON_FOLDERS = [
   ...['15min', 'hourly', 'daily', 'weekly'].map((name) => `/etc/periodic/${name}`),
 ];
 const SENDS_COMMANDS = 'sends commands that may change Redis or Sentinel';
-const REPEATS = new RegExp(String.raw`${ENDLESS_LOOP.source}|\bcrond?\b|\bwatch\s`);
+const REPEATS = new RegExp(String.raw`${ENDLESS_LOOP.source}|\bwatch\s`);
+
+/** A loop that is no retry may go on for as long as the cluster runs. */
+const CONDITIONAL_LOOP = /\bwhile\s+(?!!|read\b)/;
+
+function runsOnce(text: string, { restart, environment }: ComposeService): boolean {
+  return (
+    ['no', 'on-failure'].includes(restart.name) &&
+    !(REPEATS.test(text) || sleepsLong(text, environment) || keepsChangingRedis(text, CONDITIONAL_LOOP))
+  );
+}
 
 /** The command, the cron tables, and the scripts that these mention. */
 function scriptsOf(original: Container): string[] {
@@ -49,6 +66,13 @@ function scriptsOf(original: Container): string[] {
 export function reportCommandingLoop(container: Container, at: Position, problems: Problems): void {
   if (scriptsOf(container).some(keepsChangingRedis))
     addNotChecked(problems, at, SCRIPT_ITEM, `a loop of the start script ${SENDS_COMMANDS}`);
+}
+
+/** A sidecar's script is simulated, but a run may end before it wakes up. */
+export function reportRareSidecar(container: Container, at: Position, problems: Problems): void {
+  const text = scriptsOf(container).join('\n');
+  if (sleepsLong(text, container.call.environment) && mayChangeRedis(text))
+    addNotChecked(problems, at, SCRIPT_ITEM, `after a long pause, a sidecar ${SENDS_COMMANDS}`);
 }
 
 interface StartedProject {
@@ -92,8 +116,8 @@ export function reportCommandingServices(
     const isNamed = ({ names, addresses }: ServiceInstance) =>
       [...names, ...[...addresses.values()].map(({ address }) => address)].some((name) => words.has(name));
     const isForOtherRedis = servers.some(isNamed) && !members.some(isNamed);
-    const runsOnce = !REPEATS.test(text) && ['no', 'on-failure'].includes(service.restart.name);
-    if (isForOtherRedis || (runsOnce && senders.includes(instance)) || !mayChangeRedis(text)) continue;
+    if (isForOtherRedis || (senders.includes(instance) && runsOnce(text, service)) || !mayChangeRedis(text))
+      continue;
     const at = (service.command ?? service.entrypoint ?? service).at;
     addNotChecked(problems, at, service.name, `the service ${service.name} ${SENDS_COMMANDS}`);
   }

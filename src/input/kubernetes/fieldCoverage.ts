@@ -10,8 +10,8 @@ export const FIELD_COVERAGE = coverageTable({
     'it is bookkeeping of the API server or of a tool': `status generateName selfLink uid resourceVersion generation
       creationTimestamp deletionTimestamp deletionGracePeriodSeconds managedFields revisionHistoryLimit
       progressDeadlineSeconds immutable Secret.type sops FieldRef.apiVersion terminationMessagePath terminationMessagePolicy`,
-    'it applies only when the workload is deleted, scaled or resized':
-      'persistentVolumeClaimRetentionPolicy whenDeleted whenScaled resizePolicy',
+    'it applies only when the workload is deleted or resized':
+      'persistentVolumeClaimRetentionPolicy whenDeleted resizePolicy',
     'the cluster is assumed to provide storage, images and room for the pods':
       'storageClassName volumeAttributesClassName imagePullSecrets priority preemptionPolicy overhead',
     'it only ranks nodes, or says which of them count for a spread': `weight preferredDuringSchedulingIgnoredDuringExecution
@@ -49,6 +49,7 @@ export const FIELD_COVERAGE = coverageTable({
       'Resources.limits Volume.emptyDir ClaimSpec.resources',
     'a claim may stay unbound, or its volume may not be writable':
       'accessModes ClaimSpec.selector volumeName volumeMode volumeDevices',
+    'scaling to zero would delete the claims, with their data': 'whenScaled',
     'its contents are unknown':
       'dataSource dataSourceRef csi image gitRepo fileKeyRef clusterTrustBundle podCertificate',
     'the folder may be shared, and does not follow its pod to another node': 'hostPath',

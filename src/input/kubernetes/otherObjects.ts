@@ -43,8 +43,9 @@ export const KIND_COVERAGE = coverageTable({
 
 /** Kinds that apply to every pod in their scope, unless a selector says otherwise. */
 const APPLIES_TO_ALL = /Policy$|Quota$|Chaos$|^(?:LimitRange|PeerAuthentication|Sidecar|EnvoyFilter)$/;
-const CHANGING_COMMAND =
-  /\b(?:flushall|flushdb|replicaof|slaveof|config.set|acl setuser|sentinel (?:remove|reset|failover|set))\b/i;
+const COMMAND_KEYS = ['command', 'args'];
+/** The address of a server may come from a Secret, or from the variables of a Service. */
+const VARIABLE_ADDRESS = /\s-[hu] +["']?\$|\b(?:environ|getenv|process\.env)\b/;
 
 interface Scope {
   readonly started: readonly StartedPod[];
@@ -100,20 +101,38 @@ function touchesPods({ kind, name, namespace, root }: KubernetesObject, { pods, 
     : APPLIES_TO_ALL.test(kind) || textAt(root, 'spec', 'host')?.startsWith('*') === true;
 }
 
+/** One line for each value, and for each command with its arguments. */
+function linesOf(node: Field): string[] {
+  if (node?.kind === 'scalar') return [node.text];
+  if (node?.kind === 'list') return node.items.flatMap(linesOf);
+  const words = COMMAND_KEYS.flatMap((key) => scalarsBelow(field(node, key))).map(({ text }) => text);
+  const rest = entriesOf(node).flatMap(([key, { value }]) =>
+    COMMAND_KEYS.includes(key) ? [] : linesOf(value),
+  );
+  return [words.join(' '), ...rest];
+}
+
+/** The names of the ConfigMaps and Secrets that it mounts or takes variables from, among other words. */
+function sourcesBelow(node: Field): string[] {
+  if (node?.kind === 'list') return node.items.flatMap(sourcesBelow);
+  return entriesOf(node).flatMap(([key, { value }]) =>
+    /^(?:configMap|secret)/.test(key) ? scalarsBelow(value).map(({ text }) => text) : sourcesBelow(value),
+  );
+}
+
 /** A workload that only reads from Redis, or uses it through a library, is an application. */
 function sendsCommands(spec: Field, { manifests, names }: Scope): boolean {
-  const words = wordsOf(spec);
+  const sources = sourcesBelow(spec);
   const scripts = manifests.objects
-    .filter(({ kind, name }) => kind === 'ConfigMap' && words.has(name))
-    .map(({ root }) => field(root, 'data'));
-  const text = [spec, ...scripts]
-    .flatMap(scalarsBelow)
-    .map((each) => each.text)
-    .join(' ')
-    .replaceAll('\\\n', ' ');
+    .filter(({ kind, name }) => ['ConfigMap', 'Secret'].includes(kind) && sources.includes(name))
+    .map(({ kind, root }) => field(root, kind === 'Secret' ? 'stringData' : 'data'));
+  const text = [spec, ...scripts].flatMap(linesOf).join('\n').replaceAll('\\\n', ' ');
   if (/\biptables\b.*6379/.test(text)) return true;
-  if (!text.split(/[^\w-]+/).some((word) => names.includes(word))) return false;
-  return /\bkubectl\b/.test(text) || CHANGING_COMMAND.test(text) || mayChangeRedis(text);
+  const isNamed = text.split(/[^\w-]+/).some((word) => names.includes(word));
+  return (
+    (isNamed && /\bkubectl\b/.test(text)) ||
+    ((isNamed || VARIABLE_ADDRESS.test(text)) && mayChangeRedis(text))
+  );
 }
 
 /** Covers the requirements of the Pod Security Standards that manifests of Redis commonly miss. */

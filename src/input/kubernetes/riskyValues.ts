@@ -243,6 +243,7 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
   resources: ({ value, isInDataVolume }) =>
     isAtMost(field(value, 'requests', 'storage'), isInDataVolume ? MIN_BYTES : MIN_VOLUME_BYTES),
   accessModes: unless(/^ReadWrite/),
+  whenScaled: ifMentions(/^Delete$/),
   volumeMode: unless(/^Filesystem$/),
   volumeName: ({ object }) => replicasOf(object) > 1,
   hostPath: unless(/^\/(?:sys|proc|etc\/localtime|usr\/share\/zoneinfo)\b/),

@@ -19,6 +19,15 @@ test.each([
   `client.call('SENTINEL', 'FAILOVER', 'main')`,
   'CLI=/usr/bin/redis-cli; "$CLI" -h r1 flushall',
   'subprocess.run(["redis-cli", "-h", host, "flushall"])',
+  'redis-cli -h $(redis-cli -p 26379 sentinel get-master-addr-by-name main | head -1) del jobs',
+  'redis-cli -h `cat /master` del jobs',
+  'redis-cli -a "a&b" del jobs',
+  'CLI=$(command -v redis-cli); $CLI del jobs',
+  'cat commands.txt |\n  redis-cli -h r1',
+  '(echo "SENTINEL RESET main"; sleep 1) | nc s1 26379',
+  'iredis -h s1 -p 26379 sentinel failover main',
+  'run-command\nSENTINEL RESET main',
+  `redis.Redis('r1').shutdown()`,
 ])('may change Redis: %s', (script) => expect(mayChangeRedis(script)).toBe(true));
 
 test.each([
@@ -32,6 +41,10 @@ test.each([
   'command -v redis-cli || echo "redis-cli is missing"',
   'print("waiting for the sentinel failover"); master.set("a", 1)',
   'subprocess.run(["redis-cli", "-h", host, "info"])',
+  'redis-cli -h $(redis-cli -p 26379 sentinel get-master-addr-by-name main | head -1) info',
+  '"""\nSentinel failover demo\n"""',
+  'replicaof r1 6379\nsentinel monitor main r1 6379 2\nsentinel failover-timeout main 9000',
+  'executor.shutdown(wait=True)',
 ])('only reads: %s', (script) => expect(mayChangeRedis(script)).toBe(false));
 
 const PROJECT = readFileSync(
@@ -48,6 +61,8 @@ test.each([
   [`while sleep 9; do redis-cli info; done & for i in 1; do ${RESET}; done`, false],
 ])('%s keeps changing Redis: %s', (script, expected) => expect(keepsChangingRedis(script)).toBe(expected));
 
+const SET = 'redis-cli -h r2 config set replica-priority 50';
+const afterStart = (script) => ({ command: ['sh', '-c', script], depends_on: ['r1', 'r2'] });
 const loop = (command) => ({ command: ['sh', '-c', `while true; do sleep 30; ${command}; done`] });
 
 test.each([
@@ -58,6 +73,8 @@ test.each([
     { command: 'crond -f', volumes: ['./tables:/etc/crontabs', './job.sh:/job.sh'] },
     ['not-checked/job'],
   ],
+  ['a setting', afterStart(SET), []],
+  ['a setting, and a late command', afterStart(`${SET}; sleep 3600; ${RESET}`), ['not-checked/job']],
   ['a loop that reads', loop('redis-cli -h r1 info'), []],
 ])('a service with %s', (_, service, codes) => {
   const job = JSON.stringify({ image: 'redis:7.0.15-alpine', ...service });
@@ -75,4 +92,17 @@ test.each([
 ])("a job in a node's own container gives %s", (code, old, edited) => {
   const { deployment } = prepare(writeFiles({ 'compose.yaml': PROJECT.replace(old, edited) })).scenario;
   expect(notCheckedOf(deployment)).toMatchObject([{ code }]);
+});
+
+test.each([
+  ['redis-cli set health 1 | grep OK', 'master'],
+  ['sh /health.sh', 'master'],
+  ['redis-cli --raw incr ping', 'running'],
+])('the health check "%s" passes in the state %s', (check, state) => {
+  const services = `  depends_on: { r1: { condition: service_healthy } }\nservices:\n  r1:\n    healthcheck: { test: "${check}" }\n    configs: [{ source: health, target: /health.sh }]\n`;
+  const folder = writeFiles({
+    'compose.yaml': `${PROJECT.replace('services:\n  r1:\n', services)}configs: { health: { file: health.sh } }\n`,
+    'health.sh': '#!/bin/sh\nredis-cli role | grep -q master\n',
+  });
+  expect(prepare(folder).scenario.deployment.sentinels[0]!.lifecycle?.dependsOn).toEqual({ r1: state });
 });

@@ -18,10 +18,18 @@ const limited = (memory) => ({
 const init = (script) => ({
   '      initContainers:': `      initContainers:\n        - { name: first, image: busybox, command: [sh, -c, ${script}] }`,
 });
+const sidecar = (pause) => ({
+  '      containers:': `      containers:\n        - { name: job, image: redis, command: [sh, -c, "while sleep ${pause}; do redis-cli flushall; done"] }`,
+});
+const retention = (policy) => ({
+  '  replicas: 3': `  replicas: 3\n  persistentVolumeClaimRetentionPolicy: { whenScaled: ${policy} }`,
+});
 const from = (peer) => withPolicy(`ingress: [{ from: [${peer}] }]`);
 
 test.each([
   ['Job', job('redis-cli, -h, peers, shutdown'), job('redis-cli, -h, peers, bgsave')],
+  ['Job', job('iredis, -h, peers, flushall'), job('iredis, -h, elsewhere, flushall')],
+  ['Job', job('redis-cli, -u, $(URL), flushall'), job('redis-cli, -u, $(URL), ping')],
   ['HorizontalPodAutoscaler', scaler('store'), scaler('web')],
   ['Gadget', gadget('store'), gadget('web')],
   [
@@ -41,6 +49,8 @@ test.each([
     { 'annotations: null': 'annotations: { reaper.example.com/ttl: 1m }' },
     { 'annotations: null': 'annotations: { prometheus.io/path: /m, note: a, checksum/a.conf: b }' },
   ],
+  ['script', sidecar('1d'), sidecar('30')],
+  ['whenScaled', retention('Delete'), retention('Retain')],
   ['first', init('nc -z db 5432'), init('echo hello')],
   [
     'metrics',
