@@ -1,10 +1,14 @@
-/** The results of the routine operations, for `test` and `survive`. */
+/** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
+import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import { briefTradeOff } from '../domain/deployment/tradeOffs.ts';
 import { operationText, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
+import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { groupBy } from '../util/sorted.ts';
 import { capitalize } from '../util/text/format.ts';
+import { placeText } from './adviceText.ts';
 import { durationCell } from './measuredValues.ts';
 
 export interface OperationRow {
@@ -27,6 +31,23 @@ export function operationRowsOf({ results }: OperationResults, deployment: Deplo
     const text = `${worse.isAfterFailover ? 'after a failover, ' : ''}${worse.failure?.text ?? 'not checked'}`;
     return { mark: worse.failure === null ? '·' : '✗', name, text };
   });
+}
+
+export function operationAdviceTexts({
+  remedies,
+  isTried,
+}: OperationAdvice): Record<'cause' | 'fix', string> {
+  const moves = remedies.flatMap(({ move }) => move ?? []);
+  const fix = [
+    ...remedies.map(repairSentence),
+    ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
+    ...(remedies.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
+    isTried ? 'Tried: it survives every operation.' : '(Not tried.)',
+  ];
+  return {
+    cause: `${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`,
+    fix: fix.join(' '),
+  };
 }
 
 export function operationsJson({ results }: OperationResults): object[] {

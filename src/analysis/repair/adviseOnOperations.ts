@@ -21,7 +21,7 @@ export interface OperationAdvice {
 const MAX_REVERTS = 12;
 
 /** Empty if none was found. */
-export function findRemedies(
+function findRemedies(
   prepared: PreparedRun,
   context: LintContext,
   operations: OperationResults,
@@ -56,8 +56,10 @@ export function findRemedies(
 
 /** A finding of `check` with the same outcome, or else the way in which the servers start. */
 function suspectOf(context: LintContext, operations: OperationResults): Omit<Remedy, 'apply'> {
-  const { outcome } = failedOperationsOf(operations)[0]!.failure!;
-  const finding = lintDeployment(context).findings.find((each) => outcomeOfFinding(each) === outcome);
+  const outcome = failedOperationsOf(operations)[0]?.failure?.outcome;
+  const finding = lintDeployment(context).findings.find(
+    (each) => outcome && outcomeOfFinding(each) === outcome,
+  );
   if (finding !== undefined)
     return {
       cause: defectOf(finding),
@@ -78,8 +80,8 @@ export function adviseOnOperations(
   prepared: PreparedRun,
   operations: OperationResults,
   seed: number,
+  context = lintContextOf(prepared) ?? contextOfDeployment(prepared.scenario.deployment),
 ): OperationAdvice {
-  const context = lintContextOf(prepared) ?? contextOfDeployment(prepared.scenario.deployment);
   const remedies = findRemedies(prepared, context, operations, seed);
   return remedies.length > 0
     ? { remedies, isTried: true }

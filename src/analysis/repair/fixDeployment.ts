@@ -5,9 +5,10 @@ import { fixFlagFor } from '../../input/edit/writeOperation.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
+import { memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { isOperationFailure } from '../verdict/operationFailures.ts';
-import { findRemedies } from './adviseOnOperations.ts';
+import { adviseOnOperations, type OperationAdvice } from './adviseOnOperations.ts';
 import { type FoundRepairs, findPlan, findRepairs, type RepairGoal } from './findRepairs.ts';
 import type { Revision } from './revision.ts';
 import type { WithheldRepair } from './selection.ts';
@@ -21,10 +22,17 @@ export interface FixOptions {
   readonly yes?: true;
 }
 
+interface UnsurvivedOperation extends OperationAdvice {
+  /** A sentence. */
+  readonly text: string;
+}
+
 export interface FixOutcome extends FoundRepairs {
   /** The files before the repairs of warnings. */
   readonly planned: Revision;
   readonly hasMoreIfUnsafe: boolean;
+  /** Set if the repaired files do not survive an operation. */
+  readonly unsurvived: UnsurvivedOperation | null;
 }
 
 /** The repairs that the findings name, but that cannot be written to these files. */
@@ -48,13 +56,18 @@ function unwritableIn(revision: Revision, findings: readonly LintFinding[]): Wit
 const OPERATION_SEED = 1;
 
 /** No rule reports some of the defects that only an operation shows. */
-async function operationRepairsOf(revision: Revision, trials: Trials): Promise<RepairCandidate[]> {
-  if (!(await trials.knownFailures(revision)).some(isOperationFailure)) return [];
+async function unsurvivedOperationOf(
+  revision: Revision,
+  trials: Trials,
+): Promise<UnsurvivedOperation | null> {
+  const failure = (await trials.knownFailures(revision)).find(isOperationFailure);
+  if (failure === undefined) return null;
   const prepared = revision.prepared()!;
   const operations = runOperations(prepared, OPERATION_SEED);
-  return revision
-    .read(() => findRemedies(prepared, revision.context, operations, OPERATION_SEED))
-    .flatMap(({ repairs }) => repairs);
+  const advice = revision.read(() =>
+    adviseOnOperations(prepared, operations, OPERATION_SEED, revision.context),
+  );
+  return { ...advice, text: failure.text };
 }
 
 export async function fixDeployment(
@@ -88,7 +101,10 @@ export async function fixDeployment(
     withheld.push(...repairs.map((repair) => ({ repair, reason: 'it needs --unsafe-fixes' })));
   }
   let revision = options.errorsOnly ? planned : await step(planned, 'findings');
-  const forOperations = options.errorsOnly ? [] : await operationRepairsOf(revision, trials);
+  const unsurvivedIn = memoize(async (each: Revision) =>
+    options.errorsOnly ? null : unsurvivedOperationOf(each, trials),
+  );
+  const forOperations = (await unsurvivedIn(revision))?.remedies.flatMap(({ repairs }) => repairs) ?? [];
   if (forOperations.length > 0) revision = await step(revision, forOperations);
   if (options.yes && startErrorsOf(revision).length > 0) {
     withheld.unshift(...revision.repairs.map((repair) => ({ repair, reason: 'it removes no start error' })));
@@ -102,6 +118,7 @@ export async function fixDeployment(
   return {
     planned,
     revision,
+    unsurvived: await unsurvivedIn(revision),
     withheld: firstOfEach([...withheld, ...unwritableIn(revision, open)], ({ repair }) => repair.text).filter(
       ({ repair }) => !revision.repairs.some(({ text }) => text === repair.text),
     ),

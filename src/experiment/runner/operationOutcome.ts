@@ -102,17 +102,20 @@ function membershipOf({ cluster }: Simulation, { name }: MasterGroup): string {
     .join();
 }
 
-/** Crashes the master. If no replica takes over, the run goes on to the master's return. */
+/** Crashes the master. If a replica takes over, the run is rewound; otherwise it goes on to the master's return. */
 function failsOver(experiment: Experiment, { name }: MasterGroup): boolean {
   const { simulation } = experiment;
   const { cluster, nowUs } = simulation;
   const master = currentMaster(cluster, name)!;
   const forUs = 1000 * recoveryMs(cluster.scenario, 'thirdAttempt');
   const isReplaced = () => currentMaster(cluster, name) !== master;
+  const rewind = simulation.checkpoint();
   simulation.endAt(nowUs + forUs + 2 * STEP_US);
   simulation.add({ atUs: nowUs + STEP_US, verb: { do: 'kill', target: [master], forUs } });
   experiment.runUntil({ stepUs: STEP_US, stopWhen: isReplaced });
-  return isReplaced();
+  if (!isReplaced()) return false;
+  rewind();
+  return true;
 }
 
 export function judgeOperation(
@@ -151,8 +154,8 @@ export function judgeOperation(
   }
   const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
   // Sentinels that have lost or doubled their peers look healthy until they are needed.
-  const changed = groups.find((group, index) => membershipOf(simulation, group) !== before[index]);
-  return changed === undefined || failsOver(experiment, changed)
+  const changed = groups.filter((group, index) => membershipOf(simulation, group) !== before[index]);
+  return changed.every((group) => failsOver(experiment, group))
     ? { downtimeMs }
     : fail(
         'writes-stop',

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { propertiesOf } from '../../../properties/index.ts';
+import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
@@ -127,6 +128,20 @@ test('the requirement is inconclusive if a job would send its settings again', a
   expect(out).toMatch(/^INCONCLUSIVE {2}Not checked: a restart of all containers, because a job/);
 });
 
+test('a job that sends its settings for as long as a condition holds is named', () => {
+  const script =
+    'while redis-cli -h r1 ping; do redis-cli -h r2 config set replica-priority 50; sleep 100; done';
+  const job = JSON.stringify({
+    image: 'redis:7.0.15',
+    depends_on: ['r1', 'r2'],
+    command: ['sh', '-c', script],
+  });
+  const { deployment } = prepare(
+    projectOf(SOUND.replace('services:\n', `services:\n  job: ${job}\n`)),
+  ).scenario;
+  expect(notCheckedOf(deployment)).toMatchObject([{ code: 'not-checked/job' }]);
+});
+
 test('survive lists the operations', async () => {
   const { out } = await runCli(['survive', OVERWRITTEN, '--runs', '1']);
   expect(out).toMatch(
@@ -139,6 +154,14 @@ test('--fix adds the volumes that only an operation needs', async () => {
   const folder = projectOf(text.replace('appendonly yes', '$&\\nmin-replicas-max-lag 3'));
   await runCli(['check', folder, '--fix', '--unsafe-fixes', '--yes']);
   expect(failuresOf(folder)).toEqual([]);
+});
+
+test('--fix says which operation its result does not survive, and which edit is left', async () => {
+  const folder = projectOf(readFileSync(recorded('healthy-only-as-master'), 'utf8'));
+  const { out } = await runCli(['check', folder, '--fix', '--unsafe-fixes']);
+  expect(out).toMatch(
+    /^Remains .* down and up.*^Fix +Not written: Let the health checks pass in either role/ms,
+  );
 });
 
 test('a temporary folder stands in for a found/ that cannot be written', async () => {

@@ -8,6 +8,7 @@ import type { Trials } from '../../../analysis/repair/trials.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '../../../cli/adviceText.ts';
 import { LABEL_WIDTH } from '../../../cli/footer.ts';
+import { operationAdviceTexts } from '../../../cli/operationText.ts';
 import { labelledText } from '../../../cli/screen.ts';
 import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/tradeOffs.ts';
 import type { Repair } from '../../../input/lint/repairs/repair.ts';
@@ -47,9 +48,19 @@ async function costTexts(base: Revision, revision: Revision, trials: Trials): Pr
   return costSentences(repairCostsOf(before.summary, after.summary));
 }
 
+function unsurvivedLines(unsurvived: FixOutcome['unsurvived']): string[] {
+  if (unsurvived === null) return [];
+  const { cause, fix } = operationAdviceTexts(unsurvived);
+  return [
+    ...labelledText('Remains', unsurvived.text),
+    ...labelledText('Cause', cause),
+    ...labelledText('Fix', `Not written: ${fix}`),
+  ];
+}
+
 export async function fixSummaryLines(
   base: Revision,
-  { planned, revision, withheld }: FixOutcome,
+  { planned, revision, withheld, unsurvived }: FixOutcome,
   trials: Trials,
 ): Promise<string[]> {
   const mark = revision.prepared() === null ? ' (untested)' : '';
@@ -85,5 +96,6 @@ export async function fixSummaryLines(
             ),
           ),
         ]),
+    ...unsurvivedLines(unsurvived),
   ];
 }

@@ -1,13 +1,10 @@
 /** What `test` says about the worst operation that the cluster has not survived. */
 
 import type { OperationAdvice } from '../../../analysis/repair/adviseOnOperations.ts';
-import { placeText } from '../../../cli/adviceText.ts';
-import { operationsJson } from '../../../cli/operationText.ts';
+import { operationAdviceTexts, operationsJson } from '../../../cli/operationText.ts';
 import { fileText } from '../../../cli/positionText.ts';
 import { labelledText } from '../../../cli/screen.ts';
-import { briefTradeOff } from '../../../domain/deployment/tradeOffs.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
-import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 
 export interface OperationReport extends OperationResults {
   /** Set if a failure is reported. `replay` is null if its run could not be saved. */
@@ -17,17 +14,10 @@ export interface OperationReport extends OperationResults {
 /** Pairs of a label and its text. */
 export function operationAdviceRows(report?: OperationReport | null): (readonly [string, string])[] {
   if (report?.failure === undefined) return [];
-  const { remedies, isTried, state } = report.failure;
-  const moves = remedies.flatMap(({ move }) => move ?? []);
-  const fix = [
-    ...remedies.map(repairSentence),
-    ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
-    ...(remedies.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
-    isTried ? 'Tried: it survives every operation.' : '(Not tried.)',
-  ];
+  const { cause, fix } = operationAdviceTexts(report.failure);
   return [
-    ['Cause', `${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}. In the end, ${state}.`],
-    ['Fix', fix.join(' ')],
+    ['Cause', `${cause} In the end, ${report.failure.state}.`],
+    ['Fix', fix],
   ];
 }
 
