@@ -64,7 +64,7 @@ function scriptsOf(original: Container): string[] {
 
 /** The first start follows a loop beside a server only briefly, and a run has it only after a restart. */
 export function reportCommandingLoop(container: Container, at: Position, problems: Problems): void {
-  if (scriptsOf(container).some(keepsChangingRedis))
+  if (scriptsOf(container).some((text) => keepsChangingRedis(text)))
     addNotChecked(problems, at, SCRIPT_ITEM, `a loop of the start script ${SENDS_COMMANDS}`);
 }
 
