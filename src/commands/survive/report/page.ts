@@ -1,5 +1,6 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
+import { isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
@@ -38,7 +39,7 @@ function sectionsOf(survival: Survival, title: string): Markup[] {
   const isAssumed = survival.assumptions.hosts?.isAssumed;
   const [host, placementFix] = hasPods(survival)
     ? ['Kubernetes node', 'Try another with --change hosts=N.']
-    : ['host', 'Declare yours under x-sentinelsim.boxes in the Compose file.'];
+    : ['host', 'Declare yours under x-sentinelsim.hosts in the Compose file.'];
   const placementNote = isAssumed ? ` This placement is assumed. ${placementFix}` : '';
   const duration = hasPods(survival) ? 'a day, unless Kubernetes repairs it' : 'a day';
   return [
@@ -78,6 +79,7 @@ function operationSection(rows: readonly OperationRow[]): Markup {
         cells: [{ content: prose(text) }],
       })),
       isRuled: true,
+      isText: true,
     }),
   );
 }
@@ -96,12 +98,14 @@ export function survivePage(
     (each) => `${hasOneMaster ? '' : `${nameOf(each)}: `}${scoresText(each)}`,
   );
   const verdict = survivalVerdictOf(survivals, knownFailures);
+  const failures = knownFailureTexts(knownFailures);
+  const lead = failures.splice(0, knownFailures.slice(0, 1).filter(isOperationFailure).length);
   return renderReportPage({
     about: hasOneMaster
       ? nodeCountsText(first!)
       : survivals.map((each) => `${nameOf(each)}: ${nodeCountsText(each)}`).join(' · '),
     question: `Which failures does ${name} survive?`,
-    answer: [[`${verdict}:`, sentence, ...knownFailureTexts(knownFailures)].join(' '), ...others],
+    answer: [[`${verdict}:`, ...lead, sentence, ...failures].join(' '), ...others],
     condition: verdictNotes(survivals).join(' ') || null,
     sections: [
       ...survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'Hosts' : nameOf(each))),
