@@ -11,16 +11,29 @@ import { faultKindsFor } from '../../experiment/arbitraries/faultKinds.ts';
 import { runPlans } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withRandomFaults } from '../../experiment/arbitraries/randomRun.ts';
+import { monitorsOf } from '../../experiment/runner/elections.ts';
 import { caseAt, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
+
+/** A random SENTINEL SET could repair an unreachable quorum, so that checks pass which this cluster never exercises. */
+function kindsToDraw({ kinds, base }: RandomFaultSpace): RandomFaultSpace['kinds'] {
+  const { deployment } = base.scenario;
+  const isUnreachable = masterGroupsOf(deployment).some((group) =>
+    monitorsOf(deployment, group).every(({ quorum }) => quorum > group.sentinels.length),
+  );
+  return isUnreachable && kinds.length > 1 ? kinds.filter((kind) => kind !== 'set') : kinds;
+}
 
 /** The faults join a scenario's timeline, and replace that of a deployment, which is the built-in failover test. */
 function randomFaultRuns(
-  { kinds, maxFaults, base }: RandomFaultSpace,
+  space: RandomFaultSpace,
   seed: number,
   mustHeal: boolean,
   corner: Corner | null,
 ): fc.Arbitrary<ArbitraryRun> {
+  const { maxFaults, base } = space;
+  const kinds = kindsToDraw(space);
   const toRun = (scenario: Scenario) => ({
     prepared: { scenario, isDeployment: false, path: base.path },
     seed,

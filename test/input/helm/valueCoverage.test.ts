@@ -44,6 +44,11 @@ test.each([
   [{ tls: { ...tls, dhParamsFilename: 'dh' } }, ['tls.dhParamsFilename']],
   [{ tls, replica: { extraFlags: ['--tls-replication no'] } }, ['replica.extraFlags']],
   [{ tls, commonConfiguration: 'tls-protocols TLSv1' }, ['commonConfiguration']],
+  [{ replica: { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } } }, []],
+  [
+    { replica: { persistentVolumeClaimRetentionPolicy: { enabled: true, whenScaled: 'Delete' } } },
+    ['replica.persistentVolumeClaimRetentionPolicy.whenScaled'],
+  ],
   [{ replica: { novelty: 1 } }, ['replica.novelty']],
   [{ auth: { enabled: 'false' } }, ['auth.enabled']],
 ])('only what differs from the default and may matter is reported: %#', (values, items) => {
