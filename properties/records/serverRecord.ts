@@ -205,6 +205,12 @@ export const serverRecordsOf = oncePerRun((context) =>
   context.cluster.scenario.deployment.redis.map((_, index) => new ServerRecord(context, index)),
 );
 
+/** Random settings and commands excuse what they cause. The user's own files do not. */
+export const mayHaveBadSettings = (servers: readonly ServerRecord[]): boolean =>
+  servers.some(
+    ({ cluster, hasChangedSettings }) => hasChangedSettings || cluster.scenario.deployment.isRandom,
+  );
+
 type ServerHandler = (server: ServerRecord, atMs: number) => void;
 
 export interface ServerObserver {

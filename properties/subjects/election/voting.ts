@@ -10,6 +10,8 @@ import {
   sentinelRecordsOf,
   type View,
 } from '../../records/observeSentinels.ts';
+import { NEVER } from '../../records/processRecord.ts';
+import { mayHaveBadSettings, serverRecordsOf } from '../../records/serverRecord.ts';
 
 export const oneVoteAnEpoch = defineProperty({
   name: 'one-vote-an-epoch',
@@ -38,20 +40,26 @@ export const oneVoteAnEpoch = defineProperty({
 });
 
 export const EXCLUSIVE_ELECTION_ASSUMPTION =
-  'a leader does not count after SENTINEL FAILOVER, until it has rediscovered the peers that it forgot, or in an epoch whose vote a Sentinel has lost';
+  'a leader does not count after SENTINEL FAILOVER, until it has rediscovered the peers that it forgot or that random settings hid, or in an epoch whose vote a Sentinel has lost';
 
 /** Calls the handler for each election whose votes rule out another leader in the leader's current epoch. */
 export function onExclusiveElection(scope: PropertyScope, handler: (leader: View) => void): void {
   const records = sentinelRecordsOf(scope);
+  const servers = serverRecordsOf(scope);
   observeSentinels(scope).on('+elected-leader', (_, view) => {
     const { sentinel, master } = view;
+    const mayLackPeers =
+      sentinel.hasForgotten ||
+      sentinel.nowMs < 0 ||
+      // Peers find each other through the servers, which maxclients can prevent.
+      (mayHaveBadSettings(servers) && servers.some(({ refusedMs }) => refusedMs > NEVER));
     const voterCount = records.filter(
       ({ masters, hasForgotten }) => hasForgotten || masters.has(master.config.name),
     ).length;
     const isExempt =
       master.request === 'forced' ||
       (master.vote.candidate === sentinel.id && master.vote.epoch < sentinel.epoch) ||
-      ((sentinel.hasForgotten || sentinel.nowMs < 0) && 2 * master.votesNeeded <= voterCount) ||
+      (mayLackPeers && 2 * master.votesNeeded <= voterCount) ||
       records.some(({ forgottenEpoch }) => forgottenEpoch >= sentinel.epoch);
     if (!isExempt) handler(view);
   });

@@ -139,7 +139,9 @@ class ForkComparison {
   }
 
   evaluate(scope: PropertyScope): void {
-    const isComparable = ({ atUs }: SimulationEvent) => atUs < this.#untilUs;
+    // A run ends early if it need not wait for a resync.
+    const untilUs = Math.min(this.#untilUs, scope.cluster.world.nowUs);
+    const isComparable = ({ atUs }: SimulationEvent) => atUs < untilUs;
     const expected = this.#forkEvents.filter(isComparable);
     if (expected.length > 0 || this.#runFingerprint !== null) scope.markExercised();
     const difference = firstDifference(expected, this.#runEvents.filter(isComparable));

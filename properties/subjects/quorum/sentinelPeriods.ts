@@ -76,6 +76,8 @@ function checkReconnection(
   if (dueMs > sentinel.nowMs || sentinel.isInTilt || link.end === null) return;
   // The silence counts from a time that was read from the old clock.
   if (sentinel.clockChangedMs > link.pongMs) return;
+  // After a switch, the master's entry keeps the last reconnection time of the old one (S-SWITCH-3).
+  if (sentinel.clockChangedMs !== NEVER && link.connectedMs < knownSinceMs) return;
   // An attempt at the former address of a pod belongs to no node.
   if (sentinel.linkTo('').connectedMs > link.connectedMs) return;
   if (

@@ -1,21 +1,21 @@
 import { writeDenial } from '../../../models/redis/refuse.ts';
+import type { SentinelState } from '../../../models/sentinel/state.ts';
 import { monitorsOf } from '../../../src/experiment/runner/elections.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { keepsConfigFiles } from '../../definition/preconditions.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
-import { serverRecordsOf } from '../../records/serverRecord.ts';
+import type { SentinelRecord } from '../../records/sentinelRecord.ts';
+import { mayHaveBadSettings, serverRecordsOf } from '../../records/serverRecord.ts';
 import { stateOf } from '../replication/onEachServer.ts';
-import {
-  downForMs,
-  majoritySideOf,
-  mayHaveBadSettings,
-  type Obstacle,
-  obstaclesOf,
-  type Side,
-} from './majoritySide.ts';
+import { downForMs, majoritySideOf, type Obstacle, obstaclesOf, type Side } from './majoritySide.ts';
 import { discoveringClientsOf, lastAcknowledgedMs } from './writesResume.ts';
+
+function announcesConfiguredPort({ node, cluster, process }: SentinelRecord): boolean {
+  const { config } = cluster.scenario.deployment.sentinels.find(({ name }) => name === node)!;
+  return (process.state as SentinelState).announcePort === config.announcePort;
+}
 
 /** True if every fault of the group has been undone, and SENTINEL SET has raised no timeout above the time that was given. */
 function isHealed(
@@ -37,6 +37,7 @@ function isHealed(
     voters.every(
       ({ record, master }) =>
         !record.isInTilt &&
+        announcesConfiguredPort(record) &&
         configured.some(
           ({ downAfterMs, failoverTimeoutMs }) =>
             master.downAfterMs <= downAfterMs && master.failoverTimeoutMs <= failoverTimeoutMs,
@@ -134,7 +135,7 @@ function checkConvergence(scope: PropertyScope, hasExceptions: boolean): void {
       const wasUpset = wasChanged || (elections.get(group.name) ?? 0) > 1;
       const isExcuse = (obstacle: Obstacle): boolean =>
         obstacle !== 'refused-writes' &&
-        (wasUpset || (obstacle !== 'equal-epochs' && mayHaveBadSettings(side)));
+        (wasUpset || (obstacle !== 'equal-epochs' && mayHaveBadSettings(side.servers)));
       if (hasExceptions && obstacles.some(isExcuse)) continue;
       const problems = [
         ...roleProblemsOf(side),

@@ -12,7 +12,7 @@ import { networkOf } from '../../records/networkRecord.ts';
 import { sentinelRecordsOf } from '../../records/observeSentinels.ts';
 import type { ProcessRecord } from '../../records/processRecord.ts';
 import type { SentinelRecord } from '../../records/sentinelRecord.ts';
-import { type ServerRecord, serverRecordsOf } from '../../records/serverRecord.ts';
+import { mayHaveBadSettings, type ServerRecord, serverRecordsOf } from '../../records/serverRecord.ts';
 import { TICK_MS } from '../../records/tickTolerance.ts';
 import { instancesOf } from '../../world/clusterQueries.ts';
 import { stateOf } from '../replication/onEachServer.ts';
@@ -153,12 +153,6 @@ function refusesWrites(server: ServerRecord, { servers, voters }: Side): boolean
   );
 }
 
-/** Random settings and commands excuse a group that does not recover. The user's own files do not. */
-export const mayHaveBadSettings = ({ servers }: Side): boolean =>
-  servers.some(
-    ({ cluster, hasChangedSettings }) => hasChangedSettings || cluster.scenario.deployment.isRandom,
-  );
-
 export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
   const { group, voters, servers, members, others } = side;
   const network = networkOf(scope);
@@ -216,9 +210,9 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
     ),
     'refused-writes': servers.some((server) => refusesWrites(server, side)),
     'refused-commands':
-      mayHaveBadSettings(side) && servers.some(({ nowMs, refusedMs }) => nowMs - refusedMs < retryMs),
+      mayHaveBadSettings(servers) && servers.some(({ nowMs, refusedMs }) => nowMs - refusedMs < retryMs),
     'resync-loop':
-      mayHaveBadSettings(side) && servers.some(({ nowMs, linkLimitMs }) => nowMs - linkLimitMs < retryMs),
+      mayHaveBadSettings(servers) && servers.some(({ nowMs, linkLimitMs }) => nowMs - linkLimitMs < retryMs),
   };
   return (Object.keys(present) as Obstacle[]).filter((name) => present[name]);
 }

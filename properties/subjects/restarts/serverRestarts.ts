@@ -141,6 +141,8 @@ class PersistedData {
   guaranteedSize(before: RedisState, after: RedisState): DataSize {
     // During the load of a full resync the files are in an intermediate state (R-AOF-6, R-FULL-8).
     if (before.load !== null) return EMPTY;
+    // After an eviction, an earlier data set is no prefix of the last one.
+    if (before.keyspace.evictedKeys || before.counts.evicted > 0) return EMPTY;
     if (after.config.appendonly) return this.#guaranteedByAof(before);
     if (savedOnShutdown(before)) return sizeOf(before.keyspace);
     return deletesRdb(before) ? EMPTY : this.#rdbSize;
@@ -263,7 +265,7 @@ export const restartKeepsTheData = defineProperty({
   statement:
     'A restarted server has every key in its AOF (after power loss, every fsynced key) or last RDB file. RDB files include the replication ID and offset.',
   assumptions: [
-    'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
+    'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write or an eviction, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
     'fsyncs are fast (R-AOF-2)',
     'not checked for a server in a pod or with a start script, whose files may not survive',
   ],
