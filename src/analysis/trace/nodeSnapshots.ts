@@ -2,6 +2,7 @@
  * Snapshots of servers, Sentinels and clients: the state at one instant that the browser UI (`sentinelsim
  * lab`) needs to draw a node, as plain data.
  */
+
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { receivedKindOf } from '../../../models/client/tasks.ts';
 import { isOpen } from '../../../models/network/conditions.ts';
@@ -12,6 +13,7 @@ import {
   whyWritesRefused,
 } from '../../../models/redis/index.ts';
 import type { SentinelState } from '../../../models/sentinel/index.ts';
+import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
 import type { Process } from '../../engine/worldState.ts';
 import { type createEndpointResolver, presentNodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
@@ -55,8 +57,10 @@ export interface ServerSnapshot {
 export interface SentinelSnapshot {
   readonly status: ProcessStatus;
   readonly isolation: number;
-  /** The node that the Sentinel reports as master. */
+  /** The node that the Sentinel monitors as master. */
   readonly host: string;
+  /** The one that it tells clients. A leader names the promoted replica before it monitors it (S-SWITCH-1). */
+  readonly reportedHost: string;
   readonly sdown: boolean;
   readonly odown: boolean;
   /** Number of Sentinels that consider the master down, including this one. */
@@ -164,12 +168,14 @@ export function sentinelSnapshots(
   const reader = createStateReader(cluster, name, cluster.world.nowUs, zeroUs);
   return new Map(
     state.masterIds.map((id) => {
-      const view = masterView(state, state.instances[id]!, reader);
+      const master = state.instances[id]!;
+      const view = masterView(state, master, reader);
       const { host, quorum, downAfterMs, vote, votesNeeded, nextAttemptAt, tilt, silentSince } = view;
       const snapshot: SentinelSnapshot = {
         status,
         isolation,
         host,
+        reportedHost: reader.nameOf(currentMasterAddress(state, master)),
         sdown: view.subjectivelyDown,
         odown: view.objectivelyDown,
         agree: view.subjectivelyDown ? agreeingSentinels(view, name).length : 0,

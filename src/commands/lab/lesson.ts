@@ -41,7 +41,7 @@ const namesSchema = z.union([z.string(), z.array(z.string())]).optional();
 
 const frontMatterSchema = z.strictObject({
   scenario: z.string(),
-  chapter: z.coerce.string().optional(),
+  chapter: z.union([z.string(), z.number()]).optional(),
   order: countSchema,
   seed: countSchema,
   from: timeSchema.optional(),

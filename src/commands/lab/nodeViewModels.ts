@@ -205,7 +205,7 @@ export function sentinelViewModel(trace: Trace, name: string, master: string, t:
   const labels = sentinelLabels(snapshot, silentMs);
   return {
     isUp: true,
-    host: snapshot.host,
+    host: snapshot.reportedHost,
     isLeading,
     silence: snapshot.sdown ? 1 : Math.min(1, silentMs < 150 ? 0 : silentMs / snapshot.downAfterMs),
     head: isLeading ? `${name}, leader` : name,
@@ -231,7 +231,7 @@ function sentinelLabels(
   if (tilt) return labels('in TILT mode', 'TILT', 'bad');
   const stateLabels = FAILOVER_STATE_LABELS[state];
   if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
-  if (state !== 'none') return labels(`reports ${host} as master`, 'leader');
+  if (state !== 'none') return labels(`reports ${snapshot.reportedHost} as master`, 'leader');
   if (sdown && vote !== null)
     return labels(`voted for ${vote.candidate}, epoch ${vote.epoch}`, `voted for ${vote.candidate}`);
   if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');

@@ -1,30 +1,15 @@
 /** The built-in course: its order, and its answers and steps under every offered edit. */
 import { expect, test } from 'vitest';
-import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
-import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { acceptedChoices, conditionsOf, withFigures } from '../../../src/commands/lab/lessonRun.ts';
 import { allHold, timeSteps } from '../../../src/commands/lab/lessonSteps.ts';
 import { isParameterName, parameterChoices } from '../../../src/commands/lab/parameters.ts';
 import { PLACEHOLDER, plainTextOf } from '../../../src/commands/lab/richText.ts';
 import { heldConditionsOf } from '../../../src/commands/lab/runView.ts';
 import { applyChanges } from '../../../src/commands/lab/scenarioChanges.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { course, laterTermsIn, textOf } from './builtInCourse.ts';
 
-const course = loadCourse(lessonFilesIn('examples/lessons'), (file) => loadLesson(file, prepare));
 const lessons = course.filter((each) => !('layout' in each));
-
-/** In the order of reading. */
-function textOf({ ask, prediction, steps, exercise }) {
-  if (exercise) return [ask, exercise.solution];
-  const question = [
-    ask,
-    prediction.choices.map(({ text }) => [text, ' ']),
-    prediction.answer,
-    prediction.choices.map(({ answer = '' }) => answer),
-  ];
-  return steps.map(({ text }) => [text ?? question, ' ']);
-}
 
 test('there are five chapters, and each but the first ends with an exercise', () => {
   const lastOfEach = course.filter(({ chapter }, index) => chapter !== course[index + 1]?.chapter);
@@ -32,18 +17,7 @@ test('there are five chapters, and each but the first ends with an exercise', ()
 });
 
 test('no lesson uses a term that a later one introduces', () => {
-  const boldTermsOf = (text) =>
-    typeof text === 'string'
-      ? []
-      : text.tag === 'b'
-        ? [plainTextOf(text)]
-        : (text.tag ? [text.content] : text).flatMap(boldTermsOf);
-  const early = course.flatMap((lesson, index) => {
-    const before = plainTextOf(course.slice(0, index).map(textOf));
-    return boldTermsOf(textOf(lesson)).filter((term) =>
-      new RegExp(`(?<![\\w-])${term.replace('+', '.')}s?(?![\\w-])`).test(before),
-    );
-  });
+  const early = course.flatMap((lesson) => laterTermsIn(plainTextOf(textOf(lesson)), lesson.title));
   expect(early).toEqual([]);
 });
 

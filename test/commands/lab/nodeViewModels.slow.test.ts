@@ -257,3 +257,13 @@ it('every label appears in at least one scenario', () => {
   }
   expect([...unused]).toEqual([]);
 }, 600_000);
+
+it('the leader reports the promoted replica before it ends the failover', () => {
+  const trace = recordTrace(prepare('examples/lessons/first-failover.yaml'), 1);
+  const { leader, to, promotedAt } = trace.document.failovers[0];
+  expect(sentinelViewModel(trace, leader, 'mymaster', promotedAt + 500)).toMatchObject({
+    isLeading: true,
+    host: to,
+    detail: `reports ${to} as master`,
+  });
+});

@@ -66,7 +66,8 @@ describeLab('the state of nodes and the fields of messages in Chromium', () => {
     expect(await takeFields(page)).toMatchObject({ 'Connected to': 'r1' });
     await page.locator('.message').last().tap();
     expect(await takeFields(page)).toMatchObject({ Content: expect.stringMatching(/^SET /), Reply: 'OK' });
-    while (!(await page.isVisible('.ask :text("epoch")'))) expect(await continueLesson(page)).toBe(true);
+    while (!(await page.isVisible('.ask :text("one vote per epoch")')))
+      expect(await continueLesson(page)).toBe(true);
     const vote = { Epoch: '1', Candidate: 's1', Reply: expect.stringContaining('vote: for s1 in epoch 1') };
     await page.tap('.message:has-text("my vote")');
     expect(await takeFields(page)).toMatchObject(vote);

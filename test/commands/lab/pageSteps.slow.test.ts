@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { accessibilityViolations, describeLab, open, openPage } from '../../support/labBrowser.ts';
 import { continueLesson, pickMenuItem, showLesson } from '../../support/labPage.ts';
 import { layoutProblems, PHONE } from '../../support/pageLayout.ts';
+import { laterTermsIn } from './builtInCourse.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
 const LESSONS = readdirSync('examples/lessons').filter((name) => name.endsWith('.md'));
@@ -88,15 +89,20 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
   ] as const;
 
   test.each(SCREENS)(
-    'at $viewport.width px, no label of any step is clipped, overlapped or crossed',
+    'at $viewport.width px, no label of any step is clipped, overlapped or crossed, or has a term of a later lesson',
     async (options) => {
       const page = await open('', options);
       for (const [number, name] of LESSONS.entries()) {
         if (name.includes('repair')) continue;
         await showLesson(page, number);
         let screen = 0;
-        do await expectClearPicture(page, `${name}, screen ${++screen}`);
-        while (await continueLesson(page));
+        const title = await page.textContent('h1');
+        do {
+          await expectClearPicture(page, `${name}, screen ${++screen}`);
+          // biome-ignore lint/performance/useDomNodeTextContent: only visible words count
+          const text = await page.innerText('#page');
+          expect.soft(laterTermsIn(text, title), `${name}, screen ${screen}`).toEqual([]);
+        } while (await continueLesson(page));
         await page.keyboard.press('End');
         await page.keyboard.press('0');
         await expectClearPicture(page, `${name}, at the end`);

@@ -65,12 +65,13 @@ export const isPanelShown = (panel: Panel) =>
   visibleParts.value.panels?.includes(panel) ??
   (panel !== 'backlog' || (labInput.value?.prepared?.scenario.workload?.loadBytesPerSecond ?? 0) > 0);
 
-/** A step concerns the node of its event, and those that its text names. */
+/** A step concerns the nodes that its text names, and that of its event unless it is before or after it. */
 export const highlightedNames = computed(() => {
   const step = lessonStep.value;
   const text =
     step?.text == null ? '' : withFigures(plainTextOf(step.text), shownView.value!.trace.document, step);
-  return new Set([step?.node, ...(text.match(/\w(?:[\w.-]*\w)?/g) ?? [])]);
+  const hasOffset = typeof step?.at === 'object' && step.at?.offsetMs !== undefined;
+  return new Set([hasOffset ? undefined : step?.node, ...(text.match(/\w(?:[\w.-]*\w)?/g) ?? [])]);
 });
 
 /** An edit changes the steps and their times. The reader stays on the same step, or on the next that remains. */

@@ -214,8 +214,12 @@ test('a loading master is a cause until the replica syncs', () => {
 });
 
 test('the severity that a log viewer puts between lines is no gap', () => {
-  const text = logOf('X', `0 +sdown ${MASTER}`, 'Info', `1 -sdown ${MASTER}`);
-  expect(importTexts({ text }).nodes.flatMap(({ log }) => log?.gaps ?? [])).toEqual([]);
+  const gapsAround = (line) => {
+    const text = logOf('X', `0 +sdown ${MASTER}`, line, `1 -sdown ${MASTER}`);
+    return importTexts({ text }).document.logs.nodes.flatMap(({ log }) => log?.gaps ?? []);
+  };
+  expect(gapsAround('Info')).toEqual([]);
+  expect(gapsAround('...')).toHaveLength(1);
 });
 
 test('a conflict of addresses is found although the ID is wrapped at different places', () => {

@@ -200,7 +200,9 @@ it('GitHub output has one error per failed check, on its counterexample file', (
 });
 
 it('JSON output has every check with its statistics and counterexample, and no machine-dependent values', () => {
-  const { laws, ...head } = JSON.parse(searchJson(search, files, 'examples/redis-ha', context.plan, [], []));
+  const { laws, ...head } = JSON.parse(
+    searchJson(search, files, 'examples/redis-ha', context.plan, [], [], null),
+  );
   expect(head).toEqual({
     schema: 'sentinelsim/test/1',
     replication: { cause: null, fullResyncs: 0, lostLoad: null, partialResyncs: 0 },
