@@ -20,6 +20,7 @@ import {
 } from '../../src/input/scenarioWriter/counterexampleFile.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
+import type { SyncProperty } from '../../src/library/syncProperty.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import { makeFolder } from '../../src/util/files/folders.ts';
 import {
@@ -109,7 +110,7 @@ const unreachedTexts = ({ mustReach = [] }: AssertOptions, reached: Evidence['re
  * Checks a property of fast-check that starts runs of `defineCluster`, and saves those of its shrunk failure.
  * @throws Error if it fails, or if no run reaches a situation of `mustReach`.
  */
-export function assertProperty<Values>(property: fc.IProperty<Values>, options?: AssertOptions): Evidence;
+export function assertProperty<Values>(property: SyncProperty<Values>, options?: AssertOptions): Evidence;
 /**
  * Checks the properties on random runs, and returns what those covered.
  * @throws Error if a property is violated or never exercised, or if no run reaches a situation of `mustReach`.
@@ -120,7 +121,7 @@ export function assertProperty(
   options?: AssertOptions,
 ): Evidence;
 export function assertProperty(
-  property: Property | readonly Property[] | fc.IProperty<unknown>,
+  property: Property | readonly Property[] | SyncProperty<unknown>,
   second?: fc.Arbitrary<ArbitraryRun> | AssertOptions,
   options?: AssertOptions,
 ): Evidence {

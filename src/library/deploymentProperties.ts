@@ -16,6 +16,7 @@ import { isAsLoaded } from '../input/load/prepare.ts';
 import { simulate } from '../simulation/run/simulate.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
+import type { SyncProperty } from './syncProperty.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 
 export interface DeploymentProperty {
@@ -31,7 +32,7 @@ export interface DeploymentProperty {
   /** For `protocolPropertiesOf`: why a pass says nothing, or null if a run exercises it. Reading it may simulate runs. */
   readonly notApplicable?: string | null;
   /** Pass this to `fc.assert` or `fc.check`. It throws an error that describes the violation. */
-  readonly property: fc.IProperty<[ArbitraryRun]>;
+  readonly property: fc.IProperty<[ArbitraryRun]> & SyncProperty<[ArbitraryRun]>;
 }
 
 const MAX_SEED = 1_000_000;

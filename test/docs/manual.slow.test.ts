@@ -72,10 +72,12 @@ test('the TypeScript of the manual compiles in strict mode, and mistakes do not'
       '\n// @ts-expect-error\n',
     ),
   ];
-  for (const [index, code] of programs.entries()) writeFileSync(join(project, `typed-${index}.mts`), code);
+  // After `npm init`, a .ts file is CommonJS, and gets other declarations of fast-check than the package.
+  for (const [index, code] of programs.entries())
+    for (const extension of ['ts', 'mts']) writeFileSync(join(project, `typed-${index}.${extension}`), code);
   const tsc = resolve('node_modules/typescript/bin/tsc');
   run(
-    `node "${tsc}" --strict --skipLibCheck --module nodenext --types node typed-*.mts && node typed-0.mjs`,
+    `node "${tsc}" --strict --skipLibCheck --module nodenext --types node typed-* && node typed-0.mjs`,
     project,
   );
 });

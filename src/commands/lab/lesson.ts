@@ -206,9 +206,9 @@ export function loadLesson(
   const seed = Number(childText(head, 'seed') ?? 1);
   const startAt = timeMsOf('at') ?? -500;
   const steps = lesson.steps.map((step, index) => (index === 0 ? { ...step, at: step.at ?? startAt } : step));
-  const choices = lesson.choices.map(({ lists, position: _, ...choice }) => {
+  const choices = lesson.choices.map(({ text, isTrue, answer, lists }) => {
     const { when } = readConditions(lists, prepared.scenario, warnings);
-    return { ...choice, ...(when && { when }) };
+    return { text, isTrue, ...(when && { when, ...(answer && { answer }) }) };
   });
   const { parts } = readPartLists(partListsOf(head), {}, prepared.scenario, warnings);
   const input: SimulatedInput = {

@@ -77,3 +77,15 @@ test('a course has the lessons of a folder in numeric order, and refuses equal t
   expect(files.map((file) => basename(file))).toEqual(['2-a.md', '10-b.md']);
   expect(() => loadCourse(files, (file) => loadLesson(file, prepare))).toThrow(/10-b\.md.*same title/);
 });
+
+test('an invalid condition has no effect on a choice or a step, and gets a warning', () => {
+  const warnings = [];
+  const { prediction, steps } = load(
+    'Who?\n\n- [x] s1\n  - when: it rains\n\n  Wet.\n\n## Steps\n1. One\n   - goal: have fun',
+    warnings,
+  );
+  expect(prediction.choices).toEqual([{ text: ['s1'], isTrue: true }]);
+  expect(steps[1].goal).toBeUndefined();
+  expect(plainTextOf(steps[1].text)).toContain('goal: have fun');
+  expect(warnings.map(({ found }) => found)).toEqual(['it rains', 'have fun']);
+});

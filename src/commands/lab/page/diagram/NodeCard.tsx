@@ -51,7 +51,7 @@ function labelsOf(
     look: 'title',
   });
   const status = (...texts: string[]): Label => ({
-    texts: [...texts, brief, brief.replace(/^voted | (?:writes|[\d.]+ \w+)$/, '')],
+    texts: [...texts, brief, brief.replace(/^voted | (?:writes|[\d.]+ \w+)$/, '').replace(/^reports /, '→ ')],
     look,
   });
   if (kind !== 'server') return [title(head, name), status(detail)];
