@@ -18,11 +18,11 @@ import {
   counterexampleText,
   slug,
 } from '../../src/input/scenarioWriter/counterexampleFile.ts';
+import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import type { SyncProperty } from '../../src/library/syncProperty.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
-import { makeFolder } from '../../src/util/files/folders.ts';
 import {
   aString,
   aWholeNumber,
@@ -72,13 +72,13 @@ function saveCounterexample(
   run: ArbitraryRun,
   title: string,
   details: Pick<CounterexampleMetadata, 'about' | 'property' | 'violatedAtMs'>,
-  folder = 'found',
+  folder = DEFAULT_RUN_FOLDER,
 ): string {
   const origin = originOfDrawnRun(run);
   const owner = origin.kind === 'arbitrary' ? null : origin.path;
   const name = `counterexample-${slug(title)}`;
   try {
-    makeFolder(folder);
+    makeRunFolder(folder);
     const file = savedRunPath(folder, name, owner);
     const command = shellCommand(['sentinelsim', 'lab', file]);
     const text = counterexampleText(run.prepared.scenario, origin, folder, {

@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { assertProperty } from '../../properties/index.ts';
 import { defineCluster, loadScenario, simulate } from '../../src/index.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -26,6 +26,14 @@ test('assertProperty saves the shrunk failure of a fast-check property', () => {
     timeline: [{ verb: { target: ['redis-1', 'sentinel-1', 'sentinel-2'] } }],
   });
   expect(simulate(scenario, 7).document.failovers).toEqual([]);
+});
+
+test('Git ignores the default folder', () => {
+  const original = process.cwd();
+  onTestFinished(() => process.chdir(original));
+  process.chdir(temporaryFolder());
+  expect(() => assertProperty(failsOverWithout(3), { seed: 1 })).toThrow('sentinelsim lab found');
+  expect(readFileSync('found/.gitignore', 'utf8')).toBe('*\n');
 });
 
 test('it counts the situations of the runs that the property starts', () => {
