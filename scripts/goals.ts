@@ -15,7 +15,7 @@ const GOALS = [
   ['example:basic --change down-after-milliseconds=30s --change appendonly=no', 'downtime within 30s'],
   ['example:basic --client ioredis', 'downtime within 25s'],
   ['example:basic --change load=1mb/s', 'no full resync when partition redis-2 for 90s'],
-  ['test/conformance/docker/projects/redis-ha-fixed', 'lostWrites atMost 60', 'downtime within 30s'],
+  ['test/conformance/docker/projects/redis-ha-fixed', 'lostWrites atMost 36', 'downtime within 16s'],
   ['example:basic', 'downtime within 8s', 'no failover when pause @master for 10s'],
   ['example:basic', 'failover within 300ms'],
   ['example:basic', 'failover within 4s when crash @master', 'no failover when pause @master for 6s'],

@@ -55,6 +55,31 @@ test.each([
   );
 });
 
+test('a failure that spreads to a second replica is new', async () => {
+  const withoutAof = (address: RegExp) =>
+    editedExample('basic', (text) => (address.test(text) ? text.replace('appendonly yes', '') : text));
+  const { status, out } = await compared(
+    withoutAof(/^bind 10.0.0.[23]$/m),
+    withoutAof(/^bind 10.0.0.2$/m),
+    '--runs',
+    '16',
+  );
+  expect([status, out]).toEqual([1, expect.stringMatching(/^FAIL[^✗]*redis-3/)]);
+});
+
+test('a rare failure that becomes certain is new', async () => {
+  const { status, out } = await compared(
+    basicWith(['mymaster 5000', 'mymaster 1500']),
+    basicWith(['mymaster 5000', 'mymaster 2800']),
+    ...['--require', 'no failover when pause @master for 3s', '--runs', '30', '--json'],
+  );
+  expect(status).toBe(1);
+  expect(JSON.parse(out).baseline.differences[0]).toMatchObject({
+    label: expect.stringMatching(/^no failover/),
+    status: 'newly-fails',
+  });
+});
+
 test('a repair passes', async () => {
   const { status, out } = await compared('example:basic', basicWith(QUORUM_3));
   expect([status, out]).toEqual([0, expect.stringContaining('fixed')]);

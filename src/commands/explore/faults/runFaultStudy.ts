@@ -21,6 +21,7 @@ import { regressionSentences } from './regressions.ts';
 import { type Judge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
   fullNameOf,
+  goalHint,
   type Point,
   questionOf,
   rangeSentences,
@@ -137,6 +138,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     ...(range === null
       ? variantSentences(study, variants, scope)
       : rangeSentences(study, range, searches, scope)),
+    ...(accepted.length === 0 && !timelines.includes(true) ? goalHint(study) : []),
     ...confirmationSentences(intervals, !hasTimeline(typical)),
     ...slower.map(halfSpeedSentence),
   ];

@@ -117,6 +117,13 @@ export function rangeSentences(
   return [...answers.map(([result]) => result!), ...answers.flatMap((each) => each.slice(1))];
 }
 
+/** A goal tries more settings than the few variants that have failed. */
+export function goalHint({ range, fault, require, isComparison }: FaultStudy): string[] {
+  if (range !== null || isComparison || fault.length === 0 || require.length === 0) return [];
+  const options = require.map((text) => `--require "${text} when ${fault.join(' and ')}"`);
+  return [`To search all settings, give explore only ${options.join(' ')}.`];
+}
+
 const MAX_NAMED = 3;
 
 export function variantSentences(

@@ -44,7 +44,7 @@ const withValue = (choice: Choice, tunable: Tunable, value: number): Choice =>
   new Map(choice).set(tunable, value);
 const without = (choice: Choice, tunable: Tunable): Choice =>
   new Map([...choice].filter(([each]) => each !== tunable));
-const lastResortsIn = ({ choice }: Selection): number =>
+export const lastResortsIn = ({ choice }: Pick<Selection, 'choice'>): number =>
   [...choice.keys()].filter((each) => each.isLastResort).length;
 
 /** The values beyond `from`, the nearest first. */

@@ -142,6 +142,7 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
   return [
     count === 0 ? `The current configuration meets ${goal}: nothing needs to change.` : advice,
     `Confirmed with a whole test on new seeds (${pluralize(summary.runs, 'run')} from seed ${plan.seed}).`,
+    ...(repaired.repairs.length === 0 ? [] : ['Make the edits before you run the next command.']),
   ];
 }
 
@@ -180,6 +181,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
         ? []
         : [`In the worst runs, this raises ${formatList(worse.map(({ text }) => text))}.`]),
       ...new Set(edits.flatMap(({ move, cost }) => (move ? describeTradeOff(move) : (cost ?? [])))),
+      ...result.newFindings.map(({ rule, message }) => `check then also reports ${rule.id}: ${message}`),
     ],
     end,
     runs: result.runs,

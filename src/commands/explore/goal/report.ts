@@ -29,9 +29,9 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
     knownFailures,
     edits,
     costs,
-    sentences: [result = '', reason],
+    sentences: [result = '', reason, ...notes],
   } = answer;
-  const { lines, rest } = headlineOf({ verdict, result, knownFailures, reason }, paint);
+  const { lines, rest } = headlineOf({ verdict, result, knownFailures, reason, notes }, paint);
   const [head, ...rows] = alignColumns(tableOf(answer), 3);
   const footer = footerLines({
     assumptions: answer.setup,

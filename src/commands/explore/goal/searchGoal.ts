@@ -4,19 +4,21 @@
  */
 
 import { findPlan } from '../../../analysis/repair/findRepairs.ts';
+import { newFindingsOf } from '../../../analysis/repair/repairCosts.ts';
 import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
 import { failedChecksOf, type TestSetup, Trials } from '../../../analysis/repair/trials.ts';
 import { type RecordedSearch, recordSearch } from '../../../analysis/search/recordedSearch.ts';
-import type { Check } from '../../../analysis/search/searchPlan.ts';
+import { type Check, checksOf } from '../../../analysis/search/searchPlan.ts';
 import { qualifyResult } from '../../../cli/testSetup.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { contextOfDeployment } from '../../../input/lint/repairs/repair.ts';
+import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { SAFE_SHARE, SettingSearch } from './chooseSettings.ts';
+import { lastResortsIn, SAFE_SHARE, SettingSearch } from './chooseSettings.ts';
 import { type Choice, changesOf, limitOfCheck, Probes } from './probes.ts';
 import { tunablesOf } from './tunables.ts';
 
@@ -34,6 +36,7 @@ interface Tuning {
   readonly after: RecordedSearch;
   /** Empty if the changes meet the goal, or if the search has ended without an answer. */
   readonly conflict: readonly Check[];
+  readonly hasLastResort: boolean;
 }
 
 export interface GoalResult extends Tuning {
@@ -41,6 +44,8 @@ export interface GoalResult extends Tuning {
   /** The deployment with the repairs, to which `changes` apply. */
   readonly repaired: Revision;
   readonly knownFailures: readonly KnownFailure[];
+  /** What `check` reports only after the edits. */
+  readonly newFindings: readonly LintFinding[];
   readonly runs: number;
 }
 
@@ -111,6 +116,7 @@ class GoalSearch {
       prepared: probes.prepare(choice)!,
       after,
       conflict,
+      hasLastResort: lastResortsIn({ choice }) > 0,
     });
     let latest = resultOf(new Map(), before);
     for (let count = 0; count < MAX_CONFIRMATIONS && !isOver(); count++) {
@@ -149,6 +155,10 @@ function revisionOf(base: PreparedRun): Revision {
   );
 }
 
+/** Lets `check` see settings that no file has. */
+const revisionWith = ({ source, context, files }: Revision, { scenario }: PreparedRun): Revision =>
+  new Revision(source, contextOfDeployment(scenario.deployment, context), { files });
+
 export const isMet = ({ after, conflict }: Tuning): boolean => conflict.length === 0 && !hasFailed(after);
 
 /** `client` selects the library, if the user has named one. */
@@ -180,19 +190,26 @@ export async function searchGoal(
     repaired = await search.repair(written, setup, []);
     if (repaired.repairs.length > 0) tuning = await tuneWith(repaired.prepared()!, client);
   }
-  // A defect can pass the built-in checks, and still break a threshold whatever the settings are.
+  // A defect can pass the built-in checks, and still break a threshold, or leave only a last resort to meet it.
   const isRepairable = () =>
     repaired.findings().some(({ severity, repairs }) => severity !== 'note' && repairs.length > 0);
-  if (tuning.conflict.some(({ requirement }) => requirement !== null) && !host.isOver() && isRepairable()) {
-    const further = await search.repair(written, setup, tuning.conflict);
+  const open = isMet(tuning) && tuning.hasLastResort ? checksOf(before.plan) : tuning.conflict;
+  if (open.some(({ requirement }) => requirement !== null) && !host.isOver() && isRepairable()) {
+    const further = await search.repair(written, setup, open);
     const retuned = further.repairs.length > 0 && (await tuneWith(further.prepared()!, client));
-    if (retuned && isMet(retuned)) [repaired, tuning] = [further, retuned];
+    if (retuned && isMet(retuned) && !(isMet(tuning) && retuned.hasLastResort))
+      [repaired, tuning] = [further, retuned];
   }
+  // Known failures come from the files, which lack the repairs that were made in memory.
+  const reports = (revision: Revision, id: string) => revision.findings().some(({ rule }) => rule.id === id);
+  const isRepaired = ({ source, code }: KnownFailure) =>
+    source === 'check' && repaired !== written && reports(written, code) && !reports(repaired, code);
   const resultOf = (final: Tuning, knownFailures: readonly KnownFailure[]) => ({
     ...final,
     before,
     repaired,
-    knownFailures,
+    knownFailures: knownFailures.filter((each) => !isRepaired(each)),
+    newFindings: newFindingsOf(revisionWith(written, base), revisionWith(repaired, final.prepared)),
     runs: search.runs,
   });
   if (!isMet(tuning)) return resultOf(tuning, []);

@@ -29,9 +29,10 @@ const MEGABYTE = 2 ** 20;
 const MEGABYTES = Array.from({ length: 13 }, (_, power) => 4 * 2 ** power);
 const inMs = (seconds: readonly number[]): number[] => seconds.map((each) => 1000 * each);
 const DOWN_AFTER_MS = inMs([
-  0.5, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 300, 600,
+  1.5, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 300, 600,
 ]);
 const LAGS_SEC = [1, 2, 3, 5, 10, 15, 20, 30, 60];
+const SHORTENED_BY_DOWN_AFTER = ['downtime', 'failover', 'lostWrites'];
 const OUTAGES = ['takes-over', 'writes-go-on', 'downtime', 'failover'];
 
 function optionChanges(options: Options, timeoutFactor: number, prefix = ''): Change[] {
@@ -95,7 +96,7 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
     ...(client.isUnordered ? [client] : []),
     numeric('down-after-milliseconds', DOWN_AFTER_MS, {
       raise: ['failovers', 'downtime'],
-      lower: ['downtime', 'failover', 'lostWrites'],
+      lower: SHORTENED_BY_DOWN_AFTER,
       step: 500,
     }),
     numeric(
@@ -149,6 +150,8 @@ export function tunablesOf(scenario: Scenario): Tunable[] {
       raise: ['fullResyncs', 'lostWrites'],
       isLastResort: true,
     }),
+    // A fork or a slow command then causes a failover, which no fault of a test shows.
+    numeric('down-after-milliseconds', [500, 1000], { lower: SHORTENED_BY_DOWN_AFTER, isLastResort: true }),
     numeric('replicas', [2, 3], { raise: ['writes-go-on', 'downtime'], isLastResort: true }),
     numeric('sentinels', [3, 5], {
       raise: OUTAGES,

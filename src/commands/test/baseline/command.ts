@@ -44,7 +44,7 @@ import type { TestRequest } from '../arguments.ts';
 import { searchJson } from '../report/ciOutputs.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
 import { changedLinesOf, counterpartOf, folderOf } from './changedLines.ts';
-import type { Tested } from './compareTests.ts';
+import { isCutShort, type Tested } from './compareTests.ts';
 import { type Difference, differencesOf, verdictOfDifferences } from './differences.ts';
 import {
   type BaselineResult,
@@ -113,6 +113,7 @@ function loadBaseline(request: TestRequest, path: string): PreparedRun {
 function resultText(
   verdict: Verdict,
   differences: readonly Difference[],
+  before: Tested,
   { summary, knownFailures }: Tested,
 ): string {
   if (verdict === 'FAIL') return `Worse than the baseline. ${differences[0]!.text}`;
@@ -120,6 +121,7 @@ function resultText(
     return (
       knownFailures.find(({ required }) => required === 'unexercised')?.text ?? inconclusiveText(summary)
     );
+  if (isCutShort(before)) return 'Nothing was compared, because a node of the baseline does not start.';
   const countOf = (wanted: Difference['status']) =>
     differences.filter(({ status }) => status === wanted).length;
   if (countOf('new-warning') > 0)
@@ -190,15 +192,18 @@ export async function baselineCommand(
           plan,
           out,
         );
+  const changedLines = changedLinesOf(
+    old.scenario.deployment,
+    deployment,
+    files.map((file) => [file, counterpartOf(file, target, path)]),
+  );
+  // The user may have meant --change as the difference.
+  const note = changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '';
   const comparison: BaselineResult = {
     verdict,
-    result: resultText(verdict, differences, after),
+    result: resultText(verdict, differences, before, after) + note,
     differences,
-    changedLines: changedLinesOf(
-      old.scenario.deployment,
-      deployment,
-      files.map((file) => [file, counterpartOf(file, target, path)]),
-    ),
+    changedLines,
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
     method: `${pluralize(after.summary.runs, 'run')}, and ${before.summary.runs} of the baseline, seed ${plan.seed}`,
     next: saved[0]
@@ -223,7 +228,7 @@ export async function baselineCommand(
         ...each,
         file: saved.find((run) => run.finding === finding)?.file ?? null,
       })),
-      changedLines: comparison.changedLines,
+      changedLines,
     };
     const own = JSON.parse(
       searchJson(

@@ -3,8 +3,10 @@
  * draws, so the fault behind each difference is repeated on both sides with new seeds.
  */
 
+import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import {
   type CheckedRun,
+  caseOfRun,
   type RecordedSearch,
   runsOfCheck,
   subjectOf,
@@ -19,7 +21,7 @@ import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/prop
 import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { repeaterOf } from './repeatRun.ts';
 
 export interface Tested extends RecordedSearch {
@@ -39,12 +41,24 @@ export interface CheckChange {
 const MAX_REPEATS = 40;
 /** If both sides were alike, the first six bad runs would all be on this one once in 64 times. */
 const CONVINCING_RUNS = 6;
+/** A failure that the baseline has too may be a race, which gets many chances to look more frequent. */
+const CONVINCING_RUNS_IF_SHARED = 10;
 const MAX_SUSPECTS = 3;
 const COUNTS = ['lost-writes', 'lostWrites', 'failovers', 'fullResyncs'];
 const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
 
 const hasFailed = ({ violation }: PropertyVerdict): boolean => violation !== null;
 const suspectsAmong = (runs: readonly CheckedRun[]) => firstOfEach(runs, ({ faultClass }) => faultClass);
+
+/** If a node does not start, the test ends at its first failure, so its runs are too few to compare. */
+export const isCutShort = (test: Tested): boolean =>
+  test.knownFailures.some(isStartFailure) && failedChecksOf(test).length > 0;
+
+/** Tells apart the nodes of one class of faults. */
+function targetOf({ plan }: Tested, { index, faultClass }: CheckedRun): string {
+  const faultCase = caseOfRun(plan, index);
+  return `${faultClass} ${faultCase?.name} ${faultCase?.master}`;
+}
 
 function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict): boolean {
   return exceedsVariation(
@@ -81,19 +95,40 @@ class Comparison {
     };
   }
 
-  /** A failure is new unless the baseline has it too, or it is a split vote that does not recur. */
-  #isNewFailure(check: Check, run: CheckedRun): boolean {
+  /** A failure is new unless the baseline has it about as often, or it is a split vote that does not recur. */
+  #isNewFailure(check: Check, run: CheckedRun, isShared = false): boolean {
     const old = this.#repeat(this.#before, this.#after, run, check, run.hasSplitVote);
     const now = this.#repeat(this.#after, this.#after, run, check, true);
     let [before, after] = [0, 0];
     for (let count = 0; count < MAX_REPEATS; count++) {
       before += Number(old(count).some(hasFailed));
       after += Number(now(count).some(hasFailed));
-      if (after >= CONVINCING_RUNS + 3 * before) return true;
+      if (after >= (isShared ? CONVINCING_RUNS_IF_SHARED : CONVINCING_RUNS) + 3 * before) return true;
       if (before > 1 && before >= after) return false;
     }
     const failsElsewhere = runsOfCheck(this.#before, check.name).some(hasFailed);
-    return before === 0 && (after > 1 || !(run.hasSplitVote || failsElsewhere));
+    return !isShared && before === 0 && (after > 1 || !(run.hasSplitVote || failsElsewhere));
+  }
+
+  /** A failure of a new class of faults, or else one that has spread to another node or become much more frequent. */
+  #newFailureOf(
+    check: Check,
+    olds: readonly CheckedRun[],
+    runs: readonly CheckedRun[],
+  ): CheckedRun | undefined {
+    const known = new Set(olds.filter(hasFailed).map(({ faultClass }) => faultClass));
+    const failed = runs.filter(hasFailed);
+    const oldsByTarget = groupBy(olds, (run) => targetOf(this.#before, run));
+    const shared = failed.filter(({ faultClass }) => known.has(faultClass));
+    // A renamed node has no counterpart.
+    const spread = [...groupBy(shared, (run) => targetOf(this.#after, run))].flatMap(([target, alike]) =>
+      alike.length > 2 * (oldsByTarget.get(target)?.filter(hasFailed).length ?? Infinity) ? alike[0]! : [],
+    );
+    return (
+      suspectsAmong(failed.filter((run) => !shared.includes(run))).find((run) =>
+        this.#isNewFailure(check, run),
+      ) ?? spread.slice(0, MAX_SUSPECTS).find((run) => this.#isNewFailure(check, run, true))
+    );
   }
 
   /** Whether the fault keeps exceeding all that the baseline shows, under that fault and under its own worst. */
@@ -149,17 +184,13 @@ class Comparison {
         olds.find(({ index }) => index === old?.atPercentile?.index),
         runs.find(({ index }) => index === atPercentile.index),
       );
-    // A baseline that does not start has stopped at its first failure, and nothing can be worse.
-    if (this.#before.knownFailures.some(isStartFailure))
+    if (isCutShort(this.#before))
       return changeOf(fails ? 'still-fails' : 'same', olds.find(hasFailed), runs.find(hasFailed));
-    const known = new Set(olds.filter(hasFailed).map(({ faultClass }) => faultClass));
-    const failure = suspectsAmong(runs.filter((run) => hasFailed(run) && !known.has(run.faultClass))).find(
-      (run) => this.#isNewFailure(check, run),
-    );
+    const failure = this.#newFailureOf(check, olds, runs);
     if (failure)
       return changeOf(
         'newly-fails',
-        olds.find(({ faultClass }) => faultClass === failure.faultClass),
+        olds.find((run) => run.faultClass === failure.faultClass && !hasFailed(run)),
         failure,
       );
     const [[worst] = [], measured = []] = this.#comparableRuns(check);
