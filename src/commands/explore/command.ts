@@ -326,7 +326,8 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
   }
-  if (answer.timelines) return exitStatusOf(answer.timelines.verdict, {});
+  const deciding = answer.goalSearch ?? answer.timelines;
+  if (deciding) return exitStatusOf(deciding.verdict, {});
   const hasResult = answer.verdict === 'WARN' || (answer.recommended !== null && answer.verdict !== 'FAIL');
   return hasResult ? EXIT_OK : EXIT_FAILED;
 }

@@ -46,3 +46,11 @@ test('advises a down-after of 1 s or less only as a last resort, and with the wa
     /Set down-after-milliseconds to (500 ms|1 s).*check then also reports down-after-too-short/s,
   );
 });
+
+test('recommends no variant that lacks a needed repair', async () => {
+  const { status, out } = await explored(['downtime within 60s'], '--change', 'requirepass=secret', '--json');
+  expect([status, JSON.parse(out)]).toMatchObject([
+    0,
+    { recommended: null, goalSearch: { needsRepairs: true } },
+  ]);
+});

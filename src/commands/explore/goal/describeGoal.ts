@@ -174,6 +174,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     knownFailures,
     changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),
     edits: edits.map(({ text, at }) => ({ text, at })),
+    ...(repaired.repairs.length > 0 && { needsRepairs: true }),
     checks: end === 'firm' ? checksOf(result) : [],
     conflict: end === 'firm' ? result.conflict.map(({ name }) => name) : [],
     costs: [

@@ -29,6 +29,8 @@ export interface GoalAnswer {
   readonly changes: readonly Change[];
   /** The changes, and the repairs that `--change` cannot express. */
   readonly edits: readonly GoalEdit[];
+  /** Set if `changes` alone do not give the result. */
+  readonly needsRepairs?: true;
   /** The thresholds, and the built-in checks that fail before or after. */
   readonly checks: readonly GoalCheck[];
   /** The fewest checks that no settings were found to meet together. Empty if the goal is met. */

@@ -22,8 +22,9 @@ export function yearRequestOf(request: StudyRequest, changes: GoalAnswer['change
 }
 
 export function withGoalResult(year: Answer, { variants }: Study, goalSearch: GoalAnswer): Answer {
-  const { verdict, knownFailures, sentences, edits, costs } = goalSearch;
-  const found = isAccepted(verdict) ? variants[0]! : null;
+  const { verdict, knownFailures, sentences, edits, costs, needsRepairs } = goalSearch;
+  // No variant of the year has the repairs.
+  const found = isAccepted(verdict) && !needsRepairs ? variants[0]! : null;
   return {
     ...year,
     verdict,

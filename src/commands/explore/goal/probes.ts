@@ -74,8 +74,11 @@ function counterpartIn(plan: SearchPlan, probe: Probe): number {
     (index) => faultClassOf(plan, index) === faultClassOf(probe.plan, probe.index),
   );
   const inRound = alike.filter((index) => stepOf(cases[index]!) === stepOf(wanted));
-  if (inRound.includes(probe.index)) return probe.index;
-  return inRound.find((index) => cases[index]!.name === wanted.name) ?? inRound[0] ?? alike[0] ?? 0;
+  const onNode = inRound.filter((index) => cases[index]!.name === wanted.name);
+  const same = onNode.find(
+    (index) => cases[index]!.master === wanted.master && cases[index]!.seed === wanted.seed,
+  );
+  return same ?? onNode[0] ?? inRound[0] ?? alike[0] ?? 0;
 }
 
 export class Probes {

@@ -8,7 +8,7 @@ import { newFindingsOf } from '../../../analysis/repair/repairCosts.ts';
 import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
 import { failedChecksOf, type TestSetup, Trials } from '../../../analysis/repair/trials.ts';
 import { type RecordedSearch, recordSearch } from '../../../analysis/search/recordedSearch.ts';
-import { type Check, checksOf } from '../../../analysis/search/searchPlan.ts';
+import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { qualifyResult } from '../../../cli/testSetup.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -18,8 +18,9 @@ import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { lastResortsIn, SAFE_SHARE, SettingSearch } from './chooseSettings.ts';
-import { type Choice, changesOf, limitOfCheck, Probes } from './probes.ts';
+import { lastResortsIn, SettingSearch } from './chooseSettings.ts';
+import { failsBeyondSplitVotes, repetitionsAfter } from './nearThresholds.ts';
+import { type Choice, changesOf, Probes } from './probes.ts';
 import { tunablesOf } from './tunables.ts';
 
 export interface GoalHost {
@@ -50,18 +51,10 @@ export interface GoalResult extends Tuning {
 }
 
 const MAX_CONFIRMATIONS = 8;
-/** A figure near its threshold must stay below it in this many tests. */
-const TESTS_WITHOUT_MARGIN = 4;
 /** More than the seeds that one test uses. */
 const SEED_DISTANCE = 1000;
 
 const hasFailed = (test: RecordedSearch): boolean => failedChecksOf(test).length > 0;
-
-const hasMargin = ({ summary }: RecordedSearch): boolean =>
-  summary.findings.every(
-    ({ check, atPercentile, worst }) =>
-      check.requirement === null || ((atPercentile ?? worst)?.value ?? 0) <= SAFE_SHARE * limitOfCheck(check),
-  );
 
 class GoalSearch {
   readonly #host: GoalHost;
@@ -86,9 +79,13 @@ class GoalSearch {
   }
 
   /** Each call has new seeds. */
-  async test(prepared: PreparedRun, stopsAtFirstFailure = false): Promise<RecordedSearch> {
+  async test(
+    prepared: PreparedRun,
+    stopsAtFirstFailure = false,
+    narrow = (plan: SearchPlan) => plan,
+  ): Promise<RecordedSearch> {
     const { planOf, optionsOf, stop } = this.#host.setupOf(this.#host.seed + SEED_DISTANCE * this.#tests++);
-    const plan = await interruptibly(() => planOf(prepared));
+    const plan = narrow(await interruptibly(() => planOf(prepared)));
     const test = await recordSearch(
       plan,
       { ...optionsOf(plan), stopsAtFirstFailure, skipsShrinking: true, omitsWorstRuns: true },
@@ -99,10 +96,14 @@ class GoalSearch {
   }
 
   async #confirm(prepared: PreparedRun): Promise<RecordedSearch> {
-    for (let count = 1; ; count++) {
-      const test = await this.test(prepared, true);
-      if (hasFailed(test) || (count === 1 && hasMargin(test)) || count === TESTS_WITHOUT_MARGIN) return test;
+    const whole = await this.test(prepared, true);
+    if (hasFailed(whole)) return whole;
+    const { count, narrow } = repetitionsAfter(whole);
+    for (let done = 0; done < count; done++) {
+      const test = await this.test(prepared, true, narrow);
+      if (failsBeyondSplitVotes(test)) return test;
     }
+    return whole;
   }
 
   async tune(base: PreparedRun, before: RecordedSearch): Promise<Tuning> {
