@@ -48,7 +48,7 @@ test('advises a down-after of 1 s or less only as a last resort, and with the wa
 });
 
 test('recommends no variant that lacks a needed repair', async () => {
-  const { status, out } = await explored(['downtime within 60s'], '--change', 'requirepass=secret', '--json');
+  const { status, out } = await explored(['downtime within 60s'], '--change', 'replica-priority=0', '--json');
   expect([status, JSON.parse(out)]).toMatchObject([
     0,
     { recommended: null, goalSearch: { needsRepairs: true } },

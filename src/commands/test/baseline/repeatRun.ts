@@ -10,13 +10,30 @@ import {
 import { caseOfRun, faultClassOf } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { judgeDrawnRun } from '../../../analysis/search/searchTasks.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { type FirstFailover, findFirstFailovers } from '../../../experiment/runner/firstFailovers.ts';
 import { caseAt } from '../../../experiment/runner/singleFaults.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 
 /** Takes the number of the repetition. Its result is valid until the next call. */
 export type Repeater = (count: number) => JudgedRun;
 
 /** Beyond the seeds of a default test. */
 const SEED_OFFSET = 100_000;
+
+/** More than the attempts to promote one replica. */
+const FAILOVER_SEEDS = 10;
+
+/** A fault after a failover has the seed of that failover, so only another failover makes its run independent. */
+function failoverTo(base: PreparedRun, master: string, seed: number): FirstFailover | undefined {
+  const { failoverTest: _, ...scenario } = base.scenario;
+  const group = masterGroupsOf(scenario.deployment).find(({ servers }) => servers.includes(master))!;
+  const isCovered = (replica: string, reached: readonly string[]) =>
+    replica !== master || reached.includes(master);
+  return findFirstFailovers(scenario, group, seed, { isCovered, onAttempt() {} }).find(
+    ({ recoveredUs }) => recoveredUs !== null,
+  );
+}
 
 /** Null if `plan` has no fault like that of run `index` of `source`. */
 export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, index: number): Repeater | null {
@@ -36,6 +53,11 @@ export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, ind
   const alike = space.cases.filter((_, other) => isAlike(other));
   const own = alike.find(({ name, master }) => name === wanted?.name && master === wanted.master) ?? alike[0];
   if (wanted === null || own === undefined) return null;
-  const cases = [{ ...own, shortMs: wanted.shortMs, corner: wanted.corner }];
-  return (count) => judgeCase(space.base, caseAt({ ...space, cases }, cases.length, seedOf(count)), plan);
+  return (count) => {
+    const failover =
+      (own.isAfterFailover && failoverTo(space.base, own.master, seedOf(FAILOVER_SEEDS * count))) ||
+      own.failover;
+    const cases = [{ ...own, failover, shortMs: wanted.shortMs, corner: wanted.corner }];
+    return judgeCase(space.base, caseAt({ ...space, cases }, cases.length, seedOf(count)), plan);
+  };
 }
