@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
+import { DEFAULT_TEST } from '../../../src/cli/testSetup.ts';
+import { repeaterOf } from '../../../src/commands/test/baseline/repeatRun.ts';
+import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
@@ -109,4 +113,14 @@ test('a --file that only the target has is part of the change, and its passwords
 
 test('a missing baseline is bad input', async () => {
   expect((await compared('example:basic', 'no-such-folder')).status).toBe(2);
+});
+
+test('each repetition of a fault after a failover has its own seed', () => {
+  const plan = { ...buildSearchPlan(DEFAULT_TEST, prepare('example:basic')), properties: [] };
+  const repeat = repeaterOf(
+    plan,
+    plan,
+    plan.space.cases.findIndex(({ isAfterFailover }) => isAfterFailover),
+  );
+  expect(new Set([0, 1, 2].map((count) => repeat(count).run.seed)).size).toBe(3);
 });
