@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import type { Container } from '../../containers/container.ts';
 import { listNames, unlessFileError } from '../../containers/containerFiles.ts';
 import { copiedLayer } from '../../containers/imageLayer.ts';
+import { changedSettings } from '../../domain/deployment/configChanges.ts';
 import { addNotChecked, SCRIPT_ITEM } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -75,6 +76,20 @@ export function reportRareSidecar(container: Container, at: Position, problems: 
     addNotChecked(problems, at, SCRIPT_ITEM, `after a long pause, a sidecar ${SENDS_COMMANDS}`);
 }
 
+const AOF_EDIT =
+  /^[^#\n]*?\b(?:(?:rm|mv|truncate|unlink) [^\n;&|]*(?:appendonlydir"?|\/data\/\*)\/[\w*]|find [^\n;&]*(?:(?:aof|append)[^\n;&]*|-type f \W*(?:exec |xargs )?)(?:-delete|\brm\b)|cd \S*appendonlydir)/m;
+
+/** To a simulated script, the folder of the AOF looks empty. */
+export function reportAofEdit(container: Container, at: Position, problems: Problems): void {
+  if (scriptsOf(container).some((text) => AOF_EDIT.test(text)))
+    addNotChecked(
+      problems,
+      at,
+      SCRIPT_ITEM,
+      'a script may delete files of the AOF, and so the persisted data',
+    );
+}
+
 interface StartedProject {
   readonly instances: readonly ServiceInstance[];
   readonly builds: ImageBuilds;
@@ -101,6 +116,10 @@ export function reportCommandingServices(
       'healthcheck',
       `the health check of ${checked.name} ${SENDS_COMMANDS}`,
     );
+  // The job itself may have taken a replica out of its group.
+  const detached = [...origins.values()].flatMap(({ instance, server: { sent } }) =>
+    sent && changedSettings(sent.before, sent.after).includes('replicaof') ? instance : [],
+  );
   const others = instances.filter((each) => !servers.includes(each) && !failed.includes(each.service.name));
   for (const instance of firstOfEach(others, ({ service }) => service.name)) {
     const { service } = instance;
@@ -115,7 +134,7 @@ export function reportCommandingServices(
     const words = new Set(text.split(/[^\w.-]+/));
     const isNamed = ({ names, addresses }: ServiceInstance) =>
       [...names, ...[...addresses.values()].map(({ address }) => address)].some((name) => words.has(name));
-    const isForOtherRedis = servers.some(isNamed) && !members.some(isNamed);
+    const isForOtherRedis = servers.some(isNamed) && ![...members, ...detached].some(isNamed);
     if (isForOtherRedis || (senders.includes(instance) && runsOnce(text, service)) || !mayChangeRedis(text))
       continue;
     const at = (service.command ?? service.entrypoint ?? service).at;

@@ -9,8 +9,8 @@ import { fileStart } from '../../util/parsing/problems.ts';
 import { child, childText } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
-import { referencedTexts } from './mayStartServer.ts';
-import { healthyDependencies, readHealthCheck } from './parser/healthCheck.ts';
+import { healthyStateOf } from './healthyStates.ts';
+import { healthyDependencies } from './parser/healthCheck.ts';
 import { dataPathOf } from './serverToNode.ts';
 import { isOverwrittenByJob } from './setupJobs.ts';
 
@@ -24,23 +24,10 @@ export function configPathOf({ server }: NodeOrigin): string | null {
   return realPath(server.files, posix.resolve(server.folder, configPath));
 }
 
-/** redis-cli exits with 0 after an error reply, so a replica's refusal fails only a check that tests the reply. */
-const TESTED_WRITE =
-  /-cli\b(?:[^|;&\n]* -e\b[^|;&\n]* (?:set|setex|incr) |[^|;&\n]* (?:set|setex|incr) [^;&\n]*(?:\| *grep|\)"? *==? ))/i;
-
-/** A health check that mentions both roles, negates its test or has an alternative is taken to pass in either. */
-function healthyStateOf({ instance, container }: NodeOrigin): Dependencies[string] {
-  const command = (readHealthCheck(instance.service.yaml).words ?? []).join(' ');
-  const text = [...referencedTexts(container, container.call, [command])]
-    .join('\n')
-    .replace(/^\s*#.*|\|\| *exit 1/gm, '');
-  const test = /\b(?:info|role)\b(.*)/is.exec(text)?.[1] ?? '';
-  const asMaster =
-    /(?<![\w-])master(?![\w-])|connected_slaves:\[?[1-9]/.test(test) || TESTED_WRITE.test(text);
-  const asReplica = /(?<![\w-])slave(?![\w-])|master_link_status:up/.test(test);
-  if (asMaster === asReplica || /!|\|\||grep +-\w*v|\b(?:if|case|sentinel|readonly)\b/i.test(text))
-    return 'running';
-  return asMaster ? 'master' : 'replica';
+/** `findUnmetDependencies` names the health checks for which no state stands. */
+function awaitedStateOf(origin: NodeOrigin): Dependencies[string] {
+  const state = healthyStateOf(origin);
+  return state === 'master' || state === 'replica' ? state : 'running';
 }
 
 function dependenciesOf(
@@ -58,7 +45,7 @@ function dependenciesOf(
       const nodes = [...origins].filter(([, { instance }]) => instance.service.name === other.name);
       if (nodes.length === 0) reached.add(other);
       for (const [node, origin] of nodes)
-        if (isAwaited) states[node] = nodes.length > other.count ? 'running' : healthyStateOf(origin);
+        if (isAwaited) states[node] = nodes.length > other.count ? 'running' : awaitedStateOf(origin);
         else states[node] ??= 'started';
     }
   return states;

@@ -13,6 +13,10 @@ import { looksLikeServer } from './serverHeuristics.ts';
 export const SERVER_MENTION =
   /\b(?:redis|valkey|keydb)-(?:server|sentinel)(?![\w-])|redis[\w-]*\.conf|sentinel[\w-]*\.conf|-cli\b.*\b(?:replicaof|slaveof)\b/i;
 
+/** A command for a running server, or a hostname such as `redis-sentinel`. */
+const CLIENT_TEXT =
+  /-cli\b[^\n;&|]*|\b(?:nc|ping|nslookup|getent) [^\n;&|]*|\bfor \w*(?:host|node|sentinel|\b[hns])\w* in [^\n;]*|host\w*=\S+/gi;
+
 /** Maximum number of files searched per container. */
 const FILES_MAX = 50;
 
@@ -48,7 +52,13 @@ export function* referencedTexts(
   }
 }
 
-export function mayStartServer(original: Container, service: ComposeService, { vendor }: Image): boolean {
+/** @param ignoresClients whether mentions of a server count only outside the calls of a client. */
+export function mayStartServer(
+  original: Container,
+  service: ComposeService,
+  { vendor }: Image,
+  ignoresClients = false,
+): boolean {
   const image = copiedLayer(original.files.image, original.build);
   // Following a Bitnami command writes its config file, which the real start must not find.
   const container: Container = { ...original, files: { ...original.files, image, written: new Map() } };
@@ -68,7 +78,8 @@ export function mayStartServer(original: Container, service: ComposeService, { v
   }
   // Other images also have a docker-entrypoint.sh, so that name counts only in the official image.
   const mentionsServer = (text: string) =>
-    SERVER_MENTION.test(text) || (vendor === 'official' && text.includes('docker-entrypoint.sh'));
+    SERVER_MENTION.test(ignoresClients ? text.replace(CLIENT_TEXT, '') : text) ||
+    (vendor === 'official' && text.includes('docker-entrypoint.sh'));
   for (const text of referencedTexts(container, step.call, [step.text, ...step.call.words])) {
     if (mentionsServer(text)) return true;
   }

@@ -32,6 +32,7 @@ import {
 import { withIntendedAddresses } from './intendedAddresses.ts';
 import { intendedServers } from './intendedServers.ts';
 import { withLifecycle } from './lifecycles.ts';
+import { mayStartServer } from './mayStartServer.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';
 import { findGlobalMode } from './parser/countAndStopGrace.ts';
 import { reportPortConflicts } from './portConflicts.ts';
@@ -39,7 +40,7 @@ import { referencedHosts } from './referencedHosts.ts';
 import { findRemoteAddresses } from './remoteAddresses.ts';
 import type { CommandOverrides } from './sentinelsimExtension.ts';
 import { reportSentSettings } from './sentSettings.ts';
-import { looksLikeServer } from './serverHeuristics.ts';
+import { isServerName, looksLikeServer } from './serverHeuristics.ts';
 import type { UnnamedNode } from './serverToNode.ts';
 import { buildsOf, reportUnknownImages } from './serviceImages.ts';
 import { createInstances, type ServiceInstance } from './serviceInstances.ts';
@@ -90,8 +91,19 @@ interface CollectedNodes {
 }
 
 /** Whether the container only sends commands to servers, so that it needs none of its own. */
-function isJob({ onlyConfigures }: ContainerCandidate, { failure, configures }: StartResult): boolean {
-  return onlyConfigures === true || (failure?.why === 'ended' && failure.status === 0 && configures === true);
+function isJob(
+  { onlyConfigures, container, instance, image }: ContainerCandidate,
+  { failure, configures }: StartResult,
+): boolean {
+  if (onlyConfigures) return true;
+  if (failure?.why === 'ended' && failure.status === 0 && configures === true) return true;
+  const { service } = instance;
+  const mayBeJob =
+    failure?.why === 'endless' ||
+    (failure?.why === 'ended' && (container.placement.isRestarted || !isServerName(service.name)));
+  return (
+    mayBeJob && mayStartServer(container, service, image) && !mayStartServer(container, service, image, true)
+  );
 }
 
 /**
@@ -272,7 +284,11 @@ export function readNodes(
   const blocked = hasErrors(problems)
     ? []
     : findUnmetDependencies({ instances, containers, origins: ofMembers, builds }, problems);
-  const senders = candidates.flatMap(({ instance }, index) => (starts[index]!.configures ? instance : []));
+  const senders = candidates.flatMap(({ instance, container }, index) => {
+    const { configures, failure } = starts[index]!;
+    const isRetried = failure?.why === 'ended' && failure.status !== 0 && container.placement.isRestarted;
+    return configures && failure?.why !== 'endless' && !isRetried ? instance : [];
+  });
   if (isComplete)
     reportCommandingServices(
       { instances, builds, origins, members, senders, failed: collected.failed },

@@ -5,7 +5,7 @@ import { changedSettings } from '../../domain/deployment/configChanges.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import type { ContainerCandidate } from './candidateContainers.ts';
-import { reportCommandingLoop } from './commandingServices.ts';
+import { reportAofEdit, reportCommandingLoop } from './commandingServices.ts';
 
 export function reportSentSettings(
   { instance: { service }, container, onlyConfigures }: ContainerCandidate,
@@ -30,6 +30,7 @@ export function reportSentSettings(
       );
   }
   if (servers.length > 0 && skipped.length > 0) reportCommandingLoop(container, at, problems);
+  if (servers.length > 0) reportAofEdit(container, at, problems);
   if (onlyConfigures && !configures && !(failure?.why === 'ended' && failure.status === 0))
     warn(`${service.name} may send settings to the servers, but its simulated start sends none`);
   const isLost = servers.some(

@@ -1,17 +1,17 @@
 /** Finds the nodes that Compose never starts, by running the health checks and jobs that they wait for. */
 import type { Container, StartResult } from '../../containers/container.ts';
 import { healthCheckOf } from '../../containers/healthCheck.ts';
-import { startContainers } from '../../containers/start.ts';
 import type { BlockedStart } from '../../domain/deployment/blockedStarts.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, entriesOf } from '../../util/parsing/yamlTree.ts';
-import { scriptCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { containerOf } from './containerSpec.ts';
+import { healthyStateOf, isServerOrigin } from './healthyStates.ts';
 import { readHealthCheck } from './parser/healthCheck.ts';
 import { type ImageBuilds, imageOf } from './serviceImages.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
+import { type Outcome, outcomeOfRun, runBeside } from './trialCommands.ts';
 
 interface StartedProject {
   readonly instances: readonly ServiceInstance[];
@@ -19,12 +19,6 @@ interface StartedProject {
   readonly origins: ReadonlyMap<string, NodeOrigin>;
   readonly builds: ImageBuilds;
 }
-
-/** `why` completes "depends_on waits for db to be healthy, but …". */
-type Outcome = 'met' | 'unknown' | { readonly why: string };
-
-/** Enough for replicas to sync, and for Sentinels to find them and each other. */
-const SETTLING_S = 30;
 
 /** The `depends_on` entries with a condition that a service waits for, directly or through other services. */
 function conditionsOf(name: string, instances: readonly ServiceInstance[]) {
@@ -48,36 +42,11 @@ function runIn(
   words: readonly string[],
   { containers, instances }: StartedProject,
 ): StartResult {
-  const { placement, call } = container;
+  const { placement } = container;
   const running = containers.filter((each) =>
     conditionsOf(each.placement.service, instances).every(({ service }) => service !== placement.service),
   );
-  const probe = {
-    ...container,
-    placement: { ...placement, service: '', needs: [], isRestarted: false },
-    call: { ...call, words: ['sh', '-c', `sleep ${SETTLING_S}; ${scriptCommand(words)}`] },
-  };
-  const copies = [...running, probe].map(({ trialVariables: _, ...each }) => ({
-    ...each,
-    files: { ...each.files, written: new Map(each.files.written) },
-  }));
-  return startContainers(copies).at(-1)!;
-}
-
-function outcomeOfRun({ failure, skipped = [] }: StartResult, subject: string): Outcome {
-  if (failure?.why === 'ended' && failure.status === 0)
-    return skipped.every(({ query }) => query !== undefined) ? 'met' : 'unknown';
-  if (skipped.length > 0) return 'unknown';
-  if (failure === null || (failure.why === 'endless' && failure.awaited?.container))
-    return { why: `${subject} never ends` };
-  // The real image may have more files and programs, and the real network more hosts.
-  if (
-    failure.why !== 'ended' ||
-    failure.awaited?.container === null ||
-    /not found|no such file/i.test(failure.message)
-  )
-    return 'unknown';
-  return { why: `${subject} exits with status ${failure.status}` };
+  return runBeside(container, words, running);
 }
 
 function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Outcome {
@@ -117,15 +86,37 @@ function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Ou
   );
 }
 
+/** Why a health check that passes at the first start may not do so after a failover, if `recreate` cannot tell. */
+function doubtAfterFailover(
+  service: string,
+  waiting: NodeOrigin,
+  { origins }: StartedProject,
+): string | null {
+  const states = [...origins.values()]
+    .filter(({ instance }) => instance.service.name === service)
+    .map(healthyStateOf);
+  if (states.includes('unknown')) return 'which may depend on its role';
+  return states.includes('synced') && isServerOrigin(waiting)
+    ? `which as a replica needs its master, and after a failover that can be ${waiting.instance.name}`
+    : null;
+}
+
 export function findUnmetDependencies(project: StartedProject, problems: Problems): readonly BlockedStart[] {
   const outcomes = new Map<string, Outcome>();
-  return [...project.origins].flatMap(([node, { instance }]) => {
-    for (const { service, isHealth, at } of conditionsOf(instance.service.name, project.instances)) {
+  const doubted = new Set<string>();
+  return [...project.origins].flatMap(([node, origin]) => {
+    for (const { service, isHealth, at } of conditionsOf(origin.instance.service.name, project.instances)) {
       const wait = `depends_on waits for ${service} to ${isHealth ? 'be healthy' : 'complete'}`;
       const outcome = outcomes.get(wait) ?? outcomeOf(service, isHealth, project);
       if (outcome === 'unknown' && !outcomes.has(wait))
         addNotChecked(problems, at, 'depends_on', `${wait}, and ${node} does not start unless that happens`);
       outcomes.set(wait, outcome);
+      const doubt =
+        isHealth && outcome === 'met' && !doubted.has(wait) && doubtAfterFailover(service, origin, project);
+      if (doubt) {
+        doubted.add(wait);
+        addNotChecked(problems, at, 'depends_on', `${wait}, ${doubt}`);
+      }
       if (typeof outcome === 'object')
         return {
           node,

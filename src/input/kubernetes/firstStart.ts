@@ -10,7 +10,7 @@ import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
-import { reportCommandingLoop, reportRareSidecar } from '../compose/commandingServices.ts';
+import { reportAofEdit, reportCommandingLoop, reportRareSidecar } from '../compose/commandingServices.ts';
 import { nodeOf, type UnnamedNode } from '../compose/serverToNode.ts';
 import type { ContainerRole } from './containerRoles.ts';
 import { emulatedContainer } from './emulatedContainer.ts';
@@ -140,9 +140,11 @@ function readPod(
   // The first failure of the pod's definition or of an init container explains those after it.
   let isBlocked = hasErrors(problems);
   for (const container of containers) {
+    const start = starts.get(container);
     if (container.role === 'sidecar')
       reportRareSidecar(emulatedContainer(container, network), container.commandAt, problems);
-    const start = starts.get(container);
+    if (container.role === 'sidecar' || start !== undefined)
+      reportAofEdit(emulatedContainer(container, network), container.commandAt, problems);
     if (start === undefined || isBlocked) continue;
     const failures: Problems = [];
     const own = limitsOf(container, start);

@@ -63,7 +63,7 @@ test.each([
 
 const SET = 'redis-cli -h r2 config set replica-priority 50';
 const afterStart = (script) => ({ command: ['sh', '-c', script], depends_on: ['r1', 'r2'] });
-const loop = (command) => ({ command: ['sh', '-c', `while true; do sleep 30; ${command}; done`] });
+const loop = (command) => ({ command: ['sh', '-c', `while true; do sleep 1; ${command}; done`] });
 
 test.each([
   ['a loop', loop(RESET), ['not-checked/job']],
@@ -75,6 +75,13 @@ test.each([
   ],
   ['a setting', afterStart(SET), []],
   ['a setting, and a late command', afterStart(`${SET}; sleep 3600; ${RESET}`), ['not-checked/job']],
+  ['a loop that sets a role', loop('redis-cli -h r2 replicaof r1 6379'), ['not-checked/job']],
+  ['a loop that detaches a replica', loop('redis-cli -h r2 replicaof no one'), ['not-checked/job']],
+  [
+    'a retry by its restart policy',
+    { ...afterStart('redis-cli -h r2 replicaof r1 6379; exit 1'), restart: 'on-failure' },
+    ['not-checked/job'],
+  ],
   ['a loop that reads', loop('redis-cli -h r1 info'), []],
 ])('a service with %s', (_, service, codes) => {
   const job = JSON.stringify({ image: 'redis:7.0.15-alpine', ...service });
@@ -88,21 +95,9 @@ test.each([
 
 test.each([
   ['script-not-simulated', 'exec redis-sentinel', `(while true; do sleep 90; ${RESET}; done) & $&`],
+  ['script-not-simulated', 'exec redis-server', 'rm -f /data/appendonlydir/*; $&'],
   ['not-checked/healthcheck', '\nservices:', `  healthcheck: { test: ${RESET} }$&`],
 ])("a job in a node's own container gives %s", (code, old, edited) => {
   const { deployment } = prepare(writeFiles({ 'compose.yaml': PROJECT.replace(old, edited) })).scenario;
-  expect(notCheckedOf(deployment)).toMatchObject([{ code }]);
-});
-
-test.each([
-  ['redis-cli set health 1 | grep OK', 'master'],
-  ['sh /health.sh', 'master'],
-  ['redis-cli --raw incr ping', 'running'],
-])('the health check "%s" passes in the state %s', (check, state) => {
-  const services = `  depends_on: { r1: { condition: service_healthy } }\nservices:\n  r1:\n    healthcheck: { test: "${check}" }\n    configs: [{ source: health, target: /health.sh }]\n`;
-  const folder = writeFiles({
-    'compose.yaml': `${PROJECT.replace('services:\n  r1:\n', services)}configs: { health: { file: health.sh } }\n`,
-    'health.sh': '#!/bin/sh\nredis-cli role | grep -q master\n',
-  });
-  expect(prepare(folder).scenario.deployment.sentinels[0]!.lifecycle?.dependsOn).toEqual({ r1: state });
+  expect([...new Set(notCheckedOf(deployment).map((each) => each.code))]).toEqual([code]);
 });
