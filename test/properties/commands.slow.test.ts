@@ -50,3 +50,10 @@ test('a command that only reads does not end the precondition of a user’s prop
   expect(verdictsAfter(['redis-2', 'INFO'], own).size).toBe(1);
   expect(verdictsAfter(['sentinel-1', 'SENTINEL', 'RESET', '*'], own).size).toBe(0);
 });
+
+test('a failover of Sentinels whose checks are suspended exercises none of those checks', () => {
+  const names = ['majority-elects', 'odown-within'];
+  expect([...verdictsAfter().keys()]).toEqual(expect.arrayContaining(names));
+  const exercised = verdictsAfter('@sentinels SENTINEL DEBUG info-period 9000'.split(' '));
+  expect(names.filter((name) => exercised.has(name))).toEqual([]);
+});

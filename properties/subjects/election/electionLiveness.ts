@@ -18,7 +18,7 @@ export const majorityElects = defineProperty({
   rules: ['S-ELECT-1', 'S-ELECT-2', 'S-ELECT-3'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    scope.on('+elected-leader', scope.markExercised);
+    sentinels.on('+elected-leader', scope.markExercised);
     sentinels.always((view) => {
       const { sentinel, master } = view;
       if (master.step.value !== '+try-failover') return;

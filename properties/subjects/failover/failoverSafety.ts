@@ -2,7 +2,7 @@
 
 import type { EventName } from '../../../models/events.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
-import { observeSentinels } from '../../records/observeSentinels.ts';
+import { observeSentinels, sentinelRecordsOf } from '../../records/observeSentinels.ts';
 import { EXCLUSIVE_ELECTION_ASSUMPTION, onExclusiveElection } from '../election/voting.ts';
 
 export const noFailoverWithoutOdown = defineProperty({
@@ -91,7 +91,9 @@ export const noActionInTilt = defineProperty({
   rules: ['S-TILT-3', 'S-TILT-4', 'S-TILT-5', 'S-ROLE-2'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    scope.on('+tilt', scope.markExercised);
+    scope.on('+tilt', ({ node }) => {
+      if (sentinelRecordsOf(scope).some((each) => each.node === node && each.isKnown)) scope.markExercised();
+    });
     sentinels.on(
       ['+try-failover', ...SUPPRESSED_IN_TILT],
       ({ node, event, message }, { sentinel, master }) => {

@@ -174,13 +174,15 @@ export const odownWithin = defineProperty({
   ],
   parameters: ['down-after-milliseconds', 'quorum'],
   formula: 'the limit of dead-are-down + 2 × ask-period (1 s)',
-  exercisedWhen: 'a Sentinel logged +odown or reached the limit',
+  exercisedWhen: 'a Sentinel logged +odown for a crashed master, or reached the limit',
   rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-PERIOD-5', 'S-ASK-4', 'S-ODOWN-1'],
   check(scope) {
     const sentinels = observeSentinels(scope);
     const network = networkOf(scope);
     const agreementMs = 2 * ASK_PERIOD_MS;
-    scope.on('+odown', scope.markExercised);
+    sentinels.on('+odown', ({ subject }, view) => {
+      if (overdueMs(scope, view, subject) > NEVER) scope.markExercised();
+    });
     sentinels.always((view) => {
       const { sentinel, master } = view;
       if (!master.sdown.value || master.odown.value || overdueMs(scope, view, master.node) <= agreementMs)

@@ -141,7 +141,13 @@ function checkConvergence(scope: PropertyScope, hasExceptions: boolean): void {
         ...roleProblemsOf(side),
         ...(obstacles.includes('refused-writes') ? [] : clientProblemsOf(scope, side)),
       ];
-      scope.assert(problems.length === 0, problems.join('; '));
+      if (problems.length > 0) scope.fail(problems.join('; '));
+      // At maxmemory, the run does not show whether writes would succeed.
+      else if (
+        !obstacles.includes('refused-writes') ||
+        !side.servers.some((server) => stateOf(server)!.isFull)
+      )
+        scope.markExercised();
     }
   });
 }
@@ -150,11 +156,11 @@ const SHARED_FIELDS = {
   precondition: 'healed',
   parameters: ['down-after-milliseconds', 'failover-timeout', 'min-replicas-to-write'],
   formula: '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action',
-  exercisedWhen: 'the run had faults, and all were repaired',
+  exercisedWhen: 'the run had faults, all were repaired, and no memory was full',
 } as const;
 
 const WRITES_FLOW_ASSUMPTION =
-  'a client that uses Sentinel discovery and a timeout must have a write acknowledged in the last 10 s, unless min-replicas-to-write exceeds the number of replicas or min-replicas-max-lag is at most 1 (R-MINREP-10)';
+  'a client that uses Sentinel discovery and a timeout must have a write acknowledged in the last 10 s, unless min-replicas-to-write or WAIT exceeds the number of replicas or min-replicas-max-lag is at most 1 (R-MINREP-10)';
 
 export const convergence = defineProperty({
   ...SHARED_FIELDS,

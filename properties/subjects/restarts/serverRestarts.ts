@@ -141,22 +141,25 @@ class PersistedData {
   guaranteedSize(before: RedisState, after: RedisState): DataSize {
     // During the load of a full resync the files are in an intermediate state (R-AOF-6, R-FULL-8).
     if (before.load !== null) return EMPTY;
-    // After an eviction, an earlier data set is no prefix of the last one.
-    if (before.keyspace.evictedKeys || before.counts.evicted > 0) return EMPTY;
     if (after.config.appendonly) return this.#guaranteedByAof(before);
     if (savedOnShutdown(before)) return sizeOf(before.keyspace);
-    return deletesRdb(before) ? EMPTY : this.#rdbSize;
+    return deletesRdb(before) || hasEvicted(before) ? EMPTY : this.#rdbSize;
   }
 
-  #guaranteedByAof({ config, persistence, keyspace }: RedisState): DataSize {
+  #guaranteedByAof(before: RedisState): DataSize {
+    const { config, persistence, keyspace } = before;
     const { aof, aofWriteOk } = persistence;
     if (!config.appendonly || aof === 'wait-rewrite' || !aofWriteOk) return EMPTY;
     if (!this.hasLostPower || config.appendfsync === 'always') return sizeOf(keyspace);
-    return config.appendfsync === 'everysec' && !this.wasClockSetBack
+    return config.appendfsync === 'everysec' && !this.wasClockSetBack && !hasEvicted(before)
       ? (this.#recentSizes[FSYNC_DELAY_SEC] ?? EMPTY)
       : EMPTY;
   }
 }
+
+/** An earlier data set is then no prefix of the last one. */
+const hasEvicted = ({ keyspace, counts }: RedisState): boolean =>
+  Boolean(keyspace.evictedKeys) || counts.evicted > 0;
 
 /** R-RDB-2. */
 const deletesRdb = ({ config }: RedisState): boolean => config.rdbDelSyncFiles && config.save.length === 0;
@@ -265,7 +268,7 @@ export const restartKeepsTheData = defineProperty({
   statement:
     'A restarted server has every key in its AOF (after power loss, every fsynced key) or last RDB file. RDB files include the replication ID and offset.',
   assumptions: [
-    'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write or an eviction, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
+    'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write, for a file from before an eviction, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
     'fsyncs are fast (R-AOF-2)',
     'not checked for a server in a pod or with a start script, whose files may not survive',
   ],

@@ -66,4 +66,4 @@ duration: 30s
 timeline:
   - { at: 2s, kill: a1 }
   - { at: 5178432us, pause: s2, for: 11s }
-  - { at: 22858ms, command: [ a2, CLIENT, PAUSE, "5000" ] }
+  - { at: 22858ms, command: [a2, CLIENT, PAUSE, "5000"] }

@@ -89,7 +89,13 @@ topology:
       - a3
       - b3
       - s3
-network: { latency: 50us, jitter: 5us, loss: 0.001, overrides: [ { between: [ s5, a3 ], latency: 500us, jitter: 0s, loss: 0.001 } ] }
+network:
+  {
+    latency: 50us,
+    jitter: 5us,
+    loss: 0.001,
+    overrides: [{ between: [s5, a3], latency: 500us, jitter: 0s, loss: 0.001 }],
+  }
 dataset: { keys: 104858, valueBytes: 100 }
 load: 2mb/s
 wait: "2"

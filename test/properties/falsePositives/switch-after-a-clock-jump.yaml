@@ -41,13 +41,19 @@ topology:
       - a2
       - s1
       - s3
-network: { latency: 5ms, jitter: 500us, loss: 0, overrides: [ { between: [ s2, s1 ], latency: 50us, jitter: 5us, loss: 0 } ] }
+network:
+  {
+    latency: 5ms,
+    jitter: 500us,
+    loss: 0,
+    overrides: [{ between: [s2, s1], latency: 50us, jitter: 5us, loss: 0 }],
+  }
 clients:
-  - { name: app, discover: [ s3 ], rediscover: always, write: 200ms, timeout: 250ms, subscribe: true }
+  - { name: app, discover: [s3], rediscover: always, write: 200ms, timeout: 250ms, subscribe: true }
   - { name: pinned, at: a1, connect: a1, rediscover: always, write: 200ms, timeout: 250ms }
 duration: 74427ms
 timeline:
-  - { at: 23660ms, command: [ [ a1, a2, a3 ], CONFIG, SET, save, "" ] }
+  - { at: 23660ms, command: [[a1, a2, a3], CONFIG, SET, save, ""] }
   - { at: 26s, power-off: a1 }
   - { at: 29412898us, clock: { node: s2, by: -32300ms } }
   - { at: 44427ms, start: a1 }
