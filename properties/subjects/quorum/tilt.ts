@@ -77,9 +77,10 @@ function checkTiltEntry(scope: PropertyScope): void {
         interference.lastTouches(process)[0] !== cause
       )
         return;
-      scope.markExercised();
-      if ((enteredUs.get(process) ?? 0) >= nowUs) return;
-      scope.fail(`${cluster.world.state.processes[process]!.name} did not enter TILT mode`);
+      const { name, busyUntilUs } = cluster.world.state.processes[process]!;
+      // A slow lookup delays the tick.
+      if (isDnsSlow && busyUntilUs > nowUs) return;
+      scope.assert((enteredUs.get(process) ?? 0) >= nowUs, `${name} did not enter TILT mode`);
     });
   };
   scope.on('+tilt', (_, raw) => {
