@@ -233,8 +233,9 @@ function checkData(scope: PropertyScope): void {
     const { state, machine } = processes[process]!;
     const data = persisted[process]!;
     if (event === 'full-resync-done') {
-      const { child } = state as RedisState;
-      if (child !== null && child.kind !== 'rdb-socket')
+      const { child, config } = state as RedisState;
+      // Without appendonly, Redis lets an operator's BGREWRITEAOF go on.
+      if (child !== null && child.kind !== 'rdb-socket' && (child.kind === 'rdb-disk' || config.appendonly))
         scope.fail(`${node} still saves the data that its full resync has replaced`);
       data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
     } else if (!data.recordSave(state as RedisState)) {
