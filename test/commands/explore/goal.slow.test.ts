@@ -47,7 +47,7 @@ test('limits lost writes with min-replicas-to-write, and not by never failing ov
 test('advises a down-after of 1 s or less only as a last resort, and with the warning of check', async () => {
   const { out } = await explored(['failover within 2800ms when crash @master'], '--md');
   expect(out).toMatch(
-    /Set down-after-milliseconds to (500 ms|1 s).*check then also reports down-after-too-short/s,
+    /Set down-after-milliseconds to (500 ms|1 s).*last resort.*check then also reports down-after-too-short/s,
   );
 });
 

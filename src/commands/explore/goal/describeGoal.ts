@@ -141,6 +141,7 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
       : fittingWording(`Set ${formatList(values)} to meet ${goal}.`, counted);
   return [
     count === 0 ? `The current configuration meets ${goal}: nothing needs to change.` : advice,
+    ...(result.hasLastResort ? ['This is a last resort, because no milder settings were found.'] : []),
     `Confirmed with a whole test on new seeds (${pluralize(summary.runs, 'run')} from seed ${plan.seed}).`,
     ...(repaired.repairs.length === 0 ? [] : ['Make the edits before you run the next command.']),
   ];
