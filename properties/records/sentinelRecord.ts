@@ -187,7 +187,9 @@ export class SentinelRecord extends ProcessRecord {
     const { event: name, atMs } = event;
     // A failed lookup can make a start drop a known Sentinel, and cancel a switch that was logged (S-HELLO-13).
     const isUnclear = name === 'resolve-failed' && (!this.isKnown || this.lastEvent === '+switch-master');
-    if (isUnclear || name === '+sentinel-address-switch') this.suspend();
+    // The record starts from the config file, which a reset before the first tick has outdated.
+    const isEarlyReset = name === '+reset-master' && this.incarnation !== this.process.incarnation;
+    if (isUnclear || isEarlyReset || name === '+sentinel-address-switch') this.suspend();
     this.lastEvent = name;
     this.hasFailedLookup ||= name === 'resolve-failed';
     if (name === '+monitor' || name === '+reset-master') this.seenHellos.clear();

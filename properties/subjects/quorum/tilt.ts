@@ -2,7 +2,7 @@
 import type { SentinelState } from '../../../models/sentinel/index.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import type { ProcessChange } from '../../definition/interferenceTracker.ts';
-import { TICK_TEXT, TICK_US } from '../../records/tickTolerance.ts';
+import { MIN_TICK_MS, TICK_TEXT, TICK_US } from '../../records/tickTolerance.ts';
 import {
   eventWallUs,
   incarnationIdOf,
@@ -78,9 +78,10 @@ function checkTiltEntry(scope: PropertyScope): void {
       )
         return;
       const { name, busyUntilUs } = cluster.world.state.processes[process]!;
-      // A slow lookup delays the tick.
-      if (isDnsSlow && busyUntilUs > nowUs) return;
-      scope.assert((enteredUs.get(process) ?? 0) >= nowUs, `${name} did not enter TILT mode`);
+      const hasEntered = (enteredUs.get(process) ?? 0) >= nowUs;
+      // Lookups that fail or are slow delay the tick.
+      if (hasEntered || busyUntilUs < nowUs + 1000 * MIN_TICK_MS)
+        scope.assert(hasEntered, `${name} did not enter TILT mode`);
     });
   };
   scope.on('+tilt', (_, raw) => {
