@@ -118,12 +118,15 @@ export function downForMs(
   return (flags & S_DOWN) === 0 ? 0 : (cluster.world.nowUs - sDownSinceUs) / 1000 + clockOffsetMs;
 }
 
-function isEligible(server: ServerRecord, { record, master }: Voter): boolean {
+function isEligible(server: ServerRecord, { record, master, entriesOf }: Voter): boolean {
   const { config, link } = stateOf(server)!;
   const lostForMs = link.phase === 'connected' ? 0 : server.nowMs - (server.linkLostMs ?? server.nowMs);
   const isTimeKnown = link.phase === 'connected' || server.clockChangedMs < (server.linkLostMs ?? Infinity);
+  // A replica that has taken the master's address is watched as the master.
+  const isKnownAsReplica = entriesOf(server.node).some((entry) => entry !== master);
   // INFO rounds to whole seconds.
   return (
+    isKnownAsReplica &&
     config.replicaof !== null &&
     config.replicaPriority > 0 &&
     isTimeKnown &&
@@ -199,9 +202,7 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
     'no-eligible-replica':
       !newest.every(isMaster) &&
       !servers.some(
-        (server) =>
-          !newest.includes(server.node) &&
-          voters.every((voter) => voter.entriesOf(server.node).length > 0 && isEligible(server, voter)),
+        (server) => !newest.includes(server.node) && voters.every((voter) => isEligible(server, voter)),
       ),
     'short-timeouts': voters.some(
       ({ master }) =>
