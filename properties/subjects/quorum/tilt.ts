@@ -40,7 +40,9 @@ export const tiltLasts = defineProperty({
       lastTiltUs.set(incarnationId, wallUs);
       lookAt(atUs + periodUs + TICK_US + 1, () => {
         const isUndisturbed =
-          isIncarnationRunning(cluster, process, incarnationId) && interference.isFreeSince(process, atUs);
+          isIncarnationRunning(cluster, process, incarnationId) &&
+          interference.isFreeSince(process, atUs) &&
+          cluster.world.state.processes[process]!.busyUntilUs < atUs + periodUs;
         if (isUndisturbed && !hasSlowLookups && lastTiltUs.get(incarnationId) === wallUs)
           scope.fail(`${node} did not leave TILT mode in time`);
       });
@@ -67,6 +69,9 @@ function checkTiltEntry(scope: PropertyScope): void {
   const { redis, sentinels } = cluster.scenario.deployment;
   /** Several slow DNS lookups in a row block a Sentinel like a SIGSTOP, and can also cause TILT. */
   let isDnsSlow = false;
+  /** So can hundreds of failed ones. */
+  const failedLookupUs = new Map<number, number>();
+  scope.on('resolve-failed', (_, { process, atUs }) => failedLookupUs.set(process, atUs));
   const expectTilt = (process: number, nowUs: number) => {
     const incarnationId = incarnationIdOf(cluster, { process });
     const [cause] = interference.lastTouches(process);
@@ -91,6 +96,7 @@ function checkTiltEntry(scope: PropertyScope): void {
     enteredUs.set(process, atUs);
     scope.markExercised();
     const sinceUs = atUs - 1000 * state.periods.tiltTriggerMs - TICK_US;
+    if ((failedLookupUs.get(process) ?? -Infinity) >= sinceUs) return;
     // Deferred, because the `+tilt` caused by SIGCONT is emitted before the action is recorded.
     lookAt(atUs + 1, () => {
       if (!isDnsSlow && interference.isFreeSince(process, sinceUs))
@@ -115,7 +121,7 @@ export const tiltForAReason = defineProperty({
     'A Sentinel enters TILT mode exactly when its clock jumps back, or a pause or forward jump exceeds tilt-trigger.',
   assumptions: [
     'no other fault hits the Sentinel during the pause or within one timer tick, because the two could cancel out',
-    'DNS lookups are instant (several slow ones in a row also trigger TILT mode)',
+    'DNS lookups are instant (slow or failed ones in a row also trigger TILT mode)',
   ],
   formula: `tilt-trigger (2 s) + ${TICK_TEXT}; for a backward jump, more than one ${TICK_TEXT}`,
   exercisedWhen: 'a Sentinel entered TILT mode or should have',
