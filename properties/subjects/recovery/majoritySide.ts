@@ -15,6 +15,7 @@ import type { SentinelRecord } from '../../records/sentinelRecord.ts';
 import { mayHaveBadSettings, type ServerRecord, serverRecordsOf } from '../../records/serverRecord.ts';
 import { TICK_MS } from '../../records/tickTolerance.ts';
 import { instancesOf } from '../../world/clusterQueries.ts';
+import { RECONNECT_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
 import { stateOf } from '../replication/onEachServer.ts';
 
 /** What keeps real Sentinel from restoring writes. */
@@ -207,6 +208,8 @@ export function obstaclesOf(scope: PropertyScope, side: Side): Obstacle[] {
     'short-timeouts': voters.some(
       ({ master }) =>
         master.downAfterMs < 2 * tripMs + TICK_MS + (isLossy ? TWO_RETRANSMISSIONS_MS : 0) ||
+        // A switch can leave the new master without a link for so long, and so cause the next failover.
+        (master.downAfterMs < RECONNECT_PERIOD_MS && mayHaveBadSettings(servers)) ||
         master.failoverTimeoutMs < 2 * (tripMs + TICK_MS),
     ),
     'refused-writes': servers.some((server) => refusesWrites(server, side)),

@@ -155,9 +155,11 @@ function checkMaster(scope: PropertyScope, server: ServerRecord): void {
 function checkPings(scope: PropertyScope, server: ServerRecord): void {
   let [pingMs, interruptedMs] = [NEVER, 0];
   onMessage(scope, server.index, 'sent', ['stream'], ({ items }, _, atMs) => {
-    if (items[0]?.command.kind !== 'PING' || atMs === pingMs) return;
+    if (!items.some(({ command }) => command.kind === 'PING') || atMs === pingMs) return;
+    // It has waited in the output buffer.
+    if (items.length > 1) interruptedMs = Math.max(interruptedMs, atMs);
     const { config } = stateOf(server)!;
-    if (items.length === 1 && Math.max(interruptedMs, server.responsiveSinceMs) < pingMs)
+    if (Math.max(interruptedMs, server.responsiveSinceMs) < pingMs)
       scope.assertAtLeast(
         atMs - pingMs,
         900 * config.replPingReplicaPeriodSec,
