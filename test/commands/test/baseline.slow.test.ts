@@ -124,3 +124,12 @@ test('each repetition of a fault after a failover has its own seed', () => {
   );
   expect(new Set([0, 1, 2].map((count) => repeat(count).run.seed)).size).toBe(3);
 });
+
+test('a baseline that does not start gives no PASS, and does not fail the job', async () => {
+  const baseline = editedExample('ci', (text) =>
+    text.replace(/^ {2}sentinel-[12]:\n/gm, '$&    command: redis-sentinel /etc/redis/sentinel.conf\n'),
+  );
+  const { status, out } = await compared('examples/ci', baseline);
+  expect(status).toBe(0);
+  expect(out).toMatch(/^WARN {2}Nothing was compared/);
+});

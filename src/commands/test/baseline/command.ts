@@ -183,7 +183,7 @@ export async function baselineCommand(
     return EXIT_INTERRUPTED;
   }
   const differences = await interruptibly(() => differencesOf(before, after));
-  const verdict = verdictOfDifferences(differences, after);
+  const verdict = verdictOfDifferences(differences, before, after);
   const saved =
     out === null
       ? []

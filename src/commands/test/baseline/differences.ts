@@ -19,7 +19,7 @@ import { type OperationCase, runOperations } from '../../../experiment/runner/op
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/deploymentReport.ts';
-import { type CheckChange, compareChecks, type Tested } from './compareTests.ts';
+import { type CheckChange, compareChecks, isCutShort, type Tested } from './compareTests.ts';
 
 export interface Difference {
   readonly label: string;
@@ -170,6 +170,7 @@ export function differencesOf(before: Tested, after: Tested): Difference[] {
 
 export function verdictOfDifferences(
   differences: readonly Difference[],
+  before: Tested,
   { summary, knownFailures }: Tested,
 ): Verdict {
   if (differences.some(isRegression)) return 'FAIL';
@@ -184,5 +185,5 @@ export function verdictOfDifferences(
     ) === 'INCONCLUSIVE'
   )
     return 'INCONCLUSIVE';
-  return differences.some(({ text }) => text !== '') ? 'WARN' : 'PASS';
+  return isCutShort(before) || differences.some(({ text }) => text !== '') ? 'WARN' : 'PASS';
 }
