@@ -7,11 +7,12 @@ import { machineWith } from '../../experiment/faults/machines.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { FindingFault } from '../../input/lint/findingFault.ts';
 import { nameOf } from '../../input/lint/lintContext.ts';
+import { isServing } from '../../simulation/run/clusterHealth.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { OUTAGES } from './outages/allOutages.ts';
 import { afterRestartMs } from './outages/outage.ts';
-import { faultContextOf, isWritable } from './simulateCost.ts';
+import { faultContextOf } from './simulateCost.ts';
 import { withPreferredReplica } from './simulatedDeployment.ts';
 
 const STEP_US = 10_000_000;
@@ -38,12 +39,7 @@ export function recoversFrom(deployment: Deployment, fault: FindingFault, seed: 
   const scenario = { ...test, durationUs: 1000 * (lastsMs + waitMs), clients: [application], timeline };
   const experiment = new Experiment(prepareScenario(scenario), seed);
   const { simulation } = experiment;
-  const countMasters = () =>
-    simulation
-      .document()
-      .final.filter((view) => 'role' in view && view.role === 'master' && context.servers.includes(view.node))
-      .length;
-  const hasRecovered = () => isWritable(simulation, application) && countMasters() === 1;
+  const hasRecovered = () => isServing(simulation.cluster);
   const fromUs = Math.max(0, ...timeline.map(({ atUs }) => atUs));
   simulation.runTo(fromUs);
   if (context.nextMaster !== master && promotionsOf(simulation.document()).length === 0) return null;

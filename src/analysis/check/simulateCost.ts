@@ -15,12 +15,11 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
-import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { FindingFault, SimulatedCost } from '../../input/lint/findingFault.ts';
 import { deploymentOf, type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { type FailoverTestPlan, failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
@@ -53,16 +52,10 @@ const MIN_SAVED_MS = 3000;
 
 const DECISION_STEP_US = 5_000_000;
 const STEP_US = 2_000_000;
-/** Writes count as working again if one was acknowledged within this time. */
-const RECENT_ACK_US = 500_000;
-
-export function isWritable({ cluster }: Simulation, application: ClientPlan): boolean {
-  return writeRecordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
-}
 
 /** Runs until the application can write again, or to the end of the scenario. */
 function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
-  const stopWhen = () => isWritable(experiment.simulation, application);
+  const stopWhen = () => isWritable(experiment.simulation.cluster, [application]);
   return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen });
 }
 

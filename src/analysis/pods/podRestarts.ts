@@ -14,14 +14,12 @@ import type { Target } from '../../domain/scenario/scenario.ts';
 import { type CheckOutcome, checkStatusOf } from '../../domain/verdict/verdict.ts';
 import { containerCrash, type Fault, podDeletion } from '../../experiment/faults/catalogue.ts';
 import { POD_RESTART_RUNS } from '../../experiment/faults/podFaults.ts';
-import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
-import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
-import { SECOND_US } from '../../util/time.ts';
 
 export interface PodRestartRun {
   readonly seed: number;
@@ -82,9 +80,7 @@ function simulateFault(base: PreparedRun, fault: Fault, seed: number, corner: Co
     lostWrites: lostWritesOf(run.clients),
     splitBrainMs: splitBrainMs(run),
     hasLostData: hasLostEarlierWrites(run.clients, 0),
-    isWriting: writeRecordsOf(cluster, scenario.clients[0]!).some((each) =>
-      hasRecentAck(cluster, each, SECOND_US),
-    ),
+    isWriting: isWritable(cluster, scenario.clients.slice(0, 1)),
     problem: describeUnhealthyState(simulation.said, scenario.deployment),
     durationMs: run.durationMs,
     ...(scriptAssumptions.length > 0 && { scriptAssumptions }),

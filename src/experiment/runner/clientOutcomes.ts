@@ -10,12 +10,12 @@ import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
+import { RECENT_ACK_US } from '../../simulation/run/clusterHealth.ts';
 import { processOf, runningRedis } from '../../simulation/run/nodeRoles.ts';
 import { crash, type Fault, pause, powerOff } from '../faults/catalogue.ts';
 import { machineWith } from '../faults/machines.ts';
 import {
   awaitsKeepAliveFailure,
-  hasRecentAck,
   isBlockedOnDeadPeer,
   isLeavingOldMaster,
   lostWriteTimesUs,
@@ -84,8 +84,6 @@ export interface ObservedClient {
 }
 
 const STEP_US = 250_000;
-/** An acknowledgement counts as recent for this long. */
-const RECENT_ACK_US = 1_000_000;
 const CLIENT_DOWN: ClientOutcome = { end: 'gone', waitMs: 0, lost: 0, wroteToOldMaster: false };
 const NO_MASTER: ClientOutcome = { ...CLIENT_DOWN, end: 'masterless' };
 
@@ -233,7 +231,7 @@ function mastersAmong(cluster: Cluster, servers: readonly string[]): RedisState[
 /** True if the client's last acknowledged write is recent and `master` has it. */
 function writesTo(cluster: Cluster, master: RedisState, client: WriteRecord): boolean {
   return (
-    hasRecentAck(cluster, client, RECENT_ACK_US) &&
+    (client.ackedAtUs.at(-1) ?? 0) > cluster.world.nowUs - RECENT_ACK_US &&
     hasKey(master, writeKey(client.name, client.ackedSequences.at(-1)!))
   );
 }

@@ -7,10 +7,6 @@ import { hasKey, type RedisState } from '../../../models/redis/index.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 
-export function hasRecentAck({ world }: Cluster, { ackedAtUs }: WriteRecord, withinUs: number): boolean {
-  return (ackedAtUs.at(-1) ?? 0) > world.nowUs - withinUs;
-}
-
 /**
  * The acknowledgement times of the client's writes that `master` does not have, on the world's clock (not
  * relative to time zero).

@@ -25,7 +25,12 @@ import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
-import { hasMasterFlag, hasStartingPod, isHealthy } from '../../simulation/run/clusterHealth.ts';
+import {
+  hasMasterFlag,
+  hasStartingPod,
+  isRecovered,
+  isWritable,
+} from '../../simulation/run/clusterHealth.ts';
 import { isLoadingOrSyncing } from '../../simulation/run/clusterStartup.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, processOf, runningRedis, singleMaster } from '../../simulation/run/nodeRoles.ts';
@@ -37,7 +42,6 @@ import { podReactionMs } from '../faults/podFaults.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../faults/studyInjections.ts';
 import {
   awaitsKeepAliveFailure,
-  hasRecentAck,
   isBlockedOnDeadPeer,
   isLeavingOldMaster,
   isRetransmitting,
@@ -50,10 +54,7 @@ import { rdbOnlyServers } from './rdbSnapshots.ts';
 import { isReplicaReadable } from './replicaReads.ts';
 import { type CostFunction, SkippedTime } from './skippedTime.ts';
 
-/**
- * The polling interval for the cluster state. A client without an acknowledged write in this time counts as
- * not writing.
- */
+/** The polling interval for the cluster state. */
 const STEP_US = SECOND_US;
 export const DAY_US = 86_400 * SECOND_US;
 /**
@@ -123,12 +124,12 @@ export class FaultMeasurement {
   outcome(injections: readonly FaultInjection[]): Outcome {
     this.#simulation.runTo(0);
     this.#ageSnapshots();
-    let isRecovered = true;
+    let hasRecovered = true;
     for (const injection of injections) {
       this.#inject(injection);
-      isRecovered = injection.isFinal ? this.#isReplaced() : this.#recover(injection);
+      hasRecovered = injection.isFinal ? this.#isReplaced() : this.#recover(injection);
     }
-    return this.#computeOutcome(isRecovered);
+    return this.#computeOutcome(hasRecovered);
   }
 
   get timeline(): Pick<Scenario, 'timeline' | 'durationUs'> {
@@ -252,9 +253,8 @@ export class FaultMeasurement {
     return processOf(this.#simulation.cluster, APP_CLIENT_NAME).state as WriteRecord;
   }
 
-  /** True if the last write was acknowledged less than one step ago. */
   #isWriting(): boolean {
-    return hasRecentAck(this.#simulation.cluster, this.#writer, STEP_US);
+    return isWritable(this.#simulation.cluster);
   }
 
   /** True if a new master accepts the client's writes. */
@@ -347,18 +347,14 @@ export class FaultMeasurement {
     let untilUs = simulation.nowUs + idleUs;
     this.#runUntil(() => {
       if (isLoadingOrSyncing(simulation.cluster)) untilUs = Math.min(latestUs, simulation.nowUs + idleUs);
-      if (this.#isRecovered() || isLooping()) return true;
+      if (isRecovered(simulation.cluster) || isLooping()) return true;
       untilUs -= this.#skipWait(startUs, untilUs);
       return simulation.nowUs >= untilUs;
     });
-    return this.#isRecovered();
+    return isRecovered(simulation.cluster);
   }
 
-  #isRecovered(): boolean {
-    return this.#isWriting() && isHealthy(this.#simulation.cluster);
-  }
-
-  #computeOutcome(isRecovered: boolean): Outcome {
+  #computeOutcome(hasRecovered: boolean): Outcome {
     const { zeroUs, nowUs } = this.#simulation;
     const { ackedAtUs } = this.#writer;
     const measured = gapsEndingAfter(gapsOf(ackedAtUs, zeroUs, zeroUs, zeroUs + nowUs), 0);
@@ -381,7 +377,7 @@ export class FaultMeasurement {
       withoutReplicas,
       lost,
       downtime: longest + manualRecoveryMs,
-      isStuck: !isRecovered,
+      isStuck: !hasRecovered,
       isEmptied: this.#hasLostAllData(),
       ...this.#endFlags(),
     };

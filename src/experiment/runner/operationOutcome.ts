@@ -10,8 +10,13 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { platformWorkMs, recoveryMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
-import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
-import { clusterStateOf, hasExtraMaster, isHealthy } from '../../simulation/run/clusterHealth.ts';
+import {
+  clusterStateOf,
+  hasExtraMaster,
+  isRecovered,
+  isServing,
+  isWritable,
+} from '../../simulation/run/clusterHealth.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { currentMaster } from '../../simulation/run/nodeRoles.ts';
@@ -19,7 +24,6 @@ import { finalViews } from '../../simulation/run/nodeViews.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { replicationRootOf } from '../faults/testClients.ts';
-import { hasRecentAck } from './clientProbes.ts';
 import type { Experiment } from './experiment.ts';
 import { isSteady } from './steadyState.ts';
 
@@ -38,16 +42,8 @@ export interface OperationFailure {
 
 const STEP_US = 2 * SECOND_US;
 
-export function isWritable({ cluster }: Simulation): boolean {
-  return cluster.scenario.clients.every((client) =>
-    writeRecordsOf(cluster, client).some((record) => hasRecentAck(cluster, record, SECOND_US)),
-  );
-}
-
-function isWorking(simulation: Simulation): boolean {
-  const { cluster, timeline } = simulation;
-  return !timeline.isOperating && isWritable(simulation) && isHealthy(cluster);
-}
+const isWorking = ({ cluster, timeline }: Simulation): boolean =>
+  !timeline.isOperating && isRecovered(cluster);
 
 /** Runs to just before time zero, or until the cluster is healthy and takes writes. False if it never is. */
 export function waitUntilWorking(experiment: Experiment): boolean {
@@ -132,8 +128,14 @@ export function judgeOperation(
   const run = simulation.said;
   const fail = (outcome: BadOutcome, check: CheckName, text: string, state: string): OperationFailure => {
     simulation.endAt(simulation.nowUs);
-    const isServing = isWritable(simulation) && !hasExtraMaster(clusterStateOf(cluster), scenario.deployment);
-    return { isServing, outcome, check, text, state, run: { prepared: simulation.prepared, seed } };
+    return {
+      isServing: isServing(cluster),
+      outcome,
+      check,
+      text,
+      state,
+      run: { prepared: simulation.prepared, seed },
+    };
   };
   const keepers = run.clients.filter((_, index) => mustKeepData(scenario.clients[index]!, scenario, entry));
   if (hasLostEarlierWrites(keepers, entry.atUs / 1000))
@@ -147,7 +149,7 @@ export function judgeOperation(
     const state =
       describeUnhealthyState({ ...clusterStateOf(cluster), events: run.events }, scenario.deployment) ??
       'the nodes look healthy, but the client cannot write';
-    if (!isWritable(simulation)) return fail('writes-stop', 'writes-go-on', 'writes do not resume', state);
+    if (!isWritable(cluster)) return fail('writes-stop', 'writes-go-on', 'writes do not resume', state);
     return hasExtraMaster(run, scenario.deployment)
       ? fail('two-masters', 'comes-back', 'two masters remain', state)
       : fail('never-in-sync', 'comes-back', 'not all nodes rejoin', state);

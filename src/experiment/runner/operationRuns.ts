@@ -14,12 +14,13 @@ import {
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
+import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { rolloutTargetsOf } from '../faults/podFaults.ts';
 import { withTestClients } from '../faults/testClients.ts';
 import { Experiment } from './experiment.ts';
 import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
-import { isWritable, judgeOperation, type OperationFailure, waitUntilWorking } from './operationOutcome.ts';
+import { judgeOperation, type OperationFailure, waitUntilWorking } from './operationOutcome.ts';
 import { singleFaultRun } from './singleFaults.ts';
 import { hasHadTurn, symmetryOf } from './takingTurns.ts';
 
@@ -186,7 +187,8 @@ export function runOperations(
     );
     const experiment = new Experiment(start.prepared, start.seed);
     const { simulation } = experiment;
-    if (!waitUntilWorking(experiment) && !(options.acceptsUnhealthy && isWritable(simulation))) continue;
+    if (!waitUntilWorking(experiment) && !(options.acceptsUnhealthy && isWritable(simulation.cluster)))
+      continue;
     const rewind = simulation.checkpoint();
     for (const result of due)
       for (const [index, target] of targetsOf(

@@ -1,8 +1,11 @@
-/** The definition of a healthy cluster, by which the checks and verdicts judge whether it has recovered. */
+/** The definitions of a healthy, a serving and a recovered cluster, by which all checks and analyses judge. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { FinalView } from '../../domain/runResult/runDocument.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { SECOND_US } from '../../util/time.ts';
 import { kubeletOf } from '../kubernetes/kubelet.ts';
+import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import type { MasterGroup } from './masterGroups.ts';
 import { configuredMastersOf, isChainedReplica } from './masterGroups.ts';
@@ -140,4 +143,32 @@ export function hasExtraMaster({ final }: ClusterState, deployment: Deployment):
     final.filter((view) => 'role' in view && view.role === 'master').length >
     configuredMastersOf(deployment).length
   );
+}
+
+/** A client counts as writing if a write was acknowledged within this time, or within two of its own intervals. */
+export const RECENT_ACK_US = SECOND_US;
+
+/** True if each of the application's clients that writes has had a write acknowledged just now. */
+export function isWritable(
+  cluster: Cluster,
+  clients: readonly ClientPlan[] = cluster.scenario.clients,
+): boolean {
+  return clients.every((client) => {
+    if (client.writeUs === null || client.measuresLossOnly) return true;
+    const sinceUs = cluster.world.nowUs - Math.max(RECENT_ACK_US, 2 * client.writeUs);
+    return writeRecordsOf(cluster, client).some(({ ackedAtUs }) => (ackedAtUs.at(-1) ?? -Infinity) > sinceUs);
+  });
+}
+
+/** True if writes succeed, and no group has a second master. Nodes may still be down or out of sync. */
+export function isServing(cluster: Cluster, clients?: readonly ClientPlan[]): boolean {
+  return (
+    isWritable(cluster, clients) &&
+    !hasExtraMaster({ final: finalViews(cluster) }, cluster.scenario.deployment)
+  );
+}
+
+/** True if writes succeed, and the cluster is healthy. */
+export function isRecovered(cluster: Cluster, clients?: readonly ClientPlan[]): boolean {
+  return isWritable(cluster, clients) && isHealthy(cluster);
 }

@@ -1,5 +1,5 @@
 /** What has become worse in the targets that are compared with the first, under named faults or timelines. */
-import { exceedsVariation } from '../../../domain/metrics/variation.ts';
+import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { FaultVariant, WorstFigure } from './faultAnswer.ts';
@@ -7,7 +7,7 @@ import { figureText } from './sentences.ts';
 
 function isWorse(figure: WorstFigure, before: WorstFigure): boolean {
   if (figure.value === null || before.value === null || before.isLowerBound) return false;
-  return figure.isLowerBound || exceedsVariation(before.value, figure.value, figure.unit);
+  return figure.isLowerBound || compareFigure(before.value, figure.value, figure.unit) === 'worse';
 }
 
 function worseFigureTexts(variant: FaultVariant, before: FaultVariant): string[] {

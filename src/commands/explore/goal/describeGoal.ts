@@ -16,7 +16,7 @@ import type { Change } from '../../../domain/deployment/changes.ts';
 import { settingChangesOf } from '../../../domain/deployment/nodeSettings.ts';
 import { moveBetween } from '../../../domain/deployment/settingMoves.ts';
 import { describeTradeOff, type SettingMove } from '../../../domain/deployment/tradeOffs.ts';
-import { exceedsVariation } from '../../../domain/metrics/variation.ts';
+import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
@@ -161,8 +161,9 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
   const worse =
     edits.length === 0
       ? []
-      : repairCostsOf(before.summary, after.summary).filter((each) =>
-          exceedsVariation(each.before, each.after, each.figure.endsWith('Ms') ? 'ms' : 'count'),
+      : repairCostsOf(before.summary, after.summary).filter(
+          (each) =>
+            compareFigure(each.before, each.after, each.figure.endsWith('Ms') ? 'ms' : 'count') === 'worse',
         );
   return {
     verdict:

@@ -15,8 +15,8 @@ import {
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, PropertyEvaluator } from '../../../analysis/search/searchPlan.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
+import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { situationsOf } from '../../../domain/metrics/situations.ts';
-import { exceedsVariation } from '../../../domain/metrics/variation.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
@@ -61,10 +61,12 @@ function targetOf({ plan }: Tested, { index, faultClass }: CheckedRun): string {
 }
 
 function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict): boolean {
-  return exceedsVariation(
-    upperBoundOf(before),
-    upperBoundOf(after),
-    COUNTS.includes(subjectOf(check)) ? 'count' : 'ms',
+  return (
+    compareFigure(
+      upperBoundOf(before),
+      upperBoundOf(after),
+      COUNTS.includes(subjectOf(check)) ? 'count' : 'ms',
+    ) === 'worse'
   );
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../../../analysis/verdict/operationFailures.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
-import { exceedsVariation } from '../../../domain/metrics/variation.ts';
+import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { type OperationCase, runOperations } from '../../../experiment/runner/operationRuns.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
@@ -86,7 +86,8 @@ function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Te
     { label, status: 'worse', before, after, text: `${label}: ${after} instead of ${before}.` },
   ];
   const isLonger =
-    now.failoverTimeoutMs > old.failoverTimeoutMs && exceedsVariation(old.downtimeMs, now.downtimeMs, 'ms');
+    now.failoverTimeoutMs > old.failoverTimeoutMs &&
+    compareFigure(old.downtimeMs, now.downtimeMs, 'ms') === 'worse';
   return [
     ...(isLonger
       ? worse('Write downtime after a split vote', durationCell(old.downtimeMs), durationCell(now.downtimeMs))
