@@ -3,6 +3,7 @@
  * parent disconnects.
  */
 
+import './platforms/install.ts';
 import { on } from 'node:events';
 import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
 import type { WorkerReply, WorkerSetup } from './experiment/pool/processPool.ts';

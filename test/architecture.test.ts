@@ -14,8 +14,8 @@ const LAYERS = [
   'src/analysis',
   'src/experiment',
   'src/input',
+  'src/platforms',
   'src/simulation',
-  'src/containers',
   'src/domain',
   'src/engine',
   'src/util',
@@ -87,6 +87,13 @@ test('the folders directly in src/ are the layers', () => {
 test('no import goes to a higher layer', () => {
   expect(imports.length).toBeGreaterThan(sources.length);
   expect(imports.filter(({ from, to }) => layerOf(from) > layerOf(to)).map(asText)).toEqual([]);
+});
+
+test('the core imports no platform and no reader', () => {
+  const core = /^(models|src\/(util|engine|domain|simulation))\//;
+  const fromCore = imports.filter(({ from }) => core.test(from));
+  expect(fromCore.length).toBeGreaterThan(1000);
+  expect(fromCore.filter(({ to }) => !core.test(to)).map(asText)).toEqual([]);
 });
 
 test('sibling folders form no import cycle', () => {

@@ -44,7 +44,7 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
       ...Object.fromEntries(LIBRARY_ENTRY_POINTS.map((path) => [path, `${path}.ts`])),
       cli: 'src/start.ts',
       worker: 'src/worker.ts',
-      shell: 'src/containers/firstStart/thread.ts',
+      shell: 'src/platforms/containers/firstStart/thread.ts',
       ...commandThreads(),
     },
     outdir: 'dist',

@@ -53,7 +53,7 @@ function withSharedPrototype(code: string): string {
   return `const generatorPrototype=function*(){}.prototype;\n${shared}`;
 }
 
-const ISOLATED_GLOBALS = resolve('src/containers/live/isolatedGlobals.ts');
+const ISOLATED_GLOBALS = resolve('src/platforms/containers/live/isolatedGlobals.ts');
 
 const isolatedLoader: Plugin = {
   name: 'isolated-loader',
@@ -64,7 +64,7 @@ const isolatedLoader: Plugin = {
 
 async function buildLiveShell(): Promise<string> {
   const code = await bundleScript({
-    entryPoints: ['src/containers/live/shellBundle.ts'],
+    entryPoints: ['src/platforms/containers/live/shellBundle.ts'],
     inject: [ISOLATED_GLOBALS],
     plugins: [withoutNode, isolatedLoader],
   });
@@ -91,7 +91,7 @@ async function buildJustBash(): Promise<string> {
 
 const buildOnce = lazy(() => Promise.all([buildLiveShell(), buildJustBash()]));
 
-/** Returns expressions for the module src/containers/live/shellBundle.ts, and for a `CreateJustBash`. */
+/** Returns expressions for the module src/platforms/containers/live/shellBundle.ts, and for a `CreateJustBash`. */
 export async function shellExpressions(
   packages: Set<string>,
 ): Promise<{ liveShell: string; justBash: string }> {

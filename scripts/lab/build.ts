@@ -56,11 +56,6 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/analysis/explain/podFindings.ts': 'containers',
   'src/analysis/explain/podSteps.ts': 'containers',
   'src/engine/pods/podNetwork.ts': 'containers',
-  'src/simulation/containers/containerSupport.ts': 'containers',
-  'src/simulation/docker/docker.ts': 'containers',
-  'src/simulation/kubernetes/kubelet.ts': 'containers',
-  'src/simulation/kubernetes/kubernetesPlan.ts': 'containers',
-  'src/simulation/run/podActions.ts': 'containers',
   'src/commands/lab/podHistories.ts': 'containers',
   'src/analysis/explain/outputLimitFix.ts': 'outputLimitFix',
   'models/redis/configCommands.ts': 'operatorCommands',
@@ -102,7 +97,7 @@ const unusedModules: Plugin = {
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
       const file = resolve(resolveDir, path);
-      return /^(models|src\/(analysis|cli|domain|engine|experiment|input|simulation|util))\b/.test(
+      return /^(models|src\/(analysis|cli|domain|engine|experiment|input|platforms(?!\/install)|simulation|util))\b/.test(
         projectPathOf(file),
       )
         ? { path: file, sideEffects: false }

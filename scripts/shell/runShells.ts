@@ -3,11 +3,11 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Container } from '../../src/containers/container.ts';
-import { type ContainerFiles, makeFolder, writeFile } from '../../src/containers/containerFiles.ts';
-import { imageFromName } from '../../src/containers/knownImages.ts';
-import { offlineHost } from '../../src/containers/shell/interpreter/offlineHost.ts';
-import { launcherOf } from '../../src/containers/shell/interpreter/shellProcess.ts';
+import type { Container } from '../../src/platforms/containers/container.ts';
+import { type ContainerFiles, makeFolder, writeFile } from '../../src/platforms/containers/containerFiles.ts';
+import { imageFromName } from '../../src/platforms/containers/images/knownImages.ts';
+import { offlineHost } from '../../src/platforms/containers/shell/interpreter/offlineHost.ts';
+import { launcherOf } from '../../src/platforms/containers/shell/interpreter/shellProcess.ts';
 import { FILES, HOSTNAME, SCRIPT_ARGS, type ShellName } from './generateScript.ts';
 
 export interface Outcome {

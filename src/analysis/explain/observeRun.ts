@@ -15,7 +15,7 @@ import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import type { SimulationEvent } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
-import { runtimeOf } from '../../simulation/containers/containerRuntime.ts';
+import { runtimeOf } from '../../platforms/runtime/containerRuntime.ts';
 import { createEndpointResolver, isFormerAddress, nodeAt } from '../../simulation/run/addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import { type Cluster, clientProcessNames } from '../../simulation/run/cluster.ts';

@@ -16,10 +16,10 @@ import { containerCrash, type Fault, podDeletion } from '../../experiment/faults
 import { POD_RESTART_RUNS } from '../../experiment/faults/podFaults.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
-import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
+import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 
 export interface PodRestartRun {
   readonly seed: number;

@@ -20,13 +20,13 @@ import {
   type SingleFaultCase,
   singleFaultRun,
 } from '../../experiment/runner/singleFaults.ts';
-import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import {
   builtInChecksFor,
   dependsOnDuration,
   evaluateBuiltInChecks,
 } from '../../simulation/run/builtInChecks.ts';
 import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
+import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize } from '../../util/memoize.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 

@@ -6,8 +6,8 @@
 import { gapsEndingAfter, longestOutageMs } from '../../domain/metrics/writeOutage.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { evaluateRules, type FiredAlert, metricsUsedBy } from './firings.ts';
 import { findIdleWeekAlerts, type IdleAlert } from './idleWeek.ts';

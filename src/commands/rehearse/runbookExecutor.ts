@@ -1,7 +1,7 @@
 /** Runs the steps of a runbook on a simulated Docker host and records what each line did. */
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { entryOf, listNames } from '../../containers/containerFiles.ts';
+import { entryOf, listNames } from '../../platforms/containers/containerFiles.ts';
 import { isDisruption } from './evaluation/clusterContext.ts';
 import { restartProject } from './host/commands/restartProject.ts';
 import { clusterSnapshotOf, eventualSnapshotOf } from './host/containers/clusterSnapshot.ts';

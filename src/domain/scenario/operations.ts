@@ -16,14 +16,14 @@ export const SURVIVES_RESTARTS = 'survives-restarts';
 export const isRestartRequirement = (text: string): boolean =>
   /^survives?[\s-]+restarts?$/i.test(text.trim());
 
-export type Platform = 'hosts' | 'containers' | 'pods';
+export type PlatformName = 'hosts' | 'containers' | 'pods';
 
-export function platformOf({ kubernetes, containers }: Deployment): Platform {
+export function platformOf({ kubernetes, containers }: Deployment): PlatformName {
   return kubernetes !== undefined ? 'pods' : containers ? 'containers' : 'hosts';
 }
 
 /** A noun phrase. */
-export function operationText(name: OperationName, platform: Platform): string {
+export function operationText(name: OperationName, platform: PlatformName): string {
   if (name === 'rolling-restart') return 'a rolling restart';
   if (platform === 'hosts') return 'a restart of all nodes';
   if (platform === 'pods')

@@ -23,7 +23,7 @@ import {
   usesBitnami,
 } from './usedInputs.ts';
 
-/** The commands whose arguments a simulation reads. A test compares them with the tables of `src/containers`. */
+/** The commands whose arguments a simulation reads. A test compares them with the tables of `src/platforms/containers`. */
 export const SIMULATED_COMMANDS: ReadonlySet<string> = new Set(
   `. : [ [[ alias apk apt apt-get ash awk base64 basename bash bitnami break builtin caller case cat catatonit cd
   chgrp chmod chown chroot cksum clear cmp column comm command compgen continue cp cut dash date dd declare df

@@ -15,7 +15,7 @@ import {
   withoutComments,
 } from './containerTexts.ts';
 
-/** What the shell, redis-cli and the emulated entry points of `src/containers` read. */
+/** What the shell, redis-cli and the emulated entry points of `src/platforms/containers` read. */
 export const IMPLICIT_VARIABLE =
   /^(?:PATH|HOME|IFS|TZ|TMPDIR|HOSTNAME|(?:REDIS|VALKEY)CLI_AUTH|REDIS_ARGS|VALKEY_EXTRA_FLAGS|SKIP_DROP_PRIVS|SKIP_FIX_PERMS)$/;
 export const BITNAMI_VARIABLE = /^(?:REDIS_|VALKEY_|BITNAMI_|APP_VERSION$|ALLOW_EMPTY_PASSWORD)/;

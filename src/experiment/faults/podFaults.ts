@@ -7,7 +7,7 @@ import { podActionMs, probeFailureMs, terminationMs } from '../../domain/deploym
 import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import type { Action, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { recoveryMs, selfRepairingFaultMs } from '../../domain/scenario/timeSpans.ts';
-import { hostLossReactionUs } from '../../simulation/kubernetes/hostDisruptions.ts';
+import { hostLossReactionUs } from '../../platforms/kubernetes/hostDisruptions.ts';
 import type { Fault } from './catalogue.ts';
 
 const isServerOrSentinel = ({ redis, sentinels }: Deployment, name: string) =>

@@ -2,7 +2,7 @@
 
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
+import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize } from '../../util/memoize.ts';
 import type { FaultInjection } from '../faults/studyInjections.ts';
 import { Experiment } from './experiment.ts';

@@ -13,9 +13,9 @@ import {
 } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
-import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import { rolloutTargetsOf } from '../faults/podFaults.ts';
 import { withTestClients } from '../faults/testClients.ts';
 import { Experiment } from './experiment.ts';

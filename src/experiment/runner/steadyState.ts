@@ -17,7 +17,7 @@ import type { ControllerTimer } from '../../engine/controller.ts';
 import { type EventKind, pendingEvents } from '../../engine/eventQueue.ts';
 import type { World } from '../../engine/world.ts';
 import type { WorldState } from '../../engine/worldState.ts';
-import { kubeletOf } from '../../simulation/kubernetes/kubelet.ts';
+import { kubeletOf } from '../../platforms/kubernetes/kubelet.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';

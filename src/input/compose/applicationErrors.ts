@@ -1,7 +1,7 @@
 /** Decides which of the errors for which Docker Compose refuses a project leave its Redis nodes readable. */
 
-import { findDockerfile } from '../../containers/dockerfile.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
+import { findDockerfile } from '../../platforms/containers/images/dockerfile.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';

@@ -1,7 +1,7 @@
 /** Warns of Sentinels that use the unpinned Bitnami image and will no longer start after the next pull. */
 
-import { isYes } from '../../containers/bitnami/environment.ts';
-import type { Image } from '../../containers/image.ts';
+import { isYes } from '../../platforms/containers/images/bitnami/environment.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { ServiceInstance } from './serviceInstances.ts';

@@ -1,8 +1,8 @@
 /** Prepares the containers of a Compose project that may start a Redis server or Sentinel. */
 
-import { isBitnamiVariable } from '../../containers/bitnami/bitnamiImage.ts';
-import type { Container } from '../../containers/container.ts';
-import type { Image } from '../../containers/image.ts';
+import type { Container } from '../../platforms/containers/container.ts';
+import { isBitnamiVariable } from '../../platforms/containers/images/bitnami/bitnamiImage.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
 import { addError, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';

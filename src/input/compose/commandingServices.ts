@@ -1,11 +1,11 @@
 /** Names the services that send commands to the cluster, which no run simulates. */
 
 import { posix } from 'node:path';
-import type { Container } from '../../containers/container.ts';
-import { listNames, unlessFileError } from '../../containers/containerFiles.ts';
-import { copiedLayer } from '../../containers/imageLayer.ts';
 import { changedSettings } from '../../domain/deployment/configChanges.ts';
 import { addNotChecked, SCRIPT_ITEM } from '../../domain/deployment/coverage.ts';
+import type { Container } from '../../platforms/containers/container.ts';
+import { listNames, unlessFileError } from '../../platforms/containers/containerFiles.ts';
+import { copiedLayer } from '../../platforms/containers/images/imageLayer.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';

@@ -3,9 +3,9 @@
  * container counts resolved.
  */
 
-import type { BuildConfig } from '../../containers/buildConfig.ts';
-import type { Mount } from '../../containers/containerFiles.ts';
 import type { RestartPolicy } from '../../domain/deployment/deployment.ts';
+import type { Mount } from '../../platforms/containers/containerFiles.ts';
+import type { BuildConfig } from '../../platforms/containers/images/buildConfig.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { YamlMapping, YamlNode } from '../../util/parsing/yamlTree.ts';
 

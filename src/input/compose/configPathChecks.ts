@@ -5,7 +5,9 @@
 
 import { posix } from 'node:path';
 import { lookUp } from '../../../models/lookUp.ts';
-import type { StartedServer } from '../../containers/container.ts';
+import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { StartedServer } from '../../platforms/containers/container.ts';
 import {
   checkWrite,
   entryOf,
@@ -13,10 +15,8 @@ import {
   type FileErrorCode,
   mountOf,
   realPath,
-} from '../../containers/containerFiles.ts';
-import { type Image, runStepsText } from '../../containers/image.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
+} from '../../platforms/containers/containerFiles.ts';
+import { type Image, runStepsText } from '../../platforms/containers/images/image.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { isExecutable } from '../../util/parsing/readFiles.ts';
 

@@ -3,10 +3,14 @@
  * compose service is emulated.
  */
 
-import type { Container, ContainerPlacement, ServiceDependency } from '../../containers/container.ts';
-import type { FileEntry, Layer, Mount } from '../../containers/containerFiles.ts';
-import { type Image, runStepsText } from '../../containers/image.ts';
-import { buildImage } from '../../containers/imageLayer.ts';
+import type {
+  Container,
+  ContainerPlacement,
+  ServiceDependency,
+} from '../../platforms/containers/container.ts';
+import type { FileEntry, Layer, Mount } from '../../platforms/containers/containerFiles.ts';
+import { type Image, runStepsText } from '../../platforms/containers/images/image.ts';
+import { buildImage } from '../../platforms/containers/images/imageLayer.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from './composeProject.ts';
 import { HOST_GATEWAY } from './extraHosts.ts';

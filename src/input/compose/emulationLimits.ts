@@ -1,16 +1,16 @@
 /** Recognises the failures of a container's start that come from the emulation, not from the user's files. */
 
 import { posix } from 'node:path';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import {
   type Container,
   IMAGE_LIMIT,
   type StartedServer,
   type StartFailure,
   type StartResult,
-} from '../../containers/container.ts';
-import { readFile, unlessFileError } from '../../containers/containerFiles.ts';
-import { BUILD_LIMIT_PATH } from '../../containers/shell/common/refusals.ts';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
+} from '../../platforms/containers/container.ts';
+import { readFile, unlessFileError } from '../../platforms/containers/containerFiles.ts';
+import { BUILD_LIMIT_PATH } from '../../platforms/containers/shell/common/refusals.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { addLimit } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';

@@ -3,7 +3,7 @@
  * build commands in the project's scripts, Makefile or README, or from folder names.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import type { BuildConfig } from '../../containers/buildConfig.ts';
+import type { BuildConfig } from '../../platforms/containers/images/buildConfig.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import { splitCommandLine } from './parser/commandLine.ts';

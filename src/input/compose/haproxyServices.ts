@@ -1,8 +1,9 @@
 /** Finds the HAProxy services of a Compose project. */
-import { FileError, readFile } from '../../containers/containerFiles.ts';
-import { copiedLayer } from '../../containers/imageLayer.ts';
+
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
+import { FileError, readFile } from '../../platforms/containers/containerFiles.ts';
+import { copiedLayer } from '../../platforms/containers/images/imageLayer.ts';
 import { readProxies, runsHaproxy } from '../haproxy/readProxies.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { containerOf } from './containerSpec.ts';

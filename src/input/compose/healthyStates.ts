@@ -1,9 +1,9 @@
 /** Finds the roles in which a node's health check passes, by running it beside the server in each of them. */
 
 import { tlsOf } from '../../../models/tls.ts';
-import type { Container } from '../../containers/container.ts';
-import { runningServerOf } from '../../containers/firstStart/runningServer.ts';
-import { healthCheckOf } from '../../containers/healthCheck.ts';
+import type { Container } from '../../platforms/containers/container.ts';
+import { runningServerOf } from '../../platforms/containers/firstStart/runningServer.ts';
+import { healthCheckOf } from '../../platforms/containers/images/healthCheck.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { referencedTexts } from './mayStartServer.ts';
 import { readHealthCheck } from './parser/healthCheck.ts';

@@ -4,10 +4,10 @@
  */
 
 import { basename, posix } from 'node:path';
-import { type ContainerFiles, type Mount, mountOf } from '../../containers/containerFiles.ts';
-import { findDockerfile } from '../../containers/dockerfile.ts';
-import { type Image, runStepsText } from '../../containers/image.ts';
-import { isInBaseImage } from '../../containers/imagePrograms.ts';
+import { type ContainerFiles, type Mount, mountOf } from '../../platforms/containers/containerFiles.ts';
+import { findDockerfile } from '../../platforms/containers/images/dockerfile.ts';
+import { type Image, runStepsText } from '../../platforms/containers/images/image.ts';
+import { isInBaseImage } from '../../platforms/containers/images/imagePrograms.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { serviceArgs } from './serviceArgs.ts';

@@ -9,10 +9,10 @@ import {
   type StartedServer,
   type StartResult,
   startedServerOf,
-} from '../../containers/container.ts';
-import { resolveInvocation } from '../../containers/programs.ts';
-import { encodingNamedIn, isLineEnd } from '../../containers/scriptEncoding.ts';
-import { startContainers } from '../../containers/start.ts';
+} from '../../platforms/containers/container.ts';
+import { resolveInvocation } from '../../platforms/containers/programs.ts';
+import { encodingNamedIn, isLineEnd } from '../../platforms/containers/scriptEncoding.ts';
+import { startContainers } from '../../platforms/containers/start.ts';
 import { currentFileOverrides, readVerbatim, withFileOverrides } from '../../util/parsing/readFiles.ts';
 
 function hasWindowsLineEnds({ failure }: StartResult): boolean {

@@ -1,10 +1,10 @@
 /** Reads what `docker compose down` and `up` do to each node. */
 
 import { posix } from 'node:path';
-import { type Mount, mountOf, realPath } from '../../containers/containerFiles.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { type Mount, mountOf, realPath } from '../../platforms/containers/containerFiles.ts';
+import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { child, childText } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from './composeProject.ts';

@@ -2,11 +2,11 @@
  * Predicts whether a container may start a Redis server or Sentinel, so that clients and jobs need not be
  * emulated.
  */
-import type { Container, Invocation } from '../../containers/container.ts';
-import { FileError, readFile } from '../../containers/containerFiles.ts';
-import type { Image } from '../../containers/image.ts';
-import { copiedLayer } from '../../containers/imageLayer.ts';
-import { findExecutable, resolveInvocation } from '../../containers/programs.ts';
+import type { Container, Invocation } from '../../platforms/containers/container.ts';
+import { FileError, readFile } from '../../platforms/containers/containerFiles.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
+import { copiedLayer } from '../../platforms/containers/images/imageLayer.ts';
+import { findExecutable, resolveInvocation } from '../../platforms/containers/programs.ts';
 import type { ComposeService } from './composeProject.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 

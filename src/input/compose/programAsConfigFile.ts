@@ -3,8 +3,8 @@
  * its configuration file.
  */
 import { basename } from 'node:path';
-import type { StartedServer } from '../../containers/container.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
+import type { StartedServer } from '../../platforms/containers/container.ts';
+import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, fileStart } from '../../util/parsing/problems.ts';
 import type { ComposeService } from './composeProject.ts';

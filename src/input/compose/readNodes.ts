@@ -4,10 +4,10 @@
  */
 
 import { tlsOf } from '../../../models/tls.ts';
-import type { StartedServer, StartResult } from '../../containers/container.ts';
-import { startContainers } from '../../containers/start.ts';
 import { withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { StartedServer, StartResult } from '../../platforms/containers/container.ts';
+import { startContainers } from '../../platforms/containers/start.ts';
 import { addLimit, addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { pluralize } from '../../util/text/format.ts';

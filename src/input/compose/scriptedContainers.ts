@@ -1,6 +1,14 @@
 /** Stores the containers that have a start script, so that a simulation can run it again at each restart. */
 import { posix } from 'node:path';
-import type { Container, StartedServer } from '../../containers/container.ts';
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
+import type {
+  ContainerDefinition,
+  ContainerSetup,
+  Volume,
+  VolumeMount,
+} from '../../domain/deployment/containerSetup.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Container, StartedServer } from '../../platforms/containers/container.ts';
 import {
   type ContainerFiles,
   entryOf,
@@ -10,19 +18,11 @@ import {
   type Mount,
   mountOf,
   readFile,
-} from '../../containers/containerFiles.ts';
-import { buildImage } from '../../containers/imageLayer.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
-import { resolveInvocation } from '../../containers/programs.ts';
-import { firstStartOf, storedFilesOf, storedFoldersOf } from '../../containers/storedFiles.ts';
-import { machineOf } from '../../domain/deployment/addressResolution.ts';
-import type {
-  ContainerDefinition,
-  ContainerSetup,
-  Volume,
-  VolumeMount,
-} from '../../domain/deployment/containerSetup.ts';
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+} from '../../platforms/containers/containerFiles.ts';
+import { buildImage } from '../../platforms/containers/images/imageLayer.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
+import { resolveInvocation } from '../../platforms/containers/programs.ts';
+import { firstStartOf, storedFilesOf, storedFoldersOf } from '../../platforms/containers/storedFiles.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { isTrue } from './parser/yamlNodes.ts';
 import type { NodeOrigin } from './readNodes.ts';

@@ -1,8 +1,8 @@
 /** Reports the commands of a start script whose effect a simulation does not have. */
 
-import type { StartResult } from '../../containers/container.ts';
 import { changedSettings } from '../../domain/deployment/configChanges.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { StartResult } from '../../platforms/containers/container.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import type { ContainerCandidate } from './candidateContainers.ts';
 import { reportAofEdit, reportCommandingLoop } from './commandingServices.ts';

@@ -5,11 +5,6 @@
 
 import { posix } from 'node:path';
 import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
-import type { StartedServer } from '../../containers/container.ts';
-import { entryOf, mountOf } from '../../containers/containerFiles.ts';
-import type { Image } from '../../containers/image.ts';
-import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
-import { configMountKind, type DiagnosticContext, serverFileView } from '../../containers/serverFiles.ts';
 import { BUNDLED } from '../../domain/deployment/addedModules.ts';
 import type { ConfLine, FileView } from '../../domain/deployment/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
@@ -19,6 +14,18 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deployme
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import type { StartedServer } from '../../platforms/containers/container.ts';
+import { entryOf, mountOf } from '../../platforms/containers/containerFiles.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
+import {
+  parseServerCommandLine,
+  type ServerCommandLine,
+} from '../../platforms/containers/serverCommandLine.ts';
+import {
+  configMountKind,
+  type DiagnosticContext,
+  serverFileView,
+} from '../../platforms/containers/serverFiles.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readAsIntended } from '../conf/intendedLines.ts';

@@ -4,10 +4,10 @@
  */
 
 import { REDIS_PORT, SENTINEL_PORT } from '../../../models/network/ports.ts';
-import type { BuildConfig } from '../../containers/buildConfig.ts';
-import { readBuild } from '../../containers/dockerfile.ts';
-import type { Image } from '../../containers/image.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
+import type { BuildConfig } from '../../platforms/containers/images/buildConfig.ts';
+import { readBuild } from '../../platforms/containers/images/dockerfile.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { addError, addLimit, addNote, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';

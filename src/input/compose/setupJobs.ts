@@ -1,9 +1,9 @@
 /** Runs the one-off services that write a server's files to a shared volume, and hands those files on. */
 
 import { join, posix, relative } from 'node:path';
-import type { Container } from '../../containers/container.ts';
-import { type FileEntry, type Mount, mountOf } from '../../containers/containerFiles.ts';
-import { startContainers } from '../../containers/start.ts';
+import type { Container } from '../../platforms/containers/container.ts';
+import { type FileEntry, type Mount, mountOf } from '../../platforms/containers/containerFiles.ts';
+import { startContainers } from '../../platforms/containers/start.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 import type { ComposeService } from './composeProject.ts';
 

@@ -1,9 +1,9 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
 
 import { dirname, relative } from 'node:path';
-import type { AwaitedServer, Container, StartFailure } from '../../containers/container.ts';
-import { findDockerfile, MISSING_CONTEXT_HINT } from '../../containers/dockerfile.ts';
-import { encodingNamedIn } from '../../containers/scriptEncoding.ts';
+import type { AwaitedServer, Container, StartFailure } from '../../platforms/containers/container.ts';
+import { findDockerfile, MISSING_CONTEXT_HINT } from '../../platforms/containers/images/dockerfile.ts';
+import { encodingNamedIn } from '../../platforms/containers/scriptEncoding.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import {
   addError,

@@ -1,7 +1,7 @@
 /** Runs a health check or a job in a copy of its container, and tells whether it succeeds. */
 
-import type { Container, StartResult } from '../../containers/container.ts';
-import { startContainers } from '../../containers/start.ts';
+import type { Container, StartResult } from '../../platforms/containers/container.ts';
+import { startContainers } from '../../platforms/containers/start.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 
 /** `why` completes "depends_on waits for db to be healthy, but …". */

@@ -1,8 +1,9 @@
 /** Finds the nodes that Compose never starts, by running the health checks and jobs that they wait for. */
-import type { Container, StartResult } from '../../containers/container.ts';
-import { healthCheckOf } from '../../containers/healthCheck.ts';
+
 import type { BlockedStart } from '../../domain/deployment/blockedStarts.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { Container, StartResult } from '../../platforms/containers/container.ts';
+import { healthCheckOf } from '../../platforms/containers/images/healthCheck.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, entriesOf } from '../../util/parsing/yamlTree.ts';
 import type { NodeOrigin } from './containerNodes.ts';

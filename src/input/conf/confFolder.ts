@@ -3,7 +3,6 @@
 import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
-import { segmentPattern } from '../../containers/serverFiles.ts';
 import { type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
@@ -11,6 +10,7 @@ import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { introducedIn, supportsName } from '../../domain/deployment/versionSupport.ts';
+import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import { addError, addNote, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';

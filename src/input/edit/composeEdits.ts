@@ -1,12 +1,12 @@
 /** Changes the addresses, volumes and services of a Compose file. */
 
 import { posix } from 'node:path';
-import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
-import { mountOf } from '../../containers/containerFiles.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
+import { mountOf } from '../../platforms/containers/containerFiles.ts';
+import { bitnamiVariableFor } from '../../platforms/containers/images/bitnami/directiveVariables.ts';
+import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';

@@ -1,7 +1,7 @@
 /** Finds the services, variables and chart values that a writer edits. */
 
 import { posix } from 'node:path';
-import { entryOf, readFile } from '../../containers/containerFiles.ts';
+import { entryOf, readFile } from '../../platforms/containers/containerFiles.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';

@@ -1,6 +1,6 @@
 /** Turns an operation of a repair into edited files. The caller loads them, to see whether they have the effect. */
 
-import { mountOf } from '../../containers/containerFiles.ts';
+import { mountOf } from '../../platforms/containers/containerFiles.ts';
 import { groupBy } from '../../util/sorted.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { configPathOf } from '../compose/lifecycles.ts';

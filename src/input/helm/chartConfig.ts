@@ -1,10 +1,10 @@
 /** The configuration lines that a Bitnami chart gives its servers and Sentinels, positioned at their values. */
 
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { LineOrigins, sourceLinesOf } from '../../containers/lineOrigins.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import { LineOrigins, sourceLinesOf } from '../../platforms/containers/lineOrigins.ts';
+import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import { floatText } from '../compose/parser/yamlNodes.ts';

@@ -1,11 +1,11 @@
 /** Reads the values of a Bitnami chart as a deployment of pods, each with a Redis server and a Sentinel. */
 
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { addError, addWarning, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { readObjects } from '../kubernetes/readManifests.ts';

@@ -1,13 +1,13 @@
 /** Builds the deployment from the started pods: its nodes, names and addresses, containers and Kubernetes objects. */
 
 import { listensOn } from '../../../models/tls.ts';
-import type { Layer } from '../../containers/containerFiles.ts';
-import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
-import { firstStartOf, storedFilesOf } from '../../containers/storedFiles.ts';
 import type { ContainerSetup, Volume } from '../../domain/deployment/containerSetup.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/kubernetes.ts';
+import type { Layer } from '../../platforms/containers/containerFiles.ts';
+import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { firstStartOf, storedFilesOf } from '../../platforms/containers/storedFiles.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { countAt, field, listAt, matchesSelector, textAt } from './fields.ts';

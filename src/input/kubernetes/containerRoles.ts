@@ -1,6 +1,6 @@
 /** Decides what each container of a pod is for, and so whether it is simulated. */
-import type { PodNetwork } from '../../containers/podNetwork.ts';
-import { resolveInvocation } from '../../containers/programs.ts';
+import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { resolveInvocation } from '../../platforms/containers/programs.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { referencedTexts, SERVER_MENTION } from '../compose/mayStartServer.ts';
 import { findCompatibleServer, isServerName } from '../compose/serverHeuristics.ts';

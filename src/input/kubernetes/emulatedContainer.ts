@@ -1,11 +1,11 @@
 /** Builds the `Container` from which the first start of a pod's container is emulated. */
 import { posix } from 'node:path';
-import type { Container, ServiceDependency } from '../../containers/container.ts';
-import type { ContainerFiles, FileEntry, Layer, Mount } from '../../containers/containerFiles.ts';
-import { buildImage } from '../../containers/imageLayer.ts';
-import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
-import { resolveInvocation } from '../../containers/programs.ts';
 import { POD_ADDRESS, type StoredFile } from '../../domain/deployment/containerSetup.ts';
+import type { Container, ServiceDependency } from '../../platforms/containers/container.ts';
+import type { ContainerFiles, FileEntry, Layer, Mount } from '../../platforms/containers/containerFiles.ts';
+import { buildImage } from '../../platforms/containers/images/imageLayer.ts';
+import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { resolveInvocation } from '../../platforms/containers/programs.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 import { isTrueAt, listAt, scalarsAt, textAt } from './fields.ts';
 import type { PlannedContainer } from './podContainers.ts';

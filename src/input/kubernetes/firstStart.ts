@@ -1,13 +1,13 @@
 /** Starts the pods for the first time, and reads the servers and Sentinels that then run in them. */
 
 import { posix } from 'node:path';
-import type { ServiceDependency, StartedServer, StartResult } from '../../containers/container.ts';
-import { LineOrigins, type SourceLine } from '../../containers/lineOrigins.ts';
-import type { PodNetwork } from '../../containers/podNetwork.ts';
-import { startContainers } from '../../containers/start.ts';
-import { startedConfigOf } from '../../containers/startedConfig.ts';
-import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { ServiceDependency, StartedServer, StartResult } from '../../platforms/containers/container.ts';
+import { reportUncheckedVariables } from '../../platforms/containers/images/variableCoverage.ts';
+import { LineOrigins, type SourceLine } from '../../platforms/containers/lineOrigins.ts';
+import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { startContainers } from '../../platforms/containers/start.ts';
+import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
 import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { reportAofEdit, reportCommandingLoop, reportRareSidecar } from '../compose/commandingServices.ts';

@@ -1,10 +1,11 @@
 /** Finds the workloads that run HAProxy in front of Redis, with the files that their init containers wrote. */
-import { FileError, readFile } from '../../containers/containerFiles.ts';
+
 import type { ContainerDefinition, ContainerSetup } from '../../domain/deployment/containerSetup.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Kubernetes, Workload } from '../../domain/deployment/kubernetes.ts';
 import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
-import { FileStores } from '../../simulation/containers/fileStores.ts';
+import { FileError, readFile } from '../../platforms/containers/containerFiles.ts';
+import { FileStores } from '../../platforms/runtime/fileStores.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readProxies, runsHaproxy } from '../haproxy/readProxies.ts';
 import { findManifests } from './manifestFiles.ts';

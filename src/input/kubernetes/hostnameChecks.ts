@@ -1,7 +1,7 @@
 /** Checks where the hosts in `replicaof` and `sentinel monitor` lines lead in the cluster. */
 import { leadsBack } from '../../../models/network/address.ts';
-import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
 import type { Service } from '../../domain/deployment/kubernetes.ts';
+import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { ownHostsOf } from './emulatedContainer.ts';
 import type { StartedPod } from './firstStart.ts';

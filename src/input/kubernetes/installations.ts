@@ -1,6 +1,7 @@
 /** Finds the workloads that belong together, because manifests may hold several Redis installations. */
-import type { PodNetwork } from '../../containers/podNetwork.ts';
+
 import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
+import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { field, scalarsBelow } from './fields.ts';
 import type { SimulatedContainer, StartedPod } from './firstStart.ts';

@@ -1,9 +1,9 @@
 /** Reads the containers of a pod. */
 import { posix } from 'node:path';
-import type { Image } from '../../containers/image.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
 import type { ContainerDefinition, StoredFiles } from '../../domain/deployment/containerSetup.ts';
 import type { PodContainer, Service } from '../../domain/deployment/kubernetes.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';

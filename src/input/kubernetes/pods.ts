@@ -1,9 +1,9 @@
 /** The pods that StatefulSets and Deployments create: their names, labels, addresses and Kubernetes nodes. */
 
-import type { PodAddress } from '../../containers/podNetwork.ts';
 import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
 import type { Workload } from '../../domain/deployment/kubernetes.ts';
 import { kubernetesNodeName, letters } from '../../domain/deployment/podChanges.ts';
+import type { PodAddress } from '../../platforms/containers/podNetwork.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';

@@ -1,9 +1,9 @@
 /** Reads Kubernetes manifests: finds the workloads that run Redis, starts their pods, and returns the nodes. */
 
-import type { PodNetwork } from '../../containers/podNetwork.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import {
   addError,
   addNote,

@@ -1,5 +1,5 @@
 /** Decides which values of the fields in `fieldCoverage.ts` are reported. Without an entry here, every value is. */
-import { imageFromName } from '../../containers/knownImages.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { SHARED_VOLUMES } from './apiFields.ts';
 import {

@@ -1,11 +1,16 @@
 /** Diagnostics that explain why a container of a pod starts no server. */
 
 import { posix } from 'node:path';
-import type { AwaitedServer, StartedServer, StartFailure, StartResult } from '../../containers/container.ts';
-import { entryOf } from '../../containers/containerFiles.ts';
-import type { PodNetwork } from '../../containers/podNetwork.ts';
-import { NO_BASH } from '../../containers/programs.ts';
-import { startedConfigOf } from '../../containers/startedConfig.ts';
+import type {
+  AwaitedServer,
+  StartedServer,
+  StartFailure,
+  StartResult,
+} from '../../platforms/containers/container.ts';
+import { entryOf } from '../../platforms/containers/containerFiles.ts';
+import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
+import { NO_BASH } from '../../platforms/containers/programs.ts';
+import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
 import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
 import { baseImageMayHave } from '../compose/imageContents.ts';
 import { findCompatibleServer } from '../compose/serverHeuristics.ts';

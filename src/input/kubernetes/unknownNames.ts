@@ -1,6 +1,6 @@
 /** Explains why a hostname has no record in the cluster's DNS. */
 import { isNumeric } from '../../../models/network/address.ts';
-import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
+import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 
 export interface UnknownName {

@@ -1,7 +1,7 @@
 /** Checks the fields of the simulated workloads, and of the objects that they depend on. */
 
 import { posix } from 'node:path';
-import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
+import { reportMountedDataFile } from '../../platforms/containers/mountedDataFile.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { checkFields } from './checkFields.ts';

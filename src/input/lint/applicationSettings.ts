@@ -3,7 +3,7 @@
  * image.
  */
 import { basename, extname, join } from 'node:path';
-import { readBuild } from '../../containers/dockerfile.ts';
+import { readBuild } from '../../platforms/containers/images/dockerfile.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { ComposeService } from '../compose/composeProject.ts';

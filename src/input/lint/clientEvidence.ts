@@ -1,6 +1,6 @@
 /** Decides whether a service that is given the address of a node is really a client of Redis. */
 import { join } from 'node:path';
-import { imageFromName } from '../../containers/knownImages.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
 import { child, entriesOf, itemsOf } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/composeProject.ts';

@@ -3,9 +3,12 @@
  * restart.
  */
 
-import { hostPath, mountOf } from '../../containers/containerFiles.ts';
-import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { hostPath, mountOf } from '../../platforms/containers/containerFiles.ts';
+import {
+  parseServerCommandLine,
+  type ServerCommandLine,
+} from '../../platforms/containers/serverCommandLine.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { configPathOf } from '../compose/lifecycles.ts';
 import { isSpread } from '../compose/parser/swarm.ts';

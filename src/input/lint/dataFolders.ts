@@ -1,9 +1,9 @@
 /** Finds where Redis servers store their data, and whether that storage outlives the container. */
 
 import { join, posix } from 'node:path';
-import { mountOf } from '../../containers/containerFiles.ts';
 import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { mountOf } from '../../platforms/containers/containerFiles.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { isSpread, placementKey } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';

@@ -1,6 +1,6 @@
 /** Determines whether a server's user may write to a file or folder of its container. */
-import { hostPath, type Mount, mountOf } from '../../containers/containerFiles.ts';
-import { isSentinelCommand } from '../../containers/serverCommandLine.ts';
+import { hostPath, type Mount, mountOf } from '../../platforms/containers/containerFiles.ts';
+import { isSentinelCommand } from '../../platforms/containers/serverCommandLine.ts';
 import { isWorldWritable, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
 import { serviceArgs } from '../compose/serviceArgs.ts';

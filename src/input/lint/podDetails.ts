@@ -2,10 +2,10 @@
 
 import { posix } from 'node:path';
 import { listensOn } from '../../../models/tls.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { ContainerDefinition, Volume, VolumeMount } from '../../domain/deployment/containerSetup.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Pod, PodContainer, Workload } from '../../domain/deployment/kubernetes.ts';
+import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import type { LintContext } from './lintContext.ts';
 
 export interface PodDetails {

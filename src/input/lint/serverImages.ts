@@ -1,6 +1,6 @@
 /** The images of the containers that run servers and Sentinels, in Compose projects and in pods. */
-import type { Image } from '../../containers/image.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
+import type { Image } from '../../platforms/containers/images/image.ts';
+import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { findWordPosition } from './hits.ts';

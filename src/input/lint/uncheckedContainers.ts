@@ -1,12 +1,12 @@
 /** Finds what is not checked in the Compose containers of nodes: their keys, their storage, and services that reach into them. */
 
 import { posix } from 'node:path';
-import type { Mount } from '../../containers/containerFiles.ts';
-import { mountOf } from '../../containers/containerFiles.ts';
-import { reportMountedDataFile } from '../../containers/mountedDataFile.ts';
-import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Mount } from '../../platforms/containers/containerFiles.ts';
+import { mountOf } from '../../platforms/containers/containerFiles.ts';
+import { reportUncheckedVariables } from '../../platforms/containers/images/variableCoverage.ts';
+import { reportMountedDataFile } from '../../platforms/containers/mountedDataFile.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';

@@ -2,11 +2,11 @@
 
 import { basename } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { isSentinelCommand } from '../../containers/serverCommandLine.ts';
 import { readConfLines } from '../../domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { isPlainSetting } from '../../domain/secrets/publicWords.ts';
+import { isSentinelCommand } from '../../platforms/containers/serverCommandLine.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind, readText, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';

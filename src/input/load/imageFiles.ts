@@ -1,7 +1,7 @@
 /** Recognizes config files that go into an image. Its start command decides what they become, so they are no nodes. */
 import { basename, dirname, join, relative } from 'node:path';
-import { segmentPattern } from '../../containers/serverFiles.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
 
 const DOCKERFILE = /(?:^|\.)(?:Docker|Container)file(?:$|[-._])/i;

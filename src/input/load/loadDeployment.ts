@@ -3,6 +3,7 @@
  * Helm chart values.
  */
 
+import '../../platforms/install.ts';
 import { basename, dirname, resolve } from 'node:path';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { removeFixableProblems, withResolveHostnames } from '../../domain/deployment/assumedFixes.ts';

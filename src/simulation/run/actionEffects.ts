@@ -27,13 +27,13 @@ import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import { loseNextAddress, reconnect } from '../../engine/containerNetwork.ts';
 import type { World } from '../../engine/world.ts';
 import type { Attachment } from '../../engine/worldState.ts';
-import { type ContainerRuntime, runtimeOf } from '../containers/containerRuntime.ts';
 import { addressFor, nodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
 import { cancelDeferredStart, deferStart } from './deferredStarts.ts';
 import { inStartOrder, repeatLookups } from './dynamicAddresses.ts';
 import { masterGroupsOf } from './masterGroups.ts';
 import { currentMaster, processOf } from './nodeRoles.ts';
+import { supervisorOf } from './platform.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
 
 export type NodeNames = readonly string[];
@@ -109,7 +109,6 @@ export function start(cluster: Cluster, wanted: NodeNames, others = 0): void {
   const isScripted = (name: string) => isScriptedNode(cluster.scenario.deployment, name);
   const plain = names.filter((name) => !isScripted(name));
   for (const name of plain) replicateFromCurrentMaster(cluster, name);
-  const runtime = runtimeOf(world) as ContainerRuntime | undefined;
   let rivals = others;
   for (const [index, name] of inStartOrder(cluster, [...plain, ...names.filter(isScripted)]).entries()) {
     if (
@@ -118,21 +117,19 @@ export function start(cluster: Cluster, wanted: NodeNames, others = 0): void {
       rivals--;
       eachMachine(cluster, [name], (machine) => loseNextAddress(world, machine));
     }
-    if (isScripted(name)) runtime!.startNode(name);
-    else if (!runtime?.startDirectly(name))
+    if (!supervisorOf(world)?.control(name, 'start'))
       eachProcess(cluster, [name], (process) => world.start(process, names.length));
   }
   for (const name of plain) repeatLookups(cluster, name);
   for (const operator of names.flatMap((name) => operators.get(name) ?? [])) world.start(operator);
 }
 
-export function kill({ world, scenario, processByName }: Cluster, names: NodeNames): void {
+export function kill({ world, processByName }: Cluster, names: NodeNames): void {
   for (const name of names) {
     const process = processByName.get(name);
     if (process === undefined) continue;
     cancelDeferredStart(world, name);
-    if (isScriptedNode(scenario.deployment, name)) runtimeOf(world).kill(name);
-    else world.kill(process);
+    if (!supervisorOf(world)?.control(name, 'kill')) world.kill(process);
   }
 }
 
@@ -144,11 +141,8 @@ export function stop(cluster: Cluster, names: NodeNames): void {
     const process = processByName.get(name);
     if (process === undefined) continue;
     cancelDeferredStart(world, name);
+    if (supervisorOf(world)?.control(name, 'stop')) continue;
     const node = [...redis, ...sentinels].find((candidate) => candidate.name === name);
-    if (isScriptedNode(scenario.deployment, name)) {
-      runtimeOf(world).stop(name, node!.stopGraceMs * 1000);
-      continue;
-    }
     world.signal(process, 'TERM');
     const { incarnation } = processOf(cluster, name);
     if (node !== undefined) world.killLater(process, incarnation, world.nowUs + node.stopGraceMs * 1000);

@@ -11,7 +11,7 @@ import type { Action, ActionName, ActionOf } from '../../domain/scenario/actionS
 import * as effects from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
 import { cancelOomRestarts } from './oomRestarts.ts';
-import { applyPodAction } from './podActions.ts';
+import { supervisorOf } from './platform.ts';
 
 /** The result of applying an action. */
 export interface ActionResult {
@@ -38,7 +38,7 @@ function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
   };
 }
 
-/** The effect on a node that runs in no pod. For those that do, see `applyPodAction`. */
+/** The effect on a node that runs in no pod. For those that do, see `Supervisor.apply`. */
 const needsPod = () => {};
 
 function hasSteps(): never {
@@ -101,7 +101,7 @@ export function affectedNodes(action: Action, groups: TargetGroups, { wiring }: 
 }
 
 export function applyAction(cluster: Cluster, groups: TargetGroups, action: Action): ActionResult {
-  const rest = applyPodAction(cluster, groups, action);
+  const rest = supervisorOf(cluster.world)?.apply(action, groups) ?? groups;
   const result = (EFFECTS[action.do] as Effect<Action>)(cluster, rest, action) ?? {};
   if (!isEndedByStart(action.do) || !('target' in action)) return result;
   cancelOomRestarts(cluster, rest.flat());

@@ -38,12 +38,9 @@ import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
-import { addRuntime, containerPrograms } from '../containers/containerSupport.ts';
-import { addDocker } from '../docker/docker.ts';
-import { addKubelet } from '../kubernetes/kubelet.ts';
-import { podNetworkPlanOf } from '../kubernetes/kubernetesPlan.ts';
 import { addressPlanOf } from './dynamicAddresses.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
+import { platformFor } from './platform.ts';
 import { proxyPrograms } from './proxies.ts';
 import { hasContainer } from './scriptedNodes.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
@@ -281,7 +278,9 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
   const deployment = mode.containerSetup
     ? { ...scenario.deployment, containerSetup: mode.containerSetup }
     : scenario.deployment;
-  const { redis, sentinels, proxies, containerSetup } = deployment;
+  const { redis, sentinels, proxies } = deployment;
+  const platform = platformFor(deployment);
+  const platformPlan = platform?.planOf(deployment, machines, seed);
   const programs: Program[] = [
     ...redis.map((node) => redisProgram(node, machineOf.get(node.name)!, scenario, mode)),
     ...sentinels.map((node) => sentinelProgram(node, machineOf.get(node.name)!, scenario, mode)),
@@ -296,14 +295,14 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
   }
   const operators = addOperators(programs, scenario, layout);
   if (proxies !== undefined) programs.push(...proxyPrograms(proxies, machineOf));
-  if (containerSetup !== undefined) programs.push(...containerPrograms(deployment, machines));
+  programs.push(...(platformPlan?.programs ?? []));
   programs.push(...(mode.extraPrograms?.(machines.length) ?? []));
   const world = new World({
     seed,
     machines,
     aliases,
     routes,
-    podNetwork: podNetworkPlanOf(scenario.deployment, machines, seed),
+    podNetwork: platformPlan?.podNetwork,
     containers: scenario.deployment.containers && scenario.deployment.keepsNames !== true,
     ...addressPlanOf(deployment, machineOf, seed),
     programs,
@@ -323,9 +322,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     operators,
     nameByAddress: new Map(machines.map((machine) => [machine.address, machine.name])),
   };
-  if (containerSetup !== undefined) addRuntime(world, deployment);
-  if (scenario.deployment.kubernetes !== undefined) addKubelet(world, scenario.deployment, cluster);
-  else if (containerSetup !== undefined) addDocker(world, deployment);
+  platform?.attach(cluster, deployment);
   applyOverrides(cluster);
   return cluster;
 }

@@ -4,13 +4,13 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { FinalView } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { kubeletOf } from '../kubernetes/kubelet.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import type { MasterGroup } from './masterGroups.ts';
 import { configuredMastersOf, isChainedReplica } from './masterGroups.ts';
 import { runningRedis, runningSentinels } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
+import { supervisorOf } from './platform.ts';
 import { laggingReplicasOf } from './writeLoad.ts';
 
 /** True if any running Sentinel has this flag on one of its masters. */
@@ -22,7 +22,7 @@ export function hasMasterFlag(cluster: Cluster, flag: number): boolean {
 
 /** True if the kubelet is starting a pod or container, or waits to try again. */
 export function hasStartingPod({ world }: Cluster): boolean {
-  const pods = kubeletOf(world)?.podStatuses() ?? [];
+  const pods = supervisorOf(world)?.pods() ?? [];
   return pods.some(({ status }) => !['Running', 'Pending', 'Terminating'].includes(status));
 }
 
@@ -54,7 +54,7 @@ const problemWith = (code: HealthProblem['code'], nodes: readonly string[]): Hea
 
 /** The work in progress that the views of the nodes do not show. */
 export function unfinishedWorkOf(cluster: Cluster): HealthProblem[] {
-  const pods = kubeletOf(cluster.world)?.podStatuses() ?? [];
+  const pods = supervisorOf(cluster.world)?.pods() ?? [];
   return [
     ...problemWith(
       'loading',

@@ -3,10 +3,9 @@
 import { bitsOf, type Range, within } from '../../../models/random.ts';
 import { redisView } from '../../../models/redis/index.ts';
 import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
-import { runtimeOf } from '../containers/containerRuntime.ts';
 import type { Cluster } from './cluster.ts';
 import { runningRedis } from './nodeRoles.ts';
-import { isScriptedNode } from './scriptedNodes.ts';
+import { supervisorOf } from './platform.ts';
 
 /**
  * Replicas start together after their masters. The random delay keeps their once-a-second tasks out of phase
@@ -79,7 +78,7 @@ export function startSentinels(
   for (const { name } of proxyInstancesOf(scenario.deployment)) world.start(processByName.get(name)!);
   for (const operator of operators.values()) world.start(operator);
   const { redis, sentinels } = scenario.deployment;
-  for (const { name } of [...redis, ...sentinels]) {
-    if (isScriptedNode(scenario.deployment, name) && !notStarted?.has(name)) runtimeOf(world).adopt(name);
-  }
+  supervisorOf(world)?.adopt(
+    [...redis, ...sentinels].flatMap(({ name }) => (notStarted?.has(name) ? [] : name)),
+  );
 }

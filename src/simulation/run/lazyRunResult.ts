@@ -11,7 +11,6 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
-import { runtimeOf } from '../containers/containerRuntime.ts';
 import { haveAddressesChanged, isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
@@ -21,6 +20,7 @@ import { evaluateExpectations } from './evaluateExpectations.ts';
 import { createEventConverter, type NodeNaming, toRunEvents } from './eventRecorder.ts';
 import { processOf } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
+import { supervisorOf } from './platform.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
 import { measureWriteLoad } from './writeLoad.ts';
@@ -124,7 +124,8 @@ export class LazyDocument implements RunDocument {
 
   get unmodelled(): string[] {
     const { world, scenario } = this.#context.cluster;
-    const assumed = scenario.deployment.containerSetup === undefined ? [] : runtimeOf(world).assumptions();
+    const assumed =
+      scenario.deployment.containerSetup === undefined ? [] : supervisorOf(world)!.assumptions();
     return [...unmodelledOf(scenario), ...assumed];
   }
 
@@ -167,7 +168,7 @@ export function nodeNamingOf(cluster: Cluster): NodeNaming {
   const isFlat = cluster.world.plan.routes === undefined && !haveAddressesChanged(cluster);
   const names = new Map(isFlat ? cluster.nameByAddress : []);
   if (deployment.containerSetup !== undefined) {
-    for (const [id, name] of runtimeOf(cluster.world).formerSentinelIds()) names.set(id, name);
+    for (const [id, name] of supervisorOf(cluster.world)!.formerSentinelIds()) names.set(id, name);
   }
   for (const { name } of deployment.sentinels) {
     const { state, disk } = processOf(cluster, name);

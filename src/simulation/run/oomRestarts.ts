@@ -1,10 +1,10 @@
 /** Restarts a server after an OOM kill, as its Compose policy says. `Docker` does so for those with a start script. */
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
-import { allowsRestart, nextRestartDelayUs, type RestartCounts } from '../docker/restartPolicy.ts';
 import { start } from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
 import { processOf } from './nodeRoles.ts';
+import { allowsRestart, nextRestartDelayUs, type RestartCounts } from './restartPolicy.ts';
 import { hasContainer } from './scriptedNodes.ts';
 
 const OOM_RESTARTS = 'oom-restarts';

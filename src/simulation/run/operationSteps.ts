@@ -7,16 +7,15 @@ import { type RedisDisk, redisView } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
-import { type OperationName, type Platform, platformOf } from '../../domain/scenario/operations.ts';
+import { type OperationName, type PlatformName, platformOf } from '../../domain/scenario/operations.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
 import { OPERATION_PAUSE_MS, recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { runtimeOf } from '../containers/containerRuntime.ts';
-import { kubeletOf } from '../kubernetes/kubelet.ts';
 import type { NodeNames } from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
 import { isHealthy } from './clusterHealth.ts';
 import { processOf, runningRedis } from './nodeRoles.ts';
+import { supervisorOf } from './platform.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
 
 interface OperationHost {
@@ -50,9 +49,7 @@ function lifecycleOf({ scenario: { deployment } }: Cluster, node: string): Compo
 }
 
 function hasExited(cluster: Cluster, node: string): boolean {
-  return isScriptedNode(cluster.scenario.deployment, node)
-    ? !runtimeOf(cluster.world).isRunning(node)
-    : processOf(cluster, node).status === 'down';
+  return !(supervisorOf(cluster.world)?.isRunning(node) ?? processOf(cluster, node).status !== 'down');
 }
 
 function roleOf(cluster: Cluster, node: string): string | undefined {
@@ -119,18 +116,11 @@ function removeContainer(cluster: Cluster, node: string): void {
   const { world, scenario } = cluster;
   if (![...scenario.deployment.redis, ...scenario.deployment.sentinels].some(({ name }) => name === node))
     return;
-  const { losesConfig, losesData, anonymousVolumes = [] } = lifecycleOf(cluster, node);
+  const { losesConfig, losesData } = lifecycleOf(cluster, node);
   const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
   const data = 'rdb' in disk && (losesData ? { rdb: null, aof: null } : { rdb: disk.rdb, aof: disk.aof });
-  if (isScriptedNode(scenario.deployment, node)) {
-    const runtime = runtimeOf(world);
-    const { mounts } = scenario.deployment.containerSetup!.containers.find(({ name }) => name === node)!;
-    runtime.syncFiles();
-    if (losesConfig === 'to-job') runtime.revertConfig(node);
-    runtime.clearLayer(node);
-    for (const { volume, target } of mounts)
-      if (anonymousVolumes.includes(target)) runtime.clearVolume(volume);
-  } else if (losesConfig) Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
+  if (!supervisorOf(world)?.remove(node) && losesConfig)
+    Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
   Object.assign(disk, data);
 }
 
@@ -192,8 +182,8 @@ const scaleToZeroAndBack: Procedure = (host, nodes, done) => {
   const { world, scenario } = host.cluster;
   const podOf = (node: string) => podOfNode(scenario.deployment, node);
   const exists = (node: string) =>
-    kubeletOf(world)!
-      .podStatuses()
+    supervisorOf(world)!
+      .pods()
       .some(({ name }) => name === podOf(node)?.pod.name);
   const waitsFor = (node: string, other: string): boolean => {
     const [own, peer] = [podOf(node), podOf(other)];
@@ -229,7 +219,7 @@ const byKubernetes =
     done();
   };
 
-const PROCEDURES: Readonly<Record<Platform, Record<OperationName, Procedure>>> = {
+const PROCEDURES: Readonly<Record<PlatformName, Record<OperationName, Procedure>>> = {
   hosts: { restart: restartInOrder, recreate: restartInOrder, 'rolling-restart': restartOneByOne },
   containers: {
     restart: restartContainers,

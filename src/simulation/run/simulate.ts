@@ -6,11 +6,11 @@ import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { minDurationUs } from '../../domain/scenario/timeSpans.ts';
 import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
-import { isScriptAssumption } from '../containers/containerRuntime.ts';
 import type { Cluster, SimulationMode } from './cluster.ts';
 import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
 import type { LazyDocument } from './lazyRunResult.ts';
 import { runChecksOf, runVerdictOf } from './runChecks.ts';
+import { isScriptAssumption } from './scriptAssumptions.ts';
 import { Simulation } from './simulation.ts';
 
 export interface RunResult {

@@ -13,7 +13,6 @@ import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scen
 import type { WorldEvents } from '../../engine/world.ts';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { kubeletOf } from '../kubernetes/kubelet.ts';
 import type { ActionResult } from './applyAction.ts';
 import { type Cluster, clientProcessNames, createCluster, type SimulationMode } from './cluster.ts';
 import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
@@ -62,7 +61,6 @@ export class Simulation implements SimulationContext {
     this.zeroUs = world.nowUs + within(bitsOf(seed, 'settle'), scenario.settleUs);
     constructSteadyState(this);
     startSentinels(this.cluster, mode.notStarted);
-    kubeletOf(world)?.adoptPods();
     if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));
     this.timeline = new Timeline(this);
     this.#startClients();

@@ -1,6 +1,7 @@
 /** Applies the actions of a scenario's timeline to the cluster and records them. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { ALL_NODES, isOperation } from '../../domain/scenario/operations.ts';
@@ -16,7 +17,7 @@ import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { resolveTarget } from './nodeRoles.ts';
 import { beginOperation } from './operationSteps.ts';
-import { affectedPods, nodesOfPodAction } from './podActions.ts';
+import { supervisorOf } from './platform.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 export interface AppliedAction {
@@ -195,8 +196,10 @@ function toRunActions(
 
 /** Returns the nodes that an action affects now, with roles such as `@master` resolved. */
 export function resolveGroups(context: SimulationContext, action: Action): TargetGroups {
-  const inPods = nodesOfPodAction(context.cluster, action, (target) => resolveTarget(context, target));
-  if (inPods !== null) return [inPods];
+  const inPods = supervisorOf(context.cluster.world)?.affectedNodes(action, (target) =>
+    resolveTarget(context, target),
+  );
+  if (inPods != null) return [inPods];
   const targets = targetsOf(action).map((target) => resolveTarget(context, target));
   return affectedNodes(action, targets, context.cluster.scenario.deployment);
 }
@@ -209,4 +212,11 @@ function targetsOf(action: Action): readonly Target[] {
 /** When the last action of the timeline ends, in µs after time zero. */
 export function timelineEndUs({ timeline }: { readonly timeline: Timeline }): number {
   return Math.max(0, ...timeline.entries.map(({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0)));
+}
+
+/** Returns the pods that an action on these nodes affects as a whole. */
+function affectedPods(deployment: Deployment, action: Action, [nodes = []]: TargetGroups): string[] {
+  if (!['kill', 'stop', 'start', 'power-off', 'delete-pod', 'drain', 'rollout'].includes(action.do))
+    return [];
+  return [...new Set(nodes.flatMap((node) => podOfNode(deployment, node)?.pod.name ?? []))];
 }

@@ -3,7 +3,7 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { isOperation } from '../../domain/scenario/operations.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, platformWorkMs, promptFailoverMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
-import { isReplacingPods } from '../kubernetes/podReplacement.ts';
+import { isReplacingPods } from './podReplacement.ts';
 
 type Run = Pick<RunDocument, 'actions' | 'events' | 'final' | 'failovers'>;
 

@@ -28,7 +28,7 @@ import { failoverTestPlansOf } from '../../../src/simulation/run/failoverTestPla
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { readYaml } from '../../../src/util/parsing/yamlTree.ts';
-import { MANIFEST } from '../../simulation/kubernetes/podRuns.ts';
+import { MANIFEST } from '../../platforms/kubernetes/podRuns.ts';
 
 const loaded = prepare(MANIFEST);
 

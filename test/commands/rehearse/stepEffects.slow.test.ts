@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { rehearse } from '../../../src/commands/rehearse/rehearse.ts';
-import { composeProject } from '../../simulation/containers/clusters.ts';
+import { composeProject } from '../../platforms/runtime/clusters.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const project = (volume: string) =>

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { canonicalDirective, directiveNames } from '../../../models/redis/directives.ts';
-import { VARIABLE_COVERAGE } from '../../../src/containers/variableCoverage.ts';
 import { coverageTable, whyNotChecked } from '../../../src/domain/deployment/coverage.ts';
 import {
   SENTINEL_DIRECTIVE_COVERAGE,
@@ -10,6 +9,7 @@ import { SENTINEL_DIRECTIVES } from '../../../src/domain/deployment/sentinelGlob
 import { toRedisDirectiveName, VERSIONED_DIRECTIVES } from '../../../src/domain/deployment/versionSupport.ts';
 import { COMPOSE_COVERAGE } from '../../../src/input/compose/composeCoverage.ts';
 import { SECTION_SCHEMAS } from '../../../src/input/compose/parser/composeSchema.ts';
+import { VARIABLE_COVERAGE } from '../../../src/platforms/containers/images/variableCoverage.ts';
 
 test('every directive of a server has a class, and no other name has', () => {
   const names = [...directiveNames(), ...VERSIONED_DIRECTIVES].map(toRedisDirectiveName);

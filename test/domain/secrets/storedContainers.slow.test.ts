@@ -12,7 +12,7 @@ import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { unpacked } from '../../cli/everyOutput.ts';
-import { composeProject } from '../../simulation/containers/clusters.ts';
+import { composeProject } from '../../platforms/runtime/clusters.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { plantedCompose, plantedManifests, planter } from './plantedValues.ts';
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { BUILTIN_NAMES } from '../../../src/containers/shell/interpreter/builtins.ts';
-import { TOOLS } from '../../../src/containers/shell/tools/toolTable.ts';
 import { POD_ADDRESS } from '../../../src/domain/deployment/containerSetup.ts';
 import { mapValues } from '../../../src/domain/secrets/containerTexts.ts';
 import { quotedLine } from '../../../src/domain/secrets/quotedLine.ts';
 import { SIMULATED_COMMANDS } from '../../../src/domain/secrets/unsimulatedArguments.ts';
 import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
+import { BUILTIN_NAMES } from '../../../src/platforms/containers/shell/interpreter/builtins.ts';
+import { TOOLS } from '../../../src/platforms/containers/shell/tools/toolTable.ts';
 
 function deploymentOf(script, environment, texts = {}, requirepass = '') {
   const files = mapValues(texts, (_, text) => ({ text, executable: false }));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Experiment } from '../../../src/experiment/runner/experiment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { preparePods } from '../../simulation/kubernetes/podRuns.ts';
+import { preparePods } from '../../platforms/kubernetes/podRuns.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 /** The events of these kinds until the early stop, after checking that no more follow. */

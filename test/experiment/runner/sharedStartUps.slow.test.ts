@@ -4,7 +4,7 @@ import { shareStartUps } from '../../../src/experiment/runner/sharedStartUps.ts'
 import { singleFaultCases, singleFaultRun } from '../../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { MANIFEST } from '../../simulation/kubernetes/podRuns.ts';
+import { MANIFEST } from '../../platforms/kubernetes/podRuns.ts';
 
 const DURATION_US = 45_000_000;
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { LIMITS } from '../../../src/util/limits.ts';
-import { composeProject, manifests } from '../../simulation/containers/clusters.ts';
+import { composeProject, manifests } from '../../platforms/runtime/clusters.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 

@@ -11,7 +11,6 @@ import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/e
 import { loadDocumentInput } from '../../../src/commands/lab/runResultInput.ts';
 import { parseMarkdownRunbook } from '../../../src/commands/rehearse/parser/parseMarkdown.ts';
 import { parseScriptRunbook } from '../../../src/commands/rehearse/parser/parseScript.ts';
-import { readBuild } from '../../../src/containers/dockerfile.ts';
 import { type FileView, readConfLines } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
@@ -23,6 +22,7 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { importLogs } from '../../../src/input/logs/importLogs.ts';
 import { readLogFiles, readNamesFile } from '../../../src/input/logs/readFiles.ts';
 import { readRunDocument } from '../../../src/input/runResults/readRunDocument.ts';
+import { readBuild } from '../../../src/platforms/containers/images/dockerfile.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../../src/util/parsing/problems.ts';

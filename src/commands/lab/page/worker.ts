@@ -5,9 +5,13 @@ import type { Field } from '../../../analysis/trace/messageFields.ts';
 import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
+import { installPlatforms } from '../../../simulation/run/platform.ts';
 import type { LessonCondition } from '../lessonSteps.ts';
 import { analyzeRun, type RunAnalysis, recordedRunView } from '../runView.ts';
+import { loadPlatforms } from '../shims/containers.ts';
 import { missingScriptOf } from '../shims/lazyBundle.ts';
+
+installPlatforms(loadPlatforms);
 
 export type WorkerTask =
   | {

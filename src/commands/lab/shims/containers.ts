@@ -1,5 +1,5 @@
 /**
- * Shim for containers and Kubernetes pods. Forwards to `containers.js`, which is loaded only if a run has them.
+ * Shim for the network and the explanations of pods. Forwards to `containers.js`, which is loaded only if a run has them.
  * Each export must have the same name as in the module that this shim replaces.
  */
 import { isPodEvent } from '../../../../models/events.ts';
@@ -7,13 +7,9 @@ import type * as Containers from '../containersBundle.ts';
 import { requireBundle } from './lazyBundle.ts';
 
 type Bundle = typeof Containers;
-type FunctionName = Exclude<keyof Bundle, 'PodNetwork'>;
+type FunctionName = Exclude<keyof Bundle, 'PodNetwork' | 'PLATFORMS'>;
 
 const bundle = () => requireBundle<Bundle>('sentinelsimContainers', 'containers.js');
-
-function forward<Name extends FunctionName>(name: Name): Bundle[Name] {
-  return ((...args: unknown[]) => Reflect.apply(bundle()[name], undefined, args)) as Bundle[Name];
-}
 
 /** For functions that every run calls. A run with pods has loaded the script before it gets to them. */
 function forwardIfLoaded<Name extends FunctionName>(name: Name, withoutPods: Bundle[Name]): Bundle[Name] {
@@ -25,19 +21,11 @@ function forwardIfLoaded<Name extends FunctionName>(name: Name, withoutPods: Bun
     )) as Bundle[Name];
 }
 
-export const addDocker = forward('addDocker');
-export const addKubelet = forward('addKubelet');
-export const addRuntime = forward('addRuntime');
-export const containerPrograms = forward('containerPrograms');
-export const affectedPods = forwardIfLoaded('affectedPods', () => []);
-export const applyPodAction = forwardIfLoaded('applyPodAction', (_, groups) => groups);
-export const kubeletOf = forwardIfLoaded('kubeletOf', () => undefined);
-export const nodesOfPodAction = forwardIfLoaded('nodesOfPodAction', () => null);
+/** The argument of `installPlatforms`. */
+export const loadPlatforms = () => bundle().PLATFORMS;
+
 export const podHistoriesOf = forwardIfLoaded('podHistoriesOf', () => []);
 export const podSteps = forwardIfLoaded('podSteps', () => []);
-
-export const podNetworkPlanOf: Bundle['podNetworkPlanOf'] = (deployment, ...rest) =>
-  deployment.kubernetes === undefined ? undefined : bundle().podNetworkPlanOf(deployment, ...rest);
 
 /** A stored run is explained without being simulated, so the script may still be missing here. */
 export const podFindings: Bundle['podFindings'] = (evidence) =>

@@ -1,5 +1,5 @@
 /** Shim for the synchronous shell, which is in `shell.js`. */
-import type * as Shell from '../../../containers/live/shellBundle.ts';
+import type * as Shell from '../../../platforms/containers/live/shellBundle.ts';
 import { requireBundle } from './lazyBundle.ts';
 
 export function loadShell(): typeof Shell {

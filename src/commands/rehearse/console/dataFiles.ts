@@ -5,6 +5,7 @@
 import { posix } from 'node:path';
 import type { RedisDisk } from '../../../../models/redis/index.ts';
 import type { AofFiles, RdbFile } from '../../../../models/redis/spec.ts';
+import type { RedisNode } from '../../../domain/deployment/deployment.ts';
 import {
   type ContainerFiles,
   entryOf,
@@ -12,8 +13,7 @@ import {
   readFile,
   unlessFileError,
   writeFile,
-} from '../../../containers/containerFiles.ts';
-import type { RedisNode } from '../../../domain/deployment/deployment.ts';
+} from '../../../platforms/containers/containerFiles.ts';
 import type { Cluster } from '../../../simulation/run/cluster.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 

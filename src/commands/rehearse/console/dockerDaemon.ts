@@ -1,24 +1,24 @@
 /** What a user can ask of Docker and the runtime in a running simulation. Each operation advances its time. */
 import { posix } from 'node:path';
 import type { RedisDisk, RedisState } from '../../../../models/redis/index.ts';
-import { type ContainerFiles, isInside } from '../../../containers/containerFiles.ts';
 import type { ContainerDefinition } from '../../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
 import type { Action } from '../../../domain/scenario/actionSyntax.ts';
 import { KILLED_STATUS } from '../../../engine/controller.ts';
 import type { Attachment } from '../../../engine/worldState.ts';
+import { type ContainerFiles, isInside } from '../../../platforms/containers/containerFiles.ts';
+import { type ApplyAction, Docker } from '../../../platforms/docker/docker.ts';
+import {
+  type DockerContainer,
+  type DockerContainerState,
+  dockerStateOf,
+} from '../../../platforms/docker/dockerState.ts';
 import {
   type AnyContainer,
   type ContainerRuntime,
   DOCKER,
   runtimeOf,
-} from '../../../simulation/containers/containerRuntime.ts';
-import { type ApplyAction, Docker } from '../../../simulation/docker/docker.ts';
-import {
-  type DockerContainer,
-  type DockerContainerState,
-  dockerStateOf,
-} from '../../../simulation/docker/dockerState.ts';
+} from '../../../platforms/runtime/containerRuntime.ts';
 import { applyAction } from '../../../simulation/run/applyAction.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import { isScriptedNode } from '../../../simulation/run/scriptedNodes.ts';

@@ -1,5 +1,6 @@
 /** The bind mounts and named volumes of the Docker host. They are among its files, which the runtime shares. */
 import { posix } from 'node:path';
+import type { ContainerDefinition } from '../../../domain/deployment/containerSetup.ts';
 import {
   type ContainerFiles,
   entryOf,
@@ -7,9 +8,8 @@ import {
   listNames,
   makeFolder,
   removePath,
-} from '../../../containers/containerFiles.ts';
-import type { ContainerDefinition } from '../../../domain/deployment/containerSetup.ts';
-import type { ContainerRuntime } from '../../../simulation/containers/containerRuntime.ts';
+} from '../../../platforms/containers/containerFiles.ts';
+import type { ContainerRuntime } from '../../../platforms/runtime/containerRuntime.ts';
 
 const VOLUMES_FOLDER = '/var/lib/docker/volumes';
 

@@ -3,7 +3,7 @@ import { unixUs } from '../../../../models/calendar.ts';
 import { EVENTS, type EventName, isLogged } from '../../../../models/events.ts';
 import { PID } from '../../../../models/serverLog.ts';
 import type { LogEntry } from '../../../engine/worldHost.ts';
-import { agentNameOf } from '../../../simulation/containers/containerRuntime.ts';
+import { agentNameOf } from '../../../platforms/runtime/containerRuntime.ts';
 import type { Simulation } from '../../../simulation/run/simulation.ts';
 import { formatCtime, formatLogTimestamp } from '../../../util/text/calendar.ts';
 

@@ -1,10 +1,10 @@
 /** Runs a command in a container while a user waits, as `docker exec` and `kubectl exec` do. */
-import type { CommandOutput, ScriptRequest } from '../../../containers/scriptSteps.ts';
+import type { CommandOutput, ScriptRequest } from '../../../platforms/containers/scriptSteps.ts';
 import {
   type AnyContainer,
   runtimeOf,
   type UserCommand,
-} from '../../../simulation/containers/containerRuntime.ts';
+} from '../../../platforms/runtime/containerRuntime.ts';
 import type { ContainerSpec, DockerDaemon } from './dockerDaemon.ts';
 
 /** The user presses Ctrl-C after this time. */

@@ -2,11 +2,11 @@
 
 import { posix } from 'node:path';
 import { plainPortOf, tlsOf } from '../../../../models/tls.ts';
-import { type ContainerFiles, writeFile } from '../../../containers/containerFiles.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
 import { parseCli } from '../../../domain/redis-cli/cliOptions.ts';
 import type { ComposeService } from '../../../input/compose/composeProject.ts';
+import { type ContainerFiles, writeFile } from '../../../platforms/containers/containerFiles.ts';
 import { currentMaster, masterReportedBy, runningSentinels } from '../../../simulation/run/nodeRoles.ts';
 import { type CliEnvironment, runRedisCli } from '../console/redisCli.ts';
 import { type CommandEffects, observeEffects } from './commandEffects.ts';

@@ -1,6 +1,9 @@
 /** Reads the `healthcheck:` section of a service and the `depends_on` conditions. */
 
-import { type HealthCheckSettings, healthCheckCommand } from '../../../containers/healthCheck.ts';
+import {
+  type HealthCheckSettings,
+  healthCheckCommand,
+} from '../../../platforms/containers/images/healthCheck.ts';
 import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
 import { isTrue, textOf } from './yamlNodes.ts';

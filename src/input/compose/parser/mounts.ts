@@ -1,7 +1,7 @@
 /** Reads the mounts of a service: volumes, tmpfs, configs and secrets. */
 
 import { posix } from 'node:path';
-import type { Mount } from '../../../containers/containerFiles.ts';
+import type { Mount } from '../../../platforms/containers/containerFiles.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import {

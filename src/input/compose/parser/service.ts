@@ -1,8 +1,8 @@
 /** Reads and validates one service of the merged compose files. */
 
 import { basename, dirname, isAbsolute, join } from 'node:path';
-import type { BuildConfig } from '../../../containers/buildConfig.ts';
 import type { RestartPolicy } from '../../../domain/deployment/deployment.ts';
+import type { BuildConfig } from '../../../platforms/containers/images/buildConfig.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';

@@ -1,7 +1,7 @@
 /** The steps that bring edited files into the containers of a running Compose project. */
 
-import { mountOf } from '../../../containers/containerFiles.ts';
-import { imageFromName } from '../../../containers/knownImages.ts';
+import { mountOf } from '../../../platforms/containers/containerFiles.ts';
+import { imageFromName } from '../../../platforms/containers/images/knownImages.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { composeCommand, invocationOf } from '../../compose/composeCommand.ts';

@@ -1,7 +1,7 @@
 /** Words a change of settings in the notation of the deployment. */
 
-import { bitnamiVariableFor } from '../../../containers/bitnami/directiveVariables.ts';
 import { type NodeSetting, placeKeyOf } from '../../../domain/deployment/nodeSettings.ts';
+import { bitnamiVariableFor } from '../../../platforms/containers/images/bitnami/directiveVariables.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { NodeOrigin } from '../../compose/containerNodes.ts';

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { entryOf } from '../../../containers/containerFiles.ts';
+import { entryOf } from '../../../platforms/containers/containerFiles.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { clusterSnapshotOf } from '../../../../src/commands/rehearse/host/containers/clusterSnapshot.ts';
 import { openHost } from '../../../../src/commands/rehearse/host/openHost.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
-import { composeProject } from '../../../simulation/containers/clusters.ts';
+import { composeProject } from '../../../platforms/runtime/clusters.ts';
 
 const GENERATE = `[ -e /state/s.conf ] || printf 'sentinel resolve-hostnames yes\\nsentinel monitor main r1 6379 2\\n' > /state/s.conf
   echo started >> /tmp/starts; exec redis-sentinel /state/s.conf`;

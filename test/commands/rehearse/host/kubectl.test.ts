@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { openHost } from '../../../../src/commands/rehearse/host/openHost.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
-import { manifests } from '../../../simulation/containers/clusters.ts';
+import { manifests } from '../../../platforms/runtime/clusters.ts';
 
 const prepared = prepare(manifests({ sidecars: [{ name: 'metrics', image: 'oliver006/redis_exporter' }] }));
 

@@ -2,7 +2,12 @@
 
 import { isIP } from 'node:net';
 import { posix } from 'node:path';
-import { type ContainerFiles, copyPath, entryOf, FileError } from '../../../../containers/containerFiles.ts';
+import {
+  type ContainerFiles,
+  copyPath,
+  entryOf,
+  FileError,
+} from '../../../../platforms/containers/containerFiles.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {

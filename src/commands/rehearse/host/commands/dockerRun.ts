@@ -1,6 +1,6 @@
 /** Simulates `docker run`: one-off commands, and servers that the host was told of in advance. */
 import { posix } from 'node:path';
-import { imageFromName } from '../../../../containers/knownImages.ts';
+import { imageFromName } from '../../../../platforms/containers/images/knownImages.ts';
 import type { HostMounts } from '../../console/dockerStorage.ts';
 import { bareDefinitionOf } from '../containers/createContainers.ts';
 import type { DockerHost } from '../dockerHost.ts';

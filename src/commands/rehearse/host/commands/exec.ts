@@ -1,14 +1,14 @@
 /** Hands the commands of `docker exec`, `docker run`, `docker compose run` and `kubectl exec` to the runtime. */
 
 import { posix } from 'node:path';
-import { entryOf } from '../../../../containers/containerFiles.ts';
-import { hasProgram } from '../../../../containers/imagePrograms.ts';
-import { SHELLS } from '../../../../containers/programs.ts';
+import { entryOf } from '../../../../platforms/containers/containerFiles.ts';
+import { hasProgram } from '../../../../platforms/containers/images/imagePrograms.ts';
+import { SHELLS } from '../../../../platforms/containers/programs.ts';
 import {
   type AnyContainer,
   runtimeOf,
   type UserCommand,
-} from '../../../../simulation/containers/containerRuntime.ts';
+} from '../../../../platforms/runtime/containerRuntime.ts';
 import { type CommandCaller, runUserCommand } from '../../console/userCommand.ts';
 import { runInBackground } from '../backgroundJobs.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';

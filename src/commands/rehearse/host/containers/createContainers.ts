@@ -1,8 +1,6 @@
 /** Creates the containers of a deployment, with their Docker names and the Redis nodes in each. */
 
 import { resolve } from 'node:path';
-import { healthCheckOf } from '../../../../containers/healthCheck.ts';
-import type { Image } from '../../../../containers/image.ts';
 import { machineOf } from '../../../../domain/deployment/addressResolution.ts';
 import type { ContainerDefinition, ContainerSetup } from '../../../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
@@ -16,6 +14,8 @@ import { directContainerOf } from '../../../../input/compose/scriptedContainers.
 import { buildsOf, imageOf } from '../../../../input/compose/serviceImages.ts';
 import { createInstances, type ServiceInstance } from '../../../../input/compose/serviceInstances.ts';
 import { readDeploymentSource } from '../../../../input/load/loadDeployment.ts';
+import { healthCheckOf } from '../../../../platforms/containers/images/healthCheck.ts';
+import type { Image } from '../../../../platforms/containers/images/image.ts';
 import { memoize } from '../../../../util/memoize.ts';
 import { fileStart } from '../../../../util/parsing/problems.ts';
 import type { HostMounts } from '../../console/dockerStorage.ts';

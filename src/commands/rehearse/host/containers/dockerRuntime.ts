@@ -1,6 +1,7 @@
 /** The Docker daemon, with the names of the Compose project. */
-import type { ContainerFiles } from '../../../../containers/containerFiles.ts';
+
 import type { ComposeProject } from '../../../../input/compose/composeProject.ts';
+import type { ContainerFiles } from '../../../../platforms/containers/containerFiles.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../../../util/time.ts';
 import { DockerDaemon } from '../../console/dockerDaemon.ts';

@@ -5,10 +5,10 @@
 import type { RedisSpec } from '../../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../../../models/sentinel/index.ts';
-import type { ContainerFiles } from '../../../../containers/containerFiles.ts';
 import { applyConfigChanges } from '../../../../domain/deployment/configChanges.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import type { Program } from '../../../../engine/worldPlan.ts';
+import type { ContainerFiles } from '../../../../platforms/containers/containerFiles.ts';
 import { processOf } from '../../../../simulation/run/nodeRoles.ts';
 import { InputError } from '../../../../util/parsing/diagnostic.ts';
 import { withFileOverrides } from '../../../../util/parsing/readFiles.ts';

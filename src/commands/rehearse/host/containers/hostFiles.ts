@@ -1,6 +1,11 @@
 /** The files of the simulated host. Nothing is ever written to the real disk. */
 import { posix } from 'node:path';
-import { type ContainerFiles, entryOf, makeFolder, makeLink } from '../../../../containers/containerFiles.ts';
+import {
+  type ContainerFiles,
+  entryOf,
+  makeFolder,
+  makeLink,
+} from '../../../../platforms/containers/containerFiles.ts';
 import { fileStart } from '../../../../util/parsing/problems.ts';
 
 /** Creates the host's files: the project folder and a few empty standard folders. */

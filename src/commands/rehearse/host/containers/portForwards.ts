@@ -1,6 +1,6 @@
 /** The local ports of `kubectl port-forward`. Each leads to one pod, and ends when that pod is deleted. */
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
-import { kubeletOf } from '../../../../simulation/kubernetes/kubelet.ts';
+import { kubeletOf } from '../../../../platforms/kubernetes/kubelet.ts';
 import { memoize } from '../../../../util/memoize.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
 

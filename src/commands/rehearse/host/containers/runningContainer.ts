@@ -1,8 +1,9 @@
 /** A container of the simulated Docker host, with its names and its Compose service. */
-import type { Image } from '../../../../containers/image.ts';
+
 import type { ComposeService } from '../../../../input/compose/composeProject.ts';
 import type { ServiceInstance } from '../../../../input/compose/serviceInstances.ts';
-import type { Health } from '../../../../simulation/docker/dockerState.ts';
+import type { Image } from '../../../../platforms/containers/images/image.ts';
+import type { Health } from '../../../../platforms/docker/dockerState.ts';
 import type { ContainerHandle, ContainerSpec } from '../../console/dockerDaemon.ts';
 
 export interface ComposeContainer extends ContainerSpec {

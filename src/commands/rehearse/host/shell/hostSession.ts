@@ -1,5 +1,8 @@
 /** What `rehearse` and `shell` can do with the host's shell. */
-import type { LineOutput, LinePlan } from '../../../../containers/shell/interpreter/lineObserver.ts';
+import type {
+  LineOutput,
+  LinePlan,
+} from '../../../../platforms/containers/shell/interpreter/lineObserver.ts';
 import type { CommandResult } from './hostCommand.ts';
 
 export interface ScriptResult extends CommandResult {

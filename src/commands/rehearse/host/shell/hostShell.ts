@@ -1,21 +1,30 @@
 /** The bash of the simulated host: the shell of containers, with the host's files, clock and commands. */
 
 import { posix } from 'node:path';
-import type { Container, Invocation } from '../../../../containers/container.ts';
-import { entryOf, readFile } from '../../../../containers/containerFiles.ts';
-import type { LoopRun } from '../../../../containers/shell/interpreter/commandUse.ts';
-import { type Interpreter, onStatement } from '../../../../containers/shell/interpreter/interpreter.ts';
-import { LineObserver, type LinePlan } from '../../../../containers/shell/interpreter/lineObserver.ts';
-import { createProcessFileSystem } from '../../../../containers/shell/interpreter/processFileSystem.ts';
-import { type ShellSession, sessionOf } from '../../../../containers/shell/interpreter/shellProcess.ts';
+import type { Container, Invocation } from '../../../../platforms/containers/container.ts';
+import { entryOf, readFile } from '../../../../platforms/containers/containerFiles.ts';
+import type { LoopRun } from '../../../../platforms/containers/shell/interpreter/commandUse.ts';
+import {
+  type Interpreter,
+  onStatement,
+} from '../../../../platforms/containers/shell/interpreter/interpreter.ts';
+import {
+  LineObserver,
+  type LinePlan,
+} from '../../../../platforms/containers/shell/interpreter/lineObserver.ts';
+import { createProcessFileSystem } from '../../../../platforms/containers/shell/interpreter/processFileSystem.ts';
+import {
+  type ShellSession,
+  sessionOf,
+} from '../../../../platforms/containers/shell/interpreter/shellProcess.ts';
 import type {
   QueryOutcome,
   ScriptHost,
   ShellProcess,
   Tool,
   ToolEntry,
-} from '../../../../containers/shell/scriptHost.ts';
-import { invocationOf } from '../../../../containers/shell/tools/processTools.ts';
+} from '../../../../platforms/containers/shell/scriptHost.ts';
+import { invocationOf } from '../../../../platforms/containers/shell/tools/processTools.ts';
 import { LIMITS } from '../../../../util/limits.ts';
 import { type BackgroundJob, runInBackground } from '../backgroundJobs.ts';
 import type { DockerHost } from '../dockerHost.ts';

@@ -1,5 +1,5 @@
 /** Ends the loops of the host's scripts that would not end by themselves. */
-import { type LoopRun, loopKindOf } from '../../../../containers/shell/interpreter/commandUse.ts';
+import { type LoopRun, loopKindOf } from '../../../../platforms/containers/shell/interpreter/commandUse.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { errorResult } from './hostCommand.ts';
 

@@ -1,7 +1,7 @@
 /** `kubectl delete pod`, `rollout`, `drain` and `uncordon`, as timeline actions, and `kubectl wait`. */
 import type { Workload } from '../../../../../domain/deployment/kubernetes.ts';
 import { podsOf } from '../../../../../domain/deployment/pods.ts';
-import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
+import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
 import { hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import {
   KubectlError,

@@ -2,7 +2,7 @@
 import { isPodEvent } from '../../../../../../models/events.ts';
 import { operatorCredentials } from '../../../../../domain/deployment/credentials.ts';
 import { podEventText } from '../../../../../domain/runResult/podEvents.ts';
-import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
+import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
 import { INITIAL_UPTIME_US } from '../../../console/dockerDaemon.ts';
 import { type CommandResult, hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import { formatColumns } from '../dockerFormat.ts';

@@ -1,6 +1,6 @@
 /** `kubectl exec`, `logs` and `port-forward`. */
 
-import { agentNameOf, runtimeOf } from '../../../../../simulation/containers/containerRuntime.ts';
+import { agentNameOf, runtimeOf } from '../../../../../platforms/runtime/containerRuntime.ts';
 import { logOf } from '../../../console/nodeLog.ts';
 import { portForwardsOf } from '../../containers/portForwards.ts';
 import { combineResults, hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';

@@ -4,8 +4,8 @@
  */
 import type { Pod, Workload } from '../../../../../domain/deployment/kubernetes.ts';
 import { podsOf } from '../../../../../domain/deployment/pods.ts';
-import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
-import type { PodStatus } from '../../../../../simulation/kubernetes/podStatus.ts';
+import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
+import type { PodStatus } from '../../../../../platforms/kubernetes/podStatus.ts';
 import { hasOption, optionOf } from '../../shell/hostCommand.ts';
 import { KubectlError, type KubectlRequest, NotFoundError, Unsimulated } from './request.ts';
 

@@ -1,0 +1,72 @@
+/** Known registry images by name, with the properties that decide how Redis runs in them. */
+
+import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import { bitnamiImage } from './bitnami/bitnamiImage.ts';
+import type { Image, ImageVendor } from './image.ts';
+
+interface ImageDefaults {
+  readonly vendor: ImageVendor;
+  readonly product: ServerVersion['product'] | null;
+  readonly workingFolder: string;
+  readonly user: string;
+  readonly entrypoint: readonly string[];
+  readonly command: readonly string[];
+}
+
+function officialDefaults(product: ServerVersion['product'], command = `${product}-server`): ImageDefaults {
+  const entrypoint = ['docker-entrypoint.sh'];
+  return { vendor: 'official', product, workingFolder: '/data', user: '', entrypoint, command: [command] };
+}
+
+/** Redis Stack has a default command but no entry point. */
+const REDIS_STACK: ImageDefaults = {
+  ...officialDefaults('redis'),
+  entrypoint: [],
+  command: ['redis-stack-server'],
+};
+const OTHER: ImageDefaults = {
+  vendor: 'other',
+  product: null,
+  workingFolder: '/',
+  user: '',
+  entrypoint: [],
+  command: [],
+};
+
+/** Patterns match the end of the name, since a registry or mirror may precede it. The first match wins. */
+const IMAGES: readonly (readonly [RegExp, ImageDefaults])[] = [
+  [/(^|\/)redis\/redis-stack(-server)?$/, REDIS_STACK],
+  [/(^|\/)(valkey\/)?valkey$/, officialDefaults('valkey')],
+  [/^(.*\/library\/|library\/|(arm\w+|amd64|i386)\/)?redis$/, officialDefaults('redis')],
+  // A `redis` image in a private registry is assumed to be a copy of the official one.
+  [/^[\w-]+[.:][\w.:-]*\/(.*\/)?redis$/, officialDefaults('redis')],
+];
+
+/** Splits a reference such as `registry:5000/redis:7.2.5-alpine@sha256:...` into name and tag. */
+function splitReference(image: string): { readonly name: string; readonly tag: string } {
+  const [whole = ''] = image.split('@');
+  const [, name = '', tag = ''] = /^(.*?)(?::([^:/]*))?$/.exec(whole) ?? [];
+  return { name: name.replace(/^(docker\.io|index\.docker\.io|registry-1\.docker\.io)\//, ''), tag };
+}
+
+function parseTagVersion(tag: string): readonly number[] {
+  const [digits] = /^v?\d+(\.\d+)*/.exec(tag) ?? [];
+  return digits?.replace('v', '').split('.').map(Number) ?? [];
+}
+
+export function imageFromName(image: string): Image {
+  return bitnamiImage(image) ?? nonBitnamiImage(image);
+}
+
+function nonBitnamiImage(image: string): Image {
+  const { name, tag } = splitReference(image);
+  const { product, ...defaults } = IMAGES.find(([pattern]) => pattern.test(name))?.[1] ?? OTHER;
+  return {
+    name: image,
+    ...defaults,
+    server: product === null ? null : { product, version: parseTagVersion(tag) },
+    isAlpine: tag.includes('alpine') || /(?:^|\/)(?:alpine|busybox)$/.test(name),
+    environment: new Map(),
+    steps: [],
+  };
+}

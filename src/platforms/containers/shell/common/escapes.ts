@@ -1,0 +1,27 @@
+/** Backslash escapes, and text as bytes. */
+import { decodeVerbatim } from '../../../../util/parsing/decodeText.ts';
+import { encodeVerbatim } from '../../../../util/text/rawBytes.ts';
+
+const NOT_ASCII = /[\u0080-\uffff]/;
+
+/** One character for each byte. */
+export const toBytes = (text: string): string =>
+  NOT_ASCII.test(text)
+    ? Array.from(encodeVerbatim(text), (byte) => String.fromCharCode(byte)).join('')
+    : text;
+
+export const fromBytes = (bytes: string): string =>
+  NOT_ASCII.test(bytes) ? decodeVerbatim(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0))) : bytes;
+
+/** The character of an escape without its backslash, such as `n`, `015` or `x0d`. */
+export function escapedCharacter(code: string): string {
+  if (/^[0-7]/.test(code)) return String.fromCharCode(Number.parseInt(code, 8) & 255);
+  if (code.length > 1) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
+  return '\x07\b\x1b\x1b\f\n\r\t\v'['abeEfnrtv'.indexOf(code)] ?? code;
+}
+
+/** Replaces the escapes that `known` matches. */
+export function withoutEscapes(text: string, known: RegExp): string {
+  if (!text.includes('\\')) return text;
+  return fromBytes(toBytes(text).replace(known, (found) => escapedCharacter(found.slice(1))));
+}

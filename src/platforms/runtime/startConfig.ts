@@ -1,0 +1,117 @@
+/** Reads the configuration that a server's command line and a container's files give. */
+
+import { posix } from 'node:path';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
+import type { SentinelConfig } from '../../../models/sentinel/config.ts';
+import { expandIncludes, type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
+import type { FirstCall } from '../../domain/deployment/containerSetup.ts';
+import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { fileStart, type Problems } from '../../util/parsing/problems.ts';
+import {
+  type ContainerFiles,
+  listNames,
+  readFile,
+  realPath,
+  unlessFileError,
+} from '../containers/containerFiles.ts';
+import { parseServerCommandLine } from '../containers/serverCommandLine.ts';
+import { segmentPattern } from '../containers/serverFiles.ts';
+import { createReadingCache } from './cachedReading.ts';
+
+export type ServerCall = Omit<FirstCall, 'node'>;
+
+export type StartConfig = {
+  /** Absolute paths in the container. A Sentinel has no data files. */
+  readonly configPath: string | null;
+  readonly rdbPath: string | null;
+  readonly aofPath: string | null;
+  readonly isDaemon: boolean;
+  /** The reasons why the process would exit at once, in its own words. */
+  readonly refusals: readonly string[];
+} & (
+  | { readonly kind: 'redis'; readonly config: RedisConfig }
+  | { readonly kind: 'sentinel'; readonly config: SentinelConfig }
+);
+
+function fileViewOf(files: ContainerFiles, { folder, input }: ServerCall): FileView {
+  return {
+    open(path) {
+      const text =
+        path === '-' ? input : unlessFileError(() => readFile(files, posix.resolve(folder, path)).text, null);
+      return text === null ? { error: 'No such file or directory', hint: '' } : { file: path, text };
+    },
+    expand(pattern) {
+      const full = posix.resolve(folder, pattern);
+      const matches = segmentPattern(posix.basename(full));
+      return unlessFileError(() => listNames(files, posix.dirname(full)), [])
+        .filter((name) => matches.test(name) && !name.startsWith('.'))
+        .map((name) => posix.join(posix.dirname(full), name));
+    },
+  };
+}
+
+function refusalsOf(problems: Problems): string[] {
+  const errors = problems.filter(({ severity }) => severity === 'error');
+  return errors.map(({ message }) => /'(.*)'$/.exec(message)?.[1] ?? message);
+}
+
+/** Leaves symbolic links in the paths unresolved. */
+function parseStartConfig(call: ServerCall, view: FileView, version: ServerVersion | undefined): StartConfig {
+  const problems: Problems = [];
+  const at = fileStart('');
+  const { kind, configPath: path, options } = parseServerCommandLine(call.words, at, version);
+  const lines = [
+    ...(path === null ? [] : readConfLines(path, at, view, problems)),
+    ...expandIncludes(options, view, problems),
+  ];
+  const absolute = (...parts: string[]) => posix.resolve(call.folder, ...parts);
+  const daemonize = lines.findLast(({ words }) => words[0]!.text.toLowerCase() === 'daemonize');
+  const common = {
+    configPath: path === null || path === '-' ? null : absolute(path),
+    isDaemon: daemonize?.words[1]?.text.toLowerCase() === 'yes',
+  };
+  if (kind === 'sentinel') {
+    const { config } = readSentinelLines(lines, problems, version);
+    return { ...common, kind, config, rdbPath: null, aofPath: null, refusals: refusalsOf(problems) };
+  }
+  const config = defaultRedisConfig();
+  applyRedisLines(config, lines, problems, version);
+  const {
+    dir = '',
+    dbfilename = 'dump.rdb',
+    appenddirname = 'appendonlydir',
+    appendfilename = 'appendonly.aof',
+  } = config.unmodelled;
+  return {
+    ...common,
+    kind,
+    config,
+    rdbPath: absolute(dir, dbfilename),
+    aofPath: absolute(dir, isVersionAtLeast(version, '7.0') ? appenddirname : appendfilename),
+    refusals: refusalsOf(problems),
+  };
+}
+
+const readCached = createReadingCache<StartConfig>();
+
+/** Runs share the returned configuration, so it must not be changed. */
+export function readStartConfig(
+  call: ServerCall,
+  files: ContainerFiles,
+  version: ServerVersion | undefined,
+): StartConfig {
+  const view = fileViewOf(files, call);
+  // Nodes often have one command line, and differ in the file that it names first.
+  const key = JSON.stringify([call.words, call.folder, version, view.open(call.words[1] ?? '')]);
+  const start = readCached(key, view, (recorded) => parseStartConfig(call, recorded, version));
+  const real = (path: string | null) => path && unlessFileError(() => realPath(files, path), path);
+  return {
+    ...start,
+    configPath: real(start.configPath),
+    rdbPath: real(start.rdbPath),
+    aofPath: real(start.aofPath),
+  };
+}
