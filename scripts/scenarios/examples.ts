@@ -4,6 +4,7 @@ import type { ActionName } from '../../src/domain/scenario/actionSyntax.ts';
 import type { ExpectationName } from '../../src/domain/scenario/expectationSchemas.ts';
 import type { FaultName } from '../../src/domain/scenario/faultTable.ts';
 import type { Role } from '../../src/domain/scenario/targets.ts';
+import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from '../../src/domain/scenario/thresholdTable.ts';
 import { WORKLOAD_SETTINGS } from '../../src/domain/scenario/workloadSettings.ts';
 import type { ExtensionKey } from '../../src/input/compose/sentinelsimExtension.ts';
 
@@ -41,12 +42,9 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
 };
 
 export const EXPECTATION_EXAMPLES: Readonly<Record<ExpectationName, string>> = {
-  failover: '{ failover: { within: 10s } }',
-  failovers: '{ failovers: { atMost: 1 } }',
-  fullResyncs: '{ fullResyncs: { atMost: 1 } }',
-  inSync: '{ inSync: { within: 2m } }',
-  lostWrites: '{ lostWrites: { atMost: 0 } }',
-  downtime: '{ downtime: { atMost: 10s, client: app } }',
+  ...(Object.fromEntries(
+    THRESHOLD_NAMES.map((name) => [name, `{ ${name}: ${THRESHOLDS[name].example} }`]),
+  ) as Record<ThresholdName, string>),
   refused: '{ refused: { kind: NOMASTER, atMost: 10s } }',
   keys: '{ keys: { node: r2, atLeast: 100 } }',
   master: '{ master: r2 }',

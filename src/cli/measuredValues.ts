@@ -2,12 +2,9 @@
 
 import type { SearchFinding } from '../analysis/search/search.ts';
 import type { Expectation } from '../domain/scenario/scenario.ts';
+import { isTimeThreshold } from '../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../experiment/requirements/evaluateRequirement.ts';
 import { asLowerBound, formatDowntime, formatExactMs, formatMs, formatNumber } from '../util/text/format.ts';
-
-function isTime({ kind }: Expectation): boolean {
-  return kind === 'downtime' || kind === 'failover' || kind === 'inSync';
-}
 
 /** Like `formatDowntime`, except that a value that fails a threshold of 0 s is not rounded to 0.0 s. */
 export function durationCell(ms: number): string {
@@ -18,7 +15,7 @@ export function durationCell(ms: number): string {
 /** Formats a measured value in the unit of its requirement. */
 export function measuredText(expectation: Expectation, value: number): string {
   if (!Number.isFinite(value)) return 'never';
-  if (!isTime(expectation)) return formatNumber(value);
+  if (!isTimeThreshold(expectation.kind)) return formatNumber(value);
   return durationCell(value);
 }
 
@@ -27,6 +24,6 @@ export function percentileText({ check, atPercentile }: SearchFinding): string {
   if (atPercentile === null || check.requirement === null) return '';
   const { expectation, percentile } = check.requirement;
   const limit = limitOf(expectation)!;
-  const limitText = isTime(expectation) ? formatExactMs(limit) : formatNumber(limit);
+  const limitText = isTimeThreshold(expectation.kind) ? formatExactMs(limit) : formatNumber(limit);
   return `p${percentile} is ${asLowerBound(measuredText(expectation, atPercentile.value), atPercentile.isOpen)}, threshold ${limitText}`;
 }

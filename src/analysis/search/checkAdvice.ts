@@ -6,6 +6,7 @@ import { placementOf } from '../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../domain/deployment/placementAdvice.ts';
 import { findCrowdedHost } from '../../domain/deployment/pods.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { Check } from './searchPlan.ts';
@@ -38,12 +39,8 @@ export function adviceOn({ name }: Check, scenario: Scenario): string[] {
 
 function witnessOf({ name, property, requirement }: Check): string {
   if (property !== null) return property.witness;
-  const subject = requirement?.expectation.kind ?? name;
-  if (subject === 'failover') return 'the master fails and a quorum of Sentinels marks it as down';
-  if (subject === 'inSync') return 'every fault ends';
-  if (subject === 'lostWrites' || subject === 'keeps-data')
-    return 'writes succeed and one master is left at the end';
-  return 'the client writes while a fault lasts';
+  const subject = name === 'keeps-data' ? 'lostWrites' : (requirement?.expectation.kind ?? name);
+  return (thresholdNamed(subject) ?? thresholdNamed('downtime')).witness;
 }
 
 export function howToExercise(check: Check): string {

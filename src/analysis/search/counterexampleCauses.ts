@@ -1,6 +1,7 @@
 /** Replays a counterexample of `sentinelsim test`, and finds the causes that concern the failed check. */
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { isThresholdName, THRESHOLDS } from '../../domain/scenario/thresholdTable.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { Evidence } from '../explain/evidence.ts';
 import { explainRun } from '../explain/explain.ts';
@@ -12,25 +13,17 @@ const DOWNTIME_CAUSES: readonly Cause['kind'][] = ['no-failover', 'refused-write
 
 /** True if this kind of cause can explain a violation of the check. */
 function isRelevant({ requirement, name }: Check, { kind, outcome }: Cause): boolean {
-  switch (requirement?.expectation.kind) {
-    case 'failover':
-    case 'failovers':
-      return kind === 'failover' || kind === 'no-failover';
-    case 'downtime':
-      return kind === 'failover' || DOWNTIME_CAUSES.includes(kind);
-    case 'lostWrites':
-      return kind === 'lost-writes';
-    case 'fullResyncs':
-    case 'inSync':
-      return kind === 'replication' || kind === 'oom-kill';
-    default:
-      if (name === 'writes-go-on') return DOWNTIME_CAUSES.includes(kind);
-      if (name === 'takes-over') return kind === 'no-failover';
-      if (name === 'comes-back') return kind === 'oom-kill' || outcome === 'never-in-sync';
-      return name === 'no-lost-write' || name === 'keeps-data'
-        ? kind === 'lost-writes'
-        : kind === 'no-failover' || kind === 'lost-writes';
+  const subject = requirement?.expectation.kind ?? '';
+  if (isThresholdName(subject)) {
+    const causes: readonly Cause['kind'][] = THRESHOLDS[subject].causes;
+    return causes.includes(kind);
   }
+  if (name === 'writes-go-on') return DOWNTIME_CAUSES.includes(kind);
+  if (name === 'takes-over') return kind === 'no-failover';
+  if (name === 'comes-back') return kind === 'oom-kill' || outcome === 'never-in-sync';
+  return name === 'no-lost-write' || name === 'keeps-data'
+    ? kind === 'lost-writes'
+    : kind === 'no-failover' || kind === 'lost-writes';
 }
 
 /**

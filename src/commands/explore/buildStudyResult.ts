@@ -1,13 +1,14 @@
 /** Builds the result of a study ({@link Answer}) from its statistics. */
 
 import { quantile } from '../../domain/metrics/quantile.ts';
+import { isTimeThreshold, thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { describeDistribution } from '../../experiment/faults/durationDistributions.ts';
 import { NO_DURATION } from '../../experiment/faults/podRates.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { VERSION } from '../../util/version.ts';
-import { FIGURE_BY_REQUIREMENT, quantileEstimate } from './evaluateRequirement.ts';
+import { quantileEstimate } from './evaluateRequirement.ts';
 import { yearlyRate } from './faultCases.ts';
 import { YEAR_FIGURES } from './sample.ts';
 import { cellOf, titleOf } from './settingValues.ts';
@@ -147,8 +148,8 @@ export function buildStudyResult(
       text,
       about: isYearly ? 'per year' : 'after a master crash',
       limit: limitOf(expectation)!,
-      unit: expectation.kind === 'downtime' || expectation.kind === 'failover' ? 'ms' : 'count',
-      limits: FIGURE_BY_REQUIREMENT[expectation.kind] ?? 'failover',
+      unit: isTimeThreshold(expectation.kind) ? 'ms' : 'count',
+      limits: thresholdNamed(expectation.kind)!.study.perYear ?? 'failover',
       isYearly,
     }),
   );

@@ -1,9 +1,9 @@
 /** Decides from the runs so far whether a variant meets a requirement. */
 
 import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
+import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { MANUAL_RECOVERY_MS } from '../../experiment/runner/faultMeasurement.ts';
-import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import type { Metric, Sample } from './sample.ts';
 import type { StudyRequirement } from './studyDefinition.ts';
 import type { Estimate, RequirementVerdict } from './studyResult.ts';
@@ -20,13 +20,6 @@ const ALPHA = 0.05;
  */
 const MIN_PASSING_RUNS = 100;
 
-/** The yearly figure that each kind of requirement limits. */
-export const FIGURE_BY_REQUIREMENT: Readonly<Record<string, YearFigure>> = {
-  downtime: 'withoutWrites',
-  lostWrites: 'lost',
-  failovers: 'needless',
-};
-
 function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerdict {
   if (high !== null && high <= limit) return 'met';
   return low > limit ? 'missed' : 'open';
@@ -37,10 +30,14 @@ function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerd
  * or an outage that only manual recovery ends, takes `Number.MAX_VALUE` ms.
  */
 function valuesOf({ expectation }: StudyRequirement, sample: Sample): readonly number[] {
-  if (expectation.kind === 'downtime')
-    return sample.downtimes.map((ms) => (ms < MANUAL_RECOVERY_MS ? ms : Number.MAX_VALUE));
-  if (expectation.kind === 'lostWrites') return sample.lostWrites;
-  return sample.failovers.map((ms) => ms ?? Number.MAX_VALUE);
+  switch (thresholdNamed(expectation.kind)!.study.perCrash!) {
+    case 'downtime':
+      return sample.downtimes.map((ms) => (ms < MANUAL_RECOVERY_MS ? ms : Number.MAX_VALUE));
+    case 'lostWrites':
+      return sample.lostWrites;
+    case 'failover':
+      return sample.failovers.map((ms) => ms ?? Number.MAX_VALUE);
+  }
 }
 
 /**
@@ -67,7 +64,7 @@ export function evaluateStudyRequirement(
   const { expectation, percentile, isYearly } = requirement;
   const limit = limitOf(expectation)!;
   if (isYearly) {
-    const observed = yearly(FIGURE_BY_REQUIREMENT[expectation.kind]!);
+    const observed = yearly(thresholdNamed(expectation.kind)!.study.perYear!);
     return { observed, verdict: compareToLimit(observed, limit) };
   }
   const values = crashSample === null ? [] : valuesOf(requirement, crashSample);

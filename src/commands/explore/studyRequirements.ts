@@ -1,6 +1,7 @@
 /** Reads the requirements of a study, and suggests one that settles a trade-off. */
 
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { APP_CLIENT_NAME } from '../../experiment/faults/studyInjections.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { parseRequirement, requireOption } from '../../experiment/requirements/parseRequirement.ts';
@@ -14,11 +15,12 @@ export const needsTest = (text: string): boolean => parseRequirement(text)?.when
 /** Why a study cannot measure a requirement that `test` accepts. Null if it can. */
 function refusalOf({ expectation, isYearly }: StudyRequirement): string | null {
   if (limitOf(expectation) === null) return 'explore needs an upper threshold';
-  if (expectation.kind === 'fullResyncs' || expectation.kind === 'inSync')
-    return 'a year of faults does not count resyncs; test and run do';
-  if (expectation.kind === 'failover' && isYearly) return 'a failover time is not a yearly figure';
-  if (expectation.kind === 'failovers' && !isYearly) return 'explore counts false failovers per year';
-  return null;
+  const { study, label } = thresholdNamed(expectation.kind)!;
+  if ((isYearly ? study.perYear : study.perCrash) !== null) return null;
+  return (
+    study.refusal ??
+    `a year of faults does not measure ${label.toLowerCase()}; test, run and explore --fault do`
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The conclusion of a study: its decision, and the sentences that state it. */
 
+import { isTimeThreshold } from '../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../util/text/format.ts';
 import { formatYearlyCount, formatYearlyDuration } from '../../util/text/formatEstimates.ts';
@@ -222,7 +223,7 @@ function shortfallOf(stats: StudyStatistics, candidate: SampledVariant) {
   });
   const texts = missed.map(({ text, kind, limit, value }) => {
     if (value === Number.MAX_VALUE) return `“${text}” because the cluster does not recover by itself`;
-    const isCount = kind !== 'downtime' && kind !== 'failover';
+    const isCount = !isTimeThreshold(kind);
     return `“${text}” by ${(isCount ? formatYearlyCount : formatYearlyDuration)(value - limit)}`;
   });
   const factor = Math.max(...missed.map(({ limit, value }) => value / Math.max(1, limit)));

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { lazy } from '../../util/memoize.ts';
 import { CHECK_NAMES } from './checkNames.ts';
+import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from './thresholdTable.ts';
 import { countSchema, durationSchema } from './valueSchemas.ts';
 
 const text = () => z.string().min(1);
@@ -25,10 +26,24 @@ const eventMatcherSchema = lazy(() =>
     }),
 );
 
+function thresholdSchemas(): Record<ThresholdName, z.ZodType> {
+  const entries = THRESHOLD_NAMES.map((name) => {
+    const { bounds, noun, takesClient, description } = THRESHOLDS[name];
+    const range = noun === null ? timeBounds() : countBounds();
+    const fields = {
+      ...(bounds === 'deadline' ? { within: durationSchema } : range),
+      ...(takesClient && clientField()),
+    };
+    return [name, z.strictObject({ [name]: z.strictObject(fields).describe(description) })];
+  });
+  return Object.fromEntries(entries);
+}
+
 /** Expectation name → its schema. */
 export const expectationSchemas = lazy(
   () =>
     ({
+      ...thresholdSchemas(),
       failover: z.strictObject({
         failover: z
           .union(
@@ -38,36 +53,7 @@ export const expectationSchemas = lazy(
             ],
             { error: 'expected true, false or { within: 10s }' },
           )
-          .describe(
-            'A failover promotes a replica, or none does (`false`). `within` limits the first one, from the start of the outage until the leader reports the new master.',
-          ),
-      }),
-      failovers: z.strictObject({
-        failovers: z.strictObject(countBounds()).describe('The number of failovers that promoted a replica.'),
-      }),
-      fullResyncs: z.strictObject({
-        fullResyncs: z.strictObject(countBounds()).describe('The number of full resyncs from time zero on.'),
-      }),
-      inSync: z.strictObject({
-        inSync: z
-          .strictObject({ within: durationSchema })
-          .describe(
-            'The time from the end of the last fault until all replicas follow the master and have caught up. A pod deletion or rolling update counts from its start.',
-          ),
-      }),
-      lostWrites: z.strictObject({
-        lostWrites: z
-          .strictObject({ ...countBounds(), ...clientField() })
-          .describe(
-            'The total number of acknowledged writes that were lost. Fails if the run does not end with exactly one master.',
-          ),
-      }),
-      downtime: z.strictObject({
-        downtime: z
-          .strictObject({ ...timeBounds(), ...clientField() })
-          .describe(
-            'The longest write downtime of any client, from its start or an acknowledged write to the next.',
-          ),
+          .describe(THRESHOLDS.failover.description),
       }),
       refused: z.strictObject({
         refused: z

@@ -13,6 +13,7 @@ import { type ExpectationName, expectationSchemas } from './expectationSchemas.t
 import { readDurationUs } from './networkConditions.ts';
 import type { Expectation } from './scenario.ts';
 import { readNode, type ScenarioNames } from './targets.ts';
+import { type ThresholdName, thresholdNamed } from './thresholdTable.ts';
 
 function readFailover(value: YamlNode): Expectation {
   const flag = value.kind === 'scalar' ? value.text : childText(value, 'happens');
@@ -64,18 +65,17 @@ function readClient(value: YamlNode, names: ScenarioNames): string | null | unde
 
 const ofClient = (client: string | null) => (client === null ? '' : ` of ${client}`);
 
-function readLostWrites(value: YamlNode, names: ScenarioNames): Expectation | null {
+function readThreshold(kind: ThresholdName, value: YamlNode, names: ScenarioNames): Expectation | null {
+  const { words, noun, bounds, takesClient, zeroText } = thresholdNamed(kind);
   const client = readClient(value, names);
   if (client === undefined) return null;
-  const text = boundsText(`lost writes${ofClient(client)}`, value);
-  return { kind: 'lostWrites', text, client, ...countBounds(value) };
-}
-
-function readDowntime(value: YamlNode, names: ScenarioNames): Expectation | null {
-  const client = readClient(value, names);
-  if (client === undefined) return null;
-  const text = boundsText(`downtime${ofClient(client)}`, value);
-  return { kind: 'downtime', text, client, ...timeBounds(value) };
+  const subject = `${words[0]}${ofClient(client)}`;
+  const isZero = zeroText !== undefined && childText(value, 'atMost') === '0';
+  const rangeText = isZero ? zeroText : boundsText(subject, value);
+  const text = bounds === 'deadline' ? `${subject} within ${childText(value, 'within')}` : rangeText;
+  const range = noun === null ? timeBounds : countBounds;
+  const limits = bounds === 'deadline' ? { withinUs: readDurationUs(child(value, 'within')) } : range(value);
+  return { kind, text, ...(takesClient && { client }), ...limits } as Expectation;
 }
 
 function readRefused(value: YamlNode, names: ScenarioNames): Expectation | null {
@@ -126,24 +126,6 @@ function readKind(kind: ExpectationName, value: YamlNode, names: ScenarioNames):
   switch (kind) {
     case 'failover':
       return readFailover(value);
-    case 'failovers':
-      return { kind, text: boundsText('failovers', value), ...countBounds(value) };
-    case 'fullResyncs':
-      return {
-        kind,
-        text: childText(value, 'atMost') === '0' ? 'no full resync' : boundsText('full resyncs', value),
-        ...countBounds(value),
-      };
-    case 'inSync':
-      return {
-        kind,
-        text: `in sync within ${childText(value, 'within')}`,
-        withinUs: readDurationUs(child(value, 'within'))!,
-      };
-    case 'lostWrites':
-      return readLostWrites(value, names);
-    case 'downtime':
-      return readDowntime(value, names);
     case 'refused':
       return readRefused(value, names);
     case 'keys':
@@ -156,6 +138,8 @@ function readKind(kind: ExpectationName, value: YamlNode, names: ScenarioNames):
       return readElapsed(value, names);
     case 'check':
       return readCheck(value);
+    default:
+      return readThreshold(kind, value, names);
   }
 }
 

@@ -12,6 +12,7 @@ import type { Action } from './actionSyntax.ts';
 import type { CheckName } from './checkNames.ts';
 import type { NetworkPlan } from './networkConditions.ts';
 import { isOperation } from './operations.ts';
+import type { THRESHOLDS, ThresholdName } from './thresholdTable.ts';
 
 export type { LinkConditions, NetworkOverride, NetworkPlan } from './networkConditions.ts';
 export type { Role, Target } from './targets.ts';
@@ -110,16 +111,24 @@ export interface EventMatcher {
   readonly message: string | null;
 }
 
+/** `failover` can also say whether one happens at all. */
+type PlainThreshold = Exclude<ThresholdName, 'failover'>;
+
+type BoundsOf<Row> = Row extends { bounds: 'deadline' }
+  ? { readonly withinUs: number }
+  : Row extends { noun: null }
+    ? TimeBounds
+    : CountBounds;
+
+type ThresholdExpectation<Name extends ThresholdName, Row = (typeof THRESHOLDS)[Name]> = {
+  readonly kind: Name;
+} & BoundsOf<Row> &
+  (Row extends { takesClient: true } ? { readonly client: string | null } : unknown);
+
 /** A condition that must hold at the end of the run. `text` describes it in the report. */
 export type Expectation = { readonly text: string } & (
   | { readonly kind: 'failover'; readonly withinUs: number | null; readonly happens: boolean }
-  /** The number of failovers that promoted a replica. */
-  | ({ readonly kind: 'failovers' } & CountBounds)
-  | ({ readonly kind: 'fullResyncs' } & CountBounds)
-  /** The time from the end of the last fault until all replicas are in sync. */
-  | { readonly kind: 'inSync'; readonly withinUs: number }
-  | ({ readonly kind: 'lostWrites'; readonly client: string | null } & CountBounds)
-  | ({ readonly kind: 'downtime'; readonly client: string | null } & TimeBounds)
+  | { [Name in PlainThreshold]: ThresholdExpectation<Name> }[PlainThreshold]
   /**
    * The time from a client's first to its last refusal of one kind, such as `NOREPLICAS`; the maximum over
    * the clients.

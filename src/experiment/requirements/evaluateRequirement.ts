@@ -2,6 +2,7 @@
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Expectation, Scenario } from '../../domain/scenario/scenario.ts';
+import { isThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { judgeExpectation } from '../../simulation/run/evaluateExpectations.ts';
 import { canBreakLater, unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
@@ -24,19 +25,11 @@ export interface Requirement {
 
 /** The upper limit of a requirement, in ms or as a count. Null if it has none. */
 export function limitOf(expectation: Expectation): number | null {
-  switch (expectation.kind) {
-    case 'failover':
-    case 'inSync':
-      return expectation.withinUs === null ? null : expectation.withinUs / 1000;
-    case 'downtime':
-      return expectation.atMostUs === null ? null : expectation.atMostUs / 1000;
-    case 'lostWrites':
-    case 'failovers':
-    case 'fullResyncs':
-      return expectation.atMost;
-    default:
-      return null;
-  }
+  if (!isThresholdName(expectation.kind)) return null;
+  if ('atMost' in expectation) return expectation.atMost;
+  const rangeUs = 'atMostUs' in expectation ? expectation.atMostUs : null;
+  const limitUs = 'withinUs' in expectation ? expectation.withinUs : rangeUs;
+  return limitUs === null ? null : limitUs / 1000;
 }
 
 /** A generated fault need not call for a failover, and may take a client down with its host. */

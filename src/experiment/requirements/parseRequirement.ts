@@ -1,5 +1,6 @@
 /** Parses the text of a requirement, such as `p99 downtime within 15s of app`. */
 
+import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 
@@ -21,9 +22,8 @@ export interface ParsedRequirement extends Condition {
   readonly when?: { readonly condition: string; readonly faults: readonly string[]; readonly column: number };
 }
 
-export const SUBJECTS = ['failover', 'failovers', 'downtime', 'lostWrites', 'fullResyncs', 'inSync'] as const;
 const RELATIONS = ['within', 'atMost', 'atLeast'] as const;
-/** The time of a failover or resync can only have an upper limit. */
+/** A deadline can only have an upper limit. */
 const DEADLINE_RELATIONS = ['within', 'atMost'] as const;
 const EXAMPLES = 'failover within 10s, no failover, downtime within 15s of app, p99 lostWrites atMost 0';
 
@@ -37,29 +37,39 @@ function tokenize(text: string): Token[] {
   return [...text.matchAll(/\S+/g)].map((match) => ({ text: match[0], column: match.index + 1 }));
 }
 
-const KEYWORD_PAIRS = new Map([
-  ['lost writes', 'lostWrites'],
-  ['write downtime', 'downtime'],
+/** Other spellings → keyword. */
+const KEYWORDS = new Map<string, string>([
+  ...THRESHOLD_NAMES.flatMap((name) =>
+    THRESHOLDS[name].words.flatMap((words) => (words === name ? [] : [[words, name] as const])),
+  ),
   ['at most', 'atMost'],
   ['at least', 'atLeast'],
-  ['in sync', 'inSync'],
-  ['full resync', 'fullResyncs'],
-  ['full resyncs', 'fullResyncs'],
   ['a year', 'a year'],
   ['per year', 'a year'],
 ]);
 
+const MAX_KEYWORD_WORDS = Math.max(...[...KEYWORDS.keys()].map((words) => words.split(' ').length));
+
 const isWord = (token: Token | undefined, ...words: string[]): boolean =>
   words.some((word) => word.toLowerCase() === token?.text.toLowerCase());
 
-/** Merges keywords of two words, such as `lost writes`, into one token each. */
+/** Merges keywords of several words, such as `lost writes`, into one token each. */
 function mergeKeywords(tokens: readonly Token[]): Token[] {
   const result: Token[] = [];
+  const keywordFrom = (start: number) =>
+    KEYWORDS.get(
+      result
+        .slice(start)
+        .map(({ text }) => text.toLowerCase())
+        .join(' '),
+    );
   for (const token of tokens) {
-    const last = result.at(-1);
-    const keyword = KEYWORD_PAIRS.get(`${last?.text} ${token.text}`.toLowerCase());
-    if (keyword === undefined) result.push(token);
-    else result[result.length - 1] = { text: keyword, column: last!.column };
+    result.push(token);
+    const start = result.findIndex(
+      (_, index) => result.length - index <= MAX_KEYWORD_WORDS && keywordFrom(index),
+    );
+    if (start >= 0)
+      result.splice(start, Infinity, { text: keywordFrom(start)!, column: result[start]!.column });
   }
   return result;
 }
@@ -142,11 +152,14 @@ function parseTokens([first, ...rest]: readonly Token[], reportError: ErrorRepor
   const fixed = (yaml: string): Condition => ({ yaml, columnOf: () => first!.column });
   if (isWord(first, 'no') && rest.length === 1) {
     if (isWord(rest[0], 'failover', 'failovers')) return fixed('{ failover: false }');
-    if (isWord(rest[0], 'fullResync', 'fullResyncs')) return fixed('{ fullResyncs: { atMost: 0 } }');
-    if (isWord(rest[0], 'lostWrites')) return fixed('{ lostWrites: { atMost: 0 } }');
+    const counted = THRESHOLD_NAMES.find((name) => {
+      const { noun } = THRESHOLDS[name];
+      return noun !== null && isWord(rest[0], name, noun.replaceAll(' ', ''));
+    });
+    if (counted !== undefined) return fixed(`{ ${counted}: { atMost: 0 } }`);
   }
-  const subject = SUBJECTS.find((name) => isWord(first, name));
-  if (subject === undefined) return reportError(first, 'unknown metric', SUBJECTS);
+  const subject = THRESHOLD_NAMES.find((name) => isWord(first, name));
+  if (subject === undefined) return reportError(first, 'unknown metric', THRESHOLD_NAMES);
   if (subject === 'failover' && rest.length === 0) return fixed('{ failover: true }');
   // Reports name an expectation with its client first: "downtime of app at most 15s".
   const hasClientFirst = isWord(rest[0], 'of') && rest.length === 4;
@@ -154,17 +167,17 @@ function parseTokens([first, ...rest]: readonly Token[], reportError: ErrorRepor
 }
 
 function parseLimit(
-  subject: (typeof SUBJECTS)[number],
+  subject: ThresholdName,
   [relationToken, limit, of, client, extra]: readonly Token[],
   reportError: ErrorReporter,
 ): Condition | null {
-  const isDeadline = subject === 'failover' || subject === 'inSync';
+  const { bounds, takesClient } = THRESHOLDS[subject];
+  const isDeadline = bounds === 'deadline';
   const relations = isDeadline ? DEADLINE_RELATIONS : RELATIONS;
   const relation = relations.find((name) => isWord(relationToken, name));
   if (relation === undefined)
     return reportError(relationToken, `${subject} needs a comparison and a threshold`, relations);
   if (limit === undefined) return reportError(limit, 'the threshold is missing', []);
-  const takesClient = subject === 'downtime' || subject === 'lostWrites';
   if (of !== undefined && !(takesClient && isWord(of, 'of'))) {
     return reportError(of, 'unexpected word after the requirement', takesClient ? ['of'] : []);
   }

@@ -6,6 +6,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { readExpectations } from '../../domain/scenario/readExpectations.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
+import { isThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { isInputError, type Position } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
@@ -19,7 +20,7 @@ import { child, itemsOf, readYaml, toPlain } from '../../util/parsing/yamlTree.t
 import { withTestClients } from '../faults/testClients.ts';
 import { limitOf, type Requirement } from './evaluateRequirement.ts';
 import { underNamedFaults } from './namedFaults.ts';
-import { parseRequirement, requireOption, SUBJECTS } from './parseRequirement.ts';
+import { parseRequirement, requireOption } from './parseRequirement.ts';
 
 /**
  * Reads requirements for a deployment.
@@ -75,7 +76,7 @@ function expectedThresholds(
   const root = hasFile && scenario.expect.length > 0 ? readYaml(requireText(path), path, []) : null;
   const items = itemsOf(child(root ?? undefined, 'expect')).map((item) => JSON.stringify(toPlain(item)));
   return scenario.expect.flatMap((expectation, index) =>
-    (isOwnTimeline ? SUBJECTS.some((kind) => kind === expectation.kind) : limitOf(expectation) !== null)
+    (isOwnTimeline ? isThresholdName(expectation.kind) : limitOf(expectation) !== null)
       ? {
           text: expectation.text,
           yaml: items[index] ?? '',

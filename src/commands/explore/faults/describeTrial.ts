@@ -4,7 +4,7 @@ import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
-import type { Expectation } from '../../../domain/scenario/scenario.ts';
+import { THRESHOLDS, type ThresholdRow, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { faultsIn } from '../configuration.ts';
@@ -13,23 +13,10 @@ import type { FaultStudy } from '../studyDefinition.ts';
 import type { FaultVariant, JudgedThreshold, WorstFigure } from './faultAnswer.ts';
 import type { Trial } from './trial.ts';
 
-/** A figure with a noun is a count, any other a time. */
-interface Metric {
-  readonly label: string;
-  readonly noun?: string;
-}
-
-const METRICS: Partial<Record<Expectation['kind'], Metric>> = {
-  downtime: { label: 'Write downtime' },
-  failover: { label: 'Failover time' },
-  inSync: { label: 'Time until in sync' },
-  lostWrites: { label: 'Lost writes', noun: 'lost write' },
-  failovers: { label: 'Failovers', noun: 'failover' },
-  fullResyncs: { label: 'Full resyncs', noun: 'full resync' },
-};
+type Metric = Pick<ThresholdRow, 'label' | 'noun'>;
 
 const metricOf = ({ check }: SearchFinding): Metric =>
-  METRICS[check.requirement!.expectation.kind] ?? { label: check.name };
+  thresholdNamed(check.requirement!.expectation.kind) ?? { label: check.name, noun: null };
 
 /** `absent` is the value if no run measured one. */
 function figureOf(
@@ -118,8 +105,8 @@ export function describeTrial(trial: Trial, { fault, require }: FaultStudy): Fau
     runs: results.reduce((sum, each) => sum + each.summary.runs, 0),
     runsWithFailover: results.reduce((sum, each) => sum + each.summary.reached.failover, 0),
     figures: [
-      figureOf(trial, 'takes-over', METRICS.downtime!, 0),
-      figureOf(trial, 'lost-writes', METRICS.lostWrites!, null),
+      figureOf(trial, 'takes-over', THRESHOLDS.downtime, 0),
+      figureOf(trial, 'lost-writes', THRESHOLDS.lostWrites, null),
     ],
     requirements: summary.findings.flatMap((each) =>
       each.check.requirement === null ? [] : thresholdOf(trial, each),

@@ -17,6 +17,7 @@ import type { Check, PropertyEvaluator } from '../../../analysis/search/searchPl
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { situationsOf } from '../../../domain/metrics/situations.ts';
+import { thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
@@ -44,7 +45,6 @@ const CONVINCING_RUNS = 6;
 /** A failure that the baseline has too may be a race, which gets many chances to look more frequent. */
 const CONVINCING_RUNS_IF_SHARED = 10;
 const MAX_SUSPECTS = 3;
-const COUNTS = ['lost-writes', 'lostWrites', 'failovers', 'fullResyncs'];
 const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
 
 const hasFailed = ({ violation }: PropertyVerdict): boolean => violation !== null;
@@ -65,7 +65,7 @@ function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict):
     compareFigure(
       upperBoundOf(before),
       upperBoundOf(after),
-      COUNTS.includes(subjectOf(check)) ? 'count' : 'ms',
+      subjectOf(check) === 'lost-writes' || thresholdNamed(subjectOf(check))?.noun ? 'count' : 'ms',
     ) === 'worse'
   );
 }
