@@ -6,6 +6,7 @@
 import type { EventName } from '../../models/events.ts';
 import { isReadOnlyCommand } from '../../models/redis/readOnlyCommands.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import { actionRowOf, isAbruptEnd } from '../../src/domain/scenario/actionTable.ts';
 import {
   type Action,
   type NetworkPlan,
@@ -24,15 +25,6 @@ export const PRECONDITIONS = {
 } as const;
 
 export type Precondition = keyof typeof PRECONDITIONS;
-
-const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set([
-  'command',
-  'redis-cli',
-  'disk',
-  'names',
-  'recreate',
-]);
-const CRASH_AND_START_ACTIONS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
 
 function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
@@ -71,11 +63,11 @@ export function preconditionEndUs(precondition: Precondition, scenario: Scenario
     case 'unattended':
       return haveWritableConfigs(deployment.sentinels)
         ? firstActionUs(
-            (verb) => OPERATOR_ACTIONS.has(verb.do) || (startsNodes(verb) && hasScriptedSentinels),
+            (verb) => actionRowOf(verb.do).isAttended || (startsNodes(verb) && hasScriptedSentinels),
           )
         : 0;
     case 'calm':
-      return isLossless(network) ? firstActionUs((verb) => !CRASH_AND_START_ACTIONS.has(verb.do)) : 0;
+      return isLossless(network) ? firstActionUs((verb) => !isAbruptEnd(verb.do) && verb.do !== 'start') : 0;
     case 'healed':
       return hasTimeToConverge({ ...scenario, timeline }) ? Number.POSITIVE_INFINITY : 0;
   }

@@ -2,8 +2,9 @@
  * Rejects scenario features that cannot be recorded on this machine, with diagnostics that point into the
  * scenario file.
  */
+
 import { lookUp } from '../../models/lookUp.ts';
-import { isActionName } from '../../src/domain/scenario/actionSyntax.ts';
+import { isActionName } from '../../src/domain/scenario/actionTable.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../src/util/parsing/problems.ts';
 import { readText } from '../../src/util/parsing/readFiles.ts';

@@ -1,6 +1,6 @@
 /** The parts of docs/reference/scenarios.md that the schema lacks. The examples use the names of the page's first scenario. */
 
-import type { ActionName } from '../../src/domain/scenario/actionSyntax.ts';
+import type { ActionName } from '../../src/domain/scenario/actionTable.ts';
 import type { ExpectationName } from '../../src/domain/scenario/expectationSchemas.ts';
 import type { FaultName } from '../../src/domain/scenario/faultTable.ts';
 import type { Role } from '../../src/domain/scenario/targets.ts';

@@ -13,7 +13,7 @@ import {
   podRepairText,
 } from '../domain/runResult/actions/podActionText.ts';
 import { plainFaultText } from '../domain/runResult/actions/timelineEntryText.ts';
-import { isEndedByStart } from '../domain/scenario/actionMeaning.ts';
+import { isEndedByStart } from '../domain/scenario/actionTable.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from '../domain/scenario/scenario.ts';
 import { startFailuresOf } from '../domain/verdict/notChecked.ts';
 import { formatExactMs, pluralize } from '../util/text/format.ts';

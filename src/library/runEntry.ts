@@ -1,5 +1,5 @@
 /** The type of a timeline entry in code. docs/reference/scenarios.md describes each action. */
-import type { ActionName } from '../domain/scenario/actionSyntax.ts';
+import type { ActionName } from '../domain/scenario/actionTable.ts';
 import type { FaultName } from '../domain/scenario/faultTable.ts';
 import type { Role } from '../domain/scenario/targets.ts';
 import type { Duration } from '../util/parsing/options.ts';

@@ -1,7 +1,7 @@
 /** `Simulation` and `simulate` as the library exports them: they take any target, and check their arguments. */
 
 import type { FinalView } from '../domain/runResult/runDocument.ts';
-import { ACTION_NAMES } from '../domain/scenario/actionSyntax.ts';
+import { ACTION_NAMES } from '../domain/scenario/actionTable.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';

@@ -1,12 +1,13 @@
 /**
  * Explanation steps for the detection of a master's failure: the faults, SDOWN on each Sentinel, and ODOWN.
  */
+
 import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
 import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isRepeatedTilt } from '../../domain/runResult/stateSpans.ts';
-import { isPodAction } from '../../domain/scenario/podActionNames.ts';
+import { isPodAction } from '../../domain/scenario/actionTable.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../../util/text/format.ts';
 import { unreachableText } from './electionSteps.ts';
 import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';

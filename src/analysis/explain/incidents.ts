@@ -3,7 +3,7 @@
 import { isOverBeforeZero, isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { type DownSpan, downSpans } from '../../domain/runResult/stateSpans.ts';
-import { isPodAction } from '../../domain/scenario/podActionNames.ts';
+import { isPodAction } from '../../domain/scenario/actionTable.ts';
 import { formatList } from '../../util/text/format.ts';
 import { actionsOn } from './downDetectionSteps.ts';
 import { downAfterOf, type Evidence, masterNodeAt } from './evidence.ts';

@@ -5,6 +5,7 @@ import { howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../domain/deployment/placementAdvice.ts';
 import { findCrowdedHost } from '../../domain/deployment/pods.ts';
+import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
@@ -19,7 +20,7 @@ function placementFixes({ deployment, timeline }: Scenario): string[] {
   if (crowded !== undefined) return [`${crowded.text} Let the pods spread over three nodes.`];
   const { hosts, sites } = placementOf(deployment);
   const targets = timeline.flatMap(({ verb }) =>
-    verb.do === 'power-off' || verb.do === 'isolate' ? verb.target.join() : [],
+    'target' in verb && (isPowerLoss(verb.do) || verb.do === 'isolate') ? verb.target.join() : [],
   );
   const lost = [...sites, ...hosts].find(({ target }) => targets.includes(target.join()));
   if (lost === undefined) return [];

@@ -4,9 +4,10 @@
  */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode, podRepairMs } from '../../domain/deployment/pods.ts';
-import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
+import { isPodAction } from '../../domain/scenario/actionTable.ts';
 import { FAULT_BY_WORD } from '../../domain/scenario/faultTable.ts';
+import { podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import {

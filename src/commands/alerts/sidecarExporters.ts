@@ -2,8 +2,10 @@
  * An exporter that runs in its node's pod shares the pod's fate. It cannot report `redis_up 0` then: the scrape
  * fails while the pod is unreachable, and service discovery drops the target when the pod is gone.
  */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
+import { ACTION_NAMES, isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import type { TargetScrape } from './targetScrape.ts';
 
@@ -17,8 +19,8 @@ export function hasSidecarExporter(deployment: Deployment, node: string): boolea
 
 type Reachability = 'reachable' | 'silent' | 'gone';
 
-const AFTER_CHANGE: ReadonlyMap<string, Reachability> = new Map([
-  ['power-off', 'silent'],
+const AFTER_CHANGE: ReadonlyMap<string, Reachability> = new Map<string, Reachability>([
+  ...ACTION_NAMES.filter(isPowerLoss).map((name) => [name, 'silent'] as const),
   ['isolate', 'silent'],
   ['rejoin', 'reachable'],
   ['pod-removed', 'gone'],

@@ -1,15 +1,12 @@
 /** The sites, hosts and pods of a run: how they nest, their state over time, and the actions that hit them. */
-import { lookUp } from '../../../models/lookUp.ts';
+
 import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { podsOf } from '../../domain/deployment/pods.ts';
-import {
-  ACTION_DESCRIPTIONS,
-  type ActionDescription,
-} from '../../domain/runResult/actions/actionDescriptions.ts';
 import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import { actionRowOf, isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { isDownAt, isolationAt } from './nodeViewModels.ts';
 
@@ -55,9 +52,12 @@ export function domainStateAt(trace: Trace, { kind, nodes }: FailureDomain, t: n
     return running.every((node) => isolationAt(trace, node, t) !== 0) ? 'partitioned' : 'up';
   // A host whose processes have all crashed is still up.
   const isPoweredOff = (node: string) =>
-    trace.document.actions.findLast(
-      (action) => action.t <= t && ['power-off', 'start'].includes(action.do) && action.args.includes(node),
-    )?.do === 'power-off';
+    isPowerLoss(
+      trace.document.actions.findLast(
+        ({ t: at, do: name, args }) =>
+          at <= t && (isPowerLoss(name) || name === 'start') && args.includes(node),
+      )?.do ?? '',
+    );
   return kind === 'pod' || nodes.every(isPoweredOff) ? 'down' : 'up';
 }
 
@@ -79,7 +79,7 @@ export function describeDomainAction(
   const domain = matches.find(({ name }) => targets.includes(name)) ?? matches.at(-1);
   if (domain === undefined) return null;
   const label = domainLabel(domain);
-  if (lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, action.do)?.affectsMachines)
+  if (actionRowOf(action.do).affectsMachines)
     return { nodes, text: `${label} ${describeAction({ do: action.do, args: action.args })}` };
   if (nodes.length === 1 || action.pods?.length === 1) return null;
   const what = describeAction(action);

@@ -60,13 +60,3 @@ export function probeFailureMs({ workloads }: Kubernetes): number {
 export const probeCycleMs = memoize(({ workloads }: Kubernetes): number =>
   Math.max(0, ...workloads.flatMap(probesOf).map(({ periodMs, timeoutMs }) => periodMs + timeoutMs)),
 );
-
-/** How long Kubernetes may take to replace pods after a timeline action. */
-export function podActionMs({ do: name }: { readonly do: string }, kubernetes: Kubernetes): number {
-  if (name === 'rollout') return rolloutMs(kubernetes);
-  if (name === 'delete-pod' || name === 'drain' || name === 'stop')
-    return terminationMs(kubernetes) + replacementMs(kubernetes);
-  return name === 'kill' || name === 'power-off'
-    ? replacementMs(kubernetes)
-    : kubernetes.timing.dnsCacheMs.max;
-}

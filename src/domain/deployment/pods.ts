@@ -7,7 +7,6 @@ import { formatList } from '../../util/text/format.ts';
 import { fixedAddressOf, type HostPort, machineOf } from './addressResolution.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
 import type { Kubernetes, Pod, Service, Workload } from './kubernetes.ts';
-import { podActionMs } from './podTimes.ts';
 import { proxyInstancesOf } from './proxy.ts';
 
 export interface PlacedPod {
@@ -105,14 +104,4 @@ export function findCrowdedHost(
     return { text, at: pinning.at, hasAll: together.length === pods.length };
   }
   return undefined;
-}
-
-/** How long after the end of a fault Kubernetes may still be replacing pods. 0 without pods. */
-export function podRepairMs(
-  { begin }: { readonly begin: readonly { readonly do: string }[] },
-  { kubernetes }: Deployment,
-): number {
-  return kubernetes === undefined
-    ? 0
-    : Math.max(0, ...begin.map((action) => podActionMs(action, kubernetes)));
 }

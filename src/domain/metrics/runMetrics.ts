@@ -3,6 +3,7 @@
 import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
+import { isPowerLoss } from '../scenario/actionTable.ts';
 import { lastFaultAt, outageStartAt, type PhaseName, phasesOf } from './failoverPhases.ts';
 import { splitBrainMs } from './splitBrain.ts';
 import { applicationClientsOf, isWriter, totalOutageMs, writeDowntimeOf } from './writeOutage.ts';
@@ -159,8 +160,6 @@ function wasRestartedByKubelet(failover: RunFailover, run: Pick<RunDocument, 'ac
   return (
     own.some(({ event }) => event === 'pod-started') ||
     (own.some(({ event }) => event === 'exited') && run.events.some(({ event }) => isPodEvent(event))) ||
-    run.actions.some(
-      (action) => action.t === faultAt && action.pods !== undefined && action.do === 'power-off',
-    )
+    run.actions.some((action) => action.t === faultAt && action.pods !== undefined && isPowerLoss(action.do))
   );
 }

@@ -6,6 +6,7 @@
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { toMs } from '../../util/time.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
+import { actionRowOf, isPowerLoss } from '../scenario/actionTable.ts';
 import { endsProcess, isFault } from './actions/classifyActions.ts';
 import { parseInstance } from './eventPayloads.ts';
 import type { LossReason } from './outcomeTexts.ts';
@@ -96,10 +97,10 @@ function lossOnSuccessor(t: number, successor: string, { actions, events, nodes 
   )
     return 'not-replicated';
   if (!config.appendonly)
-    return end.do === 'stop' && config.save.length > 0 ? 'not-replicated' : 'replica-restarted';
-  return end.do === 'power-off' && end.t - t < UNSYNCED_MS[config.appendfsync]
-    ? 'power-loss'
-    : 'not-replicated';
+    return actionRowOf(end.do).ends === 'shutdown' && config.save.length > 0
+      ? 'not-replicated'
+      : 'replica-restarted';
+  return isPowerLoss(end.do) && end.t - t < UNSYNCED_MS[config.appendfsync] ? 'power-loss' : 'not-replicated';
 }
 
 function isDemoted(by: string, t: number, events: readonly RunEvent[]): boolean {

@@ -2,9 +2,7 @@
  * The meaning of an action for reports and analyses: whether it is a fault, which action ends it, and how it
  * is described.
  */
-import type { ACTION_SUMMARIES } from './actionSummaries.ts';
-
-type ActionName = keyof typeof ACTION_SUMMARIES;
+import type { ActionName } from './actionTable.ts';
 
 interface ActionTexts {
   /**
@@ -40,7 +38,3 @@ interface NonFaultMeaning extends ActionTexts {
 
 /** The meaning of an action for reports and analyses. */
 export type ActionMeaning = FaultMeaning | NonFaultMeaning;
-
-export function isEndedByStart(name: string): boolean {
-  return ['kill', 'stop', 'power-off', 'drain'].includes(name);
-}

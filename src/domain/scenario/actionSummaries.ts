@@ -1,6 +1,8 @@
 /** What each timeline action does, as shown in editors and in docs/reference/scenarios.md. */
 
-export const ACTION_SUMMARIES = {
+import type { ActionName } from './actionTable.ts';
+
+export const ACTION_SUMMARIES: Readonly<Record<ActionName, string>> = {
   kill: 'Crash the process (SIGKILL). A pod dies as a whole, without hooks, and is replaced only at `start`, or when `for` ends.',
   stop: 'Shut the process down (SIGTERM, then SIGKILL after `stopGrace`). A pod terminates gracefully, and is replaced only at `start`, or when `for` ends.',
   start:
@@ -37,4 +39,4 @@ export const ACTION_SUMMARIES = {
     'Replace the containers of the targets, or `all`, as `docker compose down` and `up` do, or delete their pods at once. Only named volumes, bind mounts and claims stay.',
   'rolling-restart':
     'Restart the targets, or `all` nodes, one at a time, the master last. Each waits for the cluster to be healthy. For pods, this is `rollout`.',
-} as const;
+};

@@ -10,8 +10,8 @@ import { child, childText, itemsOf, toPlain, type YamlNode } from '../../util/pa
 import { durationText } from '../../util/text/durations.ts';
 import type { CliInvocation } from '../redis-cli/cliInvocation.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
-import { isEndedByStart } from './actionMeaning.ts';
 import { ACTION_SUMMARIES } from './actionSummaries.ts';
+import { ACTION_NAMES, type ActionName, isEndedByStart } from './actionTable.ts';
 import { conditionsValue, type LinkConditions, readConditions, readDurationUs } from './networkConditions.ts';
 import { ALL_NODES } from './operations.ts';
 import { readGroups, readTarget, type ScenarioNames, type Target, targetValue } from './targets.ts';
@@ -75,13 +75,12 @@ interface ActionParameters {
   'rolling-restart': { readonly target: Target };
 }
 
-export type ActionName = keyof ActionParameters;
 export type Action = { [Name in ActionName]: { readonly do: Name } & ActionParameters[Name] }[ActionName];
 export type ActionOf<Name extends ActionName> = Extract<Action, { readonly do: Name }>;
 
 interface ActionSyntax<Params> {
   readonly schema: () => z.ZodType;
-  /** The kind of target. Only set for actions whose sole parameter is their target. */
+  /** The kind of target of a random fault. Default: processes. */
   readonly targetKind?: 'processes' | 'machines' | 'pairs';
   /** True if the entry may have a `for:` duration. */
   readonly hasDuration?: true;
@@ -155,7 +154,11 @@ function cliProblem(args: readonly string[]): string | null {
 const nodeOf = (value: YamlNode, names: ScenarioNames) =>
   readTarget(child(value, 'node')!, names, 'processes');
 
-const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Name]> } = {
+type DurationOf<Params> = Params extends { forUs: number | null } ? { hasDuration: true } : unknown;
+
+const SYNTAX: {
+  readonly [Name in ActionName]: ActionSyntax<ActionParameters[Name]> & DurationOf<ActionParameters[Name]>;
+} = {
   kill: onTarget('processes'),
   stop: onTarget('processes'),
   start: withFields('processes', () => ({ others: countSchema })),
@@ -307,14 +310,6 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
   'rolling-restart': OPERATION,
 };
 
-export const ACTION_NAMES = Object.keys(SYNTAX) as readonly ActionName[];
-
-export { isPodAction, POD_ACTION_NAMES, type PodActionName } from './podActionNames.ts';
-
-export function isActionName(text: string): text is ActionName {
-  return Object.hasOwn(SYNTAX, text);
-}
-
 export const timeFields = lazy(() => ({
   at: signedDurationSchema.describe('When the action happens, relative to time zero.'),
   for: optionalKey(durationSchema, 'Undo the action after this time.'),
@@ -342,17 +337,19 @@ export function readAction(name: ActionName, entry: YamlNode, names: ScenarioNam
   return { do: name, ...read(child(entry, name)!, names), ...durationField } as Action;
 }
 
-/**
- * Creates an action that has no parameters besides its target and duration.
- * @throws Error for any other action.
- */
+type SimpleParameters = { target: Target; groups: TargetPair; forUs: number };
+
+/** The actions that need no parameter besides their target and duration. */
+type SimpleActionName = {
+  [Name in ActionName]: SimpleParameters extends ActionParameters[Name] ? Name : never;
+}[ActionName];
+
 export function createSimpleAction(
-  name: ActionName,
+  name: SimpleActionName,
   targets: { readonly processes: Target; readonly machines: Target; readonly pairs: TargetPair },
   forUs: number,
 ): Action {
-  const { targetKind, hasDuration } = SYNTAX[name];
-  if (targetKind === undefined) throw new Error(`${name} needs more parameters than a target`);
+  const { targetKind = 'processes', hasDuration } = SYNTAX[name];
   const params = targetKind === 'pairs' ? { groups: targets.pairs } : { target: targets[targetKind] };
   return { do: name, ...params, ...(hasDuration === true ? { forUs } : {}) } as Action;
 }

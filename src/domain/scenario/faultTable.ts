@@ -1,5 +1,5 @@
 /** The words for faults. Commands keep their internal names, which determine the draws, and translate with this table. */
-import type { ActionName } from './actionSyntax.ts';
+import type { ActionName } from './actionTable.ts';
 
 interface FaultRow {
   /** Other words for the same fault. Where an option has a fault of that very name, it means only that one. */

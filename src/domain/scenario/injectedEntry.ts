@@ -4,7 +4,7 @@ import { isRecord } from '../../util/parsing/options.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
-import type { ActionName } from './actionSyntax.ts';
+import type { ActionName } from './actionTable.ts';
 import type { FaultName } from './faultTable.ts';
 import { isOperation } from './operations.ts';
 import type { TimelineEntry } from './scenario.ts';

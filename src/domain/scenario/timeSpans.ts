@@ -1,8 +1,8 @@
 /** The lengths of faults, waits and runs, derived from the cluster's timers, data and hooks. */
 
 import { type Deployment, maxMasterSetting } from '../deployment/deployment.ts';
-import { podRepairMs } from '../deployment/pods.ts';
 import { isOperation, platformOf } from './operations.ts';
+import { podRepairMs } from './podActionTime.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
 import { hasDataOrLoad, resyncWaitMs } from './snapshotCosts.ts';
 

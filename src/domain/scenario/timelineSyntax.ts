@@ -5,16 +5,14 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
+import { actionSchemas, actionValue, readAction } from './actionSyntax.ts';
 import {
   ACTION_NAMES,
   type ActionName,
-  actionSchemas,
-  actionValue,
   isActionName,
   isPodAction,
   type PodActionName,
-  readAction,
-} from './actionSyntax.ts';
+} from './actionTable.ts';
 import { type FaultAlias, faultSchemas, readFault, withRejoin } from './faultSyntax.ts';
 import { FAULT_NAMES, isFaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';

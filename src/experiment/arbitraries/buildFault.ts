@@ -1,7 +1,13 @@
 /** Turns the random numbers of a fault draft into timeline entries. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { createSimpleAction, isActionName } from '../../domain/scenario/actionSyntax.ts';
+import { createSimpleAction } from '../../domain/scenario/actionSyntax.ts';
+import {
+  actionRowOf,
+  type EndingActionName,
+  isActionName,
+  isEndedByStart,
+} from '../../domain/scenario/actionTable.ts';
 import type { Action, LinkConditions, Role, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { SECOND_MS } from '../../util/time.ts';
@@ -40,7 +46,7 @@ function pickNodeOrRole({ nodes }: FaultTargets, draft: FaultDraft): Target {
  * `@master`, all nodes are started, because the role may have moved to another node by then.
  */
 function downAndRestart(
-  actionName: 'kill' | 'stop' | 'power-off' | 'drain',
+  actionName: EndingActionName,
   target: Target,
   draft: FaultDraft,
   { nodes, boxes, hasPods }: FaultTargets,
@@ -98,15 +104,13 @@ export function buildFault(
   const isReversed = aim !== undefined && kind === 'cut-one-way' && draft.extra % 2 === 1;
   const groups = isReversed ? ([sides[1], sides[0]] as const) : sides;
   const singleEntry = (action: Action) => [entryAt(draft.atMs, action)];
+  if (isEndedByStart(kind)) {
+    const { affectsMachines, onPods } = actionRowOf(kind);
+    return downAndRestart(kind, affectsMachines || onPods === 'host' ? groups[0] : node, draft, targets);
+  }
   switch (kind) {
     case 'kill-master':
       return downAndRestart('kill', [firstMaster(deployment)], draft, targets);
-    case 'kill':
-    case 'stop':
-      return downAndRestart(kind, node, draft, targets);
-    case 'power-off':
-    case 'drain':
-      return downAndRestart(kind, groups[0], draft, targets);
     case 'new-address': {
       const target = [pickAimed(targets.nodes, draft.node, aim)];
       return [
@@ -144,6 +148,7 @@ export function buildFault(
     case 'restore':
       return restoreFromBackup(pickAimed(targets.servers, draft.node, aim), draft);
     default:
+      // An action with further parameters needs a case of its own.
       return isActionName(kind)
         ? singleEntry(
             createSimpleAction(kind, { processes: node, machines: groups[0], pairs: groups }, forUs),

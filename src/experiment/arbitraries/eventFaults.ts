@@ -4,6 +4,7 @@
  */
 
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import { isAbruptEnd } from '../../domain/scenario/actionTable.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { promptFailoverMs, retryMs, WAITS_MS } from '../../domain/scenario/timeSpans.ts';
@@ -62,7 +63,7 @@ function* eventsUntil(simulation: Simulation, endUs: () => number): Generator<[S
 
 /** Null for a fault that cannot be ended early. */
 function repairOf(fault: Action): Action | null {
-  if (fault.do === 'kill' || fault.do === 'power-off') return { do: 'start', target: fault.target };
+  if (isAbruptEnd(fault.do) && 'target' in fault) return { do: 'start', target: fault.target };
   if (fault.do === 'pause') return { do: 'resume', target: fault.target };
   return fault.do === 'isolate' ? { do: 'rejoin', target: fault.target } : null;
 }

@@ -5,10 +5,11 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   ACTION_NAMES,
   type ActionName,
+  actionRowOf,
   isPodAction,
   POD_ACTION_NAMES,
   type PodActionName,
-} from '../../domain/scenario/actionSyntax.ts';
+} from '../../domain/scenario/actionTable.ts';
 import { FAULT_BY_WORD, type FaultWord } from '../../domain/scenario/faultTable.ts';
 import { isOperation, type OperationName } from '../../domain/scenario/operations.ts';
 
@@ -97,7 +98,11 @@ export function faultKindsFor({ kubernetes }: Deployment): readonly FaultKind[] 
 export const ALL_KINDS: readonly FaultKind[] = [...FAULT_KINDS, ...POD_KINDS];
 
 /** The kinds that end the precondition `unattended`. */
-export const ATTENDED_KINDS: readonly FaultKind[] = [...OPERATOR_KINDS, 'disk', 'names', 'sleep'];
+export const ATTENDED_KINDS: readonly FaultKind[] = [
+  ...OPERATOR_KINDS,
+  ...ALL_KINDS.filter((kind) => actionRowOf(kind).isAttended),
+  'sleep',
+];
 
 /** The words that stand for several kinds, or for a kind with another name. */
 export const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {

@@ -3,6 +3,8 @@
 import fc from 'fast-check';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
+import { ACTION_DESCRIPTIONS } from '../../domain/runResult/actions/actionDescriptions.ts';
+import { isActionName } from '../../domain/scenario/actionTable.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { RANDOM_WINDOW_MS, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
@@ -49,7 +51,10 @@ export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
 ]);
 
 /** These only end other faults, so they cannot count towards `minFaults`. */
-export const REPAIR_KINDS: readonly FaultKind[] = ['start', 'resume', 'rejoin', 'heal'];
+export const REPAIR_KINDS: readonly FaultKind[] = ALL_KINDS.filter(
+  (kind) =>
+    isActionName(kind) && ACTION_DESCRIPTIONS[kind].meanings.every(({ effect }) => effect === 'repair'),
+);
 
 export function canHappen(kind: FaultKind, deployment: Deployment): boolean {
   return (

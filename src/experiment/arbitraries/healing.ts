@@ -3,7 +3,7 @@
  * undisturbed.
  */
 
-import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
+import { actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs } from '../../domain/scenario/timeSpans.ts';
 import { entryAt, US_PER_MS } from './faultTargets.ts';
@@ -27,7 +27,7 @@ function targetsLeftDown({ verb }: TimelineEntry): readonly string[] {
 }
 
 function mayStopLate({ do: actionName }: Action): boolean {
-  return actionName === 'stop' || actionName === 'command' || actionName === 'disk';
+  return actionRowOf(actionName).ends === 'shutdown' || actionName === 'command' || actionName === 'disk';
 }
 
 /** Starts the nodes that the faults may have left down, once all of those are over. */

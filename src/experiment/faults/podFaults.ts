@@ -2,9 +2,10 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
-import { podOfNode, podRepairMs, podsOf } from '../../domain/deployment/pods.ts';
-import { podActionMs, probeFailureMs, terminationMs } from '../../domain/deployment/podTimes.ts';
-import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
+import { podOfNode, podsOf } from '../../domain/deployment/pods.ts';
+import { probeFailureMs, terminationMs } from '../../domain/deployment/podTimes.ts';
+import { actionRowOf, isPodAction } from '../../domain/scenario/actionTable.ts';
+import { podActionMs, podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { Action, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { recoveryMs, selfRepairingFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { hostLossReactionUs } from '../../platforms/kubernetes/hostDisruptions.ts';
@@ -35,9 +36,10 @@ export function rolloutTargetsOf(deployment: Deployment): Target[] {
 
 function reactionMs(action: Action, kubernetes: Kubernetes): number {
   const { dnsCacheMs } = kubernetes.timing;
-  if (action.do === 'kill') return dnsCacheMs.max;
-  if (action.do === 'power-off') return hostLossReactionUs(kubernetes.workloads) / 1000;
-  if (isPodAction(action.do) || action.do === 'stop') return podActionMs(action, kubernetes);
+  const { ends } = actionRowOf(action.do);
+  if (ends === 'crash') return dnsCacheMs.max;
+  if (ends === 'power-loss') return hostLossReactionUs(kubernetes.workloads) / 1000;
+  if (isPodAction(action.do) || ends === 'shutdown') return podActionMs(action, kubernetes);
   // A paused process ignores SIGTERM, so a failed liveness probe ends it only after the grace period.
   const probesMs = probeFailureMs(kubernetes);
   return probesMs === 0 ? 0 : probesMs + (action.do === 'pause' ? terminationMs(kubernetes) : dnsCacheMs.max);

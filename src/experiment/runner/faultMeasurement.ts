@@ -10,7 +10,6 @@ import { type RedisState, redisView, whyWritesRefused } from '../../../models/re
 import { snapshotIntervalMs } from '../../../models/redis/longRunning.ts';
 import { FAILOVER_IN_PROGRESS, O_DOWN } from '../../../models/sentinel/flags.ts';
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
-import { podRepairMs } from '../../domain/deployment/pods.ts';
 import { STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { lacksInitialKeys } from '../../domain/metrics/lostDataset.ts';
 import { countFalseFailovers, failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
@@ -22,6 +21,7 @@ import {
   totalOutageMs,
 } from '../../domain/metrics/writeOutage.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
+import { podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';

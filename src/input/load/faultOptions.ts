@@ -3,8 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { namesInUse, placementOf } from '../../domain/deployment/placement.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
-import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
-import { ACTION_NAMES, isActionName } from '../../domain/scenario/actionSyntax.ts';
+import { ACTION_NAMES, isActionName, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
 import {
   ASSUMED_LOSS_PERCENT,

@@ -1,8 +1,10 @@
 /** Applies timeline actions to Kubernetes pods. */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
-import type { Action, ActionName } from '../../domain/scenario/actionSyntax.ts';
+import type { Action } from '../../domain/scenario/actionSyntax.ts';
+import { actionRowOf, isKubeletAction, type KubeletActionName } from '../../domain/scenario/actionTable.ts';
 import type { Target } from '../../domain/scenario/targets.ts';
 import type { NodeNames } from '../../simulation/run/actionEffects.ts';
 import type { Kubelet } from './kubelet.ts';
@@ -10,7 +12,7 @@ import type { Kubelet } from './kubelet.ts';
 /** `hosts` are the Kubernetes nodes that the target names itself. One of them may have no pod left. */
 type PodEffect = (kubelet: Kubelet, nodes: NodeNames, hosts: readonly string[]) => void;
 
-const POD_EFFECTS: Partial<Record<ActionName, PodEffect>> = {
+const POD_EFFECTS: Readonly<Record<KubeletActionName, PodEffect>> = {
   kill: (kubelet, nodes) => kubelet.deletePods(nodes, { isForced: true, isHeld: true }),
   stop: (kubelet, nodes) => kubelet.deletePods(nodes, { isHeld: true }),
   start: (kubelet, nodes, hosts) => kubelet.release(nodes, hosts),
@@ -28,11 +30,10 @@ export function applyPodAction(
   action: Action,
   groups: TargetGroups,
 ): TargetGroups {
-  const effect = POD_EFFECTS[action.do];
-  if (effect === undefined || !('target' in action)) return groups;
+  if (!isKubeletAction(action.do) || !('target' in action)) return groups;
   const [nodes = []] = groups;
   const hosts = action.target.filter((word) => kubelet.isHost(word));
-  effect(kubelet, nodes, hosts);
+  POD_EFFECTS[action.do](kubelet, nodes, hosts);
   return [nodes.filter((node) => podOfNode(deployment, node) === undefined)];
 }
 
@@ -46,13 +47,14 @@ export function nodesOfPodAction(
   action: Action,
   resolve: (target: Target) => NodeNames,
 ): NodeNames | null {
-  if (POD_EFFECTS[action.do] === undefined || !('target' in action)) return null;
-  const isForHosts = action.do === 'power-off' || action.do === 'drain';
+  const { onPods } = actionRowOf(action.do);
+  if (onPods === null || !('target' in action)) return null;
+  const isForHosts = onPods === 'host';
   // Pods move between Kubernetes nodes, whereas host groups describe the start of the run.
   const named = action.target.flatMap((word) =>
     isForHosts && kubelet.isHost(word) ? kubelet.nodesOn(word) : resolve([word]),
   );
-  if (action.do === 'crash-container' || action.do === 'rollout') return [...new Set(named)];
+  if (onPods === 'container' || onPods === 'workload') return [...new Set(named)];
   const hosts = kubelet
     .hostsOf(named)
     .filter((host) => isForHosts || (action.do === 'start' && kubelet.isLost(host)));

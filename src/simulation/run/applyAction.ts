@@ -4,10 +4,10 @@ import type { CliCall } from '../../../models/client/redisCli.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { actionDescriptionOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
+import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
-import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
-import type { Action, ActionName, ActionOf } from '../../domain/scenario/actionSyntax.ts';
+import type { Action, ActionOf } from '../../domain/scenario/actionSyntax.ts';
+import { type ActionName, actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import * as effects from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
 import { cancelOomRestarts } from './oomRestarts.ts';
@@ -28,7 +28,14 @@ export interface ActionResult {
 }
 
 // biome-ignore lint/suspicious/noConfusingVoidType: most actions have no result
-type Effect<V extends Action> = (cluster: Cluster, groups: TargetGroups, action: V) => ActionResult | void;
+type AnyResult = ActionResult | void;
+
+/** An action with a duration of its own must return its `end`. */
+type Effect<V extends Action> = (
+  cluster: Cluster,
+  groups: TargetGroups,
+  action: V,
+) => [V] extends [{ forUs: number | null }] ? Required<Pick<ActionResult, 'end'>> : AnyResult;
 
 function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
   return (cluster, groups, action) => {
@@ -96,7 +103,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */
 export function affectedNodes(action: Action, groups: TargetGroups, { wiring }: Deployment): TargetGroups {
-  if (wiring.shared.size === 0 || actionDescriptionOf(action).affectsMachines === undefined) return groups;
+  if (wiring.shared.size === 0 || !actionRowOf(action.do).affectsMachines) return groups;
   return groups.map((names) => [...new Set(names.flatMap((name) => nodesOnSameMachine(name, wiring)))]);
 }
 

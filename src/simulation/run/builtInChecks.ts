@@ -14,7 +14,7 @@ import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/me
 import { isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
-import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
+import { actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { CHECK_STATEMENTS } from '../../domain/scenario/checkNames.ts';
 import { isOperation } from '../../domain/scenario/operations.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
@@ -76,7 +76,8 @@ function isLeftDown(node: string, { actions }: CheckedRun, deployment: Deploymen
     return end.do !== 'command' && !actions.some(({ t, do: name }) => name === 'start' && t >= end.t);
   // A start has no effect on a node that is still shutting down.
   const { stopGraceMs } = [...deployment.redis, ...deployment.sentinels].find(({ name }) => name === node)!;
-  const exitedAt = end.do === 'stop' || end.do === 'command' ? end.t + stopGraceMs + 1 : end.t;
+  const exitedAt =
+    actionRowOf(end.do).ends === 'shutdown' || end.do === 'command' ? end.t + stopGraceMs + 1 : end.t;
   return !own.some(({ t, do: name }) => name === 'start' && t >= exitedAt);
 }
 

@@ -1,7 +1,7 @@
 /** Adds a timeline entry that a program passes to a running simulation. */
 
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
-import { isActionName } from '../../domain/scenario/actionSyntax.ts';
+import { isActionName } from '../../domain/scenario/actionTable.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
 import { isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';

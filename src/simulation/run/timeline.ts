@@ -4,6 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import { actionRowOf } from '../../domain/scenario/actionTable.ts';
 import { ALL_NODES, isOperation } from '../../domain/scenario/operations.ts';
 import {
   type Action,
@@ -216,7 +217,7 @@ export function timelineEndUs({ timeline }: { readonly timeline: Timeline }): nu
 
 /** Returns the pods that an action on these nodes affects as a whole. */
 function affectedPods(deployment: Deployment, action: Action, [nodes = []]: TargetGroups): string[] {
-  if (!['kill', 'stop', 'start', 'power-off', 'delete-pod', 'drain', 'rollout'].includes(action.do))
-    return [];
+  const { onPods } = actionRowOf(action.do);
+  if (onPods === null || onPods === 'container') return [];
   return [...new Set(nodes.flatMap((node) => podOfNode(deployment, node)?.pod.name ?? []))];
 }

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { PodActionName } from '../../domain/scenario/actionSyntax.ts';
+import type { PodActionName } from '../../domain/scenario/actionTable.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { applicationFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { buildFault } from '../../experiment/arbitraries/buildFault.ts';

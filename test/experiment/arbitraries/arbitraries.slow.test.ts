@@ -5,7 +5,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { actionSchemas, isPodAction } from '../../../src/domain/scenario/actionSyntax.ts';
+import { actionSchemas } from '../../../src/domain/scenario/actionSyntax.ts';
+import { isPodAction } from '../../../src/domain/scenario/actionTable.ts';
 import { isOperation } from '../../../src/domain/scenario/operations.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';

@@ -1,9 +1,11 @@
 /** What a command did to the cluster, read from the simulation and not from the command's text. */
+
 import type { CliCall } from '../../../../models/client/redisCli.ts';
 import type { Reply } from '../../../../models/commands.ts';
 import { commandAsText, replyAsText } from '../../../domain/resp/byteStrings.ts';
 import { type Resp2Value, toResp2 } from '../../../domain/resp/respValue.ts';
-import { type ActionName, DEFAULT_CLI_TIMEOUT_US } from '../../../domain/scenario/actionSyntax.ts';
+import { DEFAULT_CLI_TIMEOUT_US } from '../../../domain/scenario/actionSyntax.ts';
+import type { ActionName } from '../../../domain/scenario/actionTable.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import type { AppliedAction } from '../../../simulation/run/timeline.ts';
 import { currentMastersOf } from './containers/clusterSnapshot.ts';

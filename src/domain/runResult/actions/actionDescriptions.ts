@@ -4,7 +4,8 @@ import { durationText } from '../../../util/text/durations.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { ActionMeaning } from '../../scenario/actionMeaning.ts';
-import type { Action, ActionName, ActionOf, PodActionName } from '../../scenario/actionSyntax.ts';
+import type { Action, ActionOf } from '../../scenario/actionSyntax.ts';
+import type { ActionName, PodActionName } from '../../scenario/actionTable.ts';
 import { rateText } from '../../scenario/byteRates.ts';
 import type { LinkConditions } from '../../scenario/networkConditions.ts';
 import { ALL_NODES, type OperationName } from '../../scenario/operations.ts';
@@ -16,8 +17,6 @@ export type TargetGroups = readonly (readonly string[])[];
 export interface ActionDescription<V extends Action> {
   /** Returns the arguments to record in a run result. Default: the names of the first group. */
   recordedArgs?(action: V, groups: TargetGroups): RunAction['args'];
-  /** The action also affects the other nodes on the machines of its targets. */
-  readonly affectsMachines?: true;
   /** Formats the action as an instruction, such as `kill r1 (SIGKILL)`. */
   instruction(action: V): string;
   readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
@@ -34,7 +33,6 @@ function cutDescription<V extends ActionOf<'cut' | 'cut-one-way'>>(
 ): ActionDescription<V> {
   return {
     recordedArgs: (_, groups) => groups,
-    affectsMachines: true,
     instruction,
     meanings: [{ effect: 'fault', endedBy: 'heal', meanwhile: 'was partitioned', ...meaning }],
   };
@@ -123,7 +121,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     meanings: [{ effect: 'repair', description: 'resumes (SIGCONT)', brief: 'resumed', life: 'begins' }],
   },
   isolate: {
-    affectsMachines: true,
     instruction: ({ target }) => `partition ${formatList(target)} from all other nodes`,
     meanings: [
       {
@@ -137,7 +134,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     ],
   },
   rejoin: {
-    affectsMachines: true,
     instruction: ({ target }) => `reconnect ${formatList(target)}`,
     meanings: [{ effect: 'repair', description: 'rejoins the network', brief: 'rejoins' }],
   },
@@ -151,7 +147,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   }),
   heal: {
     recordedArgs: (_, groups) => groups,
-    affectsMachines: true,
     instruction: ({ groups }) =>
       groups === null ? 'heal all partitions' : `heal the partition between ${between(groups, 'and')}`,
     meanings: [{ effect: 'repair', description: 'the partition heals', brief: 'heal' }],
@@ -167,7 +162,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   network: {
     recordedArgs: () => [],
-    affectsMachines: true,
     instruction({ between: groups, conditions }) {
       const where = groups === null ? '' : ` between ${between(groups, 'and')}`;
       return `network${where}: ${conditionsText(conditions)}`;
@@ -176,7 +170,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   clock: {
     recordedArgs: ({ byUs }, [names = []]) => [...names, byUs / 1000],
-    affectsMachines: true,
     instruction: ({ target, byUs }) => `the clock of ${formatList(target)} jumps by ${durationText(byUs)}`,
     meanings: [{ effect: 'other', description: 'its wall clock jumps', brief: 'clock' }],
   },
@@ -186,7 +179,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     meanings: [{ effect: 'other', description: 'its data is replaced by an RDB backup', brief: 'restore' }],
   },
   'power-off': {
-    affectsMachines: true,
     instruction: ({ target }) => `power off ${formatList(target)}`,
     onPods: { description: 'its Kubernetes node loses power', life: 'ends' },
     meanings: [
@@ -203,7 +195,6 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   disk: {
     recordedArgs: ({ full }, [names = []]) => [...names, full ? 'full' : 'writable'],
-    affectsMachines: true,
     instruction: ({ target, full }) =>
       `the disk of ${formatList(target)} ${full ? 'is full' : 'has free space again'}`,
     meanings: [

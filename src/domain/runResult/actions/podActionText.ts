@@ -1,8 +1,9 @@
 /** Describes an action on pods by what it does there: `kill` takes a whole pod down, and `power-off` its node. */
+
 import { formatList } from '../../../util/text/format.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
 import { podOfNode } from '../../deployment/pods.ts';
-import type { ActionName } from '../../scenario/actionSyntax.ts';
+import { isKubeletAction, isPowerLoss, type KubeletActionName } from '../../scenario/actionTable.ts';
 
 const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
   ['@master', 'the master'],
@@ -44,7 +45,7 @@ function ofHosts(outcome: string): Describe {
   };
 }
 
-const DESCRIPTIONS: Partial<Record<ActionName, Describe>> = {
+const DESCRIPTIONS: Readonly<Record<Exclude<KubeletActionName, 'start'>, Describe>> = {
   kill: ofPods('killed'),
   stop: ofPods('terminated'),
   'delete-pod': ofPods('deleted'),
@@ -68,14 +69,19 @@ export function podActionText(
   target: readonly string[],
   deployment: Deployment | undefined,
 ): string | null {
-  if (deployment?.kubernetes === undefined || target.length === 0 || !Object.hasOwn(DESCRIPTIONS, name))
+  if (
+    deployment?.kubernetes === undefined ||
+    target.length === 0 ||
+    !isKubeletAction(name) ||
+    name === 'start'
+  )
     return null;
-  return DESCRIPTIONS[name as ActionName]!(target, deployment);
+  return DESCRIPTIONS[name](target, deployment);
 }
 
 /** Describes `start` on pods. `faultName` is the action that it ends. */
 export function podRepairText(faultName: string, target: readonly string[], deployment: Deployment): string {
-  if (faultName === 'power-off') return ofHosts('back')(target, deployment);
+  if (isPowerLoss(faultName)) return ofHosts('back')(target, deployment);
   return (faultName === 'drain' ? ofHosts('uncordoned') : ofPods('free to be replaced'))(target, deployment);
 }
 
