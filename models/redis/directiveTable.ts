@@ -61,20 +61,24 @@ const EVICTION_POLICIES = [
   'noeviction',
 ];
 
-function modelled(
-  name: string,
-  field: keyof RedisConfig,
+function modelled<Name extends string, Field extends keyof RedisConfig>(
+  name: Name,
+  field: Field,
   value: ValueType,
   aliases: readonly string[] = [],
-): Directive {
+): Directive & { readonly name: Name; readonly field: Field } {
   return { name, aliases, value, field, initial: '', change: 'free', hidden: false };
 }
 
-function special(name: string, field: keyof RedisConfig, aliases: readonly string[] = []): Directive {
+function special<Name extends string, Field extends keyof RedisConfig>(
+  name: Name,
+  field: Field,
+  aliases: readonly string[] = [],
+) {
   return modelled(name, field, SPECIAL, aliases);
 }
 
-export const MODELLED: readonly Directive[] = [
+const ROWS = [
   { ...special('replicaof', 'replicaof', ['slaveof']), change: 'immutable' },
   modelled('masterauth', 'masterauth', STRING),
   modelled('masteruser', 'masteruser', STRING),
@@ -150,4 +154,15 @@ export const MODELLED: readonly Directive[] = [
     }),
     hidden: true,
   },
-];
+] satisfies Directive[];
+
+export type ModelledName = (typeof ROWS)[number]['name'];
+
+/** `user` and `rename-command` lines are read separately, and `unmodelled` holds the directives without effect. */
+type FieldWithoutRow = Exclude<
+  keyof RedisConfig,
+  (typeof ROWS)[number]['field'] | 'users' | 'renamedCommands' | 'unmodelled'
+>;
+
+/** If this does not compile, the property that it asks for is a field of `RedisConfig` that needs a row. */
+export const MODELLED: readonly Directive[] = ROWS satisfies Record<FieldWithoutRow, unknown>;

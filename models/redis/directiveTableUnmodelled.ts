@@ -1,5 +1,5 @@
 /** The other directives of Redis 7.0: read with their type and range, remembered for CONFIG GET, without effect here. */
-import { BOOLEAN, type Directive, STRING, type ValueType } from './directiveTable.ts';
+import { BOOLEAN, type Directive, MODELLED, STRING, type ValueType } from './directiveTable.ts';
 import { INT_MAX, LONG_MAX, UINT_MAX } from './directiveValues.ts';
 
 function plain(name: string, value: ValueType, initial: string, aliases: readonly string[] = []): Directive {
@@ -201,4 +201,4 @@ export const UNMODELLED: readonly Directive[] = [
   ...INSIGHT,
   ...CLUSTER,
   ...TLS,
-];
+].filter(({ name }) => MODELLED.every((each) => each.name !== name));

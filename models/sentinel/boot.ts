@@ -118,18 +118,9 @@ function refuseSettings(given: MonitoredMaster): Refusal {
 
 /** The epoch of its own vote is restored, but not the leader (S-VOTE-6). */
 function loadSettings(state: SentinelState, master: Instance, given: MonitoredMaster): void {
-  master.downAfterMs = given.downAfterMs;
-  master.failoverTimeoutMs = given.failoverTimeoutMs;
-  master.parallelSyncs = given.parallelSyncs;
-  master.masterRebootDownAfterMs = given.masterRebootDownAfterMs;
-  master.authPass = given.authPass;
-  master.authUser = given.authUser;
-  master.notificationScript = given.notificationScript;
-  master.clientReconfigScript = given.clientReconfigScript;
-  const renamed = { ...given.renamedCommands };
-  master.renamedCommands = Object.keys(renamed).length > 0 ? renamed : null;
-  master.configEpoch = given.configEpoch;
-  master.leaderEpoch = given.leaderEpoch;
+  const { name, host, port, quorum, knownReplicas, knownSentinels, renamedCommands, ...settings } = given;
+  Object.assign(master, settings);
+  master.renamedCommands = Object.keys(renamedCommands).length > 0 ? { ...renamedCommands } : null;
   if (given.configEpoch > state.currentEpoch) state.currentEpoch = given.configEpoch;
 }
 

@@ -74,7 +74,7 @@ export function defaultMonitoredMaster(
   host: string,
   port: number,
   quorum: number,
-): MonitoredMaster {
+): Required<MonitoredMaster> {
   return {
     name,
     host,

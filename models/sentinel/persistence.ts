@@ -53,7 +53,7 @@ function savedMaster(
   state: SentinelState,
   master: Instance,
   aliasLines: readonly KnownReplica[] = [],
-): MonitoredMaster {
+): Required<MonitoredMaster> {
   const address = currentMasterAddress(state, master);
   const { defaultDownAfterMs, defaultFailoverTimeoutMs } = state.periods;
   return {

@@ -187,8 +187,8 @@ const persistence = mutantsOf('sentinel/persistence.ts', [
 const boot = mutantsOf('sentinel/boot.ts', [
   {
     id: 'vote-not-loaded',
-    find: 'master.leaderEpoch = given.leaderEpoch;',
-    replace: '',
+    find: 'Object.assign(master, settings);',
+    replace: 'Object.assign(master, settings, { leaderEpoch: 0 });',
     rule: 'S-VOTE-6',
     wrong: 'the epoch of the last vote is not read from the file',
   },

@@ -1,67 +1,21 @@
 /** Reads the value that a setting has in a scenario, to show it beside the varied values and to compare them. */
 
-import { lookUp } from '../../../models/lookUp.ts';
-import { canonicalDirective, getDirectives } from '../../../models/redis/directives.ts';
+import { canonicalDirective } from '../../../models/redis/directives.ts';
 import { MODELLED } from '../../../models/redis/directiveTable.ts';
-import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
-import { TIMING_NAMES, timingValuesOf } from '../../domain/deployment/kubernetesTiming.ts';
-import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
 import { SERVER } from '../../domain/deployment/serverChange.ts';
-import { SIMULATED_VERSION, serverName } from '../../domain/deployment/serverVersion.ts';
-import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { effectiveWorkloadOf } from '../../domain/scenario/snapshotCosts.ts';
-import { workloadSettingNamed } from '../../domain/scenario/workloadSettings.ts';
 import { isSecretName } from '../../domain/secrets/redactCommands.ts';
-import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
-import { durationText } from '../../util/text/durations.ts';
+import { MASTER_SETTING_NAMES, settingValuesOf } from '../../simulation/run/settingValues.ts';
 import { formatNumber } from '../../util/text/format.ts';
-import { CLIENT, DATA, HOSTS, isCountSetting, LATENCY, settingOf, standardName } from './dimensions.ts';
+import { DATA, HOSTS, isCountSetting, settingOf, standardName } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { Advice } from './studyResult.ts';
 
-const MASTER_FIELDS: Readonly<Record<string, keyof MonitoredMaster>> = {
-  quorum: 'quorum',
-  'down-after-milliseconds': 'downAfterMs',
-  'failover-timeout': 'failoverTimeoutMs',
-  'parallel-syncs': 'parallelSyncs',
-  'master-reboot-down-after-period': 'masterRebootDownAfterMs',
-};
-
-export const dataBytesOf = ({ dataset }: Scenario) => dataset.keys * dataset.valueBytes;
-
-function nodeValuesOf(scenario: Scenario, name: string): readonly unknown[] {
-  const { deployment, network, clients } = scenario;
-  const { redis, sentinels, boxes } = deployment;
-  const library = clients[0]?.library;
-  const field = lookUp(MASTER_FIELDS, name);
-  // Reports are shared, so they never show these values from the user's files.
-  if (isSecretName(name)) return [];
-  if (field !== undefined)
-    return sentinels.flatMap(({ config }) => config.masters.map((each) => each[field]));
-  if (name === 'replicas') return [redis.length - configuredMastersOf(deployment).length];
-  if (name === 'sentinels') return [sentinels.length];
-  if (name === SERVER)
-    return [...redis, ...sentinels].map(({ server }) => serverName(server ?? SIMULATED_VERSION));
-  if (name === HOSTS) return [boxes.size];
-  if (name === 'sites') return [deployment.sites?.size ?? 'none'];
-  if (name === SITE_LATENCY)
-    return [durationText(deployment.siteLatencyUs ?? network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs)];
-  if (TIMING_NAMES.includes(name)) return timingValuesOf(deployment, name);
-  if (name === LATENCY) return [durationText(network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs)];
-  if (name === 'jitter') return [durationText(network.jitterUs ?? DEFAULT_CONDITIONS.jitterUs)];
-  if (name === 'loss') return [`${(network.lossPerMillion ?? DEFAULT_CONDITIONS.lossPerMillion) / 10_000}%`];
-  if (name === DATA) return [dataBytesOf(scenario)];
-  const setting = workloadSettingNamed(name);
-  if (setting !== undefined)
-    return [effectiveWorkloadOf(scenario)[setting.field] ?? []].flat().map(setting.format);
-  if (name === CLIENT) return [library?.like ?? 'generic'];
-  return redis.flatMap(({ config }) => getDirectives(config, name).map(([, value]) => value));
-}
-
 /** The distinct values of a setting over all nodes. Empty if no node has the setting, or it cannot be read. */
 export function valuesOf(scenario: Scenario, name: string): string[] {
-  return [...new Set(nodeValuesOf(scenario, standardName(name)).map(String))];
+  // Reports are shared, so they never show these values from the user's files.
+  if (isSecretName(name)) return [];
+  return [...new Set(settingValuesOf(scenario, standardName(name)).map(String))];
 }
 
 const SIZE_NAME = /^maxmemory$|-size$/;
@@ -116,7 +70,7 @@ export function variedSettingsOf(variants: readonly Variant[], hasSeveralSources
 
 /** Two deployments can differ in these without any `--vary`. */
 const TUNING_SETTINGS = [
-  ...Object.keys(MASTER_FIELDS),
+  ...MASTER_SETTING_NAMES,
   'min-replicas-to-write',
   'min-replicas-max-lag',
   'repl-backlog-size',

@@ -7,12 +7,13 @@ import { assumptionsOf, declaredPlacementOf, podTimingsOf } from '../../experime
 import { MANUAL_RECOVERY_MS } from '../../experiment/runner/faultMeasurement.ts';
 import { rdbOnlyServers } from '../../experiment/runner/rdbSnapshots.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
+import { dataBytesOf } from '../../simulation/run/settingValues.ts';
 import { formatExactMs, formatList, formatNumber } from '../../util/text/format.ts';
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import { HOSTS, standardName } from './dimensions.ts';
 import { ownApplicationOf } from './planVariants.ts';
 import { hasSites, presetNameOf } from './selectFaults.ts';
-import { dataBytesOf, valuesOf, valueText, variedSettingsOf } from './settingValues.ts';
+import { valuesOf, valueText, variedSettingsOf } from './settingValues.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudyRequest } from './studyFile.ts';
 import type { StudySetup } from './studyResult.ts';

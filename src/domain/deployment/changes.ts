@@ -10,14 +10,16 @@ import {
   directiveNames,
   setDirective,
 } from '../../../models/redis/directives.ts';
+import type { ModelledName } from '../../../models/redis/directiveTable.ts';
 import { parseGoDurationMs } from '../../util/parsing/goDuration.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { splitWords } from './confFile.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
-import { TIMING_NAMES, withTiming } from './kubernetesTiming.ts';
-import { COUNT_NAMES, changeCount } from './nodeChanges.ts';
+import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
+import type { MasterSettingName } from './masterSettings.ts';
+import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
 import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from './sentinelMasters.ts';
 import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
@@ -79,6 +81,16 @@ function withDirective(deployment: Deployment, { name, value }: Change): ChangeR
   }
   return { deployment: { ...deployment, redis } };
 }
+
+/** The settings that {@link applyChange} applies to nodes and their placement. */
+export type ChangeableName =
+  | CountName
+  | typeof SITE_LATENCY
+  | typeof SERVER
+  | 'quorum'
+  | MasterSettingName<string>
+  | TimingName
+  | ModelledName;
 
 /**
  * Names to suggest for a mistyped override. Directives of redis.conf can be changed too, but are not listed.

@@ -14,6 +14,7 @@ import {
 import { plainPortOf } from '../../../models/tls.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
+import { MASTER_FIELDS, MASTER_SETTINGS } from './masterSettings.ts';
 import { applyVersionDefaults } from './versions.ts';
 
 export const formatLine = (...words: readonly (string | number)[]) =>
@@ -84,28 +85,13 @@ export function formatRedisConf({ config, server }: RedisNode): string[] {
   ];
 }
 
-type Option<Config> = readonly [directive: string, words: (config: Config) => readonly (string | number)[]];
-
-const MASTER_OPTIONS: readonly Option<MonitoredMaster>[] = [
-  ['down-after-milliseconds', ({ downAfterMs }) => [downAfterMs]],
-  ['failover-timeout', ({ failoverTimeoutMs }) => [failoverTimeoutMs]],
-  ['parallel-syncs', ({ parallelSyncs }) => [parallelSyncs]],
-  ['auth-user', ({ authUser }) => [authUser]],
-  ['auth-pass', ({ authPass }) => [authPass]],
-  ['master-reboot-down-after-period', ({ masterRebootDownAfterMs }) => [masterRebootDownAfterMs]],
-  ['notification-script', ({ notificationScript }) => [notificationScript]],
-  ['client-reconfig-script', ({ clientReconfigScript }) => [clientReconfigScript]],
-  ['config-epoch', ({ configEpoch }) => [configEpoch]],
-  ['leader-epoch', ({ leaderEpoch }) => [leaderEpoch]],
-];
-
 function masterLines(master: MonitoredMaster): string[] {
   const { name, host, port, quorum, renamedCommands, knownReplicas, knownSentinels } = master;
   const defaults = defaultMonitoredMaster(name, host, port, quorum);
-  const options = MASTER_OPTIONS.filter(([, words]) => words(master).join() !== words(defaults).join());
+  const changed = MASTER_FIELDS.filter((field) => (master[field] ?? defaults[field]) !== defaults[field]);
   return [
     formatLine('sentinel', 'monitor', name, host, port, quorum),
-    ...options.map(([directive, words]) => formatLine('sentinel', directive, name, ...words(master))),
+    ...changed.map((field) => formatLine('sentinel', MASTER_SETTINGS[field].name, name, master[field]!)),
     ...Object.entries(renamedCommands).map((pair) => formatLine('sentinel', 'rename-command', name, ...pair)),
     ...knownReplicas.map((known) =>
       formatLine('sentinel', `known-${known.isAlias ? 'slave' : 'replica'}`, name, known.host, known.port),
@@ -116,7 +102,12 @@ function masterLines(master: MonitoredMaster): string[] {
   ];
 }
 
-const SENTINEL_OPTIONS: readonly Option<SentinelNode['config']>[] = [
+type Option = readonly [
+  directive: string,
+  words: (config: SentinelNode['config']) => readonly (string | number)[],
+];
+
+const SENTINEL_OPTIONS: readonly Option[] = [
   ['port', (config) => [plainPortOf(config)]],
   ['tls-port', ({ tls }) => [tls?.port ?? 0]],
   ['tls-replication', ({ tls }) => [yesNo(tls?.replication ?? false)]],

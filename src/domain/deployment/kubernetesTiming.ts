@@ -1,4 +1,5 @@
 /** Sets the times that no Kubernetes manifest states, from an override or from a scenario file. */
+
 import type { Range } from '../../../models/random.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -6,12 +7,15 @@ import { durationText, parseDurationRange } from '../../util/text/durations.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import type { Deployment } from './deployment.ts';
 import { DEFAULT_KUBERNETES_TIMING, type KubernetesTiming, OLD_ADDRESS_VALUES } from './kubernetes.ts';
+import type { SettingName } from './settingTable.ts';
 
 const TIMINGS = [
   { name: 'pod-start', scenarioKey: 'podStart', field: 'podStartMs' },
   { name: 'dns-cache', scenarioKey: 'dnsCache', field: 'dnsCacheMs' },
   { name: 'old-address', scenarioKey: 'oldAddress', field: 'oldAddress' },
-] as const;
+] as const satisfies readonly { name: SettingName; scenarioKey: string; field: keyof KubernetesTiming }[];
+
+export type TimingName = (typeof TIMINGS)[number]['name'];
 
 /** The names for `--change` and `--vary`. */
 export const TIMING_NAMES: readonly string[] = TIMINGS.map(({ name }) => name);

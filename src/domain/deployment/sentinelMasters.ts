@@ -2,6 +2,7 @@
  * Parses `sentinel monitor` and the per-master directives, validating in the same order as Sentinel
  * (S-CONF-2).
  */
+
 import { isIP } from 'node:net';
 import {
   defaultMonitoredMaster,
@@ -9,6 +10,7 @@ import {
   type MonitoredMaster,
   type SentinelConfig,
 } from '../../../models/sentinel/config.ts';
+import { MASTER_FIELDS, MASTER_SETTINGS, type MasterField } from './masterSettings.ts';
 
 /**
  * Why a line is rejected: Sentinel's error message, the index of the offending word (0 is `sentinel`), and
@@ -82,39 +84,30 @@ interface MasterDirective {
   readonly set: Setter;
 }
 
-function positiveTimeDirective(field: 'downAfterMs' | 'failoverTimeoutMs'): MasterDirective {
+const USAGE_BY_TYPE = {
+  'positive time': 'milliseconds',
+  time: 'milliseconds',
+  number: 'number',
+  epoch: 'epoch',
+  text: 'text',
+} as const;
+
+function settingDirective(field: MasterField): MasterDirective {
+  const { type } = MASTER_SETTINGS[field];
   return {
-    usage: '<name> <milliseconds>',
+    usage: `<name> <${USAGE_BY_TYPE[type]}>`,
     args: [1],
-    set: (master, [value]) => {
-      if (atoi(value!) <= 0) {
+    set(master, [text], draft) {
+      const number = atoi(text!);
+      if (type === 'positive time' && number <= 0)
         return { error: 'negative or zero time parameter.', word: 3, expected: 'milliseconds, 1 or more' };
-      }
-      master[field] = atoi(value!);
+      if (type === 'time' && number < 0)
+        return { error: 'negative time parameter.', word: 3, expected: 'milliseconds, 0 or more' };
+      Object.assign(master, { [field]: type === 'text' ? text : number });
+      if (field === 'configEpoch') draft.currentEpoch = Math.max(draft.currentEpoch, number);
       return null;
     },
   };
-}
-
-function text(
-  field: 'authPass' | 'authUser' | 'notificationScript' | 'clientReconfigScript',
-): MasterDirective {
-  return {
-    usage: '<name> <text>',
-    args: [1],
-    set: (master, [value]) => {
-      master[field] = value!;
-      return null;
-    },
-  };
-}
-
-function setRebootDownAfter(master: DraftMaster, [value]: readonly string[]): DirectiveRefusal | null {
-  if (atoi(value!) < 0) {
-    return { error: 'negative time parameter.', word: 3, expected: 'milliseconds, 0 or more' };
-  }
-  master.masterRebootDownAfterMs = atoi(value!);
-  return null;
 }
 
 function renameCommand(master: DraftMaster, [command, renamed]: readonly string[]): DirectiveRefusal | null {
@@ -123,13 +116,6 @@ function renameCommand(master: DraftMaster, [command, renamed]: readonly string[
     return { error: 'Same command renamed multiple times with rename-command.', word: 3 };
   }
   master.renamedCommands = { ...master.renamedCommands, [key]: renamed! };
-  return null;
-}
-
-/** Sets the master's config epoch and raises the current epoch to at least that value. */
-function setConfigEpoch(master: DraftMaster, [value]: readonly string[], draft: DraftSentinel): null {
-  master.configEpoch = atoi(value!);
-  draft.currentEpoch = Math.max(draft.currentEpoch, master.configEpoch);
   return null;
 }
 
@@ -183,38 +169,9 @@ function knownReplicaDirective(isAlias: boolean): MasterDirective {
   };
 }
 
-const DIRECTIVES: ReadonlyMap<string, MasterDirective> = new Map([
-  ['down-after-milliseconds', positiveTimeDirective('downAfterMs')],
-  ['failover-timeout', positiveTimeDirective('failoverTimeoutMs')],
-  [
-    'parallel-syncs',
-    {
-      usage: '<name> <number>',
-      args: [1],
-      set: (master: DraftMaster, [value]: readonly string[]) => {
-        master.parallelSyncs = atoi(value!);
-        return null;
-      },
-    },
-  ],
-  ['notification-script', text('notificationScript')],
-  ['client-reconfig-script', text('clientReconfigScript')],
-  ['auth-pass', text('authPass')],
-  ['auth-user', text('authUser')],
+const DIRECTIVES: ReadonlyMap<string, MasterDirective> = new Map<string, MasterDirective>([
+  ...MASTER_FIELDS.map((field) => [MASTER_SETTINGS[field].name, settingDirective(field)] as const),
   ['rename-command', { usage: '<name> <command> <renamed>', args: [2], set: renameCommand }],
-  ['master-reboot-down-after-period', { usage: '<name> <milliseconds>', args: [1], set: setRebootDownAfter }],
-  ['config-epoch', { usage: '<name> <epoch>', args: [1], set: setConfigEpoch }],
-  [
-    'leader-epoch',
-    {
-      usage: '<name> <epoch>',
-      args: [1],
-      set: (master: DraftMaster, [value]: readonly string[]) => {
-        master.leaderEpoch = atoi(value!);
-        return null;
-      },
-    },
-  ],
   ['known-replica', knownReplicaDirective(false)],
   ['known-slave', knownReplicaDirective(true)],
   ['known-sentinel', { usage: '<name> <host> <port> [runid]', args: [2, 3], set: addSentinel }],

@@ -1,4 +1,8 @@
-/** The settings that `--change`, `--vary`, scenarios, studies and `defineCluster` take, besides other directives. */
+/**
+ * The settings that `--change`, `--vary`, scenarios, studies and `defineCluster` take, besides other directives. After a
+ * row is added, the type checker names the tables that must apply it and read its value.
+ */
+import type { MasterSettingName } from './masterSettings.ts';
 
 interface SettingRow {
   /** The line of `--help` that lists it. */
@@ -10,7 +14,10 @@ interface SettingRow {
   readonly unit?: 'milliseconds' | 'seconds';
 }
 
-export const SETTINGS: Readonly<Record<string, SettingRow>> = {
+type RequiredRows = Record<MasterSettingName<'number'>, SettingRow> &
+  Record<MasterSettingName<'time' | 'positive time'>, { readonly unit: 'milliseconds' }>;
+
+const ROWS = {
   replicas: { group: 'layout', example: '3', option: 'replicas' },
   sentinels: { group: 'layout', example: '5', option: 'sentinels' },
   hosts: { group: 'layout', example: '2', option: 'hosts' },
@@ -43,6 +50,10 @@ export const SETTINGS: Readonly<Record<string, SettingRow>> = {
   'pod-start': { group: 'Kubernetes', example: '20s' },
   'dns-cache': { group: 'Kubernetes', example: '30s' },
   'old-address': { group: 'Kubernetes', example: 'silent' },
-};
+} as const satisfies Record<string, SettingRow>;
+
+export type SettingName = keyof typeof ROWS;
+
+export const SETTINGS: Readonly<Record<string, SettingRow>> = ROWS satisfies RequiredRows;
 
 export const EXPECTED_SETTINGS = `a directive of redis.conf or sentinel.conf, an option of the library that client names, or one of ${Object.keys(SETTINGS).join(', ')}`;

@@ -59,6 +59,8 @@ export interface SettingMove {
   readonly direction: 'raise' | 'lower';
 }
 
+export const hasTradeOff = (name: string): name is SettingMove['setting'] => Object.hasOwn(TRADE_OFFS, name);
+
 /** What a move reduces (`gain`) and what it can increase (`cost`). */
 export function effectsOf({ setting, direction }: SettingMove): { gain: string; cost: string } {
   const { reduces, increases } = TRADE_OFFS[setting];

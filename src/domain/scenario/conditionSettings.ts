@@ -8,12 +8,13 @@ import { readYaml, toPlain, type YamlEntry } from '../../util/parsing/yamlTree.t
 import { parseDuration } from '../../util/text/durations.ts';
 import type { NameOrigin } from '../clients/libraryChoice.ts';
 import type { ChangeRefusal } from '../deployment/changeResult.ts';
-import type { Change } from '../deployment/changes.ts';
+import type { Change, ChangeableName } from '../deployment/changes.ts';
 import type { RunConditions } from '../deployment/deployment.ts';
+import type { SettingName } from '../deployment/settingTable.ts';
 import { readLibrary } from './clientLibrary.ts';
 import { lossPerMillion } from './networkConditions.ts';
 import type { LibraryPlan } from './scenario.ts';
-import { workloadSettingNamed } from './workloadSettings.ts';
+import { type WorkloadName, workloadSettingNamed } from './workloadSettings.ts';
 
 type ConditionResult = { readonly conditions: RunConditions } | { readonly refusal: ChangeRefusal };
 
@@ -26,7 +27,9 @@ function readDelay(name: 'latency' | 'jitter', value: string): ConditionResult {
     : { conditions: { [`${name}Us`]: us } };
 }
 
-const READERS: Readonly<Record<string, (value: string, origin: NameOrigin) => ConditionResult>> = {
+type ConditionName = Exclude<SettingName, ChangeableName | WorkloadName>;
+
+const READERS: Readonly<Record<ConditionName, (value: string, origin: NameOrigin) => ConditionResult>> = {
   latency: (value) => readDelay('latency', value),
   jitter: (value) => readDelay('jitter', value),
   loss: (value) =>

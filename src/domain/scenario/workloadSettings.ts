@@ -4,11 +4,12 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { DataWorkload, RunConditions } from '../deployment/deployment.ts';
+import type { SettingName } from '../deployment/settingTable.ts';
 import { EXPECTED_SPEED, parseRate, parseSize, parseSpeed, rateText } from './byteRates.ts';
 
 interface WorkloadSetting {
   /** Its name in `--change` and `--vary`. */
-  readonly name: string;
+  readonly name: SettingName;
   readonly field: keyof DataWorkload | 'dataBytes' | 'bandwidthBytesPerSecond';
   readonly noun: string;
   readonly expected: string;
@@ -119,6 +120,7 @@ export const WORKLOAD_SETTINGS = {
 } as const satisfies Record<string, WorkloadSetting>;
 
 export type WorkloadKey = keyof typeof WORKLOAD_SETTINGS;
+export type WorkloadName = (typeof WORKLOAD_SETTINGS)[WorkloadKey]['name'];
 export const WORKLOAD_KEYS = Object.keys(WORKLOAD_SETTINGS) as WorkloadKey[];
 
 export function workloadSettingNamed(name: string): WorkloadSetting | undefined {

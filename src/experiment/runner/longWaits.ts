@@ -2,6 +2,9 @@
  * Skips the part of a long down-after-milliseconds in which the Sentinels only wait. The clock stays, and their
  * unanswered PINGs become older instead. So a skip begins only when the other timers have had time to expire.
  */
+
+import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { FAILOVER_IN_PROGRESS, MASTER, O_DOWN, S_DOWN, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, type Link, linkOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { silentSinceUs } from '../../../models/sentinel/subjectiveDown.ts';
@@ -23,18 +26,41 @@ const CONTAINER_BACK_OFF_SEC = 330;
 /** For the effects of a timer, and a window in which to measure them. */
 const MARGIN_SEC = 10;
 
+/**
+ * For each setting that is a time, whether it is a timer that must expire before a skip, because the Sentinels could
+ * otherwise see its effect later than they should.
+ */
+type Timers<Config> = Readonly<Record<Extract<keyof Config, `${string}${'Sec' | 'Ms'}`>, boolean>>;
+
+const SERVER_TIMERS: Timers<RedisConfig> = {
+  replTimeoutSec: true,
+  minReplicasMaxLagSec: true,
+  timeoutSec: true,
+  replPingReplicaPeriodSec: false,
+  replBacklogTtlSec: false,
+  replDisklessSyncDelaySec: false,
+  shutdownTimeoutSec: false,
+};
+const MASTER_TIMERS: Timers<MonitoredMaster> = {
+  masterRebootDownAfterMs: true,
+  downAfterMs: false,
+  failoverTimeoutMs: false,
+};
+
+function timersSecOf<Config>(config: Config, timers: Timers<Config>): number[] {
+  return Object.entries(timers).flatMap(([field, isTimer]) =>
+    isTimer ? Number(config[field as keyof Config] ?? 0) / (field.endsWith('Ms') ? 1000 : 1) : [],
+  );
+}
+
 /** How long a cluster must be unchanged before a skip. Infinite under a load, which fills buffers all the time. */
 export function otherTimersUs({ deployment, workload }: Scenario): number {
   if (workload?.loadBytesPerSecond) return Number.POSITIVE_INFINITY;
   const timersSec = [
     deployment.containerSetup === undefined ? TILT_SEC : CONTAINER_BACK_OFF_SEC,
-    ...deployment.redis.flatMap(({ config }) => [
-      config.replTimeoutSec,
-      config.minReplicasMaxLagSec,
-      config.timeoutSec,
-    ]),
+    ...deployment.redis.flatMap(({ config }) => timersSecOf(config, SERVER_TIMERS)),
     ...deployment.sentinels.flatMap(({ config }) =>
-      config.masters.map((each) => each.masterRebootDownAfterMs / 1000),
+      config.masters.flatMap((each) => timersSecOf(each, MASTER_TIMERS)),
     ),
   ];
   return SECOND_US * (Math.max(...timersSec) + MARGIN_SEC);
