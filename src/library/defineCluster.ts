@@ -11,15 +11,16 @@ import {
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
 import { SETTINGS } from '../domain/deployment/settingTable.ts';
+import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { inConfigUnits } from '../domain/scenario/configUnits.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { withConditions } from '../domain/scenario/runConditions.ts';
 import { rateWarningsOf } from '../domain/scenario/unitWarnings.ts';
 import { notCheckedOf } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
-import { applyChanges } from '../input/load/applyChanges.ts';
 import { type ClusterTarget, isPath, isTarget, loadTarget, pathOf } from '../input/load/clusterTarget.ts';
-import { deploymentScenarioOf, prepare } from '../input/load/prepare.ts';
+import { prepare } from '../input/load/prepare.ts';
+import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
 import { firstMaster } from '../simulation/run/masterGroups.ts';
 import { memoizeText } from '../util/memoize.ts';
 import type { Duration } from '../util/parsing/options.ts';
@@ -36,6 +37,7 @@ import {
   warnIfMeantAsSeconds,
   warnOnce,
 } from '../util/parsing/options.ts';
+import { basicCluster } from './basicCluster.ts';
 import { ClusterRun } from './clusterRun.ts';
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
@@ -149,7 +151,7 @@ export function withChanges(from: ClusterTarget, change: readonly Change[]): Pre
 }
 
 /** A property defines the same few clusters in every run. Files of the user can change, so those are read each time. */
-const changedExample = memoizeText((changes) => withChanges('example:basic', JSON.parse(changes)));
+const changedExample = memoizeText((changes) => basicCluster(JSON.parse(changes)));
 
 function withoutTimeline(prepared: PreparedRun): PreparedRun {
   const { failoverTest: _, ...scenario } = prepared.scenario;

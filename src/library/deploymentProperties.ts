@@ -1,4 +1,5 @@
 /** The built-in checks and user requirements of a deployment, as fast-check properties. */
+
 import fc from 'fast-check';
 import { adviceOn, howToExercise } from '../analysis/search/checkAdvice.ts';
 import { expectationsOf, originOfTarget } from '../analysis/search/saveCounterexamples.ts';
@@ -8,11 +9,11 @@ import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/know
 import { failedOperationsOf, operationFailures } from '../analysis/verdict/operationFailures.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { isAsLoaded } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
 import { projectThresholdsOf } from '../experiment/requirements/requirements.ts';
 import { runOperations } from '../experiment/runner/operationRuns.ts';
-import { isAsLoaded } from '../input/load/prepare.ts';
 import { simulate } from '../simulation/run/simulate.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';

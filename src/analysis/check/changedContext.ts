@@ -5,8 +5,8 @@ import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
+import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { createLintContext, deploymentOf, type LintContext } from '../../input/lint/lintContext.ts';
-import { applyChanges } from '../../input/load/applyChanges.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 

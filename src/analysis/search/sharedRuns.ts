@@ -2,6 +2,7 @@
 
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
@@ -9,7 +10,6 @@ import { withTestClients, withWritingClient } from '../../experiment/faults/test
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
 import { type CaseOutcome, CaseSampler } from '../../experiment/runner/caseSampler.ts';
 import { caseAt, type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
-import { isAsLoaded } from '../../input/load/prepare.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
 import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';

@@ -149,6 +149,9 @@ export interface Wiring {
   readonly dynamicAddresses?: ReadonlyMap<string, readonly (readonly string[])[]>;
 }
 
+/** How a node runs if only its config file is known. systemd waits 90 s for a service to stop. */
+export const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;
+
 /** The default topology: one flat network with one node per machine. */
 export const FLAT_NETWORK: Wiring = {
   shared: new Map(),

@@ -24,3 +24,15 @@ export const hasTimeline = ({ isDeployment, scenario }: PreparedRun): boolean =>
 export function prepareScenario(scenario: Scenario): PreparedRun {
   return { scenario, isDeployment: false, path: '' };
 }
+
+const loadedRuns = new WeakSet<PreparedRun>();
+
+export function asLoaded(prepared: PreparedRun): PreparedRun {
+  loadedRuns.add(prepared);
+  return prepared;
+}
+
+/** False for a run that a program has built or changed, which its path therefore does not describe. */
+export function isAsLoaded(prepared: PreparedRun): boolean {
+  return loadedRuns.has(prepared);
+}

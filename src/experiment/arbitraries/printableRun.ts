@@ -1,7 +1,8 @@
 /** Makes fast-check print a failing run as a scenario file. */
+
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isAsLoaded } from '../../input/load/prepare.ts';
+import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
 import {
   type CounterexampleOrigin,
   counterexampleText,

@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
 import { type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
+import { RUN_BY_SYSTEMD } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
@@ -20,9 +21,6 @@ import { readSnapshot } from '../snapshot/snapshotFile.ts';
 import { withSnapshotLogins } from '../snapshot/snapshotLogins.ts';
 import { draftFromNodes } from './draftFromNodes.ts';
 import { readAsIntended } from './intendedLines.ts';
-
-/** Nodes are assumed to run under systemd, whose default stop timeout is 90 s. */
-const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;
 
 interface ConfFile {
   readonly path: string;

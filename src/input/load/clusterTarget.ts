@@ -1,10 +1,12 @@
 /** What every function of the library takes as its cluster. */
+
 import { fileURLToPath } from 'node:url';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { type PreparedRun, prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { expecting, isRecord } from '../../util/parsing/options.ts';
-import { deploymentScenarioOf, prepare } from './prepare.ts';
+import { prepare } from './prepare.ts';
 
 /**
  * A path relative to the working directory, `example:NAME`, a `file:` URL, or the result of `defineCluster`,

@@ -20,8 +20,10 @@ import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
 import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
 import { draftWithServer } from '../../domain/deployment/serverChange.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
+import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
+import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT, resolveExample } from '../../util/parsing/examples.ts';
 import {
@@ -73,7 +75,6 @@ import {
   withAllowComments,
 } from '../lint/readAllowed.ts';
 import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
-import { applyChanges } from './applyChanges.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
@@ -81,7 +82,6 @@ import { readHelm, readRelease } from './helmSources.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { dockerfileOf } from './imageFiles.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
-import { rememberDeployment } from './rememberDeployment.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
 import { rejectWrongPath } from './wrongFile.ts';

@@ -17,6 +17,7 @@ import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
 import { readFrontends } from '../../domain/haproxy/readFrontends.ts';
 import { splitAddress, splitCfgLines } from '../../domain/haproxy/sections.ts';
+import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
 import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import {
   child,
@@ -29,7 +30,6 @@ import {
 import { findNode } from '../haproxy/readProxies.ts';
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import { readAllowKey } from '../lint/readAllowed.ts';
-import { rememberDeployment } from './rememberDeployment.ts';
 import { hasPortClash } from './tlsFiles.ts';
 import { type ContainerSettings, readContainers } from './topologyContainers.ts';
 import { readTopologyScripts } from './topologyScripts.ts';

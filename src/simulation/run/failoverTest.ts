@@ -186,3 +186,9 @@ export class FailoverTest {
     });
   }
 }
+
+/** The built-in failover test, with a client for each way in which applications connect. */
+export function deploymentScenarioOf(deployment: Deployment): Scenario {
+  const test = failoverTestScenario(deployment);
+  return { ...test, clients: [...test.clients, ...pinnedClients(test), ...proxyClients(test)] };
+}

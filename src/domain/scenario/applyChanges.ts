@@ -1,23 +1,23 @@
-import { planOfUsed } from '../../domain/clients/libraryChoice.ts';
-import type { ChangeResult } from '../../domain/deployment/changeResult.ts';
+import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
+import { rangeHint } from '../../util/parsing/rangeHint.ts';
+import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { planOfUsed } from '../clients/libraryChoice.ts';
+import type { ChangeResult } from '../deployment/changeResult.ts';
 import {
   applyChange,
   type Change,
   inOrderOfApplication,
   isChangeable,
   settingSuggestion,
-} from '../../domain/deployment/changes.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { EXPECTED_SETTINGS } from '../../domain/deployment/settingTable.ts';
-import { unmetChanges } from '../../domain/deployment/unmetChanges.ts';
-import { readCondition } from '../../domain/scenario/conditionSettings.ts';
-import { inConfigUnits } from '../../domain/scenario/configUnits.ts';
-import { rateWarningsOf } from '../../domain/scenario/unitWarnings.ts';
-import { overriddenWorkload } from '../../domain/scenario/workloadSettings.ts';
-import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
-import { rangeHint } from '../../util/parsing/rangeHint.ts';
-import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+} from '../deployment/changes.ts';
+import type { Deployment } from '../deployment/deployment.ts';
+import type { LoadOptions } from '../deployment/loadOptions.ts';
+import { EXPECTED_SETTINGS } from '../deployment/settingTable.ts';
+import { unmetChanges } from '../deployment/unmetChanges.ts';
+import { readCondition } from './conditionSettings.ts';
+import { inConfigUnits } from './configUnits.ts';
+import { rateWarningsOf } from './unitWarnings.ts';
+import { overriddenWorkload } from './workloadSettings.ts';
 
 /** Undefined if the name is unknown. */
 function applySetting(deployment: Deployment, change: Change, isStored: boolean): ChangeResult | undefined {

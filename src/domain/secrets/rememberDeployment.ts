@@ -1,10 +1,10 @@
 /** Tells the escapers the passwords of a deployment, wherever in its files and scripts they came from. */
 
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { settingTextsOf } from '../../domain/secrets/publicWords.ts';
-import { newCommandNamesIn } from '../../domain/secrets/renamedCommands.ts';
-import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { rememberNames, rememberPasswords } from '../../util/text/knownPasswords.ts';
+import type { DeploymentDraft } from '../deployment/deploymentDraft.ts';
+import { settingTextsOf } from './publicWords.ts';
+import { newCommandNamesIn } from './renamedCommands.ts';
+import { secretsOf } from './withoutSecrets.ts';
 
 export function rememberDeployment(name: string, { file, redis, sentinels, aliases }: DeploymentDraft): void {
   const nodes = [...redis, ...sentinels].map(({ node }) => node);
