@@ -32,7 +32,7 @@ export { DEFAULT_MACHINE, type Machine } from './machine.ts';
 export { parseRequest } from './parseRequest.ts';
 export type { Behaviour, CloseReason, ConnectFailure, ConnectionId, Host, Signal } from './process.ts';
 export { createStream, drawBelow, drawFrom, drawHexId, type RandomStream, type Range } from './random.ts';
-export { defaultRedisConfig, type RedisConfig } from './redis/config.ts';
+export { defaultRedisConfig, type RedisConfig } from './redis/config/config.ts';
 export { type RedisDisk, type RedisSpec, type RedisState, redisBehaviour, redisView } from './redis/index.ts';
 export { defaultSentinelConfig, type MonitoredMaster, type SentinelConfig } from './sentinel/config.ts';
 export {

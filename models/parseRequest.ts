@@ -3,7 +3,7 @@
 import type { Request } from './commands.ts';
 import { lookUp } from './lookUp.ts';
 import { pairsOf } from './pairs.ts';
-import { flagsOfKind } from './redis/commandTable.ts';
+import { flagsOfKind } from './redis/syntax/commandTable.ts';
 
 type Parser = (args: readonly string[], words: readonly string[]) => Request | null;
 

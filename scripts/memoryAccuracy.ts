@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { chargedMemory, usedMemory } from '../models/redis/memoryAccount.ts';
+import { chargedMemory, usedMemory } from '../models/redis/memory/memoryAccount.ts';
 import { forecastResources } from '../src/domain/scenario/resourceForecast.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 

@@ -8,7 +8,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { defaultRedisConfig } from '../models/redis/config.ts';
+import { defaultRedisConfig } from '../models/redis/config/config.ts';
 import { parseLines } from '../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../src/domain/deployment/redisConf.ts';
 import type { ServerVersion } from '../src/domain/deployment/serverVersion.ts';

@@ -7,20 +7,20 @@ import { drawFrom, drawHexId } from '../random.ts';
 import { commandNames } from '../renaming.ts';
 import { logStart } from '../serverLog.ts';
 import { DEFAULT_TRAITS } from '../serverTraits.ts';
-import { createAof, setRewriteMark } from './aof.ts';
-import { createBacklog } from './backlog.ts';
 import { loopsPerSecond, tickMs, unixSeconds } from './clock.ts';
-import { cloneRedisConfig, type RedisConfig } from './config.ts';
+import { cloneRedisConfig, type RedisConfig } from './config/config.ts';
+import { findRepeatedModule, modulesOf } from './config/modules.ts';
 import { noCounts } from './counts.ts';
 import { createKeyspace, loadSnapshot, populate, snapshotSize, takeSnapshot, writesIn } from './keyspace.ts';
-import { createLink } from './link.ts';
 import { beginLoad } from './load.ts';
-import { timeLoad } from './loadTiming.ts';
 import { log } from './log.ts';
-import { findRepeatedModule, modulesOf } from './modules.ts';
+import { createAof, setRewriteMark } from './persistence/aof.ts';
+import { timeLoad } from './persistence/loadTiming.ts';
+import { createBacklog } from './replication/backlog.ts';
+import { createLink } from './replication/link.ts';
+import { applyRare } from './replication/stream.ts';
 import type { RedisDisk, RedisSpec } from './spec.ts';
 import { isReplica, NO_REPLID, type RedisState } from './state.ts';
-import { applyRare } from './stream.ts';
 
 /** The first tick after the loop starts. */
 const FIRST_TICK_US = 1_000;

@@ -2,15 +2,15 @@
 
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { dropGathered, installRewrite, waitForRewrite } from './aof.ts';
 import { durationUs, stall, unixSeconds } from './clock.ts';
 import { tellCopied } from './copyOnWrite.ts';
-import { fitsOnDisk } from './diskAccount.ts';
-import { memoryBytes } from './keyMemory.ts';
 import { takeSnapshot } from './keyspace.ts';
 import { childPid, log, logChild } from './log.ts';
-import type { Child } from './persistenceState.ts';
-import { createTransfer } from './rdbTransfer.ts';
+import { memoryBytes } from './memory/keyMemory.ts';
+import { dropGathered, installRewrite, waitForRewrite } from './persistence/aof.ts';
+import { fitsOnDisk } from './persistence/diskAccount.ts';
+import type { Child } from './persistence/persistenceState.ts';
+import { createTransfer } from './replication/rdbTransfer.ts';
 import { writeRdb } from './spec.ts';
 import { isReplica, type RedisState } from './state.ts';
 

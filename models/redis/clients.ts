@@ -8,11 +8,11 @@ import { isSubscriber } from '../connection/session.ts';
 import { deleteEntry, entriesOf, entryOf, setEntry } from '../connectionTable.ts';
 import type { ConnectionId, Host } from '../process.ts';
 import { unixSeconds } from './clock.ts';
-import { loseMaster } from './link.ts';
+import { unwatchAll } from './commands/transactionState.ts';
 import { unsubscribeAll } from './pubsub.ts';
-import { dropReplica } from './replicas.ts';
+import { loseMaster } from './replication/link.ts';
+import { dropReplica } from './replication/replicas.ts';
 import type { Client, RedisState } from './state.ts';
-import { unwatchAll } from './transactionState.ts';
 
 const TOO_MANY = errorReply('ERR max number of clients reached');
 

@@ -3,10 +3,10 @@
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
 import type { ServerTraits } from '../serverTraits.ts';
-import { memoryBytes, valueMemory } from './keyMemory.ts';
 import { snapshotSize } from './keyspace.ts';
 import { logChild } from './log.ts';
-import type { Child } from './persistenceState.ts';
+import { memoryBytes, valueMemory } from './memory/keyMemory.ts';
+import type { Child } from './persistence/persistenceState.ts';
 import type { RedisState } from './state.ts';
 
 const MB = 1_048_576;

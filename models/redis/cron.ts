@@ -2,23 +2,23 @@
 
 import { entryOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
-import { retryAofWrite } from './aof.ts';
 import { startBackgroundSave, startRewrite } from './child.ts';
 import { closeIdleClients } from './clients.ts';
 import { passTicks, SECOND_US, unixSeconds } from './clock.ts';
 import { dropExpired, expiryDueUs } from './data/activeExpiry.ts';
-import { finishChild } from './fullSync.ts';
 import { hasExpiries } from './keyspace.ts';
 import { loadRdb } from './load.ts';
-import { callbackAfter } from './loadTiming.ts';
-import { enforceMemoryLimit } from './memoryLimit.ts';
+import { enforceMemoryLimit } from './memory/memoryLimit.ts';
 import { expirePause } from './pause.ts';
-import type { Load } from './persistenceState.ts';
-import { replicationCron } from './replicationCron.ts';
-import { shutdownTick } from './shutdown.ts';
-import { socketLoadDueUs } from './socketLoad.ts';
+import { retryAofWrite } from './persistence/aof.ts';
+import { callbackAfter } from './persistence/loadTiming.ts';
+import type { Load } from './persistence/persistenceState.ts';
+import { shutdownTick } from './persistence/shutdown.ts';
+import { finishChild } from './replication/fullSync.ts';
+import { replicationCron } from './replication/replicationCron.ts';
+import { socketLoadDueUs } from './replication/socketLoad.ts';
+import { flushDueUs } from './replication/streamFlow.ts';
 import { isReplica, type RedisState } from './state.ts';
-import { flushDueUs } from './streamFlow.ts';
 import { checkOutputBuffers } from './subscriberOutput.ts';
 
 /** A failed BGSAVE is tried again after this many seconds. */

@@ -7,18 +7,18 @@ import { entryOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
 import { requestByName } from '../renaming.ts';
 import { closeClient } from './clients.ts';
+import { serveReadyKeys } from './commands/readyKeys.ts';
+import { noteSlow, SLOW_US } from './commands/slowlog.ts';
+import { inMulti } from './commands/transaction.ts';
+import { resetTransaction } from './commands/transactionState.ts';
 import { dropExpired } from './data/activeExpiry.ts';
 import { execute } from './execute.ts';
 import { hasExpiries } from './keyspace.ts';
-import { makeRoom } from './memory.ts';
+import { makeRoom } from './memory/memory.ts';
 import { holdClient, mustHold } from './pause.ts';
-import { serveReadyKeys } from './readyKeys.ts';
 import { refuse } from './refuse.ts';
-import { flagsOf } from './requestFlags.ts';
-import { noteSlow, SLOW_US } from './slowlog.ts';
 import type { Client, RedisState } from './state.ts';
-import { inMulti } from './transaction.ts';
-import { resetTransaction } from './transactionState.ts';
+import { flagsOf } from './syntax/requestFlags.ts';
 
 /** A request has arrived, or a held one may go on. */
 export function handleRequest(state: RedisState, host: Host, client: Client, sent: Request): void {

@@ -1,7 +1,7 @@
 /** The Redis server model. */
 
-export { renderInfo } from './infoText.ts';
-export { containerMemory } from './memoryAccount.ts';
+export { renderInfo } from './commands/infoText.ts';
+export { containerMemory } from './memory/memoryAccount.ts';
 export { type WriteRefusal, whyWritesRefused } from './refuse.ts';
 export { redisBehaviour } from './server.ts';
 export { type RedisDisk, type RedisSpec, restoreBackup } from './spec.ts';

@@ -5,7 +5,7 @@
  */
 import type { Host } from '../process.ts';
 import { below, bitsAt } from '../random.ts';
-import type { RedisConfig } from './config.ts';
+import type { RedisConfig } from './config/config.ts';
 import type { Keyspace, KeyUsage } from './keyspace.ts';
 import type { RedisState } from './state.ts';
 

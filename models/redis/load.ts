@@ -2,22 +2,22 @@
 
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { stopAof } from './aof.ts';
-import { createBacklog } from './backlog.ts';
 import { beginInitialRewrite } from './child.ts';
 import { delayTick, fsync, NOTICEABLE_US, passTicks, stall, unixSeconds } from './clock.ts';
 import { signalFlush } from './data/signals.ts';
-import { fitsOnDisk } from './diskAccount.ts';
-import { linkUp } from './handshake.ts';
 import { clearKeyspace, keyspaceSize, loadSnapshot, snapshotSize } from './keyspace.ts';
-import { loseMaster, reconnectAfterFailure, retryLater } from './link.ts';
-import { ticksMadeUpFor, timeSyncLoad } from './loadTiming.ts';
 import { log } from './log.ts';
-import type { Load, LoadTiming } from './persistenceState.ts';
-import { forgetHistory } from './replicas.ts';
+import { stopAof } from './persistence/aof.ts';
+import { fitsOnDisk } from './persistence/diskAccount.ts';
+import { ticksMadeUpFor, timeSyncLoad } from './persistence/loadTiming.ts';
+import type { Load, LoadTiming } from './persistence/persistenceState.ts';
+import { createBacklog } from './replication/backlog.ts';
+import { linkUp } from './replication/handshake.ts';
+import { loseMaster, reconnectAfterFailure, retryLater } from './replication/link.ts';
+import { forgetHistory } from './replication/replicas.ts';
+import { handleStream, sendAck } from './replication/stream.ts';
 import { writeRdb } from './spec.ts';
 import { NO_REPLID, type RedisState } from './state.ts';
-import { handleStream, sendAck } from './stream.ts';
 
 /** Starts a load; true when it is over at once. */
 export function beginLoad(

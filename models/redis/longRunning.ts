@@ -2,14 +2,14 @@
 
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { installRewrite } from './aof.ts';
-import { appendToBacklog, createBacklog } from './backlog.ts';
 import { bulkItem } from './bytes.ts';
 import { replicationInfo } from './child.ts';
 import { unixSeconds } from './clock.ts';
-import { defaultRedisConfig, type RedisConfig } from './config.ts';
-import { aofRewriteSize, fitsOnDisk } from './diskAccount.ts';
+import { defaultRedisConfig, type RedisConfig } from './config/config.ts';
 import { applyBulk, rdbBytes, takeSnapshot, writesIn } from './keyspace.ts';
+import { installRewrite } from './persistence/aof.ts';
+import { aofRewriteSize, fitsOnDisk } from './persistence/diskAccount.ts';
+import { appendToBacklog, createBacklog } from './replication/backlog.ts';
 import type { RedisState } from './state.ts';
 
 /** From the end of one automatic save to the start of the next, with a write every `writeMs` (R-RDB-1). */

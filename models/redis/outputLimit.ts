@@ -1,7 +1,7 @@
 /** `client-output-buffer-limit`, for any class of clients. */
 import type { Host } from '../process.ts';
 import { unixSeconds } from './clock.ts';
-import type { RedisConfig } from './config.ts';
+import type { RedisConfig } from './config/config.ts';
 import type { BufferedOutput } from './state.ts';
 
 /** Over the hard limit, or over the soft one for longer than its seconds. A limit of 0 is none. */

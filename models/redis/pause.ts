@@ -3,8 +3,8 @@
 import type { Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
-import { flagsOf } from './requestFlags.ts';
 import type { Client, RedisState } from './state.ts';
+import { flagsOf } from './syntax/requestFlags.ts';
 
 export function writesPaused(state: RedisState): boolean {
   const { clientUs, shutdownUs, failoverUs } = state.pauses;

@@ -2,11 +2,11 @@
 
 import type { StreamCommand, StreamItem } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { appendToAof } from './aof.ts';
 import { EXEC_BYTES, GETACK_ITEM, MULTI_BYTES, selectItem, streamItem } from './bytes.ts';
 import { fsync } from './clock.ts';
 import { writesIn } from './keyspace.ts';
-import { feedStream } from './replicas.ts';
+import { appendToAof } from './persistence/aof.ts';
+import { feedStream } from './replication/replicas.ts';
 import { isReplica, type RedisState } from './state.ts';
 
 /** A write of a client was applied: AOF and stream leave together with the reply (R-ACKW-1). */

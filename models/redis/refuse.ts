@@ -5,11 +5,11 @@ import { notWhileSubscribed, unknownCommand } from '../commandErrors.ts';
 import { errorReply, type Reply, type Request } from '../commands.ts';
 import { isInSubscribedMode } from '../connection/session.ts';
 import { requestWords } from '../requestWords.ts';
-import { refuseByVersion, refuseWords, refuseWordsByLimits } from './commandChecks.ts';
-import type { CommandFlags } from './commandTable.ts';
-import { takesMemory } from './memory.ts';
-import { flagsOf } from './requestFlags.ts';
+import { takesMemory } from './memory/memory.ts';
 import { type Client, isReplica, type RedisState } from './state.ts';
+import { refuseByVersion, refuseWords, refuseWordsByLimits } from './syntax/commandChecks.ts';
+import type { CommandFlags } from './syntax/commandTable.ts';
+import { flagsOf } from './syntax/requestFlags.ts';
 
 export const NOAUTH = errorReply('NOAUTH Authentication required.');
 export const NOREPLICAS = errorReply('NOREPLICAS Not enough good replicas to write.');

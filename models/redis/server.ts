@@ -8,13 +8,9 @@ import { canLoadRdb } from '../serverTraits.ts';
 import { bootServer, finishBootLoad } from './boot.ts';
 import { acceptClient, closeDismissed, removeClient, unblockWithReply } from './clients.ts';
 import { delayTick, passTicks, unixSeconds } from './clock.ts';
+import { serveReadyKeys } from './commands/readyKeys.ts';
 import { reschedule, serverCron, tickDueUs } from './cron.ts';
 import { handleRequest, servePending } from './dispatch.ts';
-import { progressFailover } from './failover.ts';
-import { completeSaveCommand, resumeSave } from './foregroundSave.ts';
-import { continueDiskTransfers, continueSocketTransfer } from './fullSync.ts';
-import { handleHandshake, linkConnected } from './handshake.ts';
-import { holdsRdb, linkClosed, linkFailed } from './link.ts';
 import {
   delayLoad,
   finishSyncLoad,
@@ -24,22 +20,26 @@ import {
   rejectRdb,
   sendNewline,
 } from './load.ts';
-import { enforceMemoryLimit } from './memoryLimit.ts';
+import { enforceMemoryLimit } from './memory/memoryLimit.ts';
 import { releaseHeld } from './pause.ts';
-import type { Load } from './persistenceState.ts';
-import { serveReadyKeys } from './readyKeys.ts';
-import { completeFinalSave, onSignal, shutdownTick } from './shutdown.ts';
+import { completeSaveCommand, resumeSave } from './persistence/foregroundSave.ts';
+import type { Load } from './persistence/persistenceState.ts';
+import { completeFinalSave, onSignal, shutdownTick } from './persistence/shutdown.ts';
+import { progressFailover } from './replication/failover.ts';
+import { continueDiskTransfers, continueSocketTransfer } from './replication/fullSync.ts';
+import { handleHandshake, linkConnected } from './replication/handshake.ts';
+import { holdsRdb, linkClosed, linkFailed } from './replication/link.ts';
 import {
   abortSocketLoad,
   awaitsRdb,
   beginSocketLoad,
   hasSocketLoadFailed,
   receiveWhileLoading,
-} from './socketLoad.ts';
+} from './replication/socketLoad.ts';
+import { handleStream } from './replication/stream.ts';
+import { flushDueUs, flushStream } from './replication/streamFlow.ts';
 import { formatDisk, losePower, type RedisDisk, type RedisSpec } from './spec.ts';
 import type { Client, RedisState } from './state.ts';
-import { handleStream } from './stream.ts';
-import { flushDueUs, flushStream } from './streamFlow.ts';
 import { settleWaiters } from './wait.ts';
 
 /** What Redis does before it sleeps: waiting clients, failover, held clients, and the next wake-up. */

@@ -4,8 +4,8 @@ import type { Snapshot, StreamCommand } from '../commands.ts';
 import type { Machine } from '../machine.ts';
 import type { ServerTraits } from '../serverTraits.ts';
 import { commandBytes } from './bytes.ts';
-import type { RedisConfig } from './config.ts';
-import type { KeyLayout } from './keyMemory.ts';
+import type { RedisConfig } from './config/config.ts';
+import type { KeyLayout } from './memory/keyMemory.ts';
 
 /** How the server's own configuration file can be rewritten (R-ROLE-6). */
 export type ConfigFile = 'writable' | 'not-replaceable' | 'read-only' | 'none';

@@ -9,13 +9,13 @@ import type { RandomStream } from '../random.ts';
 import type { CommandNames } from '../renaming.ts';
 import type { Script } from '../scriptEngine.ts';
 import type { ServerTraits } from '../serverTraits.ts';
-import type { Backlog } from './backlog.ts';
-import type { RedisConfig } from './config.ts';
+import type { RedisConfig } from './config/config.ts';
 import type { Counts, SlowCommand } from './counts.ts';
 import type { RdbTransfer, StreamFlow } from './flowState.ts';
 import type { Keyspace } from './keyspace.ts';
-import type { Child, ForegroundSave, Load, Persistence } from './persistenceState.ts';
-import type { SecondConnection, SecondConnectionOffer } from './secondConnection.ts';
+import type { Child, ForegroundSave, Load, Persistence } from './persistence/persistenceState.ts';
+import type { Backlog } from './replication/backlog.ts';
+import type { SecondConnection, SecondConnectionOffer } from './replication/secondConnection.ts';
 import type { ConfigFile, RedisDisk, ServerLimits } from './spec.ts';
 
 export const NO_REPLID = '0000000000000000000000000000000000000000';

@@ -4,7 +4,7 @@
  */
 
 import type { EventName } from '../../models/events.ts';
-import { isReadOnlyCommand } from '../../models/redis/readOnlyCommands.ts';
+import { isReadOnlyCommand } from '../../models/redis/syntax/readOnlyCommands.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { actionRowOf, isAbruptEnd } from '../../src/domain/scenario/actionTable.ts';
 import {

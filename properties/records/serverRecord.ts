@@ -2,7 +2,7 @@
 
 import type { Message } from '../../models/commands.ts';
 import type { End } from '../../models/network/connection.ts';
-import type { RedisConfig } from '../../models/redis/config.ts';
+import type { RedisConfig } from '../../models/redis/config/config.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
 import type { CheckContext } from '../definition/property.ts';

@@ -2,8 +2,8 @@
  * Renders parsed configurations as redis.conf and sentinel.conf lines, with hostnames replaced by addresses.
  */
 
-import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.ts';
-import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config/config.ts';
+import { canonicalDirective, getDirectives } from '../../models/redis/config/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
 import { outputLimitLines } from '../../src/domain/deployment/formatConf.ts';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';

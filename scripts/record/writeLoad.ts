@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { createConnection, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { compressedBytes } from '../../models/redis/compression.ts';
 import { populatedKey } from '../../models/redis/keyspace.ts';
+import { compressedBytes } from '../../models/redis/persistence/compression.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { nowUs } from './clock.ts';
 import type { ControlSocket } from './controlSocket.ts';

@@ -1,6 +1,6 @@
 /** Builds `example:basic` from its six config files. It needs no reader, lint rule or platform. */
 import { join } from 'node:path';
-import { defaultRedisConfig } from '../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../models/redis/config/config.ts';
 import type { Change } from '../domain/deployment/changes.ts';
 import { parseLines } from '../domain/deployment/confFile.ts';
 import { type Deployment, FLAT_NETWORK, RUN_BY_SYSTEMD } from '../domain/deployment/deployment.ts';

@@ -8,8 +8,8 @@ import type { Message, NodeInfo, Reply, Request } from '../../models/commands.ts
 import { DEFAULT_MACHINE, type Machine } from '../../models/machine.ts';
 import { parseRequest } from '../../models/parseRequest.ts';
 import type { Host, Signal } from '../../models/process.ts';
-import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.ts';
-import { setDirective } from '../../models/redis/directives.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config/config.ts';
+import { setDirective } from '../../models/redis/config/directives.ts';
 import {
   type RedisDisk,
   type RedisSpec,

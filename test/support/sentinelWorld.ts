@@ -4,7 +4,7 @@ import type { ClientSpec } from '../../models/client/state.ts';
 import { SET } from '../../models/client/tasks.ts';
 import { DEFAULT_MACHINE } from '../../models/machine.ts';
 import type { Range } from '../../models/random.ts';
-import { defaultRedisConfig } from '../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../models/redis/config/config.ts';
 import { type RedisSpec, redisBehaviour } from '../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../models/sentinel/index.ts';
 import { type ConfLine, parseLines } from '../../src/domain/deployment/confFile.ts';

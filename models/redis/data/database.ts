@@ -6,7 +6,7 @@ import type { Host } from '../../process.ts';
 import { drawBelow } from '../../random.ts';
 import { WRONG_TYPE } from '../../replies.ts';
 import type { Value } from '../../values.ts';
-import { getDirectives } from '../directives.ts';
+import { getDirectives } from '../config/directives.ts';
 import { clearExpiry, deleteKeys, editableValue, putValue, readKey } from '../keyspace.ts';
 import { type BlockedType, isReplica, type RedisState } from '../state.ts';
 import { deleteExpired, deletesExpiredKeys, isExpired } from './activeExpiry.ts';

@@ -2,7 +2,7 @@
 import type { Reply } from '../../commands.ts';
 import { pairsOf } from '../../pairs.ts';
 import { array, bulk, integer } from '../../replies.ts';
-import { hasSince } from '../newerCommands.ts';
+import { hasSince } from '../syntax/newerCommands.ts';
 import type { Database, DataCommand, DataCommands } from './database.ts';
 import { fail } from './errors.ts';
 import { EXPIRY_CONDITIONS, failExpireTime } from './expiry.ts';

@@ -2,7 +2,7 @@
 import { OK } from '../../commands.ts';
 import { pairsOf } from '../../pairs.ts';
 import { array, bulk, integer, texts } from '../../replies.ts';
-import { hasSince } from '../newerCommands.ts';
+import { hasSince } from '../syntax/newerCommands.ts';
 import { sample, sampleArgs } from './arguments.ts';
 import type { Database, DataCommands } from './database.ts';
 import { fail, failArity } from './errors.ts';

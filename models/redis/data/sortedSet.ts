@@ -2,7 +2,7 @@
 import type { Reply } from '../../commands.ts';
 import { bulk, texts } from '../../replies.ts';
 import type { SortedSet } from '../../values.ts';
-import { isAtLeast } from '../newerCommands.ts';
+import { isAtLeast } from '../syntax/newerCommands.ts';
 import type { Database } from './database.ts';
 import { doubleText, firstIndexWhere, shortestDoubleText } from './numbers.ts';
 import { asSortedSet, CREATE } from './valueTypes.ts';

@@ -2,7 +2,7 @@
 import type { Reply } from '../../commands.ts';
 import { array, bulk, integer, NULL_ARRAY, SYNTAX, texts } from '../../replies.ts';
 import type { ConsumerGroup, PendingEntry, StreamEntry, StreamId } from '../../values.ts';
-import { isOlderThan } from '../olderVersions.ts';
+import { isOlderThan } from '../syntax/olderVersions.ts';
 import { choiceArg } from './arguments.ts';
 import {
   groupAt,

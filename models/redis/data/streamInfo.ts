@@ -2,7 +2,7 @@
 import type { Reply } from '../../commands.ts';
 import { array, bulk, integer } from '../../replies.ts';
 import type { ConsumerGroup, PendingEntry, Stream, StreamEntry } from '../../values.ts';
-import { isOlderThan } from '../olderVersions.ts';
+import { isOlderThan } from '../syntax/olderVersions.ts';
 import { failNoGroup, lagOf, pendingOf, UNKNOWN_COUNT } from './consumerGroup.ts';
 import type { Database, DataCommands } from './database.ts';
 import { fail, failSubcommand, NO_SUCH_KEY } from './errors.ts';

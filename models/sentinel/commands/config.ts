@@ -4,7 +4,7 @@ import { errorReply, type Reply } from '../../commands.ts';
 import { matchesGlob } from '../../glob.ts';
 import { lookUp } from '../../lookUp.ts';
 import type { Host } from '../../process.ts';
-import { nameNewerOption } from '../../redis/newerOptions.ts';
+import { nameNewerOption } from '../../redis/syntax/newerOptions.ts';
 import { textMap } from '../../replies.ts';
 import { isValidPort } from '../address.ts';
 import { closeBothConnections } from '../links.ts';

@@ -9,7 +9,7 @@ import { replyIn } from '../../connection/protocol.ts';
 import { authenticate, isInSubscribedMode, ping, setClientName } from '../../connection/session.ts';
 import { entryOf, setEntry } from '../../connectionTable.ts';
 import type { ConnectionId, Host } from '../../process.ts';
-import { refuseByVersion } from '../../redis/commandChecks.ts';
+import { refuseByVersion } from '../../redis/syntax/commandChecks.ts';
 import { array, bulk, integer } from '../../replies.ts';
 import { requestWords } from '../../requestWords.ts';
 import { parseHello, processHello } from '../helloReception.ts';

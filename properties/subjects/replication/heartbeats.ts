@@ -1,8 +1,8 @@
 /** Property: both sides of a replication link send their signs of life, and time out by repl-timeout. */
 
 import type { Message } from '../../../models/commands.ts';
-import { callbackAfter } from '../../../models/redis/loadTiming.ts';
-import { awaitsRdb } from '../../../models/redis/socketLoad.ts';
+import { callbackAfter } from '../../../models/redis/persistence/loadTiming.ts';
+import { awaitsRdb } from '../../../models/redis/replication/socketLoad.ts';
 import type { Replica } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';

@@ -108,7 +108,7 @@ export const bookkeepingMutants: readonly Mutant[] = [
       wrong: 'PING is sent every two seconds',
     },
   ]),
-  ...mutantsOf('redis/syncCommands.ts', [
+  ...mutantsOf('redis/replication/syncCommands.ts', [
     {
       id: 'ack-time-postdated',
       find: 'replica.ackSec = unixSeconds(host);',
@@ -124,7 +124,7 @@ export const bookkeepingMutants: readonly Mutant[] = [
       wrong: 'a replica stops being good a second early',
     },
   ]),
-  ...mutantsOf('redis/replicas.ts', [
+  ...mutantsOf('redis/replication/replicas.ts', [
     {
       id: 'lost-replica-still-counted',
       find: 'state.noReplicasSinceSec = unixSeconds(host);\n  refreshGoodReplicas(state, host);',

@@ -129,7 +129,7 @@ export const historyMutants: readonly Mutant[] = [
       wrong: 'a Sentinel that is no candidate asks for votes',
     },
   ]),
-  ...mutantsOf('redis/role.ts', [
+  ...mutantsOf('redis/replication/role.ts', [
     {
       id: 'history-promotion-expires-backlog-689b64c3a',
       find: '  state.noReplicasSinceSec = unixSeconds(host);\n',
@@ -152,7 +152,7 @@ export const historyMutants: readonly Mutant[] = [
       wrong: 'REPLICAOF with the current master drops the link',
     },
   ]),
-  ...mutantsOf('redis/replicationCron.ts', [
+  ...mutantsOf('redis/replication/replicationCron.ts', [
     {
       id: 'history-expired-backlog-keeps-id-6ddf0ea29',
       find: '  state.replId = drawHexId(state.idRandom);\n  state.replId2 = NO_REPLID;\n  state.secondOffset = -1;\n',
@@ -161,7 +161,7 @@ export const historyMutants: readonly Mutant[] = [
       wrong: 'a master without a backlog keeps its id, so it can later continue with different data',
     },
   ]),
-  ...mutantsOf('redis/replicas.ts', [
+  ...mutantsOf('redis/replication/replicas.ts', [
     {
       id: 'history-online-replica-counted-late-1a54d5963',
       find: '  replica.ackSec = unixSeconds(host);\n  refreshGoodReplicas(state, host);',

@@ -1,7 +1,7 @@
 /** Mutants of Redis replication, on both the master and the replica side. */
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
-const backlog = mutantsOf('redis/backlog.ts', [
+const backlog = mutantsOf('redis/replication/backlog.ts', [
   {
     id: 'backlog-off-by-one',
     find: 'bytes >= excessBytes &&',
@@ -25,7 +25,7 @@ const backlog = mutantsOf('redis/backlog.ts', [
   },
 ]);
 
-const psync = mutantsOf('redis/psync.ts', [
+const psync = mutantsOf('redis/replication/psync.ts', [
   {
     id: 'oldest-byte-refused',
     find: 'offset < backlog.firstOffset',
@@ -63,7 +63,7 @@ const psync = mutantsOf('redis/psync.ts', [
   },
 ]);
 
-const roles = mutantsOf('redis/role.ts', [
+const roles = mutantsOf('redis/replication/role.ts', [
   {
     id: 'former-history-one-byte-short',
     find: 'state.secondOffset = state.offset + 1;',
@@ -94,7 +94,7 @@ const roles = mutantsOf('redis/role.ts', [
   },
 ]);
 
-const replicas = mutantsOf('redis/replicas.ts', [
+const replicas = mutantsOf('redis/replication/replicas.ts', [
   {
     id: 'max-lag-in-milliseconds',
     find: 'now - replica.ackSec <= minReplicasMaxLagSec',
@@ -139,7 +139,7 @@ const replicas = mutantsOf('redis/replicas.ts', [
   },
 ]);
 
-const cron = mutantsOf('redis/replicationCron.ts', [
+const cron = mutantsOf('redis/replication/replicationCron.ts', [
   {
     id: 'good-replicas-not-recounted',
     find: 'refreshGoodReplicas(state, host);\n  state.cron',
@@ -177,7 +177,7 @@ const cron = mutantsOf('redis/replicationCron.ts', [
   },
 ]);
 
-const link = mutantsOf('redis/link.ts', [
+const link = mutantsOf('redis/replication/link.ts', [
   {
     id: 'lost-link-leaves-nothing',
     find: 'link.cached = { replId: state.replId, offset: state.offset };',
@@ -194,7 +194,7 @@ const link = mutantsOf('redis/link.ts', [
   },
 ]);
 
-const handshake = mutantsOf('redis/handshake.ts', [
+const handshake = mutantsOf('redis/replication/handshake.ts', [
   {
     id: 'psync-asks-for-the-last-byte-again',
     find: '-1 : cached.offset + 1',
@@ -211,7 +211,7 @@ const handshake = mutantsOf('redis/handshake.ts', [
   },
 ]);
 
-const stream = mutantsOf('redis/stream.ts', [
+const stream = mutantsOf('redis/replication/stream.ts', [
   {
     id: 'getack-counts-itself',
     find: 'bytesBefore(items, i)',
@@ -235,7 +235,7 @@ const stream = mutantsOf('redis/stream.ts', [
   },
 ]);
 
-const syncCommands = mutantsOf('redis/syncCommands.ts', [
+const syncCommands = mutantsOf('redis/replication/syncCommands.ts', [
   {
     id: 'ack-time-not-noted',
     find: 'replica.ackSec = unixSeconds(host);',
@@ -252,7 +252,7 @@ const syncCommands = mutantsOf('redis/syncCommands.ts', [
   },
 ]);
 
-const fullSync = mutantsOf('redis/fullSync.ts', [
+const fullSync = mutantsOf('redis/replication/fullSync.ts', [
   {
     id: 'fork-offset-off-by-one',
     find: 'const offset = state.offset;',

@@ -101,7 +101,7 @@ const refusals = mutantsOf('redis/refuse.ts', [
   },
 ]);
 
-const commandTable = mutantsOf('redis/commandTable.ts', [
+const commandTable = mutantsOf('redis/syntax/commandTable.ts', [
   {
     id: 'ping-answered-while-loading',
     find: "PING: flags('pubsub'),",
@@ -131,7 +131,7 @@ const clients = mutantsOf('redis/clients.ts', [
   },
 ]);
 
-const configuration = mutantsOf('redis/configRewrite.ts', [
+const configuration = mutantsOf('redis/config/configRewrite.ts', [
   {
     id: 'rewrite-changes-no-file',
     find: 'state.disk.config = cloneRedisConfig(state.config);',
@@ -158,7 +158,7 @@ const disk = mutantsOf('redis/spec.ts', [
   },
 ]);
 
-const aof = mutantsOf('redis/aof.ts', [
+const aof = mutantsOf('redis/persistence/aof.ts', [
   {
     id: 'aof-without-commands',
     find: 'aof.commands.push(command);\n',
@@ -260,7 +260,7 @@ const snapshots = [
   ...mutantsOf('redis/bytes.ts', []),
 ];
 
-const shutdown = mutantsOf('redis/shutdown.ts', [
+const shutdown = mutantsOf('redis/persistence/shutdown.ts', [
   {
     id: 'shutdown-saves-nothing',
     find: 'shutdown.save ?? config.save.length > 0',
@@ -284,7 +284,7 @@ const shutdown = mutantsOf('redis/shutdown.ts', [
   },
 ]);
 
-const failoverCommand = mutantsOf('redis/failover.ts', [
+const failoverCommand = mutantsOf('redis/replication/failover.ts', [
   {
     id: 'handover-takes-writes',
     find: 'state.pauses.failoverUs = Number.POSITIVE_INFINITY;',
@@ -294,7 +294,7 @@ const failoverCommand = mutantsOf('redis/failover.ts', [
   },
 ]);
 
-const info = mutantsOf('redis/info.ts', [
+const info = mutantsOf('redis/commands/info.ts', [
   {
     id: 'link-never-reported-down',
     find: "master_link_status: up ? 'up' : 'down',",

@@ -2,7 +2,7 @@
 import { type Mutant, mutantsOf } from '../mutant.ts';
 
 export const redisStreamMutants: readonly Mutant[] = [
-  ...mutantsOf('redis/backlog.ts', [
+  ...mutantsOf('redis/replication/backlog.ts', [
     {
       id: 'stream-backlog-never-trimmed',
       find: 'if (backlog.histlen <= sizeBytes + BLOCK_BYTES) return;',
@@ -18,7 +18,7 @@ export const redisStreamMutants: readonly Mutant[] = [
       wrong: 'the backlog keeps half of its size',
     },
   ]),
-  ...mutantsOf('redis/psync.ts', [
+  ...mutantsOf('redis/replication/psync.ts', [
     {
       id: 'stream-gap-beyond-the-backlog-continued',
       find: ' || offset < backlog.firstOffset',
@@ -43,7 +43,7 @@ export const redisStreamMutants: readonly Mutant[] = [
       wrong: 'every write restarts the time above the soft limit',
     },
   ]),
-  ...mutantsOf('redis/streamFlow.ts', [
+  ...mutantsOf('redis/replication/streamFlow.ts', [
     {
       id: 'stream-no-back-pressure',
       find: 'isBlocked ? SOCKET_BUFFER_BYTES - flow.socketBytes :',

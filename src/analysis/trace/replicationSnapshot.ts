@@ -1,7 +1,7 @@
 /** A server's position in the replication stream, with its backlog and the buffers of its replicas. */
 import type { RedisState } from '../../../models/redis/index.ts';
+import { outputBufferBytes } from '../../../models/redis/replication/streamFlow.ts';
 import type { ReplicaPhase } from '../../../models/redis/state.ts';
-import { outputBufferBytes } from '../../../models/redis/streamFlow.ts';
 import { presentNodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 

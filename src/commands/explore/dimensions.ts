@@ -2,7 +2,7 @@
 
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { lookUp } from '../../../models/lookUp.ts';
-import { directiveNames } from '../../../models/redis/directives.ts';
+import { directiveNames } from '../../../models/redis/config/directives.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { ChangeRefusal } from '../../domain/deployment/changeResult.ts';
 import { applyChange, CHANGEABLE_NAMES, type Change, isChangeable } from '../../domain/deployment/changes.ts';

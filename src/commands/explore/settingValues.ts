@@ -1,7 +1,7 @@
 /** Reads the value that a setting has in a scenario, to show it beside the varied values and to compare them. */
 
-import { canonicalDirective } from '../../../models/redis/directives.ts';
-import { MODELLED } from '../../../models/redis/directiveTable.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
 import { SERVER } from '../../domain/deployment/serverChange.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../domain/secrets/redactCommands.ts';

@@ -1,6 +1,6 @@
 /** Brings the scenario in a stored run result, link or page up to date. */
 
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { plainPortOf, tlsOf } from '../../../models/tls.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { proxiesWithTls, sentinelWithTls } from '../../domain/deployment/legacyTls.ts';

@@ -3,26 +3,30 @@
  * uses one.
  */
 
-export {
-  flagsOfWords,
-  refuseByVersion,
-  refuseWords,
-  refuseWordsByLimits,
-} from '../../../models/redis/commandChecks.ts';
-export { executeWords } from '../../../models/redis/commandLookup.ts';
-export { configGet, configSet } from '../../../models/redis/configCommands.ts';
+export { executeWords } from '../../../models/redis/commands/commandLookup.ts';
+export { configGet, configSet } from '../../../models/redis/commands/configCommands.ts';
+export { infoInFull } from '../../../models/redis/commands/infoInFull.ts';
 export { tellCopied } from '../../../models/redis/copyOnWrite.ts';
 export { dropExpired, expiryDueUs } from '../../../models/redis/data/activeExpiry.ts';
 export { replayWrite, retryBlocked } from '../../../models/redis/data/execution.ts';
 export { signalFlush, signalRemoval } from '../../../models/redis/data/signals.ts';
-export { abortFailover, failoverCommand, progressFailover } from '../../../models/redis/failover.ts';
-export { infoInFull } from '../../../models/redis/infoInFull.ts';
 export {
   containerMemory,
   killIfOverLimit,
   memoryAccountOf,
   usedMemory,
-} from '../../../models/redis/memoryAccount.ts';
+} from '../../../models/redis/memory/memoryAccount.ts';
+export {
+  abortFailover,
+  failoverCommand,
+  progressFailover,
+} from '../../../models/redis/replication/failover.ts';
+export {
+  flagsOfWords,
+  refuseByVersion,
+  refuseWords,
+  refuseWordsByLimits,
+} from '../../../models/redis/syntax/commandChecks.ts';
 export { clientKill } from '../../../models/sentinel/commands/clientKill.ts';
 export { config } from '../../../models/sentinel/commands/config.ts';
 export { debug } from '../../../models/sentinel/commands/debug.ts';

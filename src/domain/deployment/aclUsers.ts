@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { type AclContext, readUser, UNKNOWN_COMMAND } from '../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../models/acl/user.ts';
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../util/parsing/readFiles.ts';

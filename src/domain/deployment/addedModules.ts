@@ -1,5 +1,5 @@
 /** The modules on a server's command line. From Redis 7.0 on, CONFIG REWRITE saves them in its file as well. */
-import { modulesOf } from '../../../models/redis/modules.ts';
+import { modulesOf } from '../../../models/redis/config/modules.ts';
 import type { RedisSpec } from '../../../models/redis/spec.ts';
 import type { RedisNode } from './deployment.ts';
 import { entryPointOf } from './entryPointTable.ts';

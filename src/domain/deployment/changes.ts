@@ -3,14 +3,14 @@
  */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import { cloneRedisConfig } from '../../../models/redis/config.ts';
+import { cloneRedisConfig } from '../../../models/redis/config/config.ts';
 import {
   canonicalDirective,
   describeDirective,
   directiveNames,
   setDirective,
-} from '../../../models/redis/directives.ts';
-import type { ModelledName } from '../../../models/redis/directiveTable.ts';
+} from '../../../models/redis/config/directives.ts';
+import type { ModelledName } from '../../../models/redis/config/directiveTable.ts';
 import { parseGoDurationMs } from '../../util/parsing/goDuration.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';

@@ -1,5 +1,5 @@
 /** Carries the difference between two versions of a configuration over to a third one. */
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 
 export type ServerConfig = RedisConfig | SentinelConfig;

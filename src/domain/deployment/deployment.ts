@@ -3,7 +3,7 @@
  * src/input build it.
  */
 
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { ServerLimits, Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { User } from '../../../models/acl/user.ts';
-import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
-import { allDirectives } from '../../../models/redis/directives.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
+import { allDirectives } from '../../../models/redis/config/directives.ts';
 import {
   defaultMonitoredMaster,
   defaultSentinelConfig,

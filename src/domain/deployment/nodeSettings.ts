@@ -1,6 +1,6 @@
 /** A node's configuration as named settings, which can be compared and changed one by one. */
 
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { memoize } from '../../util/memoize.ts';
 import { parseLines, splitWords } from './confFile.ts';
 import type { ServerConfig } from './configChanges.ts';

@@ -3,14 +3,14 @@
  * (R-CONF-3 to R-CONF-8).
  */
 
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import {
   BAD_DIRECTIVE,
   canonicalDirective,
   describeDirective,
   directiveNames,
   setDirective,
-} from '../../../models/redis/directives.ts';
+} from '../../../models/redis/config/directives.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';

@@ -3,7 +3,7 @@
  * lines stay, a directive is replaced where it stands, and new directives are appended.
  */
 
-import { allDirectives, canonicalDirective } from '../../../models/redis/directives.ts';
+import { allDirectives, canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { memoizeText } from '../../util/memoize.ts';
 import { splitWords } from './confFile.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';

@@ -3,8 +3,8 @@
  * R-CONF-10).
  */
 
-import type { RedisConfig } from '../../../models/redis/config.ts';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/names.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../../models/sentinel/config.ts';
 import { tlsOf } from '../../../models/tls.ts';

@@ -1,7 +1,7 @@
 /** Changes the version of all servers and Sentinels of a deployment, as an upgrade with the same files would. */
 
-import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
-import { allDirectives, setDirective } from '../../../models/redis/directives.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
+import { allDirectives, setDirective } from '../../../models/redis/config/directives.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import type { Deployment, RedisNode } from './deployment.ts';
 import type { DeploymentDraft } from './deploymentDraft.ts';

@@ -1,7 +1,7 @@
 /** Derives from a node's old and new configuration which trade-off an edit makes. */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
 import { MASTER_FIELDS, MASTER_SETTINGS, type MasterSettingName, masterFieldOf } from './masterSettings.ts';
 import { hasTradeOff, type SettingMove } from './tradeOffs.ts';

@@ -1,8 +1,8 @@
 /** Finds the directives that are not checked, leaving out default values and those that are known to be harmless. */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
-import { canonicalDirective, getDirectives } from '../../../models/redis/directives.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
+import { canonicalDirective, getDirectives } from '../../../models/redis/config/directives.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { mayBeRefused } from './acceptedValues.ts';

@@ -3,7 +3,7 @@
  * introduced them.
  */
 import { lookUp } from '../../../models/lookUp.ts';
-import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../models/redis/newerCommands.ts';
+import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../models/redis/syntax/newerCommands.ts';
 import { type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import { hasFeature, isVersionAtLeast } from './versions.ts';
 import { FIRST_VALKEY_VERSION, type FirstVersions } from './versionTable.ts';

@@ -2,7 +2,7 @@
  * What differs between versions of Redis and Valkey in behaviour, defaults and start-up. The directives and ACL
  * commands that each version knows are in versionSupport.ts.
  */
-import { DEFAULT_KEY_LAYOUT, type KeyLayout } from '../../../models/redis/keyMemory.ts';
+import { DEFAULT_KEY_LAYOUT, type KeyLayout } from '../../../models/redis/memory/keyMemory.ts';
 
 /** The first Redis and Valkey versions that have a feature; empty if the product never has it. */
 export interface FirstVersions {

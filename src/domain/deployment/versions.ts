@@ -1,6 +1,6 @@
 /** Answers questions about a server's version from the table in versionTable.ts. */
 
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { RdbSupport, ServerTraits } from '../../../models/serverTraits.ts';
 import type { Deployment, RedisNode } from './deployment.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';

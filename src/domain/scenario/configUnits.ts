@@ -1,7 +1,7 @@
-import { canonicalDirective } from '../../../models/redis/directives.ts';
-import { MODELLED } from '../../../models/redis/directiveTable.ts';
-import { UNMODELLED } from '../../../models/redis/directiveTableUnmodelled.ts';
-import { parseMemory } from '../../../models/redis/directiveValues.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
+import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
+import { parseMemory } from '../../../models/redis/config/directiveValues.ts';
 import type { Change } from '../deployment/changes.ts';
 import { parseSize, sizeText } from './byteRates.ts';
 

@@ -1,5 +1,5 @@
 /** What a key of the initial data costs on a server: as measured, or else as its version stores it. */
-import { type KeyLayout, populatedKeyMemory } from '../../../models/redis/keyMemory.ts';
+import { type KeyLayout, populatedKeyMemory } from '../../../models/redis/memory/keyMemory.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
 import { SIMULATED_VERSION } from '../deployment/serverVersion.ts';
 import { hasFeature } from '../deployment/versions.ts';

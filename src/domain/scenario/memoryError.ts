@@ -1,5 +1,5 @@
 /** The measured error of the memory estimate (docs/reference/load.md). Within it, a limit may or may not be exceeded. */
-import { chargedMemory, type MemoryAccount } from '../../../models/redis/memoryAccount.ts';
+import { chargedMemory, type MemoryAccount } from '../../../models/redis/memory/memoryAccount.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
 import { keyMemoryOf } from './keyLayout.ts';
 import type { Scenario } from './scenario.ts';

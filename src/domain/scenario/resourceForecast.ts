@@ -1,13 +1,17 @@
 /** Computes a server's accounts of memory and disk for the time when its backlog and its AOF are full, which can take days. */
 
-import { createBacklog } from '../../../models/redis/backlog.ts';
 import { copiedBytesAfter } from '../../../models/redis/copyOnWrite.ts';
-import { aofRewriteSize, type DiskAccount, diskBytes } from '../../../models/redis/diskAccount.ts';
-import { dataMemory } from '../../../models/redis/keyMemory.ts';
 import { writesIn } from '../../../models/redis/keyspace.ts';
-import { backlogMemory } from '../../../models/redis/memory.ts';
-import { type MemoryAccount, outputMemory } from '../../../models/redis/memoryAccount.ts';
-import { replicaOutputLimit } from '../../../models/redis/replicas.ts';
+import { dataMemory } from '../../../models/redis/memory/keyMemory.ts';
+import { backlogMemory } from '../../../models/redis/memory/memory.ts';
+import { type MemoryAccount, outputMemory } from '../../../models/redis/memory/memoryAccount.ts';
+import {
+  aofRewriteSize,
+  type DiskAccount,
+  diskBytes,
+} from '../../../models/redis/persistence/diskAccount.ts';
+import { createBacklog } from '../../../models/redis/replication/backlog.ts';
+import { replicaOutputLimit } from '../../../models/redis/replication/replicas.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
 import { replicationRootsOf } from '../deployment/replicationRoots.ts';

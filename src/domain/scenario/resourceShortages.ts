@@ -1,7 +1,7 @@
 /** Compares the forecast of each server with its `maxmemory`, its container and its volume. */
 
-import { type DiskAccount, diskBytes } from '../../../models/redis/diskAccount.ts';
-import { chargedMemory, type MemoryAccount } from '../../../models/redis/memoryAccount.ts';
+import { chargedMemory, type MemoryAccount } from '../../../models/redis/memory/memoryAccount.ts';
+import { type DiskAccount, diskBytes } from '../../../models/redis/persistence/diskAccount.ts';
 import type { ServerLimits } from '../../../models/redis/spec.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatBytes } from '../../util/text/format.ts';

@@ -1,4 +1,4 @@
-import { allocatedBytes, EMPTY_SERVER_BYTES } from '../../../models/redis/keyMemory.ts';
+import { allocatedBytes, EMPTY_SERVER_BYTES } from '../../../models/redis/memory/keyMemory.ts';
 import type { Deployment, RedisNode, RunConditions } from '../deployment/deployment.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from './defaults.ts';
 import { keptKeysOf } from './eviction.ts';

@@ -1,7 +1,8 @@
 /** The words that mean something to a simulation, and so cannot be replaced by stand-ins. */
-import { COMMAND_SPEC_TABLE } from '../../../models/redis/commandSpecTable.ts';
-import { MODELLED } from '../../../models/redis/directiveTable.ts';
-import { UNMODELLED } from '../../../models/redis/directiveTableUnmodelled.ts';
+
+import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
+import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
+import { COMMAND_SPEC_TABLE } from '../../../models/redis/syntax/commandSpecTable.ts';
 import { lazy } from '../../util/memoize.ts';
 import { looksRandom, wordsOf } from '../../util/text/randomTokens.ts';
 import { POD_ADDRESS } from '../deployment/containerSetup.ts';

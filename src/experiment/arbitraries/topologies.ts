@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
-import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
 import {
   defaultMonitoredMaster,
   defaultSentinelConfig,

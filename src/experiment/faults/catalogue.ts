@@ -2,7 +2,7 @@
  * The fault catalogue: for each kind of fault, the timeline actions that begin and end it. Each analysis
  * builds its faults from these, but names and describes them itself.
  */
-import { populatedKeyMemory } from '../../../models/redis/keyMemory.ts';
+import { populatedKeyMemory } from '../../../models/redis/memory/keyMemory.ts';
 import type { Action, Target } from '../../domain/scenario/scenario.ts';
 
 export interface Fault {

@@ -3,7 +3,7 @@
  * unanswered PINGs become older instead. So a skip begins only when the other timers have had time to expire.
  */
 
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { FAILOVER_IN_PROGRESS, MASTER, O_DOWN, S_DOWN, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, type Link, linkOf, type SentinelState } from '../../../models/sentinel/state.ts';

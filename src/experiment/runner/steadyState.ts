@@ -6,7 +6,7 @@
 import { writeKey } from '../../../models/client/state.ts';
 import { tcpBytesPerSecond } from '../../../models/network/throughput.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
-import { memoryBytes } from '../../../models/redis/keyMemory.ts';
+import { memoryBytes } from '../../../models/redis/memory/keyMemory.ts';
 import { MASTER, SENTINEL, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, linkOf, masterOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';

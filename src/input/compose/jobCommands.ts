@@ -1,6 +1,6 @@
 /** Tells from the text of a job whether it only reads from Redis. */
 
-import { isReadOnlyCommand } from '../../../models/redis/readOnlyCommands.ts';
+import { isReadOnlyCommand } from '../../../models/redis/syntax/readOnlyCommands.ts';
 
 const CLI = /\b(?:redis|valkey)-cli\b/;
 /** Its path from `which`, or as the default of a variable. */

@@ -4,7 +4,7 @@
  */
 
 import { posix } from 'node:path';
-import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
 import { BUNDLED } from '../../domain/deployment/addedModules.ts';
 import type { ConfLine, FileView } from '../../domain/deployment/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';

@@ -1,8 +1,8 @@
 /** Reads a folder of redis.conf and sentinel.conf files as a deployment with one node per file. */
 
 import { basename, dirname, join } from 'node:path';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { canonicalDirective } from '../../../models/redis/directives.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
 import { RUN_BY_SYSTEMD } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';

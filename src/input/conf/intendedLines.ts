@@ -2,7 +2,7 @@
  * Reads rejected config lines as their author meant them, so that one such line does not hide what else is
  * wrong with a deployment.
  */
-import { canonicalDirective } from '../../../models/redis/directives.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import type { ConfLine, ConfWord } from '../../domain/deployment/confFile.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 

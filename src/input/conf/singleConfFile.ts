@@ -1,6 +1,6 @@
 /** Reads one redis.conf or sentinel.conf, under any name, as a draft with this node only. */
 import { basename } from 'node:path';
-import { canonicalDirective } from '../../../models/redis/directives.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';

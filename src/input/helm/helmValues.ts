@@ -1,6 +1,6 @@
 /** Reads the values of a Bitnami chart as a deployment of pods, each with a Redis server and a Sentinel. */
 
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';

@@ -3,7 +3,7 @@
 import { CHANNEL_DENIED, refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
-import { secondConnectionOf } from '../../../models/redis/secondConnection.ts';
+import { secondConnectionOf } from '../../../models/redis/replication/secondConnection.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { FAILOVER_ABORT } from '../../../models/sentinel/slaveof.ts';
 import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';

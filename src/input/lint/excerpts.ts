@@ -1,6 +1,6 @@
 /** Applies the rules that need no hosts or networks to pasted config files, as if they were of one group. */
 
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import * as access from '../../domain/causes/accessCauses.ts';
 import type { Cause } from '../../domain/causes/cause.ts';
 import type { FactKind } from '../../domain/causes/facts.ts';

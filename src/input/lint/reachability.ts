@@ -3,7 +3,7 @@
 import { isProtected, listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isLoopback } from '../../../models/network/address.ts';
 import { canMeet } from '../../../models/network/membership.ts';
-import type { RedisConfig } from '../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { servicePortOf } from '../../../models/tls.ts';

@@ -1,6 +1,6 @@
 /** Finds the servers that would load a module twice. */
 
-import { findRepeatedModule, modulesOf } from '../../../models/redis/modules.ts';
+import { findRepeatedModule, modulesOf } from '../../../models/redis/config/modules.ts';
 import { moduleSpecOf } from '../../domain/deployment/addedModules.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LintContext } from './lintContext.ts';

@@ -1,7 +1,7 @@
 /** Finds environment variables and config files that are passed to a node but never read. */
 
 import { basename } from 'node:path';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { readConfLines } from '../../domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';

@@ -1,6 +1,6 @@
 /** Reads the inline `topology:` of a scenario file into a {@link Deployment}. */
 
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { type TlsSettings, tlsOf } from '../../../models/tls.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';

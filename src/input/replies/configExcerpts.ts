@@ -1,5 +1,5 @@
 /** Finds config files, or parts of them, and command lines of servers in a text. */
-import { canonicalDirective } from '../../../models/redis/directives.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import type { ConfigExcerpt, Directive } from '../../domain/liveState/liveState.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';

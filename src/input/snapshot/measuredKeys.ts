@@ -1,5 +1,5 @@
 /** What the INFO of a running cluster says about its keys. */
-import { EMPTY_SERVER_BYTES } from '../../../models/redis/keyMemory.ts';
+import { EMPTY_SERVER_BYTES } from '../../../models/redis/memory/keyMemory.ts';
 import type { DataWorkload } from '../../domain/deployment/deployment.ts';
 import { type Fields, type NodeState, numberedLines, numberIn } from '../../domain/liveState/liveState.ts';
 

@@ -2,8 +2,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isNumeric } from '../../../models/network/address.ts';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { setDirective } from '../../../models/redis/directives.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
+import { setDirective } from '../../../models/redis/config/directives.ts';
 import { formatLine } from '../../domain/deployment/formatConf.ts';
 import {
   type Fields,

@@ -1,7 +1,7 @@
 /** Reads the configuration that a server's command line and a container's files give. */
 
 import { posix } from 'node:path';
-import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import { expandIncludes, type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { FirstCall } from '../../domain/deployment/containerSetup.ts';

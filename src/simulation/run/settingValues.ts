@@ -1,7 +1,7 @@
 /** Reads the values that a setting has in a scenario. */
 import { lookUp } from '../../../models/lookUp.ts';
-import { getDirectives } from '../../../models/redis/directives.ts';
-import type { ModelledName } from '../../../models/redis/directiveTable.ts';
+import { getDirectives } from '../../../models/redis/config/directives.ts';
+import type { ModelledName } from '../../../models/redis/config/directiveTable.ts';
 import { TIMING_NAMES, type TimingName, timingValuesOf } from '../../domain/deployment/kubernetesTiming.ts';
 import { type MasterSettingName, masterFieldOf } from '../../domain/deployment/masterSettings.ts';
 import { SIMULATED_VERSION, serverName } from '../../domain/deployment/serverVersion.ts';

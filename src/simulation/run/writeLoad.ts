@@ -1,8 +1,8 @@
 /** The `load` setting: ten times a second, each master gets the writes of that interval at once (R-FLOW-3). */
 
-import { writeInBulk } from '../../../models/redis/bulkWrites.ts';
+import { writeInBulk } from '../../../models/redis/commands/bulkWrites.ts';
 import type { RedisState } from '../../../models/redis/index.ts';
-import { FLOW_STEP_US } from '../../../models/redis/streamFlow.ts';
+import { FLOW_STEP_US } from '../../../models/redis/replication/streamFlow.ts';
 import { announced } from '../../../models/sentinel/address.ts';
 import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
 import type { RunLoad } from '../../domain/runResult/runDocument.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { type FileView, readConfLines } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { fileStart } from '../../../src/util/parsing/problems.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { canonicalDirective, directiveNames } from '../../../models/redis/directives.ts';
+import { canonicalDirective, directiveNames } from '../../../models/redis/config/directives.ts';
 import { coverageTable, whyNotChecked } from '../../../src/domain/deployment/coverage.ts';
 import {
   SENTINEL_DIRECTIVE_COVERAGE,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { MODELLED } from '../../../models/redis/directiveTable.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
+import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
 import { defaultMonitoredMaster, defaultSentinelConfig } from '../../../models/sentinel/config.ts';
 import { parseLines } from '../../../src/domain/deployment/confFile.ts';
 import { formatRedisConf, formatSentinelConf } from '../../../src/domain/deployment/formatConf.ts';

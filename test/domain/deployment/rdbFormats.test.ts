@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { canLoadRdb } from '../../../models/serverTraits.ts';
 import { parseServerName } from '../../../src/domain/deployment/serverVersion.ts';
 import { rdbSupportOf } from '../../../src/domain/deployment/versions.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { parseLines } from '../../../src/domain/deployment/confFile.ts';
 import type { RedisNode } from '../../../src/domain/deployment/deployment.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { parseLines } from '../../../src/domain/deployment/confFile.ts';
 import { FLAT_NETWORK } from '../../../src/domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../../src/domain/deployment/deploymentDraft.ts';

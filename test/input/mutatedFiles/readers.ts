@@ -1,7 +1,7 @@
 /** Every reader of files, with valid samples to mutate. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { explainDocument } from '../../../src/analysis/explain/explain.ts';
 import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
 import { readRecordings } from '../../../src/commands/compare/readRecordings.ts';

@@ -1,7 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { StreamItem } from '../../../models/commands.ts';
-import { appendToBacklog, createBacklog, itemsFrom, trimBacklog } from '../../../models/redis/backlog.ts';
+import {
+  appendToBacklog,
+  createBacklog,
+  itemsFrom,
+  trimBacklog,
+} from '../../../models/redis/replication/backlog.ts';
 import { group, RedisLab } from '../../support/redisLab.ts';
 
 const BLOCK_BYTES = 16_384;

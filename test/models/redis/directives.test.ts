@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { cloneRedisConfig, defaultRedisConfig } from '../../../models/redis/config.ts';
+import { cloneRedisConfig, defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import {
   canonicalDirective,
   describeDirective,
   directiveNames,
   getDirectives,
   setDirective,
-} from '../../../models/redis/directives.ts';
+} from '../../../models/redis/config/directives.ts';
 
 function applyLine(line: string) {
   const config = defaultRedisConfig();

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { copiedBytesAfter } from '../../../models/redis/copyOnWrite.ts';
-import { dataMemory } from '../../../models/redis/keyMemory.ts';
 import { createKeyspace, populate, takeSnapshot } from '../../../models/redis/keyspace.ts';
+import { dataMemory } from '../../../models/redis/memory/keyMemory.ts';
 import { parseServerName } from '../../../src/domain/deployment/serverVersion.ts';
 import { traitsOf } from '../../../src/domain/deployment/versions.ts';
 import { keyLayoutOf } from '../../../src/domain/scenario/keyLayout.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { refreshGoodReplicas } from '../../../models/redis/replicas.ts';
+import { refreshGoodReplicas } from '../../../models/redis/replication/replicas.ts';
 import type { RedisState, Replica, ReplicaPhase } from '../../../models/redis/state.ts';
 import { group, RedisLab } from '../../support/redisLab.ts';
 

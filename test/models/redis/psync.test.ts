@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { decidePsync, refusalText, type StreamWindow } from '../../../models/redis/psync.ts';
+import { decidePsync, refusalText, type StreamWindow } from '../../../models/redis/replication/psync.ts';
 
 const A = 'a'.repeat(40);
 const B = 'b'.repeat(40);

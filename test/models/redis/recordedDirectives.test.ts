@@ -6,8 +6,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { getDirectives, lacksDirective, setDirective } from '../../../models/redis/directives.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
+import { getDirectives, lacksDirective, setDirective } from '../../../models/redis/config/directives.ts';
 import { DEFAULT_TRAITS } from '../../../models/serverTraits.ts';
 import { RedisLab } from '../../support/redisLab.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { sendToSubscriber } from '../../../models/redis/subscriberOutput.ts';
 import { RedisLab } from '../../support/redisLab.ts';
 

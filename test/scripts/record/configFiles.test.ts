@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import {
   filterSupportedLines,
   redisConfLines,

@@ -1,8 +1,8 @@
 /** Reads a range such as `--vary repl-backlog-size=1mb..1gb`, and writes its values. */
 import { lookUp } from '../../../../models/lookUp.ts';
-import { canonicalDirective } from '../../../../models/redis/directives.ts';
-import { MODELLED } from '../../../../models/redis/directiveTable.ts';
-import { UNMODELLED } from '../../../../models/redis/directiveTableUnmodelled.ts';
+import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
+import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
+import { UNMODELLED } from '../../../../models/redis/config/directiveTableUnmodelled.ts';
 import { TIMING_NAMES } from '../../../domain/deployment/kubernetesTiming.ts';
 import { SETTINGS } from '../../../domain/deployment/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';

@@ -4,7 +4,7 @@
  */
 
 import { effect, signal, untracked } from '@preact/signals';
-import { modulesOf } from '../../../../models/redis/modules.ts';
+import { modulesOf } from '../../../../models/redis/config/modules.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { isLesson } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';

@@ -1,4 +1,4 @@
-import { savesOnSigterm } from '../../../../models/redis/shutdown.ts';
+import { savesOnSigterm } from '../../../../models/redis/persistence/shutdown.ts';
 import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { bareScenarioOf, initialKeysOf } from '../../../domain/scenario/runConditions.ts';
 import { saveDurationUs } from '../../../domain/scenario/snapshotCosts.ts';

@@ -1,4 +1,4 @@
-import type { RedisConfig } from '../../../../models/redis/config.ts';
+import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { adviseEviction, ENABLE_AOF } from '../advice.ts';
 import type { FindingFault } from '../findingFault.ts';

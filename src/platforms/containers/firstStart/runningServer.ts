@@ -1,6 +1,6 @@
 /** A server that is already running while other containers start, with its parsed configuration. */
 import { posix } from 'node:path';
-import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import { expandIncludes, readConfLines } from '../../../domain/deployment/confFile.ts';
 import type { ServerConfig } from '../../../domain/deployment/configChanges.ts';

@@ -1,6 +1,6 @@
 /** Test fixtures: recordings of real clusters as run results, and the deployment that was recorded. */
 import { readFileSync } from 'node:fs';
-import { defaultRedisConfig } from '../../../../models/redis/config.ts';
+import { defaultRedisConfig } from '../../../../models/redis/config/config.ts';
 import { defaultMonitoredMaster, defaultSentinelConfig } from '../../../../models/sentinel/config.ts';
 import { type Deployment, FLAT_NETWORK } from '../../../../src/domain/deployment/deployment.ts';
 import { failoversOf } from '../../../../src/domain/runResult/failovers.ts';

@@ -1,0 +1,103 @@
+/** CONFIG GET and SET. */
+import { withDefaultPassword } from '../../acl/user.ts';
+import { errorReply, OK, type Reply } from '../../commands.ts';
+import type { Host } from '../../process.ts';
+import { textMap } from '../../replies.ts';
+import { startRewrite } from '../child.ts';
+import { changeHz } from '../clock.ts';
+import { cloneRedisConfig, type RedisConfig } from '../config/config.ts';
+import {
+  BAD_DIRECTIVE,
+  changeRefusal,
+  getDirectives,
+  lacksDirective,
+  setDirective,
+} from '../config/directives.ts';
+import { setRewriteMark, stopAof, waitForRewrite } from '../persistence/aof.ts';
+import { LOADING } from '../refuse.ts';
+import { refreshGoodReplicas } from '../replication/replicas.ts';
+import type { RedisState } from '../state.ts';
+
+export function configGet(state: RedisState, patterns: readonly string[]): Reply {
+  const fields: string[] = [];
+  const seen = new Set<string>();
+  for (const pattern of patterns) {
+    for (const [name, value] of getDirectives(state.config, pattern)) {
+      if (seen.has(name) || lacksDirective(state.traits, name)) continue;
+      seen.add(name);
+      fields.push(name, value);
+    }
+  }
+  return { ...textMap(fields), addressesIn: 'fields' };
+}
+
+/** The least backlog that CONFIG SET gives; a file may ask for less (R-BKLG-6). */
+const LEAST_BACKLOG_BYTES = 16_384;
+
+/** DENY_LOADING_CONFIG: refused before anything else is looked at. */
+const NOT_WHILE_LOADING: ReadonlySet<string> = new Set(['appendonly', 'repl-diskless-load', 'dir']);
+
+function refuseSet(name: string, problem: string): Reply {
+  return errorReply(
+    problem === BAD_DIRECTIVE
+      ? `ERR Unknown option or number of arguments for CONFIG SET - '${name}'`
+      : `ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}`,
+  );
+}
+
+/** All pairs or none: first their names are looked at, then the values. */
+export function configSet(
+  state: RedisState,
+  host: Host,
+  pairs: readonly (readonly [string, string])[],
+): Reply {
+  if (state.load !== null && pairs.some(([name]) => NOT_WHILE_LOADING.has(name.toLowerCase())))
+    return LOADING;
+  const changed = cloneRedisConfig(state.config);
+  const seen = new Set<string>();
+  for (const [name] of pairs) {
+    const word = name.toLowerCase();
+    if (lacksDirective(state.traits, word)) return refuseSet(name, BAD_DIRECTIVE);
+    const refusal = changeRefusal(changed, word) ?? (seen.has(word) ? 'duplicate parameter' : null);
+    if (refusal !== null) return refuseSet(name, refusal);
+    seen.add(word);
+  }
+  for (const [name, value] of pairs) {
+    const problem = setDirective(changed, name, [value]);
+    if (problem !== null) return refuseSet(name, problem);
+  }
+  const before = state.config;
+  state.config = changed;
+  applyChanges(state, host, before);
+  return OK;
+}
+
+/** What takes effect by more than the new value. */
+function applyChanges(state: RedisState, host: Host, before: RedisConfig): void {
+  const now = state.config;
+  state.roomBytes = -1;
+  if (now.hz !== before.hz) changeHz(state, host, before.hz);
+  if (now.appendonly && !before.appendonly) startAof(state, host);
+  if (!now.appendonly && before.appendonly) stopAof(state, host);
+  if (
+    now.minReplicasToWrite !== before.minReplicasToWrite ||
+    now.minReplicasMaxLagSec !== before.minReplicasMaxLagSec
+  ) {
+    refreshGoodReplicas(state, host);
+  }
+  if (now.replBacklogSizeBytes !== before.replBacklogSizeBytes) {
+    now.replBacklogSizeBytes = Math.max(now.replBacklogSizeBytes, LEAST_BACKLOG_BYTES);
+  }
+  if (now.requirepass !== before.requirepass) {
+    now.users = withDefaultPassword(now.users, now.requirepass);
+  }
+  setRewriteMark(state);
+  state.rescheduleNeeded = true;
+}
+
+/** AOF on at run time: durable once the first rewrite is done. */
+function startAof(state: RedisState, host: Host): void {
+  waitForRewrite(state);
+  if (state.child === null) startRewrite(state, host);
+  else state.persistence.rewriteScheduled = true;
+}

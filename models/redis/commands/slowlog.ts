@@ -1,0 +1,30 @@
+/** SLOWLOG: commands that kept the server busy. */
+
+import type { Request } from '../../commands.ts';
+import { addressOf } from '../../connection/clientListLine.ts';
+import type { Host } from '../../process.ts';
+import { requestWords } from '../../requestWords.ts';
+import { unixSeconds } from '../clock.ts';
+import type { Client, RedisState } from '../state.ts';
+
+/** `slowlog-log-slower-than` by default; the commands of a simulation take either no time or much of it. */
+export const SLOW_US = 10_000;
+
+export function noteSlow(
+  state: RedisState,
+  host: Host,
+  client: Client,
+  request: Request,
+  sinceUs: number,
+): void {
+  const { slowlog, counts, config } = state;
+  slowlog.unshift({
+    id: counts.slow++,
+    wallSec: unixSeconds(host),
+    tookUs: host.nowUs - sinceUs,
+    words: requestWords(request),
+    address: addressOf(client),
+    name: client.name,
+  });
+  while (slowlog.length > config.slowlogMaxLen) slowlog.pop();
+}
