@@ -24,7 +24,7 @@ runs:
       run: |
         if [ ! -f dist/cli.js ]; then
           npm ci --include=dev --ignore-scripts --no-audit --no-fund
-          npx --no-install tsx scripts/bundle.ts node shell
+          npx --no-install tsx scripts/build/bundle.ts node shell
         fi
     - name: Check
       shell: bash

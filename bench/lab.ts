@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
-import { buildLab } from '../scripts/lab/build.ts';
+import { buildLab } from '../scripts/build/lab/build.ts';
 import { createLabInput } from '../src/commands/lab/createLabInput.ts';
 import { inputScript } from '../src/commands/lab/inputScripts.ts';
 import { prepare } from '../src/input/load/prepare.ts';

@@ -49,7 +49,7 @@ export const DEFAULT_MACHINE: Machine = {
   linkBytesPerSecond: 125_000_000,
 };
 
-/** For JSON values of 100 B to 100 kB, from scripts/snapshotSpeeds.ts. The defaults above are for values of a few bytes. */
+/** For JSON values of 100 B to 100 kB, from scripts/measure/snapshotSpeeds.ts. The defaults above are for values of a few bytes. */
 export const MACHINE_WITH_DATA: Machine = {
   ...DEFAULT_MACHINE,
   rdbBytesPerSecond: 47_000_000,

@@ -119,7 +119,7 @@ test('an analysis imports no other analysis than explain, incidents and verdict,
 test('the checkers of quorum, elections, min-replicas-to-write and timing import no state or decision of a model', () => {
   const checkers =
     /^properties\/(records\/|subjects\/\w+\/(quorum|voting|electionLiveness|minReplicas|failureDetection|failover))/;
-  const internals = /^models\/(sentinel|redis)\/(?!config\.ts)/;
+  const internals = /^models\/(sentinel|redis)\/(?!(config\/)?config\.ts)/;
   expect(imports.filter(({ from, to }) => checkers.test(from) && internals.test(to)).map(asText)).toEqual([]);
 });
 

@@ -16,7 +16,7 @@ function execute(folder: string, program: string, ...args: string[]): void {
 }
 
 export function buildCheckout(): string {
-  execute('.', process.execPath, 'scripts/prepare.js');
+  execute('.', process.execPath, 'scripts/build/prepare.js');
   return process.cwd();
 }
 

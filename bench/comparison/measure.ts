@@ -83,7 +83,7 @@ export function warmRuns(
 export function realRunMs(scenario: string): number | null {
   if (['redis-server', 'redis-sentinel'].some((program) => spawnSync(program, ['--version']).error))
     return null;
-  const args = ['--import', 'tsx', 'scripts/record.ts', scenario, '--quiet'];
+  const args = ['--import', 'tsx', 'scripts/record/main.ts', scenario, '--quiet'];
   const startMs = performance.now();
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   if (status !== 0) throw failure(args, stderr);

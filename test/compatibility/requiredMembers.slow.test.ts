@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { LIBRARY_ENTRY_POINTS } from '../../scripts/bundle/entryPoints.ts';
+import { LIBRARY_ENTRY_POINTS } from '../../scripts/build/bundle/entryPoints.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 import { exportedMembersOf, gainedMembers, lostMembers } from './requiredMembers.ts';
 

@@ -1,4 +1,4 @@
-/** A sample of what `scripts/shortcuts.ts` compares, and what the reports say about their runs. */
+/** A sample of what `scripts/measure/shortcuts.ts` compares, and what the reports say about their runs. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,8 +9,8 @@ import {
   compareTest,
   compareTurns,
   compareWaits,
-} from '../../scripts/shortcuts/differences.ts';
-import { compareLimits, QUESTIONS } from '../../scripts/shortcuts/limitSweep.ts';
+} from '../../scripts/measure/shortcuts/differences.ts';
+import { compareLimits, QUESTIONS } from '../../scripts/measure/shortcuts/limitSweep.ts';
 import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';

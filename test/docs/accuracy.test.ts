@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { accuracySections, withSections } from '../../scripts/conformance/accuracySections.ts';
-import { EXCLUSIONS } from '../../scripts/conformance/excludedScenarios.ts';
+import { accuracySections, withSections } from '../../scripts/measure/conformance/accuracySections.ts';
+import { EXCLUSIONS } from '../../scripts/measure/conformance/excludedScenarios.ts';
 
 const excluded = EXCLUSIONS.flatMap(({ scenarios }) => scenarios);
 const sectionOf = (file, name) =>

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { ACTION_EXAMPLES, EXPECTATION_EXAMPLES } from '../../scripts/scenarios/examples.ts';
-import { withScenarioTables } from '../../scripts/scenarios/referenceTables.ts';
+import { ACTION_EXAMPLES, EXPECTATION_EXAMPLES } from '../../scripts/generate/scenarios/examples.ts';
+import { withScenarioTables } from '../../scripts/generate/scenarios/referenceTables.ts';
 import { loadDeployment } from '../../src/input/load/loadDeployment.ts';
 import { parseScenario } from '../../src/input/load/loadScenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -20,7 +20,7 @@ function run(keys: object) {
   return simulate({ scenario, isDeployment: false, path: '' }, 1).document;
 }
 
-test('the tables are current (npx tsx scripts/scenarios.ts)', () => {
+test('the tables are current (npx tsx scripts/generate/scenarios.ts)', () => {
   expect(withScenarioTables(PAGE)).toBe(PAGE);
 });
 

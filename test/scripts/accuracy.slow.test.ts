@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withSections } from '../../scripts/conformance/accuracySections.ts';
-import { FIGURE_PAGES, figureSections } from '../../scripts/differential/figures.ts';
-import { COMMITTED_BATCH, readBatch, replay } from '../../scripts/differential/storedBatch.ts';
+import { withSections } from '../../scripts/measure/conformance/accuracySections.ts';
+import { FIGURE_PAGES, figureSections } from '../../scripts/measure/differential/figures.ts';
+import { COMMITTED_BATCH, readBatch, replay } from '../../scripts/measure/differential/storedBatch.ts';
 
 const batch = readBatch(COMMITTED_BATCH);
 const firstOf = (kind) => batch.find((trial) => trial.kind === kind && trial.replayed.length === 0);

@@ -1,18 +1,18 @@
 /**
- * Spot-checks docs/reference/clients.md, which `npx tsx scripts/clients.ts` generates. That script's `--check`
+ * Spot-checks docs/reference/clients.md, which `npx tsx scripts/generate/clients.ts` generates. That script's `--check`
  * simulates everything; these tests take about a second.
  */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
-import { CONFIGURATIONS, SUBJECTS } from '../../scripts/clients/configurations.ts';
-import { measureClients } from '../../scripts/clients/measure.ts';
-import { linkOf, outcomeText } from '../../scripts/clients/page.ts';
+import { CONFIGURATIONS, SUBJECTS } from '../../scripts/generate/clients/configurations.ts';
+import { measureClients } from '../../scripts/generate/clients/measure.ts';
+import { linkOf, outcomeText } from '../../scripts/generate/clients/page.ts';
 import { formOf } from '../../src/domain/clients/optionFixes.ts';
 import { PROFILES } from '../../src/domain/clients/profiles.ts';
 
-const REGENERATE_HINT = 'npx tsx scripts/clients.ts regenerates the page';
+const REGENERATE_HINT = 'npx tsx scripts/generate/clients.ts regenerates the page';
 const page = readFileSync('docs/reference/clients.md', 'utf8');
 const planned = measureClients('planned', CONFIGURATIONS).outcomes;
 

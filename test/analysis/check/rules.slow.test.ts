@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { withLintRulesTable } from '../../../scripts/check/lintRulesTable.ts';
+import { withLintRulesTable } from '../../../scripts/generate/check/lintRulesTable.ts';
 import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
@@ -95,5 +95,5 @@ test('rule ids cited as sources exist in docs/reference/protocol-rules.md', () =
 
 test('the rule table in docs/reference/lint-rules.md is up to date', () => {
   const page = readFileSync('docs/reference/lint-rules.md', 'utf8');
-  expect(page, 'npx tsx scripts/check.ts renews it').toBe(withLintRulesTable(page));
+  expect(page, 'npx tsx scripts/generate/check.ts renews it').toBe(withLintRulesTable(page));
 });

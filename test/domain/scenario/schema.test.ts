@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { scenarioJsonSchema } from '../../../scripts/scenarios/jsonSchema.ts';
+import { scenarioJsonSchema } from '../../../scripts/generate/scenarios/jsonSchema.ts';
 import {
   describeInvalidDuration,
   parseDuration,
   parseDurationRange,
 } from '../../../src/util/text/durations.ts';
 
-test('scenario.schema.json is up to date (npx tsx scripts/schema.ts writes it)', () => {
+test('scenario.schema.json is up to date (npx tsx scripts/generate/schema.ts writes it)', () => {
   expect(readFileSync('scenario.schema.json', 'utf8')).toBe(scenarioJsonSchema());
 });
 

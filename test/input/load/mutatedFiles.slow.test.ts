@@ -1,4 +1,4 @@
-/** `scripts/mutatedFiles.ts` runs the same property on a million inputs. */
+/** `scripts/verify/mutatedFiles.ts` runs the same property on a million inputs. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

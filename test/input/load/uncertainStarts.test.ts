@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { configurations } from '../../../scripts/differential/configurations.ts';
+import { configurations } from '../../../scripts/measure/differential/configurations.ts';
 import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';

@@ -1,4 +1,4 @@
-/** The fixtures are the output of scripts/valueSizeMemory.ts. */
+/** The fixtures are the output of scripts/measure/valueSizeMemory.ts. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { copiedBytesAfter } from '../../../models/redis/copyOnWrite.ts';

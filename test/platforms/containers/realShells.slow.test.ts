@@ -1,7 +1,7 @@
 /** A script has the output and status that it has in the real shell, or is refused. */
 import { describe, expect, test } from 'vitest';
-import { compareShells, generatedSamples } from '../../../scripts/shell/compareShells.ts';
-import { SHELLS, SNIPPETS } from '../../../scripts/shell/generateScript.ts';
+import { compareShells, generatedSamples } from '../../../scripts/verify/shell/compareShells.ts';
+import { SHELLS, SNIPPETS } from '../../../scripts/verify/shell/generateScript.ts';
 import { hasProgram } from '../../support/programs.ts';
 
 describe.skipIf(!hasProgram('busybox', 'v1.35', '--help'))('bash, dash and ash of Debian 12', () => {

@@ -1,6 +1,6 @@
 /** What the shell cannot simulate reaches the user, however the script hides failures. */
 import { expect, test } from 'vitest';
-import { runSimulated } from '../../../scripts/shell/runShells.ts';
+import { runSimulated } from '../../../scripts/verify/shell/runShells.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { runCli } from '../../support/cli.ts';
 import { composeProject, manifests } from '../runtime/clusters.ts';

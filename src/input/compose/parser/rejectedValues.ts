@@ -1,6 +1,6 @@
 /**
  * Warns of values that Docker Compose rejects although their meaning is clear; the project is still read as
- * intended. `scripts/compose.ts` verifies these checks against a real Docker Compose.
+ * intended. `scripts/verify/compose.ts` verifies these checks against a real Docker Compose.
  */
 import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { addWarning, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';

@@ -1,5 +1,5 @@
 /**
- * The entry point of the synchronous shell (scripts/bundle/shell.ts). The bundle has no native promises, so a
+ * The entry point of the synchronous shell (scripts/build/bundle/shell.ts). The bundle has no native promises, so a
  * script can be run to its next request without returning to the event loop.
  */
 import { type Container, failedStart, type StartResult } from '../container.ts';

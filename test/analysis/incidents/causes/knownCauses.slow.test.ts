@@ -1,7 +1,7 @@
 /** Every known cause is found in the logs that reproduce it, and none is found in those of a healthy failover. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { withCausesTable } from '../../../../scripts/causes/causesTable.ts';
+import { withCausesTable } from '../../../../scripts/generate/causes/causesTable.ts';
 import { explainRun } from '../../../../src/analysis/explain/explain.ts';
 import { LOG_SIGNATURES } from '../../../../src/analysis/incidents/causes/matchSignatures.ts';
 import { CAUSES_BY_TOPIC, KNOWN_CAUSES } from '../../../../src/domain/causes/allCauses.ts';

@@ -1,0 +1,223 @@
+/**
+ * Builds the lab as static files that need no server: one HTML file with the code for the first render, plus
+ * scripts that are loaded on demand.
+ */
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { relative, resolve, sep } from 'node:path';
+import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
+import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
+import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
+import { inputListScript, inputScript } from '../../../src/commands/lab/inputScripts.ts';
+import type { InputListEntry } from '../../../src/commands/lab/labInput.ts';
+import { loadLesson } from '../../../src/commands/lab/lesson.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseRuleCatalogue } from '../../rules/catalogue.ts';
+import { collectPackages, noticesText } from '../bundle/notices.ts';
+import { shellExpressions } from '../bundle/shell.ts';
+
+const PAGE_FOLDER = 'src/commands/lab/page';
+const BUILD_DEFAULTS: BuildOptions = {
+  bundle: true,
+  minify: true,
+  platform: 'browser',
+  target: 'es2022',
+  format: 'iife',
+  jsx: 'automatic',
+  jsxImportSource: 'preact',
+  write: false,
+  legalComments: 'none',
+};
+
+const SHIMS_FOLDER = 'src/commands/lab/shims';
+
+/** Replaces the Node modules that the file loaders import with browser shims. */
+export const nodeShims: Plugin = {
+  name: 'node-shims',
+  setup({ onResolve }) {
+    const shim = (name: string) => ({ path: resolve(`${SHIMS_FOLDER}/${name}.ts`) });
+    onResolve({ filter: /^node:/ }, ({ path }) => shim(path.slice('node:'.length)));
+    onResolve({ filter: /\/runScripts\.ts$/ }, () => shim('runScripts'));
+    onResolve({ filter: /\/examplesFolder\.ts$/ }, () => shim('examplesFolder'));
+    onResolve({ filter: /\/loadShell\.ts$/ }, () => shim('loadShell'));
+  },
+};
+
+/**
+ * Rarely needed simulator modules, each mapped to the shim that replaces it until a run loads the real
+ * module.
+ */
+const LAZY_MODULES: Readonly<Record<string, string>> = {
+  'models/client/libraries/index.ts': 'libraries',
+  'src/analysis/explain/failoverObstacle.ts': 'libraries',
+  'src/domain/clients/profiles.ts': 'libraries',
+  'src/domain/haproxy/formatConfig.ts': 'libraries',
+  'src/simulation/run/proxies.ts': 'libraries',
+  'src/analysis/explain/podFindings.ts': 'containers',
+  'src/analysis/explain/podSteps.ts': 'containers',
+  'src/engine/pods/podNetwork.ts': 'containers',
+  'src/commands/lab/podHistories.ts': 'containers',
+  'src/analysis/explain/outputLimitFix.ts': 'outputLimitFix',
+  'models/redis/commands/configCommands.ts': 'operatorCommands',
+  'models/redis/copyOnWrite.ts': 'operatorCommands',
+  'models/redis/memory/memoryAccount.ts': 'operatorCommands',
+  'models/redis/replication/failover.ts': 'operatorCommands',
+  'models/redis/commands/infoInFull.ts': 'operatorCommands',
+  'models/redis/syntax/commandChecks.ts': 'operatorCommands',
+  'models/redis/commands/commandLookup.ts': 'operatorCommands',
+  'models/redis/data/activeExpiry.ts': 'operatorCommands',
+  'models/redis/data/execution.ts': 'operatorCommands',
+  'models/redis/data/signals.ts': 'operatorCommands',
+  'models/sentinel/commands/clientKill.ts': 'operatorCommands',
+  'models/sentinel/commands/config.ts': 'operatorCommands',
+  'models/sentinel/commands/debug.ts': 'operatorCommands',
+  'models/sentinel/commands/infoText.ts': 'operatorCommands',
+  'models/sentinel/commands/set.ts': 'operatorCommands',
+  'models/sentinel/commands/words.ts': 'operatorCommands',
+  'src/domain/redis-cli/cliInvocation.ts': 'operatorCommands',
+  'src/domain/scenario/resourceForecast.ts': 'operatorCommands',
+  'src/domain/scenario/resourceShortages.ts': 'operatorCommands',
+};
+
+const projectPathOf = (file: string): string => relative('.', file).replaceAll(sep, '/');
+
+const lazyModuleShims: Plugin = {
+  name: 'lazy-module-shims',
+  setup({ onResolve }) {
+    onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
+      const shim = LAZY_MODULES[projectPathOf(resolve(resolveDir, path))];
+      return shim === undefined ? undefined : { path: resolve(`${SHIMS_FOLDER}/${shim}.ts`) };
+    });
+  },
+};
+
+/** The page uses a few functions of modules that also import the file readers or the simulator. This lets esbuild drop what it does not use. */
+const unusedModules: Plugin = {
+  name: 'unused-modules',
+  setup({ onResolve }) {
+    onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
+      const file = resolve(resolveDir, path);
+      return /^(models|src\/(analysis|cli|domain|engine|experiment|input|platforms(?!\/install)|simulation|util))\b/.test(
+        projectPathOf(file),
+      )
+        ? { path: file, sideEffects: false }
+        : undefined;
+    });
+  },
+};
+
+const labPackages = new Set<string>();
+
+async function bundle(options: BuildOptions): Promise<string> {
+  const plugins = [...(options.plugins ?? []), collectPackages(labPackages)];
+  const { outputFiles } = await build({ ...BUILD_DEFAULTS, ...options, plugins });
+  return outputFiles![0]!.text;
+}
+
+/**
+ * Bundles part of the simulator into a script that gives the page the code as a string, to evaluate in its
+ * worker.
+ */
+async function lazyModuleScript(entry: string, globalName: string): Promise<string> {
+  // Code evaluated in strict mode does not create globals, so assign the global explicitly.
+  const footer = { js: `globalThis.${globalName} = ${globalName};` };
+  return codeScript(
+    await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims, unusedModules] }),
+  );
+}
+
+function codeScript(code: string): string {
+  return `globalThis.sentinelsimScript = ${JSON.stringify(code)};\n`;
+}
+
+/** A script that maps each protocol rule id to its text. */
+function rulesScript(): string {
+  const { rules } = parseRuleCatalogue(readFileSync('docs/reference/protocol-rules.md', 'utf8'));
+  const texts = Object.fromEntries(rules.map(({ id, title }) => [id, title]));
+  return `globalThis.sentinelsimRules = ${JSON.stringify(texts)};\n`;
+}
+
+const LESSONS_FOLDER = 'examples/lessons';
+
+/** Writes one script per lesson, and one that lists all lessons. */
+function writeLessons(folder: string): void {
+  mkdirSync(`${folder}/lessons`, { recursive: true });
+  const course = loadCourse(lessonFilesIn(LESSONS_FOLDER), (path) => loadLesson(path, prepare));
+  const lessons = course.map((labInput, index): InputListEntry => {
+    const file = `lessons/${index + 1}.js`;
+    writeFileSync(`${folder}/${file}`, inputScript(labInput));
+    return { title: labInput.title, chapter: labInput.chapter, file };
+  });
+  writeFileSync(`${folder}/lessons.js`, inputListScript(lessons, 'Lesson'));
+}
+
+async function writeEditor(folder: string): Promise<void> {
+  const editor = await bundle({
+    entryPoints: [`${PAGE_FOLDER}/editor/main.tsx`],
+    globalName: 'sentinelsimEditor',
+    plugins: [nodeShims, unusedModules],
+  });
+  writeFileSync(`${folder}/editor.js`, editor);
+  const worker = await bundle({ entryPoints: [`${PAGE_FOLDER}/editor/worker.ts`], plugins: [nodeShims] });
+  writeFileSync(`${folder}/editor-worker.js`, codeScript(worker));
+}
+
+/** Escapes code so that it cannot end the inline script element. */
+const escapeInlineScript = (code: string) =>
+  code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--');
+
+/** Returns the folders of the packages that the lab contains. */
+export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
+  mkdirSync(folder, { recursive: true });
+  const plugins = [lazyModuleShims, nodeShims, unusedModules];
+  const script = await bundle({ entryPoints: [`${PAGE_FOLDER}/main.tsx`], plugins });
+  const simulator = await bundle({ entryPoints: [`${PAGE_FOLDER}/worker.ts`], plugins });
+  writeFileSync(`${folder}/simulator.js`, codeScript(simulator));
+  const sheets = [
+    'style.css',
+    'diagram/diagram.css',
+    'start.css',
+    'lesson.css',
+    'data.css',
+    'editor/editor.css',
+  ].map((file) => readFileSync(`${PAGE_FOLDER}/${file}`, 'utf8'));
+  const style = await transform(sheets.join(''), {
+    loader: 'css',
+    minify: true,
+  });
+  const page = readFileSync(`${PAGE_FOLDER}/index.html`, 'utf8')
+    .replace('/*style*/', () => style.code.trim())
+    .replace('/*script*/', () => escapeInlineScript(script));
+  writeLessons(folder);
+  await writeEditor(folder);
+  writeFileSync(
+    `${folder}/libraries.js`,
+    await lazyModuleScript('src/commands/lab/librariesBundle.ts', 'sentinelsimLibraries'),
+  );
+  writeFileSync(
+    `${folder}/typed.js`,
+    await lazyModuleScript('src/commands/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
+  );
+  writeFileSync(
+    `${folder}/containers.js`,
+    await lazyModuleScript('src/commands/lab/containersBundle.ts', 'sentinelsimContainers'),
+  );
+  const { liveShell, justBash } = await shellExpressions(labPackages);
+  writeFileSync(`${folder}/shell.js`, codeScript(`globalThis.sentinelsimShell = ${liveShell};`));
+  writeFileSync(`${folder}/just-bash.js`, codeScript(`globalThis.sentinelsimJustBash = ${justBash};`));
+  writeFileSync(`${folder}/rules.js`, rulesScript());
+  const files = await bundle({
+    entryPoints: ['src/commands/lab/filesBundle.ts'],
+    globalName: 'sentinelsimFiles',
+    plugins: [nodeShims],
+  });
+  writeFileSync(`${folder}/files.js`, files);
+  // Without an input in start.js, the lab opens on its start page.
+  writeFileSync(`${folder}/start.js`, '');
+  writeFileSync(`${folder}/example.js`, inputScript(createLabInput(prepare('examples/redis-ha'), 1)));
+  writeFileSync(
+    `${folder}/index.html`,
+    page.replace('/*notices*/', () => escapeInlineScript(noticesText(labPackages))),
+  );
+  return labPackages;
+}

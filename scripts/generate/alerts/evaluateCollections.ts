@@ -1,0 +1,61 @@
+/**
+ * Simulates every fault on the example deployment and evaluates several alert rule collections against the
+ * scraped metrics.
+ */
+
+import {
+  type AlertRunResult,
+  createRunSimulator,
+  evaluateRun,
+} from '../../../src/commands/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/commands/alerts/faultRuns.ts';
+import { type AlertFault, listAlertFaults } from '../../../src/commands/alerts/faults.ts';
+import { metricsUsedBy } from '../../../src/commands/alerts/firings.ts';
+import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
+import type { RuleSet } from '../../../src/commands/alerts/rules/rule.ts';
+import { type AlertVerdicts, assessAlerts } from '../../../src/commands/alerts/verdicts.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+
+export interface EvaluatedCollection {
+  readonly name: string;
+  readonly ruleSet: RuleSet;
+  readonly verdicts: AlertVerdicts;
+}
+
+/** The fault duration that `sentinelsim alerts` uses for rules with `for: 5m`. */
+const FAULT_SEC = 480;
+
+/**
+ * Evaluates each collection on `runs` runs per fault. Each entry of `specs` has the form
+ * `name=path/to/rules.yml`.
+ */
+export function evaluateCollections(specs: readonly string[], runs: number): EvaluatedCollection[] {
+  const prepared = prepare('examples/redis-ha');
+  const { deployment } = prepared.scenario;
+  const installation = defaultPrometheusSetup(deployment);
+  const faults = listAlertFaults(deployment, FAULT_SEC * 1_000_000);
+  const faultRuns = buildFaultRuns(prepared, faults, installation, FAULT_SEC);
+  const ruleSets = specs.map((each) => loadAlertInputs([each.split('=')[1]!], []).ruleSet);
+  const runTask = createRunSimulator(
+    { runs: faultRuns, installation, seed: 1 },
+    metricsUsedBy(ruleSets.flatMap(({ groups }) => groups)),
+  );
+  const observations = ruleSets.map(() => faults.map((): AlertRunResult[] => []));
+  for (let task = 0; task < runs * faults.length; task++) {
+    const scraped = runTask(task);
+    for (const [index, { groups }] of ruleSets.entries()) {
+      observations[index]![task % faults.length]!.push(
+        evaluateRun(groups, scraped, installation.evaluateEveryMs),
+      );
+    }
+  }
+  return specs.map((each, index) => {
+    const ruleSet = ruleSets[index]!;
+    const observationsByFault = faults.map((fault, faultIndex): [AlertFault, AlertRunResult[]] => [
+      fault,
+      observations[index]![faultIndex]!,
+    ]);
+    return { name: each.split('=')[0]!, ruleSet, verdicts: assessAlerts(observationsByFault, ruleSet) };
+  });
+}

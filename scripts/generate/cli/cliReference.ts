@@ -1,0 +1,109 @@
+/** Generates docs/reference/commands.md from the definitions of the commands. */
+
+import type { Command, Option } from 'commander';
+import { defineCommands } from '../../../src/cli/parseArguments.ts';
+import { COMMANDS } from '../../../src/main.ts';
+import { formatList } from '../../../src/util/text/format.ts';
+
+export const CLI_REFERENCE_FILE = new URL('../../../docs/reference/commands.md', import.meta.url);
+
+/** An option that this many commands define in the same words is listed once. */
+const MIN_SHARING_COMMANDS = 3;
+
+const INTRODUCTION = `# Command-line reference
+
+<!-- Generated from the command definitions by \`npx tsx scripts/generate/cli.ts\`. Do not edit. -->
+
+\`sentinelsim --help\` lists the commands, and \`sentinelsim COMMAND --help\` the options of one. \`sentinelsim --version\` prints the version.
+Reports go to stdout; warnings and progress go to stderr. Output is plain text when piped, unless \`FORCE_COLOR\` is set.`;
+
+const EXIT_STATUSES = [
+  ['0', 'The command passed or completed.'],
+  ['1', 'A check, expectation or threshold failed. Each command below says which.'],
+  ['2', 'The arguments or input files are invalid.'],
+  ['70', 'sentinelsim hit an internal error.'],
+  ['130', 'Ctrl-C interrupted the runs.'],
+];
+
+const code = (text: string) => `\`${text}\``;
+
+function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  if (rows.length === 0) return '';
+  const line = (cells: readonly string[]) =>
+    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+  return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
+}
+
+function listedOptions(command: Command): Option[] {
+  return command.options.filter(({ hidden }) => !hidden);
+}
+
+/** The flags and the description, with the choices and the default. */
+function optionRow(command: Command, option: Option): string[] {
+  return [code(option.flags), command.createHelp().optionDescription(option)];
+}
+
+/** The examples and exit statuses that `--help` prints after the options. */
+function helpEpilogue(command: Command): string {
+  let text = '';
+  command.configureOutput({
+    writeOut: (part) => {
+      text += part;
+    },
+  });
+  command.outputHelp();
+  return text.slice(command.helpInformation().length).trim();
+}
+
+function commandSection(command: Command, isShared: (row: readonly string[]) => boolean): string[] {
+  const options = listedOptions(command).map((option) => ({ option, row: optionRow(command, option) }));
+  const shared = options.filter(({ row }) => isShared(row)).map(({ option }) => code(option.long!));
+  const argumentRows = command.registeredArguments.map((argument) => [
+    code(argument.name()),
+    command.createHelp().argumentDescription(argument),
+  ]);
+  const epilogue = helpEpilogue(command);
+  return [
+    `## ${command.name()}`,
+    `${command.description()}.`,
+    `\`\`\`text\nsentinelsim ${command.name()} ${command.usage()}\n\`\`\``,
+    table(
+      ['Argument or option', 'Meaning'],
+      [...argumentRows, ...options.map(({ row }) => row).filter((row) => !isShared(row))],
+    ),
+    shared.length === 0 ? '' : `[Shared options](#shared-options): ${formatList(shared)}.`,
+    epilogue === '' ? '' : `\`\`\`text\n${epilogue}\n\`\`\``,
+  ];
+}
+
+export function cliReference(): string {
+  const { commands } = defineCommands(COMMANDS).program;
+  const uses = new Map<string, { readonly row: string[]; readonly names: string[] }>();
+  for (const command of commands) {
+    for (const option of listedOptions(command)) {
+      const row = optionRow(command, option);
+      uses.set(row.join(), { row, names: [...(uses.get(row.join())?.names ?? []), command.name()] });
+    }
+  }
+  const repeated = [...uses.values()].filter(({ names }) => names.length >= MIN_SHARING_COMMANDS);
+  // A flag with several meanings, such as --seed, is explained under each command instead.
+  const shared = repeated.filter(({ row }) =>
+    repeated.every((other) => other.row === row || other.row[0] !== row[0]),
+  );
+  const isShared = (row: readonly string[]) => shared.includes(uses.get(row.join())!);
+  const sharedRows = shared.map(({ row, names }) => [...row, names.join(', ')]);
+  const sections = [
+    INTRODUCTION,
+    table(
+      ['Command', 'Purpose'],
+      commands.map((command) => [`[${command.name()}](#${command.name()})`, command.description()]),
+    ),
+    '## Exit status',
+    table(['Status', 'Meaning'], EXIT_STATUSES),
+    '## Shared options',
+    table(['Option', 'Meaning', 'Commands'], sharedRows),
+    '`--file`, `--set` and `--hosts` apply to a deployment. A scenario sets them under its `deployment` key ([Scenario files](scenarios.md)).',
+    ...commands.flatMap((command) => commandSection(command, isShared)),
+  ];
+  return `${sections.filter((section) => section !== '').join('\n\n')}\n`;
+}

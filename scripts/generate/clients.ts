@@ -1,0 +1,32 @@
+/**
+ * Generates docs/reference/clients.md from simulations: `npx tsx scripts/generate/clients.ts`. With `--check` it exits with 1 if
+ * the page is out of date.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
+import { CONFIGURATIONS, DEFAULT_CONFIGURATIONS } from './clients/configurations.ts';
+import { measureAll, measureClients } from './clients/measure.ts';
+import {
+  MIN_REPLICAS_FAULTS,
+  MIN_REPLICAS_SETTING,
+  type MinReplicasResults,
+  pageText,
+} from './clients/page.ts';
+
+const PAGE = new URL('../../docs/reference/clients.md', import.meta.url);
+
+tuneV8ForManyRuns();
+const minReplicasResults = Object.fromEntries(
+  MIN_REPLICAS_FAULTS.map((fault) => [
+    fault,
+    measureClients(fault, DEFAULT_CONFIGURATIONS, [MIN_REPLICAS_SETTING]),
+  ]),
+) as MinReplicasResults;
+const text = pageText(measureAll(CONFIGURATIONS), minReplicasResults);
+
+if (!process.argv.includes('--check')) {
+  writeFileSync(PAGE, text);
+} else if (readFileSync(PAGE, 'utf8') !== text) {
+  process.stderr.write('docs/reference/clients.md is out of date: npx tsx scripts/generate/clients.ts\n');
+  process.exitCode = 1;
+}

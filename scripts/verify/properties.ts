@@ -1,0 +1,119 @@
+/**
+ * Long-running (nightly) property search on all cores: checks the catalogue on random clusters, some of which
+ * are fully repaired before the end. Usage: `npm run properties -- --time 30m --seed 1`. On a violation,
+ * saves the counterexample as a scenario in `--out` and exits with 1.
+ */
+
+import { Command, CommanderError } from 'commander';
+import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
+import { saveCounterexamples } from '../../src/analysis/search/saveCounterexamples.ts';
+import { search } from '../../src/analysis/search/search.ts';
+import type { SearchPlan } from '../../src/analysis/search/searchPlan.ts';
+import {
+  integerParser,
+  parseFirstSeed,
+  parseRunCount,
+  parseTimeLimitMs,
+} from '../../src/cli/options/integerOptions.ts';
+import { printText, printToStderr, startProgress, wantsColour } from '../../src/cli/printing.ts';
+import { propertiesThatHold, propertyNamed } from '../../src/cli/testPlan.ts';
+import { UsageError } from '../../src/cli/usageError.ts';
+import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
+import { searchReportText } from '../../src/commands/test/report/testReport.ts';
+import { EnvironmentError } from '../../src/util/environmentError.ts';
+import { assertWritableFolder } from '../../src/util/files/folders.ts';
+import { LIMITS } from '../../src/util/limits.ts';
+import { formatMs, pluralize } from '../../src/util/text/format.ts';
+import { createPaint } from '../../src/util/text/terminalColours.ts';
+
+interface Options {
+  readonly time?: number;
+  readonly runs?: number;
+  readonly seed: number;
+  readonly workers?: number;
+  readonly property: readonly string[];
+  readonly out: string;
+}
+
+const LOG_INTERVAL_MS = 60_000;
+const DEFAULT_TIME_MS = 60_000;
+
+const program = new Command('npm run properties --')
+  .exitOverride()
+  .description('Search random clusters and faults for a violated protocol property')
+  .option(
+    '--time <duration>',
+    'start no new run after this time (default: 60s, unless --runs is given)',
+    parseTimeLimitMs,
+  )
+  .option('--runs <n>', 'number of runs', parseRunCount)
+  .option('--seed <n>', 'seed of the first run', parseFirstSeed, 1)
+  .option('--workers <n>', 'worker processes (default: one per core)', integerParser(1, 256))
+  .option(
+    '--property <name>',
+    'check only this property (repeatable)',
+    (text, before) => [...before, text],
+    [] as string[],
+  )
+  .option('--out <folder>', 'folder for counterexamples', '.');
+
+async function main({ time, runs, seed, workers, property, out }: Options): Promise<number> {
+  const selected = property.map((name) => propertyNamed(name));
+  const plan: SearchPlan = {
+    space: { kind: 'clusters' },
+    seed,
+    questions: [],
+    properties: selected.length > 0 ? selected : propertiesThatHold(),
+    requirements: [],
+  };
+  assertWritableFolder(out, '--out');
+  const controller = new AbortController();
+  process.once('SIGINT', () => controller.abort());
+  const output = {
+    out: process.stdout,
+    err: process.stderr,
+    colour: wantsColour(process.stdout, true, process.env),
+  };
+  const timeMs = time ?? (runs === undefined ? DEFAULT_TIME_MS : null);
+  const bar = startProgress(output, runs ?? LIMITS.runs, timeMs);
+  const startedAt = performance.now();
+  let loggedAt = startedAt;
+  const progress = (done: number, note: string) => {
+    bar.update(done, note);
+    const now = performance.now();
+    // Without a terminal, log one progress line per minute.
+    if (process.stderr.isTTY || now - loggedAt < LOG_INTERVAL_MS) return;
+    loggedAt = now;
+    printToStderr(
+      output,
+      `${formatMs(now - startedAt)}: ${pluralize(done, 'run')}${note === '' ? '' : `, ${note}`}`,
+    );
+  };
+  const worker = new URL('../../dist/worker.js', import.meta.url);
+  const searchOptions = {
+    runs: runs ?? LIMITS.runs,
+    timeMs,
+    processes: workers ?? null,
+    worker,
+    evaluateProperties,
+    progress,
+  };
+  const result = await search(plan, searchOptions, controller.signal).finally(bar.clear);
+  const saved = saveCounterexamples(result.findings, plan, out);
+  const next = ['npm', 'run', 'properties', '--', '--seed', String(seed + result.runs), '--time', '30m'];
+  const context = { plan, next, maxLines: Number.POSITIVE_INFINITY, skipped: [] };
+  printText(output, searchReportText(result, saved, context, createPaint(output.colour)));
+  if (result.interrupted) return 130;
+  return saved.length > 0 ? 1 : 0;
+}
+
+tuneV8ForManyRuns();
+try {
+  process.exitCode = await main(program.parse().opts<Options>());
+} catch (error) {
+  if (error instanceof UsageError || error instanceof EnvironmentError) {
+    printToStderr({ out: process.stdout, err: process.stderr, colour: false }, error.message);
+    process.exitCode = 2;
+  } else if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
+  else throw error;
+}
