@@ -12,7 +12,7 @@ const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts
 const LONG_FILES = [
   ...['conformance', 'advisedOptions', 'surprises', 'randomClusters'],
   ...['deployments', 'consistency/advice', 'brokenLinks', 'repair/commands', 'everyOutput', 'pageLayout'],
-  ...['manual', 'installed', 'page', 'pageSteps'],
+  ...['manual', 'installed', 'newUser', 'page', 'pageSteps'],
 ];
 
 /** Sweeps over many recordings or inputs, which a merge does not wait for. `.ci/run release` runs them. */

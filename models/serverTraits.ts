@@ -8,6 +8,9 @@ export interface RdbSupport {
   readonly checksBeforeFlush: boolean;
 }
 
+/** The format of the files that a server saves. */
+export const savedRdbFormat = ({ rdb }: ServerTraits): number | undefined => rdb?.loads.at(-1);
+
 /** An unknown side is assumed to fit. */
 export function canLoadRdb(replica: RdbSupport | undefined, format: number | undefined): boolean {
   return replica === undefined || format === undefined || replica.loads.includes(format);

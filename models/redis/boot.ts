@@ -1,4 +1,4 @@
-/** Start-up: which files are read, and what replication identity comes out of them (R-RST-1 to R-RST-5, R-AOF-7). */
+/** Start-up: which files are read, and what replication identity comes out of them (R-RST-1 to R-RST-6, R-AOF-7). */
 
 import type { Snapshot } from '../commands.ts';
 import { createTable } from '../connectionTable.ts';
@@ -6,13 +6,13 @@ import type { Host } from '../process.ts';
 import { drawFrom, drawHexId } from '../random.ts';
 import { commandNames } from '../renaming.ts';
 import { logStart } from '../serverLog.ts';
-import { DEFAULT_TRAITS } from '../serverTraits.ts';
+import { canLoadRdb, DEFAULT_TRAITS } from '../serverTraits.ts';
 import { loopsPerSecond, tickMs, unixSeconds } from './clock.ts';
 import { cloneRedisConfig, type RedisConfig } from './config/config.ts';
 import { findRepeatedModule, modulesOf } from './config/modules.ts';
 import { noCounts } from './counts.ts';
 import { createKeyspace, loadSnapshot, populate, snapshotSize, takeSnapshot, writesIn } from './keyspace.ts';
-import { beginLoad } from './load.ts';
+import { beginLoad, rdbFormatError } from './load.ts';
 import { log } from './log.ts';
 import { createAof, setRewriteMark } from './persistence/aof.ts';
 import { timeLoad } from './persistence/loadTiming.ts';
@@ -49,26 +49,32 @@ function loadModules(state: RedisState, added: readonly string[], host: Host): b
   if (added.length > 0) state.config.unmodelled.loadmodule = modules.join('\n');
   const repeated = findRepeatedModule(modules);
   if (repeated === undefined) return true;
-  const message = `Can't load module from ${repeated}: server aborting`;
+  abortStart(state, host, `Can't load module from ${repeated}: server aborting`);
+  return false;
+}
+
+function abortStart(state: RedisState, host: Host, message: string): void {
   log(state, host, `# ${message}`);
   host.announce('fatal-config', message);
   host.announce('exited', '1');
   state.exited = true;
   host.exit(1);
-  return false;
 }
 
 function loadDataset(state: RedisState, spec: RedisSpec): void {
   if (isReplica(state)) return;
   populate(state.keyspace, spec.dataset.keys, spec.dataset.valueBytes, spec.dataset.storedValueBytes);
-  if (state.config.appendonly) state.disk.aof = createAof(takeSnapshot(state.keyspace));
+  if (state.config.appendonly) state.disk.aof = createAof(state, takeSnapshot(state.keyspace));
 }
 
-/** Reads the AOF if it is on, else the RDB; with AOF on the RDB is ignored even if there is no AOF (R-AOF-7). */
+/** Reads the AOF if it is on, else the RDB; with AOF on the RDB is ignored even if there is no AOF (R-AOF-7, R-RST-6). */
 function startLoad(state: RedisState, host: Host): void {
   const { disk, config } = state;
-  if (config.appendonly) {
-    disk.aof ??= createAof(takeSnapshot(state.keyspace));
+  const format = (config.appendonly ? disk.aof : disk.rdb)?.format;
+  if (!canLoadRdb(state.traits.rdb, format)) {
+    abortStart(state, host, rdbFormatError(format!));
+  } else if (config.appendonly) {
+    disk.aof ??= createAof(state, takeSnapshot(state.keyspace));
     const { base, commands, commandBytes } = disk.aof;
     disk.aof.writtenWallUs = disk.aof.writtenWallUs.map((us) => Math.min(us, host.wallUs));
     const keys = commands.reduce((sum, command) => sum + writesIn(command, base), 0);

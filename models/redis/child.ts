@@ -1,5 +1,6 @@
 /** The child process that writes an RDB or rewrites the AOF: one at a time (R-FULL-3). */
 
+import { savedRdbFormat } from '../serverTraits.ts';
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { durationUs, stall, unixSeconds } from './clock.ts';
@@ -131,7 +132,7 @@ export function saved(
   dirtyAtFork: number,
 ): void {
   const persistence = state.persistence;
-  writeRdb(state.disk, { snapshot, repl });
+  writeRdb(state.disk, { snapshot, repl, format: savedRdbFormat(state.traits) });
   persistence.dirty -= dirtyAtFork;
   persistence.lastSaveSec = unixSeconds(host);
   persistence.lastSaveOk = true;

@@ -1,5 +1,6 @@
 /** Loading a data set, at start-up or after a full sync: the process is inside the loader (R-CLK-5, R-FULL-8, R-LOAD-1). */
 
+import { savedRdbFormat } from '../serverTraits.ts';
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { beginInitialRewrite } from './child.ts';
@@ -88,13 +89,19 @@ export function onRdbReceived(state: RedisState, host: Host, snapshot: Snapshot)
   else loadRdb(state, host, snapshot);
 }
 
-/** Redis retries at once. Here the next attempt waits for replicationCron, which bounds the number of events. */
-export function rejectRdb(state: RedisState, host: Host, format: number): void {
+export const rdbFormatError = (format: number): string => `Can't handle RDB format version ${format}`;
+
+/**
+ * The file has replaced `dump.rdb` by then (R-RST-6). Redis retries at once. Here the next attempt waits for
+ * replicationCron, which bounds the number of events.
+ */
+export function rejectRdb(state: RedisState, host: Host, snapshot: Snapshot, format: number): void {
+  if (!loadsFromSocket(state)) writeRdb(state.disk, { snapshot, repl: null, format });
   if (!state.traits.rdb!.checksBeforeFlush && state.config.replDisklessLoad !== 'swapdb') {
     stopPersistence(state, host);
     discardData(state, host);
   }
-  const reason = `Can't handle RDB format version ${format}`;
+  const reason = rdbFormatError(format);
   log(state, host, `# ${reason}`);
   host.announce('full-resync-failed', reason);
   retryLater(state, host);
@@ -123,7 +130,7 @@ export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void
   if (!swaps) discardData(state, host);
   if (usesFile) {
     fsync(state, host);
-    writeRdb(state.disk, { snapshot, repl: { replId: link.replId, offset: link.offset } });
+    writeRdb(state.disk, { snapshot, repl: { replId: link.replId, offset: link.offset }, format: savedRdbFormat(traits) });
   }
   log(state, host, '* MASTER <-> REPLICA sync: Loading DB in memory');
   log(state, host, '* Loading RDB produced by version 7.0.15');

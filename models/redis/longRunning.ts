@@ -1,5 +1,6 @@
 /** Constructs what days of uptime leave behind on a server: complete files, and under a load a full backlog. */
 
+import { savedRdbFormat } from '../serverTraits.ts';
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { bulkItem } from './bytes.ts';
@@ -35,7 +36,7 @@ export function completeFiles(state: RedisState, host: Host): void {
     installRewrite(state, snapshot, 0);
   }
   if (config.save.length > 0 && (disk.rdb !== null || fitsOnDisk(state, host, snapshot.rdbBytes)))
-    disk.rdb = { snapshot, repl: replicationInfo(state) };
+    disk.rdb = { snapshot, repl: replicationInfo(state), format: savedRdbFormat(state.traits) };
   persistence.lastSaveSec = unixSeconds(host);
 }
 
@@ -100,6 +101,7 @@ export function ageFiles(state: RedisState, host: Host, ages: FileAges, idleSec:
   if (config.save.length > 0 && disk.rdb !== null) {
     const repl = replicationInfo(state);
     disk.rdb = {
+      ...disk.rdb,
       snapshot: snapshotBefore(state, unsavedBytes),
       repl: repl && { replId: repl.replId, offset: repl.offset - unsavedBytes },
     };
@@ -109,6 +111,7 @@ export function ageFiles(state: RedisState, host: Host, ages: FileAges, idleSec:
   if (persistence.aof !== 'on') return;
   const tailBytes = fitsOnDisk(state, host, aofTailBytes) ? aofTailBytes : 0;
   disk.aof = {
+    format: disk.aof?.format,
     base: snapshotBefore(state, tailBytes),
     commands: [{ kind: 'BULK', bytes: tailBytes }],
     writtenWallUs: [Number.NEGATIVE_INFINITY],

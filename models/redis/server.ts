@@ -83,7 +83,7 @@ function receiveTransfer(state: RedisState, host: Host, message: Message): void 
     if (message.snapshot && canLoadRdb(state.traits.rdb, message.format))
       beginSocketLoad(state, host, message.snapshot);
   } else if (canLoadRdb(state.traits.rdb, message.format)) onRdbReceived(state, host, message.snapshot);
-  else rejectRdb(state, host, message.format!);
+  else rejectRdb(state, host, message.snapshot, message.format!);
 }
 
 function receiveFromClient(state: RedisState, host: Host, client: Client, message: Message): void {

@@ -57,11 +57,15 @@ export interface RedisSpec {
 export interface RdbFile {
   readonly snapshot: Snapshot;
   readonly repl: { readonly replId: string; readonly offset: number } | null;
+  /** Undefined if the version of its writer is unknown. */
+  readonly format?: number | undefined;
 }
 
 /** The append-only file as its manifest names it: a base, and the commands since (R-AOF-1). */
 export interface AofFiles {
   base: Snapshot;
+  /** The RDB format of the base. Undefined if it is unknown, or if the base has commands instead. */
+  format?: number | undefined;
   /** What was written after the base, and the wall-clock microsecond of each write. */
   commands: StreamCommand[];
   writtenWallUs: number[];

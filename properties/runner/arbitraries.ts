@@ -1,6 +1,5 @@
 /** The arbitraries as the library exports them: they take any target, and check their constraints. */
 
-import type fc from 'fast-check';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
@@ -19,6 +18,7 @@ import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun
 import type * as topologies from '../../src/experiment/arbitraries/topologies.ts';
 import * as variations from '../../src/experiment/arbitraries/variations.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
+import type { Arbitrary } from '../../src/library/fastCheckTypes.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import {
   aBoolean,
@@ -122,7 +122,7 @@ function withinRun<Constraints extends clusters.RunConstraints>(
 export function runOf(
   target: ClusterTarget,
   constraints: clusters.RunConstraints = {},
-): fc.Arbitrary<ArbitraryRun> {
+): Arbitrary<ArbitraryRun> {
   return onTarget('runOf', target, constraints, RUN, (prepared) =>
     clusters.runOf(prepared, withinRun('runOf', constraints)),
   );
@@ -132,7 +132,7 @@ export function runOf(
 export function phasedRunOf(
   target: ClusterTarget,
   constraints: phases.PhaseConstraints = {},
-): fc.Arbitrary<ArbitraryRun> {
+): Arbitrary<ArbitraryRun> {
   return onTarget('phasedRunOf', target, constraints, PHASES, (prepared) =>
     phases.phasedRunOf(prepared, constraints),
   );
@@ -142,14 +142,14 @@ export function phasedRunOf(
 export function faultsAround(
   target: ClusterTarget,
   constraints: timelines.FaultConstraints = {},
-): fc.Arbitrary<TimelineEntry[]> {
+): Arbitrary<TimelineEntry[]> {
   return onTarget('faultsAround', target, constraints, FAULTS, ({ scenario }) =>
     timelines.faultsAround(scenario.deployment, constraints),
   );
 }
 
 /** Runs with a random topology, configuration, network, clients, timeline and seed. */
-export function clusterOf(constraints: clusters.ClusterConstraints = {}): fc.Arbitrary<ArbitraryRun> {
+export function clusterOf(constraints: clusters.ClusterConstraints = {}): Arbitrary<ArbitraryRun> {
   return onRandomCluster('clusterOf', constraints, RUN, () =>
     clusters.clusterOf(withinRun('clusterOf', constraints)),
   );
@@ -158,11 +158,11 @@ export function clusterOf(constraints: clusters.ClusterConstraints = {}): fc.Arb
 /** Three-phase runs of random clusters. */
 export function phasedClusterOf(
   constraints: phases.PhaseConstraints & topologies.TopologyConstraints = {},
-): fc.Arbitrary<ArbitraryRun> {
+): Arbitrary<ArbitraryRun> {
   return onRandomCluster('phasedClusterOf', constraints, PHASES, () => phases.phasedClusterOf(constraints));
 }
 
 /** Deployments with a random topology and configuration. */
-export function deploymentOf(constraints: topologies.TopologyConstraints = {}): fc.Arbitrary<Deployment> {
+export function deploymentOf(constraints: topologies.TopologyConstraints = {}): Arbitrary<Deployment> {
   return onRandomCluster('deploymentOf', constraints, {}, () => variations.deploymentOf(constraints));
 }

@@ -21,7 +21,7 @@ import {
 import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
-import type { SyncProperty } from '../../src/library/syncProperty.ts';
+import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import {
   aString,
@@ -37,11 +37,12 @@ import { pluralize } from '../../src/util/text/format.ts';
 import { shellCommand } from '../../src/util/text/shellCommand.ts';
 import type { Property } from '../definition/property.ts';
 import { aProperty, checkRun, type PropertyResult } from './checkRun.ts';
+import { isFastCheckProperty, syncPropertyOf } from './syncPropertyOf.ts';
 
 export interface AssertOptions {
-  /** Default: that of fast-check, which is random unless it is configured. */
+  /** Default: random. `fc.configureGlobal` sets the default only with fast-check 4. */
   readonly seed?: number;
-  /** Default: that of fast-check, 100. */
+  /** Default: 100. `fc.configureGlobal` sets the default only with fast-check 4. */
   readonly numRuns?: number;
   /** At least one run must reach each of these. */
   readonly mustReach?: readonly Situation[];
@@ -107,38 +108,33 @@ const unreachedTexts = ({ mustReach = [] }: AssertOptions, reached: Evidence['re
   mustReach.filter((name) => reached[name] === 0).map((name) => `No run reached ${name}.`);
 
 /**
- * Checks a property of fast-check that starts runs of `defineCluster`, and saves those of its shrunk failure.
+ * Checks a property of fast-check 4 or 5 synchronously, and saves the runs of `defineCluster` of its shrunk failure.
  * @throws Error if it fails, or if no run reaches a situation of `mustReach`.
  */
-export function assertProperty<Values>(property: SyncProperty<Values>, options?: AssertOptions): Evidence;
+export function assertProperty<Values>(
+  property: FastCheckProperty<Values>,
+  options?: AssertOptions,
+): Evidence;
 /**
  * Checks the properties on random runs, and returns what those covered.
  * @throws Error if a property is violated or never exercised, or if no run reaches a situation of `mustReach`.
  */
 export function assertProperty(
   property: Property | readonly Property[],
-  runs: fc.Arbitrary<ArbitraryRun>,
+  runs: FastCheckArbitrary<ArbitraryRun>,
   options?: AssertOptions,
 ): Evidence;
 export function assertProperty(
-  property: Property | readonly Property[] | SyncProperty<unknown>,
-  second?: fc.Arbitrary<ArbitraryRun> | AssertOptions,
+  property: Property | readonly Property[] | FastCheckProperty<unknown>,
+  second?: FastCheckArbitrary<ArbitraryRun> | AssertOptions,
   options?: AssertOptions,
 ): Evidence {
-  return 'isAsync' in Object(property)
-    ? assertOnOwnRuns(property as fc.IProperty<unknown>, second as AssertOptions | undefined)
-    : assertOnDrawnRuns(
-        property as Property | readonly Property[],
-        second as fc.Arbitrary<ArbitraryRun>,
-        options,
-      );
+  return isFastCheckProperty(property)
+    ? assertOnOwnRuns(syncPropertyOf(property), second as AssertOptions | undefined)
+    : assertOnDrawnRuns(property, second as fc.Arbitrary<ArbitraryRun>, options);
 }
 
 function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {
-  if (property.isAsync())
-    throw new TypeError(
-      'assertProperty: runs are synchronous, so use fc.property instead of fc.asyncProperty.',
-    );
   checkOptions('assertProperty', options, OPTIONS);
   const reached = zeroSituationCounts();
   let failedRuns: StartedRun[] = [];

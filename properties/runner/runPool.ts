@@ -43,7 +43,8 @@ export class RunPool {
    * one only if there is none that it has not had.
    */
   take(property: Property, runId: number, random: fc.Random): PooledRun {
-    const seed = random.nextDouble();
+    // The draws of `nextDouble`, which the generator of fast-check 5 lacks.
+    const seed = random.nextInt(0, 2 ** 26 - 1) * 2 ** 27 + random.nextInt(0, 2 ** 27 - 1);
     const latest = this.#latest[runId];
     const run =
       this.#bySeed.get(seed) ??

@@ -17,7 +17,7 @@ import { runOperations } from '../experiment/runner/operationRuns.ts';
 import { simulate } from '../simulation/run/simulate.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
-import type { SyncProperty } from './syncProperty.ts';
+import type { SyncProperty } from './fastCheckTypes.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 
 export interface DeploymentProperty {
@@ -32,7 +32,7 @@ export interface DeploymentProperty {
   readonly knownFailures?: readonly KnownFailure[];
   /** For `protocolPropertiesOf`: why a pass says nothing, or null if a run exercises it. Reading it may simulate runs. */
   readonly notApplicable?: string | null;
-  /** Pass this to `fc.assert` or `fc.check`. It throws an error that describes the violation. */
+  /** Pass this to `assertProperty`. It throws an error that describes the violation. */
   readonly property: fc.IProperty<[ArbitraryRun]> & SyncProperty<[ArbitraryRun]>;
 }
 

@@ -1,6 +1,6 @@
 /** The packed package, installed outside the checkout once for all test files of a run. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inject } from 'vitest';
@@ -32,15 +32,14 @@ function install(folder) {
   try {
     const tarball = npm('.', 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder).trim();
     // The optional peers must not conflict with the versions that a project already has.
-    npmInstall(folder, `./${tarball}`, 'vitest@4', 'fast-check', 'ioredis@5', 'bullmq@5', '@types/node@20');
+    npmInstall(folder, `./${tarball}`, 'vitest@4', 'fast-check@4', 'ioredis@5', 'bullmq@5', '@types/node@20');
     return '';
   } catch (error) {
     return String(error);
   }
 }
 
-/** Returns a new empty project that has sentinelsim, vitest, fast-check and ioredis. Install nothing else in it. */
-export async function installedProject(): Promise<string> {
+async function sharedInstallation(): Promise<string> {
   const folder = join(inject('sharedFolder'), 'installed');
   const [errorFile, doneFile] = [join(folder, 'error'), join(folder, 'done')];
   const isFirst = mkdirSync(folder, { recursive: true }) !== undefined;
@@ -51,6 +50,21 @@ export async function installedProject(): Promise<string> {
   while (!existsSync(doneFile)) await sleep(200);
   const error = readFileSync(errorFile, 'utf8');
   if (error !== '') throw new Error(error);
+  return folder;
+}
+
+/** Returns the path of the tarball. */
+export async function packedProduct(): Promise<string> {
+  const folder = await sharedInstallation();
+  return join(
+    folder,
+    readdirSync(folder).find((name) => name.endsWith('.tgz')),
+  );
+}
+
+/** Returns a new empty project that has sentinelsim, vitest, fast-check and ioredis. Install nothing else in it. */
+export async function installedProject(): Promise<string> {
+  const folder = await sharedInstallation();
   const project = temporaryFolder();
   writeFileSync(join(project, 'package.json'), '{}');
   symlinkSync(join(folder, 'node_modules'), join(project, 'node_modules'));

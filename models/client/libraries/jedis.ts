@@ -1,5 +1,5 @@
 /**
- * The model of Jedis 7.5's `RedisSentinelClient`. One thread per Sentinel asks for the master and then
+ * The model of `RedisSentinelClient` in Jedis 7.5 and 8. One thread per Sentinel asks for the master and then
  * subscribes to +switch-master; after a switch, new connections go to the new master. Every call blocks for
  * at most `socketTimeoutMillis`, and nothing is retried.
  */
@@ -205,7 +205,7 @@ function findListener({ listeners }: JedisState, connection: ConnectionId): List
 }
 
 export const jedis: Library<JedisState> = {
-  versions: { '7.5': OPTIONS },
+  versions: { '7.5': OPTIONS, '8': OPTIONS },
   bareVersion: '7.5',
   create: createState,
 

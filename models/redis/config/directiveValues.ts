@@ -1,6 +1,8 @@
 /** Reading and writing single configuration values exactly as Redis 7.0.15 does (R-CONF-6 to R-CONF-8). */
 import { lookUp } from '../../lookUp.ts';
 
+export const NOT_ONE_OF = 'argument(s) must be one of the following: ';
+
 /** A value that was read, or Redis's own text why it is none. */
 export type Parsed<T> = { readonly value: T } | { readonly error: string };
 
@@ -56,7 +58,7 @@ export function parseMemory(text: string, min: number, max: number): Parsed<numb
 export function parseEnum(text: string, words: readonly string[]): Parsed<string> {
   const value = words.find((word) => word === text.toLowerCase());
   if (value !== undefined) return { value };
-  return { error: `argument(s) must be one of the following: ${words.join(', ')}` };
+  return { error: NOT_ONE_OF + words.join(', ') };
 }
 
 /** File permissions in octal. */

@@ -1,5 +1,6 @@
 /** The append-only file: what is written when, and the rewrite that follows a full sync (R-AOF-2 to R-AOF-9). */
 
+import { savedRdbFormat } from '../../serverTraits.ts';
 import type { Snapshot, StreamCommand } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { commandBytes } from '../bytes.ts';
@@ -10,8 +11,9 @@ import type { RedisState } from '../state.ts';
 import { aofRewriteSize, fitsOnDisk } from './diskAccount.ts';
 
 /** An AOF that holds nothing but a base. */
-export function createAof(base: Snapshot): AofFiles {
-  return { base, commands: [], writtenWallUs: [], commandBytes: 0 };
+export function createAof({ config, traits }: RedisState, base: Snapshot): AofFiles {
+  const format = config.unmodelled['aof-use-rdb-preamble'] === 'no' ? undefined : savedRdbFormat(traits);
+  return { base, format, commands: [], writtenWallUs: [], commandBytes: 0 };
 }
 
 /** Writes one command before its reply leaves (R-AOF-2). */
@@ -113,7 +115,7 @@ export function dropGathered({ persistence }: RedisState): void {
 export function installRewrite(state: RedisState, base: Snapshot, commandsAtFork: number): void {
   const { persistence, disk } = state;
   if (persistence.aof === 'wait-rewrite') {
-    disk.aof = createAof(base);
+    disk.aof = createAof(state, base);
     disk.aof.commands = persistence.aofPending;
     disk.aof.writtenWallUs = persistence.aofPendingWallUs;
     persistence.aofPending = [];
@@ -121,7 +123,7 @@ export function installRewrite(state: RedisState, base: Snapshot, commandsAtFork
     persistence.aof = 'on';
   } else if (persistence.aof === 'on' && disk.aof !== null) {
     const since = disk.aof;
-    disk.aof = createAof(base);
+    disk.aof = createAof(state, base);
     disk.aof.commands = since.commands.slice(commandsAtFork);
     disk.aof.writtenWallUs = since.writtenWallUs.slice(commandsAtFork);
   }

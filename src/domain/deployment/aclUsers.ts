@@ -10,6 +10,7 @@ import type { FileReadResult } from '../../util/parsing/readFiles.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import type { ServerVersion } from './serverVersion.ts';
+import { mayHaveDirective, reportUnknownName } from './unknownNames.ts';
 import { supportsName } from './versionSupport.ts';
 
 const USERS_AND_ACLFILE_ERROR =
@@ -30,6 +31,7 @@ interface ParseContext {
   /** Maps `user <name>` to the line that declares the user. */
   readonly userLines: Map<string, ConfLine>;
   readonly problems: Problems;
+  readonly version: ServerVersion | undefined;
 }
 
 /** One user declaration (`user <name> <rules>`) and Redis's error messages for it. */
@@ -40,13 +42,22 @@ interface UserDeclaration {
   readonly duplicateError: string;
 }
 
-function addUser(
-  users: User[],
-  { line, formatError, duplicateError }: UserDeclaration,
-  { ruleContext, userLines, problems }: ParseContext,
-): void {
+/** A version whose commands are not all known is taken to have those that the line names. */
+function userOf(line: ConfLine, { ruleContext, problems, version }: ParseContext): ReturnType<typeof readUser> {
   const [, name, ...rules] = line.words.map(({ text }) => text);
   const user = readUser(name!, rules, ruleContext);
+  if (!('error' in user) || user.error !== UNKNOWN_COMMAND || !mayHaveDirective(version, 'user')) return user;
+  const lenient = readUser(name!, rules, { ...ruleContext, knows: (word) => ruleContext.knows(word) ?? true });
+  const at = { ...line.at, column: line.words[user.word + 2]!.column };
+  if (!('error' in lenient))
+    reportUnknownName(problems, version, { at, item: 'user', subject: 'the command or category of this ACL rule' });
+  return lenient;
+}
+
+function addUser(users: User[], { line, formatError, duplicateError }: UserDeclaration, context: ParseContext): void {
+  const { userLines, problems } = context;
+  const name = line.words[1]!.text;
+  const user = userOf(line, context);
   const isDuplicate = users.some((known) => known.name === name);
   if (!('error' in user) && !isDuplicate) {
     users.push(user);
@@ -204,6 +215,7 @@ export function applyUsers(
     ruleContext: { channels: allowsAllChannels ? ['*'] : [], knows: (word) => hasCommand(serverKind, word) },
     userLines: new Map(),
     problems,
+    version: serverKind.version,
   };
   const hasFile = aclfile !== undefined && config.unmodelled.aclfile !== '';
   if (hasFile && lines.length > 0) {

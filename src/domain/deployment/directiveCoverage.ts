@@ -46,7 +46,8 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       aof-timestamp-enabled hash-max-listpack-entries hash-max-listpack-value list-max-listpack-size list-compress-depth
       set-max-intset-entries set-max-listpack-entries set-max-listpack-value zset-max-listpack-entries
       zset-max-listpack-value hll-sparse-max-bytes stream-node-max-bytes stream-node-max-entries array-slice-size
-      array-sparse-kmax array-sparse-kmin`,
+      array-sparse-kmax array-sparse-kmin hash-max-template-entries hash-min-template-entries
+      hash-rdb-load-max-template-entries hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold`,
     'it only applies with cluster-enabled, which is reported': `cluster-config-file cluster-node-timeout cluster-port
       cluster-announce-ip cluster-announce-port cluster-announce-bus-port cluster-announce-tls-port
       cluster-announce-hostname cluster-preferred-endpoint-type cluster-require-full-coverage

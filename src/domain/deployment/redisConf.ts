@@ -11,6 +11,7 @@ import {
   directiveNames,
   setDirective,
 } from '../../../models/redis/config/directives.ts';
+import { NOT_ONE_OF } from '../../../models/redis/config/directiveValues.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
@@ -20,7 +21,8 @@ import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 import type { ServerVersion } from './serverVersion.ts';
-import { introducedIn, supportsName, toRedisDirectiveName, toSimulatedValue } from './versionSupport.ts';
+import { mayHaveDirective, reportUnknownName } from './unknownNames.ts';
+import { introducedIn, isIntroducedLater, supportsName, toRedisDirectiveName, toSimulatedValue } from './versionSupport.ts';
 import { applyVersionDefaults, defersToModules, isVersionAtLeast, serverHas } from './versions.ts';
 
 /**
@@ -128,14 +130,36 @@ function applyLine(
 const NO_MODULE_ERROR =
   'Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting';
 
+const isKnownDirective = (name: string, version: ServerVersion | undefined): boolean =>
+  supportsName(version, 'redis.conf', name) ?? (name === 'sentinel' || canonicalDirective(name) !== null);
+
 /**
  * Whether the server keeps an unknown directive for a module to claim later, instead of rejecting it at once.
  */
 function isForModule({ words }: ConfLine, version: ServerVersion | undefined): boolean {
   const name = words[0]!.text.toLowerCase();
-  const isKnown =
-    supportsName(version, 'redis.conf', name) ?? (name === 'sentinel' || canonicalDirective(name) !== null);
-  return !isKnown && words.length > 1 && defersToModules(version, name);
+  return !isKnownDirective(name, version) && words.length > 1 && defersToModules(version, name);
+}
+
+/** Reports a refused line as not checked, if the version may have its directive or its value. Returns whether it did. */
+function reportIfUnknown(
+  line: ConfLine,
+  error: string,
+  version: ServerVersion | undefined,
+  problems: Problems,
+): boolean {
+  const item = line.words[0]!.text.toLowerCase();
+  const isNewValue = error.startsWith(NOT_ONE_OF);
+  const isNewName = !isKnownDirective(item, version) && !SENTINEL_DIRECTIVES.includes(item);
+  if (!mayHaveDirective(version, item) || line.words.length < 2 || !(isNewValue || isNewName)) return false;
+  if (isIntroducedLater(version, 'redis.conf', item) || line.words.some(({ text }) => text.startsWith('#'))) return false;
+  reportUnknownName(problems, version, {
+    at: line.at,
+    item,
+    subject: isNewValue ? `this value of ${item}` : `the directive ${item}`,
+    hint: isNewValue ? `known values: ${error.slice(NOT_ONE_OF.length)}` : typoSuggestion(item, directiveNames()),
+  });
+  return true;
 }
 
 /**
@@ -144,7 +168,7 @@ function isForModule({ words }: ConfLine, version: ServerVersion | undefined): b
  */
 function reportForModule(
   line: ConfLine,
-  { isSentinel }: ServerKind,
+  { isSentinel, version }: ServerKind,
   hasModules: boolean,
   problems: Problems,
 ): void {
@@ -158,7 +182,7 @@ function reportForModule(
       hint,
       rule: 'setting-without-effect',
     });
-  } else if (!hasModules || !name.includes('.')) {
+  } else if ((!hasModules || !name.includes('.')) && !reportIfUnknown(line, BAD_DIRECTIVE, version, problems)) {
     addError(
       problems,
       line.at,
@@ -198,7 +222,7 @@ export function applyRedisLines(
   for (const line of lines) {
     if (appliedLater.has(line)) continue;
     const error = applyLine(config, line, directiveLines, version);
-    if (error !== null && ++refusals <= MAX_ERRORS) reportRefused(line, error, problems);
+    if (error !== null && ++refusals <= MAX_ERRORS && !reportIfUnknown(line, error, version, problems)) reportRefused(line, error, problems);
   }
   for (const line of forModules.slice(0, MAX_ERRORS))
     reportForModule(line, serverKind, directiveLines.has('loadmodule'), problems);

@@ -27,6 +27,7 @@ import {
 } from './sentinelMasters.ts';
 import type { ServerVersion } from './serverVersion.ts';
 import { reportUncheckedSentinelLines } from './uncheckedDirectives.ts';
+import { mayHaveDirective, reportUnknownName } from './unknownNames.ts';
 import { introducedIn, supportsName, toRedisDirectiveName } from './versionSupport.ts';
 import { isVersionAtLeast, resolvesHostnamesOnce } from './versions.ts';
 
@@ -36,13 +37,14 @@ import { isVersionAtLeast, resolvesHostnamesOnce } from './versions.ts';
  */
 export type SentinelDirectiveLines = Map<string, ConfLine>;
 
+const REMOVED_DIRECTIVE = 'can-failover';
 const RESOLVE_HINT = 'add the line: sentinel resolve-hostnames yes';
 
 function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
   const word = line.words[1]?.text ?? '';
   if (line.words.some(({ text }) => text.startsWith('#'))) return TRAILING_COMMENT_HINT;
   if (error === UNKNOWN_STATEMENT) {
-    if (word.toLowerCase() === 'can-failover')
+    if (word.toLowerCase() === REMOVED_DIRECTIVE)
       return 'remove the line (Sentinel no longer supports this directive)';
     if (!SENTINEL_DIRECTIVES.includes(word.toLowerCase())) return typoSuggestion(word, SENTINEL_DIRECTIVES);
     // A placeholder such as `<MASTER HOST IP>` splits into several words, so the argument count is wrong.
@@ -207,7 +209,14 @@ function supportedLines(
   return lines.flatMap((line) => {
     const [sentinel, directive, ...rest] = line.words;
     const name = directive?.text.toLowerCase() ?? '';
-    if (supportsName(version, 'sentinel.conf', name) !== false) {
+    const isSupported = supportsName(version, 'sentinel.conf', name);
+    const isKnown = isSupported ?? (SENTINEL_DIRECTIVES.includes(name) || name === REMOVED_DIRECTIVE);
+    if (!isKnown && mayHaveDirective(version, name)) {
+      const hint = typoSuggestion(name, SENTINEL_DIRECTIVES);
+      reportUnknownName(problems, version, { at: line.at, item: name, subject: `sentinel ${name}`, hint });
+      return [];
+    }
+    if (isSupported !== false) {
       const canonical = toRedisDirectiveName(name);
       return [
         canonical === name

@@ -5,7 +5,7 @@ import { addNotChecked } from './coverage.ts';
 import type { RedisNode } from './deployment.ts';
 import type { DeploymentDraft, RedisDraft } from './deploymentDraft.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
-import { isNewerThanKnown, rdbSupportOf, seriesOf, serverHas } from './versions.ts';
+import { isFloating, isNewerThanKnown, rdbSupportOf, seriesOf, serverHas } from './versions.ts';
 
 interface Difference {
   /** The directive that causes it, or `version`. */
@@ -40,6 +40,12 @@ const DIFFERENCES: readonly Difference[] = [
 const versionOf = ({ server }: RedisNode) => server ?? SIMULATED_VERSION;
 const seriesText = (server: ServerVersion) => formatVersion(seriesOf(server));
 
+/** Equal for servers that are known to run the same series. */
+function runs({ server }: RedisNode): string {
+  if (server === undefined) return 'an unknown version';
+  return isFloating(server) ? `the newest ${formatVersion(server)}` : seriesText(server);
+}
+
 function addReplicationNotes({ redis, problems }: DeploymentDraft): void {
   for (const { item, matters, text } of DIFFERENCES) {
     const server = redis.find(matters);
@@ -48,8 +54,7 @@ function addReplicationNotes({ redis, problems }: DeploymentDraft): void {
     addNotChecked(problems, at, item, `in ${formatVersion(versionOf(server.node))}, ${text}`);
   }
   const nodes = redis.map(({ node }) => node);
-  const runs = ({ server }: RedisNode) => (server === undefined ? 'an unknown version' : seriesText(server));
-  const unknown = nodes.find((node) => rdbSupportOf(node) === undefined);
+  const unknown = nodes.find((node) => rdbSupportOf(node) === undefined || isFloating(node.server!));
   const other = unknown && nodes.find((node) => runs(node) !== runs(unknown));
   if (unknown === undefined || other === undefined) return;
   const message = `${unknown.name} runs ${runs(unknown)} and ${other.name} runs ${runs(other)}, so one may reject the other's RDB file`;

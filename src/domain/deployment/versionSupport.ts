@@ -96,6 +96,12 @@ const DIRECTIVES: readonly Row[] = [
     words:
       'array-slice-size array-sparse-kmax array-sparse-kmin slowlog-entry-max-argc slowlog-entry-max-string-len',
   },
+  {
+    redis: '8.10',
+    valkey: '',
+    words: `hash-max-template-entries hash-min-template-entries hash-rdb-load-max-template-entries
+      hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold`,
+  },
   { redis: '6.0', valkey: '', until: '7.0', words: 'gopher-enabled' },
   {
     redis: '',
@@ -119,6 +125,7 @@ const DIRECTIVES: readonly Row[] = [
       cluster-slot-migration-log-max-len hash-seed mptcp repl-mptcp slot-migration-max-failover-repl-bytes`,
   },
   { redis: '', valkey: '9.1', words: 'cluster-config-save-behavior tls-auto-reload-interval' },
+  { redis: '', valkey: '9.2', words: 'forkless-infrastructure-enabled forkless-policy' },
 ];
 
 /** `sentinel ...` directives by the version that introduced them. */
@@ -170,6 +177,12 @@ export function supportsName(
   return MODULE_DIRECTIVE.test(word) || MODULE_COMMAND.test(word)
     ? hasFeature(server ?? SIMULATED_VERSION, { redis: '8.0', valkey: '' })
     : null;
+}
+
+/** Whether only a later version of the same product has the name. */
+export function isIntroducedLater(server: ServerVersion, kind: keyof typeof TABLES, word: string): boolean {
+  const row = TABLES[kind].get(word);
+  return row !== undefined && row[server.product] !== '' && !hasFeature(server, row);
 }
 
 /**

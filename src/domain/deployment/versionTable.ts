@@ -115,8 +115,14 @@ export type FeatureName = keyof typeof FEATURES;
 
 /** A known release of each series, oldest first. An image without a version stands for the last one. */
 export const KNOWN_RELEASES = {
-  redis: '2.8.0 3.2.0 4.0.0 5.0.0 6.2.0 7.0.15 7.4.1 8.6.2 8.8.0'.split(' '),
-  valkey: '7.2.7 8.0.1 8.1.0 9.0.3 9.1.0'.split(' '),
+  redis: '2.8.0 3.2.0 4.0.0 5.0.0 6.2.0 7.0.15 7.4.1 8.6.2 8.8.0 8.10.2'.split(' '),
+  valkey: '7.2.7 8.0.1 8.1.0 9.0.3 9.1.0 9.2.2'.split(' '),
+} as const;
+
+/** The series whose directives were all read from a binary or from the source. Any other may have more. */
+export const SERIES_WITH_KNOWN_DIRECTIVES = {
+  redis: '2.8 3.0 3.2 4.0 5.0 6.0 6.2 7.0 7.2 7.4 8.6 8.8'.split(' '),
+  valkey: '7.2 8.0 9.0 9.1'.split(' '),
 } as const;
 
 /** The first versions that write each RDB format, oldest first. A version loads the formats that it has reached. */
@@ -130,7 +136,9 @@ export const RDB_FORMATS: readonly (FirstVersions & { readonly format: number })
   { format: 12, redis: '7.4', valkey: '' },
   { format: 13, redis: '8.6', valkey: '' },
   { format: 14, redis: '8.8', valkey: '' },
+  { format: 15, redis: '8.10', valkey: '' },
   { format: 80, redis: '', valkey: '9.0' },
+  { format: 81, redis: '', valkey: '9.2' },
 ];
 
 /** The first versions with each cost of a key, oldest first. An expiry adds `expiryBytes`. */

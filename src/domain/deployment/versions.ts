@@ -12,6 +12,7 @@ import {
   type FirstVersions,
   KNOWN_RELEASES,
   RDB_FORMATS,
+  SERIES_WITH_KNOWN_DIRECTIVES,
 } from './versionTable.ts';
 
 /** Whether `version` is `from` or later. Missing parts count as the latest: `7` means 7.4. */
@@ -71,6 +72,17 @@ export function isNewerThanKnown(server: ServerVersion): boolean {
   return !isAtLeast(seriesOf({ ...server, version: [] }).version, seriesOf(server).version.join('.'));
 }
 
+/** Whether a tag, such as `latest` or the current major version, can stand for a series that is not yet known. */
+export function isFloating({ product, version }: ServerVersion): boolean {
+  return version.length < 2 && isAtLeast(version, String(seriesOf({ product, version: [] }).version[0]));
+}
+
+/** Whether the tables have all directives, values and commands of the version, so that it refuses any other. */
+export function hasKnownDirectives(server: ServerVersion = SIMULATED_VERSION): boolean {
+  const series = seriesOf(server).version.join('.');
+  return !isFloating(server) && SERIES_WITH_KNOWN_DIRECTIVES[server.product].includes(series);
+}
+
 /** The flags that the models get for a server or Sentinel. */
 export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTraits {
   return {
@@ -101,6 +113,9 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
   };
 }
 
+/** The format that a master falls back to for the oldest replicas. */
+const NEGOTIATED_RDB_FORMAT = 11;
+
 /** Undefined if the version is unknown. With `rdb-version-check relaxed`, a load succeeds unless the data has new types. */
 export function rdbSupportOf({ server, config }: RedisNode): RdbSupport | undefined {
   if (server === undefined || isNewerThanKnown(server)) return undefined;
@@ -108,7 +123,7 @@ export function rdbSupportOf({ server, config }: RedisNode): RdbSupport | undefi
   const loads = RDB_FORMATS.filter((since) => hasFeature(server, since)).map(({ format }) => format);
   if (loads.length === 0) return undefined;
   const negotiates = serverHas(server, 'negotiatesRdbFormat');
-  return { sends: loads.at(negotiates ? -2 : -1)!, loads, checksBeforeFlush: negotiates };
+  return { sends: negotiates ? NEGOTIATED_RDB_FORMAT : loads.at(-1)!, loads, checksBeforeFlush: negotiates };
 }
 
 /** The flags of a data server, whose configuration can bring back the words of Redis. */

@@ -56,6 +56,11 @@ export function chartInVersion(newest: BitnamiChart, named: YamlNode, problems: 
   if (version === newest.version) return newest;
   if (newest.product !== 'redis' || !isIn('19.0.0', newest.version)) {
     const message = `the chart version ${version} differs from the modelled ${newest.version}`;
+    // The templates of later versions are not public, and their default image has the tag `latest`.
+    if (rankOf(version) > rankOf(newest.version)) {
+      report(message);
+      return { ...newest, imageTag: 'latest' };
+    }
     if (/^[~^=v ]*(\d+)/.exec(version)?.[1] === newest.version.split('.')[0])
       addWarning(problems, named.at, message, { rule: CHOICE_RULE });
     else report(message);

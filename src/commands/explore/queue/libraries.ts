@@ -1,6 +1,6 @@
 /**
- * Loads BullMQ and ioredis on demand, so that only users of the queue need them. package.json accepts every
- * version of both, because npm refuses to install a package beside an optional peer that is out of range.
+ * Loads BullMQ and ioredis on demand, so that only users of the queue need them. The ranges in package.json
+ * also accept older majors, because npm refuses to install a package beside an optional peer that is out of range.
  */
 import { createRequire } from 'node:module';
 import type { Redis as RedisClient } from 'ioredis';

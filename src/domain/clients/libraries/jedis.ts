@@ -16,6 +16,6 @@ export const jedis: LibraryProfile = {
   snippet: ({
     clientConfig,
   }) => `var config = DefaultJedisClientConfig.builder()${methodChain([...javaBuilderCalls(clientConfig), 'build()'])};
-var pool = new JedisSentinelPool("mymaster", sentinels, config, sentinelConfig);`,
+var client = RedisSentinelClient.builder().masterName("mymaster").sentinels(sentinels).clientConfig(config).build();`,
   costs: {},
 };
