@@ -130,7 +130,11 @@ export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void
   if (!swaps) discardData(state, host);
   if (usesFile) {
     fsync(state, host);
-    writeRdb(state.disk, { snapshot, repl: { replId: link.replId, offset: link.offset }, format: savedRdbFormat(traits) });
+    writeRdb(state.disk, {
+      snapshot,
+      repl: { replId: link.replId, offset: link.offset },
+      format: savedRdbFormat(traits),
+    });
   }
   log(state, host, '* MASTER <-> REPLICA sync: Loading DB in memory');
   log(state, host, '* Loading RDB produced by version 7.0.15');

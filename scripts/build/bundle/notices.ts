@@ -31,7 +31,10 @@ const ADDITIONS: Readonly<Record<string, { readonly note?: string; readonly mit?
 
 /** The terms are the same in every MIT licence, so ours supplies them. */
 const mitLicence = (copyright: string): string =>
-  readFileSync('LICENSE', 'utf8').replaceAll('\r', '').trim().replace(/^Copyright .*/m, copyright);
+  readFileSync('LICENSE', 'utf8')
+    .replaceAll('\r', '')
+    .trim()
+    .replace(/^Copyright .*/m, copyright);
 
 const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const NOTICE_FILE = /^(?:licen[cs]e|copying|notice|third.party.notices)/i;
@@ -68,8 +71,11 @@ function noticeOf(folder: string, version: string): string {
     .filter((file) => NOTICE_FILE.test(file))
     .sort()
     .map((file) => readFileSync(`${folder}/${file}`, 'utf8').replaceAll('\r', '').trim());
-  if (texts.length === 0 && !mit) throw new Error(`${name} is bundled, but has no licence file: add it to ADDITIONS`);
-  return [`${name} ${version} (${license})`, texts, note ?? [], mit ? mitLicence(mit) : []].flat().join('\n\n');
+  if (texts.length === 0 && !mit)
+    throw new Error(`${name} is bundled, but has no licence file: add it to ADDITIONS`);
+  return [`${name} ${version} (${license})`, texts, note ?? [], mit ? mitLicence(mit) : []]
+    .flat()
+    .join('\n\n');
 }
 
 function noticesOf(folder: string): string[] {
@@ -78,7 +84,9 @@ function noticesOf(folder: string): string[] {
   const inner = Object.keys(versions).flatMap((each) => withDependencies(each, folder));
   return [
     noticeOf(folder, version),
-    ...inner.map((each) => noticeOf(each, `${versions[manifestOf(each).name] ?? ''} in ${name} ${version}`.trim())),
+    ...inner.map((each) =>
+      noticeOf(each, `${versions[manifestOf(each).name] ?? ''} in ${name} ${version}`.trim()),
+    ),
   ];
 }
 

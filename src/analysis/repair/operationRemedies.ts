@@ -172,7 +172,7 @@ function podRemedies(context: LintContext, { workloads, services }: Kubernetes):
   return [
     ...ordered.slice(0, 1).map(({ name, at }) => ({
       cause: `with OrderedReady, the other pods wait for ${name}-0, which need not be the master`,
-      text: 'Set podManagementPolicy: Parallel in a new StatefulSet, and test again, as the first start changes too',
+      text: 'Set podManagementPolicy: Parallel in a new StatefulSet, and test again, as the first start changes too. Before Kubernetes 1.34, minReadySeconds then has no effect',
       at,
       ...changing({ workloads: workloads.map((each) => ({ ...each, podManagement: 'Parallel' })) }),
     })),

@@ -41,7 +41,9 @@ function reportRunFlags(request: LabRequest, where: string): void {
 
 /** A folder with the files of a deployment stands for that deployment, as in every other command. */
 function courseIn(folder: string, output: Output): string[] {
-  const lessons = lessonFilesIn(folder);
+  const warnings: Problems = [];
+  const lessons = lessonFilesIn(folder, warnings);
+  printDiagnostics(output, warnings);
   if (lessons.length === 0 || !hasDeploymentFiles(folder)) return lessons;
   printToStderr(
     output,

@@ -64,9 +64,11 @@ interface ParsedLesson extends LessonBody {
   readonly head: YamlNode;
 }
 
-/** The front matter and the body. Empty if there is no front matter. */
+/** The front matter, with a line for each empty one above it, and the body. Empty if there is no front matter. */
 export function splitFrontMatter(text: string): string[] {
-  return /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll(/[ \t\r]+$/gm, ''))?.slice(1) ?? [];
+  const [, above, head, body] =
+    /^(\n*)---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll(/[ \t\r]+$/gm, '')) ?? [];
+  return head === undefined ? [] : [above + head, body!];
 }
 
 function parseLesson(text: string, file: string, problems: Problems): ParsedLesson {

@@ -1,11 +1,11 @@
 /** Parses the Markdown of a lesson into its title, question, steps and solution. */
 
-import type { ListItem, Nodes, RootContent } from 'mdast';
+import type { List, ListItem, Nodes, RootContent } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { EVENTS } from '../../../models/events.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
-import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { editDistance, typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import type { Choice } from './labInput.ts';
 import { FIGURES, isFigureName } from './lessonRun.ts';
 import type { LessonStep } from './lessonSteps.ts';
@@ -137,25 +137,66 @@ function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
   return ms ?? { event, node, ...(offsetMs && { offsetMs: direction === 'before' ? -offsetMs : offsetMs }) };
 }
 
+function keyLineOf(text: string): { readonly word: string; readonly value: string } {
+  const [, word = '', value = ''] = /^([a-z]+) *:(.*)/is.exec(text) ?? [];
+  return { word: word.toLowerCase(), value };
+}
+
+/** For a key that is misspelt, or is not in a nested list. `keys` are those that its place can have. */
+function warnOfUnreadKey(node: Nodes, keys: readonly string[], source: Source): void {
+  const paragraph = node.type === 'listItem' ? node.children[0] : node;
+  if (paragraph?.type !== 'paragraph') return;
+  const text = paragraph.children.map((each) => ('value' in each ? each.value : '')).join('');
+  for (const [linesBelow, line] of text.split('\n').entries()) {
+    const { word } = keyLineOf(line.replace(/^[-*+] */, ''));
+    const key = STEP_KEYS.find((each) => editDistance(word, each) <= 1 && word[0] === each[0]);
+    if (key === undefined) continue;
+    addWarning(
+      source.problems,
+      positionOf(paragraph, source, linesBelow),
+      `${word}: is shown as text, and has no effect`,
+      {
+        expected: `"- ${key}: …" in a list that is indented below a step${key === 'when' ? ' or a choice' : ''}`,
+        hint: keys.includes(key) && key !== word ? `did you mean ${key}?` : '',
+      },
+    );
+  }
+}
+
 /** Removes the items such as `- nodes: r1, app` from the lists nested in a step, and returns them. */
 function takeKeyLines(step: ListItem, keys: readonly KeyLine['key'][], source: Source): KeyLine[] {
   const lists: KeyLine[] = [];
+  for (const block of step.children) warnOfUnreadKey(block, keys, source);
   for (const block of step.children.filter((each) => each.type === 'list'))
     for (const item of block.children) {
       const text = richTextOf(item, { ...source, problems: [] });
-      const key = keys.find((each) => plainTextOf(text).startsWith(`${each}:`));
-      if (key === undefined) continue;
-      lists.push({
-        key,
-        value: plainTextOf(text).slice(key.length + 1),
-        text,
-        position: positionOf(item, source),
-      });
+      const { word, value } = keyLineOf(plainTextOf(text));
+      const key = keys.find((each) => each === word);
+      if (key === undefined) {
+        warnOfUnreadKey(item, keys, source);
+        continue;
+      }
+      lists.push({ key, value, text, position: positionOf(item, source) });
       block.children = block.children.filter((each) => each !== item);
     }
   step.children = step.children.filter((each) => each.type !== 'list' || each.children.length > 0);
   return lists;
 }
+
+/** For a list that has the form of steps or choices, where neither is read. */
+function warnOfUnreadSteps({ children }: List, source: Source): void {
+  const item = children.find((each) => isChoice(each) || /^(?:at `|\[ ?x? ?\])/i.test(markdownOf(each)));
+  if (item !== undefined)
+    addWarning(source.problems, positionOf(item, source), 'this list is shown as text', {
+      expected:
+        'steps directly below the heading ## Steps, and one list of choices that begin with "[ ] " or "[x] "',
+    });
+}
+
+const markdownOf = (item: ListItem): string =>
+  inlinesOf(item)
+    .map((each) => (each.type === 'text' ? each.value : each.type === 'inlineCode' ? '`' : ' '))
+    .join('');
 
 export function parseLessonBody(
   markdown: string,
@@ -172,13 +213,13 @@ export function parseLessonBody(
     !isExercise &&
     block?.type === 'list' &&
     !isChoice(block.children[0]!) &&
-    /^steps$/i.test(headingOf(blocks[index - 1]));
+    /^steps:?$/i.test(headingOf(blocks[index - 1]));
   let section = body.ask;
   let questionIndex = -1;
   for (const [index, block] of blocks.entries()) {
     if (block.type === 'definition' || isStepList(index + 1)) continue;
     if (block.type === 'heading' && block.depth === 1 && body.title === '') body.title = headingOf(block);
-    else if (isExercise && /^solution$/i.test(headingOf(block))) section = body.solution;
+    else if (isExercise && /^solution:?$/i.test(headingOf(block))) section = body.solution;
     else if (block.type === 'list' && isStepList(index))
       for (const item of block.children) {
         const lists = takeKeyLines(item, STEP_KEYS, source);
@@ -193,8 +234,10 @@ export function parseLessonBody(
       section = body.answer;
       // Markdown joins a list that begins the explanation to the choices.
       const children = block.children.filter((item) => !isChoice(item));
+      for (const item of children) warnOfUnreadKey(item, [], source);
       if (children.length > 0) section.push(richTextOf({ ...block, children }, source));
     } else {
+      if (block.type === 'list') warnOfUnreadSteps(block, source);
       section.push(richTextOf(block, source));
       if (questionIndex < 0) questionIndex = body.steps.length;
     }

@@ -43,18 +43,32 @@ interface UserDeclaration {
 }
 
 /** A version whose commands are not all known is taken to have those that the line names. */
-function userOf(line: ConfLine, { ruleContext, problems, version }: ParseContext): ReturnType<typeof readUser> {
+function userOf(
+  line: ConfLine,
+  { ruleContext, problems, version }: ParseContext,
+): ReturnType<typeof readUser> {
   const [, name, ...rules] = line.words.map(({ text }) => text);
   const user = readUser(name!, rules, ruleContext);
   if (!('error' in user) || user.error !== UNKNOWN_COMMAND || !mayHaveDirective(version, 'user')) return user;
-  const lenient = readUser(name!, rules, { ...ruleContext, knows: (word) => ruleContext.knows(word) ?? true });
+  const lenient = readUser(name!, rules, {
+    ...ruleContext,
+    knows: (word) => ruleContext.knows(word) ?? true,
+  });
   const at = { ...line.at, column: line.words[user.word + 2]!.column };
   if (!('error' in lenient))
-    reportUnknownName(problems, version, { at, item: 'user', subject: 'the command or category of this ACL rule' });
+    reportUnknownName(problems, version, {
+      at,
+      item: 'user',
+      subject: 'the command or category of this ACL rule',
+    });
   return lenient;
 }
 
-function addUser(users: User[], { line, formatError, duplicateError }: UserDeclaration, context: ParseContext): void {
+function addUser(
+  users: User[],
+  { line, formatError, duplicateError }: UserDeclaration,
+  context: ParseContext,
+): void {
   const { userLines, problems } = context;
   const name = line.words[1]!.text;
   const user = userOf(line, context);

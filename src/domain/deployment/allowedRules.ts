@@ -49,3 +49,6 @@ export const notCheckedId = (item: string): string => `${NOT_CHECKED_RULE}/${ite
 export function allowsNotChecked({ allow = [] }: Pick<Deployment, 'allow'>, item: string): boolean {
   return allow.includes(NOT_CHECKED_RULE) || allow.includes(notCheckedId(item));
 }
+
+/** Captures the rules, with the commas between them. */
+export const ALLOW_COMMENT = /#\s*sentinelsim\s*:\s*allow:?\s+([\w./-]*\w(?:\s*,\s*[\w./-]*\w)*)/i;

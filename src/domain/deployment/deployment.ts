@@ -52,7 +52,7 @@ export interface RestartPolicy {
   readonly retriesMax: number;
 }
 
-/** What `docker compose down` and `up` do to a node. By default it keeps its files, and waits for nobody. */
+/** What `docker compose restart`, `down` and `up` do to a node. By default it keeps its files, and waits for nobody. */
 export interface ComposeLifecycle {
   /** `to-job`: the file is in a volume, but a one-off service overwrites it. */
   readonly losesConfig?: 'with-container' | 'to-job' | undefined;
@@ -61,6 +61,8 @@ export interface ComposeLifecycle {
   readonly anonymousVolumes?: readonly string[] | undefined;
   /** The nodes that it waits for. A role stands for a health check that passes only in that role. */
   readonly dependsOn?: Readonly<Record<string, 'started' | 'running' | 'master' | 'replica'>> | undefined;
+  /** Those of `dependsOn` that `docker compose restart` waits for too, because of `restart: true`. */
+  readonly restartsAfter?: ComposeLifecycle['dependsOn'];
   /** Set if Docker repeats a failed start. */
   readonly isRestarted?: true | undefined;
   /** Set if another container sends it settings, which only the first start simulates. */

@@ -93,3 +93,7 @@ export function serverNames(draft: DeploymentDraft): readonly string[] {
 export function directivePositionsOf(places: ReadonlyMap<string, ConfLine>): DirectivePositions {
   return new Map([...places].map(([name, { at }]) => [name, at]));
 }
+
+/** The files that define the nodes or hold their directives. */
+export const filesOfNodes = (nodes: readonly (RedisDraft | SentinelDraft)[]): string[] =>
+  nodes.flatMap(({ node, places }) => [node, ...places.values()].map(({ at }) => at.file));

@@ -39,6 +39,23 @@ export interface LoadOptions {
   readonly keepsUnmonitored?: true;
 }
 
+const OPTION_KEYS: Record<keyof LoadOptions, true> = {
+  file: true,
+  profile: true,
+  set: true,
+  hosts: true,
+  change: true,
+  fault: true,
+  asIfMended: true,
+  sentinelsOptional: true,
+  isStored: true,
+  keepsUnmonitored: true,
+};
+
+/** A command passes its whole request, whose other members, such as the path of an output, must not be stored. */
+export const onlyLoadOptions = (options: LoadOptions): LoadOptions =>
+  Object.fromEntries(Object.entries(options).filter(([key]) => Object.hasOwn(OPTION_KEYS, key)));
+
 /** Converts load options to the equivalent command-line arguments. */
 export function loadOptionsToArgs({
   file = [],

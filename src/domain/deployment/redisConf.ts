@@ -22,7 +22,13 @@ import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 import type { ServerVersion } from './serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from './unknownNames.ts';
-import { introducedIn, isIntroducedLater, supportsName, toRedisDirectiveName, toSimulatedValue } from './versionSupport.ts';
+import {
+  introducedIn,
+  isIntroducedLater,
+  supportsName,
+  toRedisDirectiveName,
+  toSimulatedValue,
+} from './versionSupport.ts';
 import { applyVersionDefaults, defersToModules, isVersionAtLeast, serverHas } from './versions.ts';
 
 /**
@@ -152,12 +158,15 @@ function reportIfUnknown(
   const isNewValue = error.startsWith(NOT_ONE_OF);
   const isNewName = !isKnownDirective(item, version) && !SENTINEL_DIRECTIVES.includes(item);
   if (!mayHaveDirective(version, item) || line.words.length < 2 || !(isNewValue || isNewName)) return false;
-  if (isIntroducedLater(version, 'redis.conf', item) || line.words.some(({ text }) => text.startsWith('#'))) return false;
+  if (isIntroducedLater(version, 'redis.conf', item) || line.words.some(({ text }) => text.startsWith('#')))
+    return false;
   reportUnknownName(problems, version, {
     at: line.at,
     item,
     subject: isNewValue ? `this value of ${item}` : `the directive ${item}`,
-    hint: isNewValue ? `known values: ${error.slice(NOT_ONE_OF.length)}` : typoSuggestion(item, directiveNames()),
+    hint: isNewValue
+      ? `known values: ${error.slice(NOT_ONE_OF.length)}`
+      : typoSuggestion(item, directiveNames()),
   });
   return true;
 }
@@ -182,7 +191,10 @@ function reportForModule(
       hint,
       rule: 'setting-without-effect',
     });
-  } else if ((!hasModules || !name.includes('.')) && !reportIfUnknown(line, BAD_DIRECTIVE, version, problems)) {
+  } else if (
+    (!hasModules || !name.includes('.')) &&
+    !reportIfUnknown(line, BAD_DIRECTIVE, version, problems)
+  ) {
     addError(
       problems,
       line.at,
@@ -222,7 +234,8 @@ export function applyRedisLines(
   for (const line of lines) {
     if (appliedLater.has(line)) continue;
     const error = applyLine(config, line, directiveLines, version);
-    if (error !== null && ++refusals <= MAX_ERRORS && !reportIfUnknown(line, error, version, problems)) reportRefused(line, error, problems);
+    if (error !== null && ++refusals <= MAX_ERRORS && !reportIfUnknown(line, error, version, problems))
+      reportRefused(line, error, problems);
   }
   for (const line of forModules.slice(0, MAX_ERRORS))
     reportForModule(line, serverKind, directiveLines.has('loadmodule'), problems);

@@ -127,6 +127,10 @@ const containerSchema = () =>
           z.record(z.string(), z.enum(['started', 'running', 'master', 'replica'])),
           'The nodes that start first, each with the state that it must reach.',
         ),
+        restartsAfter: optionalKey(
+          z.record(z.string(), z.enum(['started', 'running', 'master', 'replica'])),
+          'The same for `restart`, as with `depends_on.restart`.',
+        ),
         isRestarted: optionalKey(z.literal(true), 'Docker repeats a failed start.'),
         isSetUpByJob: optionalKey(
           z.literal(true),

@@ -1,10 +1,11 @@
 /** Removes the comments of stored scripts and configurations. Line numbers stay. */
+import { ALLOW_COMMENT } from '../deployment/allowedRules.ts';
 import { assignmentsIn, type ContainerText, isCode, isEnvFile, isShellScript } from './containerTexts.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
 import { callOf, innerScriptsOf, outlineOf, replaceSpans, type TextSpan } from './scriptOutline.ts';
 
 const COMMENT_LINE = /(?<=^[ \t]{0,200})#.*/gm;
-const ALWAYS_KEPT = /^#!\s*\/.*|^#\s*sentinelsim: allow [\w./-]*\w/;
+const ALWAYS_KEPT = new RegExp(String.raw`^#!\s*\/.*|^${ALLOW_COMMENT.source}`, 'i');
 
 /** The texts for which scripts search files, with the values of their variables. */
 function patternsIn(texts: readonly ContainerText[]): string[] {

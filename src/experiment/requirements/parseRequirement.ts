@@ -3,6 +3,7 @@
 import { THRESHOLD_NAMES, THRESHOLDS, type ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { SPELT_DURATION, withShortUnits } from '../../util/text/durations.ts';
 
 interface Condition {
   /** The equivalent entry of a scenario's `expect` list. */
@@ -33,8 +34,13 @@ interface Token {
   readonly column: number;
 }
 
+const TOKEN = new RegExp(`${SPELT_DURATION.source}|[<>]=?|[≤≥]|[^\\s<>≤≥]+`, 'gi');
+
 function tokenize(text: string): Token[] {
-  return [...text.matchAll(/\S+/g)].map((match) => ({ text: match[0], column: match.index + 1 }));
+  return [...text.matchAll(TOKEN)].map((match) => ({
+    text: withShortUnits(match[0]),
+    column: match.index + 1,
+  }));
 }
 
 /** Other spellings → keyword. */
@@ -43,7 +49,11 @@ const KEYWORDS = new Map<string, string>([
     THRESHOLDS[name].words.flatMap((words) => (words === name ? [] : [[words, name] as const])),
   ),
   ['at most', 'atMost'],
+  ['≤', 'atMost'],
+  ['<=', 'atMost'],
   ['at least', 'atLeast'],
+  ['≥', 'atLeast'],
+  ['>=', 'atLeast'],
   ['a year', 'a year'],
   ['per year', 'a year'],
 ]);
@@ -88,7 +98,8 @@ export function parseRequirement(text: string, problems: Problems = []): ParsedR
   const faults = text
     .slice(column - 1)
     .trim()
-    .split(/\s+and(?:\s+|$)/i);
+    .split(/\s+and(?:\s+|$)/i)
+    .map(withShortUnits);
   if (parsed.isYearly || faults.includes('')) {
     const message = parsed.isYearly ? 'a yearly threshold cannot name a fault' : 'the fault is missing';
     addError(problems, { file, line: 1, column }, message, {
@@ -175,6 +186,12 @@ function parseLimit(
   const isDeadline = bounds === 'deadline';
   const relations = isDeadline ? DEADLINE_RELATIONS : RELATIONS;
   const relation = relations.find((name) => isWord(relationToken, name));
+  if (isWord(relationToken, '<', '>'))
+    return reportError(
+      relationToken,
+      `a threshold includes its limit: write ${subject} ${relationToken!.text}= ${limit?.text ?? 'LIMIT'}`,
+      relations,
+    );
   if (relation === undefined)
     return reportError(relationToken, `${subject} needs a comparison and a threshold`, relations);
   if (limit === undefined) return reportError(limit, 'the threshold is missing', []);

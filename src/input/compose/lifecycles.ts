@@ -1,4 +1,4 @@
-/** Reads what `docker compose down` and `up` do to each node. */
+/** Reads what `docker compose restart`, `down` and `up` do to each node. */
 
 import { posix } from 'node:path';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
@@ -10,7 +10,7 @@ import { child, childText } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { healthyStateOf } from './healthyStates.ts';
-import { healthyDependencies } from './parser/healthCheck.ts';
+import { healthyDependencies, restartDependencies } from './parser/healthCheck.ts';
 import { dataPathOf } from './serverToNode.ts';
 import { isOverwrittenByJob } from './setupJobs.ts';
 
@@ -34,11 +34,13 @@ function dependenciesOf(
   service: ComposeService,
   services: readonly ComposeService[],
   origins: Origins,
+  namesOf: (service: ComposeService) => readonly string[],
 ): Dependencies {
   const reached = new Set([service]);
   const states: Record<string, Dependencies[string]> = {};
-  for (const { dependsOn, yaml } of reached)
-    for (const other of services.filter(({ name }) => dependsOn.includes(name))) {
+  for (const each of reached)
+    for (const other of services.filter(({ name }) => namesOf(each).includes(name))) {
+      const { yaml } = each;
       const entry = child(child(yaml, 'depends_on'), other.name);
       const isAwaited =
         healthyDependencies(yaml).includes(other.name) && childText(entry!, 'required') !== 'false';
@@ -67,13 +69,15 @@ export function withLifecycle<Draft extends RedisDraft | SentinelDraft>(
   const anonymousVolumes = service.mounts.flatMap((mount) =>
     lasts(mount) || mount.content !== null ? [] : mount.target,
   );
-  const dependsOn = dependenciesOf(service, services, origins);
+  const dependsOn = dependenciesOf(service, services, origins, (each) => each.dependsOn);
+  const restartsAfter = dependenciesOf(service, services, origins, ({ yaml }) => restartDependencies(yaml));
   const lifecycle: ComposeLifecycle = {
     ...(config !== null && isLost(config) && { losesConfig: 'with-container' }),
     ...(config !== null && isOverwrittenByJob(container, config) && { losesConfig: 'to-job' }),
     ...(node.kind === 'redis' && isLost(dataPathOf(origin, node.config)) && { losesData: true }),
     ...(anonymousVolumes.length > 0 && { anonymousVolumes }),
     ...(Object.keys(dependsOn).length > 0 && { dependsOn }),
+    ...(Object.keys(restartsAfter).length > 0 && { restartsAfter }),
     ...(container.placement.isRestarted && { isRestarted: true }),
     ...(server.sent?.isOwn === false && { isSetUpByJob: true }),
   };

@@ -1,6 +1,6 @@
 /**
  * Reads a deployment laid out as one subfolder per machine, each with its own compose file that uses host
- * networking.
+ * networking or publishes its ports.
  */
 
 import { basename, resolve } from 'node:path';
@@ -10,33 +10,42 @@ import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
+import { toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { draftFromNodes, type UnplacedNode } from '../conf/draftFromNodes.ts';
 import type { HostReference } from '../conf/nodePlacement.ts';
 import { HOST_GATEWAY } from './extraHosts.ts';
 import { listSubfolders } from './nearbyComposeFiles.ts';
 import { findDefaultComposeFile } from './parser/findFiles.ts';
+import { merge } from './parser/merge.ts';
+import { hasBridgedNodes, mastersOf, mayBeOneHost, onPublishedPort } from './publishedMachines.ts';
 import type { ComposeDeployment, NodeOrigin } from './readNodes.ts';
-import { HOST_NETWORK } from './serviceInstances.ts';
 
 type Draft = RedisDraft | SentinelDraft;
 
 /** With more subfolders than this, the folder is treated as a collection of projects, not as one cluster. */
 const MACHINES_MAX = 12;
 
-/** Whether a compose file mentions both host networking and Redis, Valkey or Sentinel. */
-export function usesHostNetwork(file: string): boolean {
+const HOST_MODE = /network_mode:\s*["']?host/;
+
+/** What the text of a machine's compose file has: any way to be reached, or else only host networking. */
+export const MACHINE_MARKS = [new RegExp(`${HOST_MODE.source}|\\bports:`), HOST_MODE] as const;
+
+/** Whether a compose file has the mark, and mentions Redis, Valkey or Sentinel. */
+function hasMark(file: string, mark: RegExp): boolean {
   const opened = readText(file);
-  if ('error' in opened) return false;
-  return /network_mode:\s*["']?host/.test(opened.text) && /redis|valkey|sentinel/i.test(opened.text);
+  return 'text' in opened && mark.test(opened.text) && /redis|valkey|sentinel/i.test(opened.text);
 }
+
+export const usesHostNetwork = (file: string): boolean => hasMark(file, HOST_MODE);
 
 /**
  * The compose files in subfolders that may each describe one machine. Empty unless there are 2 to
  * `MACHINES_MAX` of them.
  */
-export function findMachineFiles(folder: string): readonly string[] {
+export function findMachineFiles(folder: string, mark: RegExp = MACHINE_MARKS[0]): readonly string[] {
   const files = listSubfolders(folder).flatMap((subfolder) => findDefaultComposeFile(subfolder) ?? []);
-  const onHost = files.filter(usesHostNetwork);
+  const onHost = files.filter((file) => hasMark(file, mark));
   return onHost.length > 1 && onHost.length <= MACHINES_MAX ? onHost : [];
 }
 
@@ -44,13 +53,16 @@ function nodesOf({ nodes: { redis, sentinels } }: ComposeDeployment): readonly D
   return [...redis, ...sentinels];
 }
 
+const publishedNodesOf = (machine: ComposeDeployment, problems: Problems): readonly Draft[] =>
+  nodesOf(machine).map((draft) =>
+    onPublishedPort(draft, machine.nodes.origins.get(draft.node.name)!, problems),
+  );
+
 /**
  * The masters (`host:port`) that the machine's nodes monitor or replicate from, except loopback addresses.
  */
 function mastersNamedBy(machine: ComposeDeployment): readonly string[] {
-  const endpoints = nodesOf(machine).flatMap(({ node }) =>
-    node.kind === 'sentinel' ? node.config.masters : (node.config.replicaof ?? []),
-  );
+  const endpoints = nodesOf(machine).flatMap(mastersOf);
   return endpoints.filter(({ host }) => !isLoopback(host)).map(({ host, port }) => `${host}:${port}`);
 }
 
@@ -72,17 +84,17 @@ function isSelfContained(machine: ComposeDeployment): boolean {
 }
 
 export function formOneCluster(machines: readonly ComposeDeployment[]): boolean {
-  const isHostNetworked = ({ nodes: { origins } }: ComposeDeployment) =>
-    [...origins.values()].every(({ instance }) => instance.sharesWith === HOST_NETWORK);
-  // With host networking, a port used twice shows that there are several machines. Otherwise all nodes might
+  // A port of the host that is used twice shows that there are several machines. Otherwise all nodes might
   // run on one, and this layout is not assumed.
-  const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
+  const ports = machines.flatMap((machine) =>
+    publishedNodesOf(machine, []).map(({ node }) => node.config.port),
+  );
   const fitOneMachine = new Set(ports).size === ports.length;
   return (
     machines.length > 1 &&
     !fitOneMachine &&
     !machines.some(isSelfContained) &&
-    machines.every(isHostNetworked) &&
+    machines.every((machine) => !hasBridgedNodes(machine) || mayBeOneHost(machine)) &&
     haveCommonMaster(machines)
   );
 }
@@ -135,6 +147,15 @@ function mentionsFromEnvironment(machines: readonly ComposeDeployment[]): readon
   return [];
 }
 
+/** Each host may have an `x-sentinelsim` section. Equal ones count once. */
+function mergedExtensionOf(machines: readonly ComposeDeployment[]): YamlNode | null {
+  const sections = machines.flatMap(({ project: { extension } }) =>
+    extension?.kind === 'mapping' ? extension : [],
+  );
+  const distinct = firstOfEach(sections, (section) => JSON.stringify(toPlain(section)));
+  return distinct.length === 0 ? null : distinct.reduce(merge);
+}
+
 /** Merges all machines into one deployment. `root` is the parent of the machine folders. */
 export function mergeMachines(
   root: string,
@@ -145,7 +166,7 @@ export function mergeMachines(
   const nameOn = uniqueNamer(machines);
   const mentions = mentionsFromEnvironment(machines);
   const unplaced = machines.flatMap((machine) =>
-    nodesOf(machine).map((draft): UnplacedNode => {
+    publishedNodesOf(machine, problems).map((draft): UnplacedNode => {
       const name = nameOn(machine, draft.node.name);
       const entry = { draft: onMachine(draft, name), folder: basename(machine.project.folder) };
       return draft.node.kind === 'sentinel' ? { ...entry, mentions } : entry;
@@ -169,6 +190,7 @@ export function mergeMachines(
       ...project,
       name: basename(resolve(root)),
       folder: root,
+      extension: mergedExtensionOf(machines),
       invocations: machines.flatMap((machine) => machine.project.invocations),
       files: machines.flatMap((machine) => machine.project.files),
       services: machines.flatMap((machine) => machine.project.services),

@@ -7,6 +7,7 @@ import { hasUnfixableErrors } from '../../domain/deployment/assumedFixes.ts';
 import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
+import { memoizeText } from '../../util/memoize.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
@@ -22,8 +23,15 @@ import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
 import { isOverlayOf } from './overlayFiles.ts';
 import { findDefaultComposeFile, listRedisComposeFiles } from './parser/findFiles.ts';
-import { findMachineFiles, formOneCluster, mergeMachines, usesHostNetwork } from './perMachineProjects.ts';
+import {
+  findMachineFiles,
+  formOneCluster,
+  MACHINE_MARKS,
+  mergeMachines,
+  usesHostNetwork,
+} from './perMachineProjects.ts';
 import { assertProfilesExist, withBestProfiles } from './profileChoice.ts';
+import { hasBridgedNodes, mayBeOneHost } from './publishedMachines.ts';
 import { type ComposeDeployment, readNodes } from './readNodes.ts';
 import { type ProjectOptions, readProject } from './readProject.ts';
 import { type CommandOverrides, readCommandOverrides, withSettings } from './sentinelsimExtension.ts';
@@ -139,12 +147,18 @@ export function readMachineFolders(
   collectsAllErrors: boolean,
 ): ComposeDeployment | null {
   const read = (file: string) => emulateStartup(parseProject(file, options, {}), collectsAllErrors);
-  const files = findMachineFiles(folder);
-  const machines = files.flatMap((file) => unlessInputError(() => read(file)) ?? []);
-  if (!formOneCluster(machines.filter(({ nodes }) => nodes.origins.size > 0))) return null;
-  // Read again if a file was rejected, so that its error is thrown and no machine is silently dropped.
-  const all = machines.length === files.length ? machines : files.map(read);
-  return mergeMachines(folder, all, options.hosts ?? new Map());
+  const tryRead = memoizeText((file) => unlessInputError(() => read(file)));
+  for (const mark of MACHINE_MARKS) {
+    const files = findMachineFiles(folder, mark);
+    const machines = files.flatMap((file) => tryRead(file) ?? []);
+    // Applications that publish ports are no part of a cluster on the hosts' networks.
+    if (!files.every(usesHostNetwork) && !machines.some(hasBridgedNodes)) continue;
+    if (!formOneCluster(machines.filter(({ nodes }) => nodes.origins.size > 0))) continue;
+    // Read again if a file was rejected, so that its error is thrown and no machine is silently dropped.
+    const all = machines.length === files.length ? machines : files.map(read);
+    return mergeMachines(folder, all, options.hosts ?? new Map());
+  }
+  return null;
 }
 
 /**
@@ -160,8 +174,14 @@ export function readWithSiblingMachines(
   const defaultFile = findDefaultComposeFile(folder);
   const isStandalone =
     defaultFile === undefined || (folder !== path && resolve(defaultFile) !== resolve(path));
-  if (isStandalone || (options.file ?? []).length > 0 || !usesHostNetwork(defaultFile)) return null;
+  if (isStandalone || (options.file ?? []).length > 0) return null;
   const root = dirname(resolve(folder));
+  if (!usesHostNetwork(defaultFile)) {
+    // Most projects publish ports, so their siblings are read only if this one is no cluster by itself.
+    if (!findMachineFiles(root).includes(resolve(defaultFile))) return null;
+    const alone = unlessInputError(() => emulateStartup(parseProject(defaultFile, options, {})));
+    if (alone === null || !mayBeOneHost(alone)) return null;
+  }
   const all = readMachineFolders(relative('', root) || '.', options, collectsAllErrors);
   if (all === null || !all.project.files.some((file) => resolve(file) === resolve(defaultFile))) return null;
   const text = `this file describes one of several hosts. The other hosts are read from the sibling folders`;

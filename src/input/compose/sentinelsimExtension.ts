@@ -23,6 +23,7 @@ const KEYS = [
   'sites',
   ...WORKLOAD_KEYS,
 ] as const;
+export const EXTENSION_KEYS: readonly string[] = KEYS;
 export type ExtensionKey = (typeof KEYS)[number];
 
 const SET_OPTION_POSITION = { file: '--set', line: 1, column: 1 };

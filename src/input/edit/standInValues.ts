@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { isNumeric } from '../../../models/network/address.ts';
 import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
 import { memoize } from '../../util/memoize.ts';
 import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
 import { readForEditing } from '../../util/parsing/readFiles.ts';
@@ -10,7 +11,6 @@ import { parseDotEnv } from '../compose/parser/dotEnv.ts';
 import { MISSING_VARIABLE_PREFIX } from '../compose/parser/interpolate.ts';
 import { isInSubnet } from '../compose/parser/subnets.ts';
 import { GENERATED_PASSWORD } from '../helm/chartValues.ts';
-import { MISSING_SECRET_VALUE } from '../kubernetes/configData.ts';
 import type { LintContext } from '../lint/lintContext.ts';
 import { nodeDraftsOf } from '../lint/repairs/repair.ts';
 

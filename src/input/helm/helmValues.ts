@@ -6,8 +6,8 @@ import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
-import { addError, addWarning, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
-import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { readObjects } from '../kubernetes/readManifests.ts';
 import { monitorLine, sentinelLines, serverLines } from './chartConfig.ts';
 import { type DeclaredChart, identifyChart } from './chartDetection.ts';
@@ -26,13 +26,6 @@ import {
 import { reportUnsimulatedValues } from './valueCoverage.ts';
 
 const NODES_MAX = 50;
-
-function noteUnsimulatedValues(values: ChartValues, problems: Problems): void {
-  for (const [key, { keyAt }] of entriesOf(child(values.root, 'x-sentinelsim')))
-    if (key !== 'allow' && key !== 'require')
-      addWarning(problems, keyAt, `x-sentinelsim.${key} has no effect on Helm values`);
-  reportUnsimulatedValues(values, problems);
-}
 
 /** Reports an error if the chart installs no Sentinel or the count is invalid. */
 function countPods(values: ChartValues, problems: Problems): number {
@@ -86,7 +79,7 @@ export function readHelmValues(root: YamlNode, file: string, declared?: Declared
   const values = identifyChart(root, file, problems, declared);
   const count = countPods(values, problems);
   throwIfErrors(problems);
-  noteUnsimulatedValues(values, problems);
+  reportUnsimulatedValues(values, problems);
   const config = { redis: serverLines(values, problems), sentinel: sentinelLines(values, problems) };
   const places = placesOf(values, config.redis, config.sentinel, problems);
   const pods = Array.from({ length: count }, (_, index) => `${fullNameOf(values)}-node-${index}`);

@@ -1,6 +1,7 @@
 /** The values of ConfigMaps and Secrets. */
 
 import { sha256 } from '../../../models/acl/sha256.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
 import { isPlainSetting } from '../../domain/secrets/publicWords.ts';
 import {
   addError,
@@ -28,9 +29,6 @@ export interface ReadContext {
   /** The keys to assume for a missing Secret that is taken whole. */
   readonly expectedKeys?: () => readonly string[];
 }
-
-/** The value of every key of a Secret that the manifests do not define. */
-export const MISSING_SECRET_VALUE = 'value-of-a-missing-secret';
 
 function decodeBase64(value: YamlScalar, key: string, problems: Problems): YamlScalar {
   try {

@@ -3,12 +3,12 @@ import { entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.t
 import { field, textAt } from './fields.ts';
 import type { ManifestFile } from './manifestFiles.ts';
 import { type KubernetesObject, parseManifests } from './objects.ts';
+import { COUNT_KEY } from './operatorSettings.ts';
 
 /** These API groups and kinds only refer to Redis: they monitor it, route to it or install a chart. */
 const REFERRING =
   /k8s\.io|coreos|istio|cilium|calico|fluxcd|argoproj|helm\.|keda|dapr|cert-manager|chaos|openshift|tekton|(?:Monitor|Policy|Secret|Route\w*|Rule|Definition|Version)$/;
 const SENTINEL = /^(?:(?:redis|valkey)-?)?sentinels?(?:-?(?:config|spec|replicas|size|count|ref|[\d.]+))?$/i;
-const COUNT = /^(?:replicas|replicaCount|size|count|instances|clusterSize)$/;
 
 /** A client's resource names Sentinels too, but gives no number of instances for them. */
 function hasSentinels(node: YamlNode | undefined, isRedisKind: boolean, key = ''): boolean {
@@ -18,7 +18,7 @@ function hasSentinels(node: YamlNode | undefined, isRedisKind: boolean, key = ''
   const isNamed = [key, ...entries.map(([name]) => textAt(node, name) ?? '')].some((word) =>
     SENTINEL.test(word),
   );
-  if (isNamed && (isRedisKind || entries.some(([name]) => COUNT.test(name)))) return true;
+  if (isNamed && (isRedisKind || entries.some(([name]) => COUNT_KEY.test(name)))) return true;
   return entries.some(([name, { value }]) => hasSentinels(value, isRedisKind, name));
 }
 

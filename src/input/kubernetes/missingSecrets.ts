@@ -7,6 +7,7 @@ import { type Accounts, logIn, needsNoAuth } from '../../../models/acl/access.ts
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
 import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import {
   addError,
@@ -16,7 +17,6 @@ import {
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
-import { MISSING_SECRET_VALUE } from './configData.ts';
 import type { AssumedSecret } from './objects.ts';
 
 interface Login {

@@ -9,6 +9,7 @@ import {
 import { isSentinelResource } from './customResources.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
+import { exampleCommandFor } from './operatorSettings.ts';
 
 /** By API group. */
 const OPERATORS: readonly (readonly [RegExp, string])[] = [
@@ -51,7 +52,30 @@ function runsRedis({ kind, root }: KubernetesObject): boolean {
   });
 }
 
-function describe(object: KubernetesObject): readonly [message: string, hint: string] | null {
+function isOperatorResource(object: KubernetesObject): boolean {
+  const apiVersion = textAt(object.root, 'apiVersion') ?? '';
+  return (
+    apiVersion.includes('.') &&
+    (/redis|valkey|sentinel/i.test(object.kind) ||
+      isSentinelResource(object) ||
+      (/kubeblocks/.test(apiVersion) &&
+        scalarsBelow(field(object.root, 'spec')).some(({ text }) => REDIS.test(text))))
+  );
+}
+
+/** Some operators have one resource for the servers and another for the Sentinels, so those of other kinds count too. */
+function operatorHint(resource: KubernetesObject, objects: readonly KubernetesObject[]): string {
+  const others = objects.filter((each) => each.kind !== resource.kind && isOperatorResource(each));
+  const command = exampleCommandFor([resource, ...others]);
+  return command === null
+    ? SNAPSHOT_HINT
+    : `test a plain cluster with its counts and timers, which leaves the operator out: ${command} (other values are the example's). Or ${SNAPSHOT_HINT}`;
+}
+
+function describe(
+  object: KubernetesObject,
+  objects: readonly KubernetesObject[],
+): readonly [message: string, hint: string] | null {
   const { kind, name, root } = object;
   const apiVersion = textAt(root, 'apiVersion') ?? '';
   const mentionsRedis = (...keys: string[]) =>
@@ -76,15 +100,10 @@ function describe(object: KubernetesObject): readonly [message: string, hint: st
       `${name} is managed by ${manager}, and what that operator does to its pods is not modelled`,
       SNAPSHOT_HINT,
     ];
-  if (
-    apiVersion.includes('.') &&
-    (/redis|valkey|sentinel/i.test(kind) ||
-      isSentinelResource(object) ||
-      (/kubeblocks/.test(apiVersion) && mentionsRedis('spec')))
-  )
+  if (isOperatorResource(object))
     return [
       `the ${kind} ${name} is a custom resource of ${operatorOf(apiVersion)}, which is not modelled`,
-      SNAPSHOT_HINT,
+      operatorHint(object, objects),
     ];
   if (
     RELEASE_KINDS.includes(kind) &&
@@ -104,7 +123,7 @@ function describe(object: KubernetesObject): readonly [message: string, hint: st
 /** They are errors if the simulated workloads lack a server or a Sentinel, which these objects may provide. */
 export function reportUnreadObjects({ objects }: Manifests, isComplete: boolean, problems: Problems): void {
   for (const object of objects) {
-    const [message, hint = ''] = describe(object) ?? [];
+    const [message, hint = ''] = describe(object, objects) ?? [];
     if (message === undefined) continue;
     if (isComplete && problems.some(({ at, notChecked }) => at === object.at && notChecked)) continue;
     if (isComplete)

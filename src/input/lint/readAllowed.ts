@@ -1,12 +1,13 @@
 /** Reads which rules the user allows: `allow` keys, `--set allow=RULE` and `# sentinelsim: allow RULE`. */
 
 import {
+  ALLOW_COMMENT,
   type AllowedRule,
   canDeclareCacheByComment,
   DATA_LOSS_RULE,
 } from '../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { Setting } from '../../domain/deployment/loadOptions.ts';
 import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -33,19 +34,24 @@ export function readAllowSettings(settings: readonly Setting[]): readonly Allowe
     .map((id) => ({ id: id.trim(), at: fileStart('--set') }));
 }
 
+/** The rules of a comment such as `# sentinelsim: allow RULE, RULE`. */
+export function allowedByComment(line: string): readonly string[] {
+  return ALLOW_COMMENT.exec(line)?.[1]?.split(/\s*,\s*/) ?? [];
+}
+
 /** The numbers of the lines that have a comment which allows the rule. */
 function allowCommentLines(file: string, id: string): readonly number[] {
   const opened = readText(file);
   if ('error' in opened) return [];
-  const idIn = (line: string) => /#\s*sentinelsim: allow ([\w./-]*\w)/.exec(line)?.[1];
-  return opened.text.split('\n').flatMap((line, index) => (idIn(line) === id ? index + 1 : []));
+  return opened.text
+    .split('\n')
+    .flatMap((line, index) => (allowedByComment(line).includes(id) ? index + 1 : []));
 }
 
 /** Replication spreads a loss to all servers, so this comment counts anywhere in the files of any of them. */
 export function readCacheComments({ file, redis, sentinels }: DeploymentDraft): readonly AllowedRule[] {
   if (!canDeclareCacheByComment(sentinels.map(({ node }) => node))) return [];
-  const files = redis.flatMap(({ node, places }) => [node, ...places.values()].map(({ at }) => at.file));
-  return [...new Set([file, ...files])].flatMap((each) =>
+  return [...new Set([file, ...filesOfNodes(redis)])].flatMap((each) =>
     allowCommentLines(each, DATA_LOSS_RULE).map((line) => ({
       id: DATA_LOSS_RULE,
       at: { file: each, line, column: 1 },

@@ -4,7 +4,7 @@ import { basename, dirname, resolve } from 'node:path';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addNote, addWarning, CHOICE_RULE, type Problems } from '../../util/parsing/problems.ts';
-import { child } from '../../util/parsing/yamlTree.ts';
+import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import { readHelmValues } from '../helm/helmValues.ts';
@@ -15,22 +15,43 @@ import { definesRedis } from '../kubernetes/relatedManifests.ts';
 import { readAllowKey } from '../lint/readAllowed.ts';
 import { hasPatches, overlaysOf } from './overlays.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
+import type { ReadFiles } from './unreadInstructions.ts';
 
 interface HelmSource {
   readonly name: string;
   readonly draft: DeploymentDraft;
   readonly containers: true;
+  readonly readFiles: ReadFiles;
+}
+
+function helmSource(
+  name: string,
+  draft: DeploymentDraft,
+  values: YamlNode | undefined,
+  files: Pick<ReadFiles, 'withSection' | 'others'>,
+): HelmSource {
+  const section = child(values, 'x-sentinelsim');
+  return {
+    name,
+    draft: {
+      ...draft,
+      allowed: readAllowKey(child(section, 'allow')),
+      require: readProjectThresholds(section),
+    },
+    containers: true,
+    readFiles: { ...files, section, keys: ['allow', 'require'] },
+  };
 }
 
 export function readHelm(file: string, { file: more = [] }: LoadOptions, notes: Problems = []): HelmSource {
   const root = mergeValuesFiles([file, ...more], notes);
   const name = basename(resolve(dirname(file)));
-  const allowed = readAllowKey(child(child(root, 'x-sentinelsim'), 'allow'));
-  const draft = {
-    ...readHelmValues(root, file),
-    require: readProjectThresholds(child(root, 'x-sentinelsim')),
-  };
-  return { name, draft: { ...draft, allowed, problems: [...notes, ...draft.problems] }, containers: true };
+  const draft = readHelmValues(root, file);
+  const withSection = [file, ...more];
+  return helmSource(name, { ...draft, problems: [...notes, ...draft.problems] }, root, {
+    withSection,
+    others: [],
+  });
 }
 
 /** Null if the files have no release of Flux or Argo CD, or also a StatefulSet or patches, which must not be dropped. */
@@ -60,5 +81,5 @@ export function readRelease(files: readonly ManifestFile[]): HelmSource | null {
       notChecked: 'overlay',
     });
   }
-  return { name, draft, containers: true };
+  return helmSource(name, draft, release.values, { withSection: [], others: files.map(({ file }) => file) });
 }

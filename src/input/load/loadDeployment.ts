@@ -11,7 +11,7 @@ import { withNodesDown } from '../../domain/deployment/blockedStarts.ts';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import type { Deployment, UsedLibrary } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { directivePositionsOf } from '../../domain/deployment/deploymentDraft.ts';
+import { directivePositionsOf, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
@@ -84,6 +84,7 @@ import { dockerfileOf } from './imageFiles.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
+import { type ReadFiles, reportUnreadInstructions } from './unreadInstructions.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
 export interface DeploymentSource {
@@ -100,6 +101,8 @@ export interface DeploymentSource {
   /** Called once the nodes are known to be valid. */
   readonly withProxies?: (draft: DeploymentDraft) => DeploymentDraft;
   readonly compose?: ComposeDeployment;
+  /** Without it, only the files of the nodes were read. */
+  readonly readFiles?: ReadFiles;
   /** Set if the deployment was read from other files than the given path. */
   readonly found?: Pick<FoundDeployment, 'path' | 'overrides'>;
 }
@@ -175,7 +178,12 @@ function composeSource(compose: ComposeDeployment, containers: boolean): Deploym
     ...valid,
     proxies: composeProxies(project, applications, valid),
   });
-  return { name: project.name, draft, containers, placement, libraries, withProxies, compose };
+  const readFiles = {
+    withSection: project.invocations.flatMap(({ files }) => files),
+    others: project.services.map(({ at }) => at.file),
+    section: placement,
+  };
+  return { name: project.name, draft, containers, placement, libraries, withProxies, compose, readFiles };
 }
 
 function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): DeploymentSource {
@@ -208,6 +216,7 @@ function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: bo
     draft,
     containers: true,
     withProxies: withHaproxyWorkloads,
+    readFiles: { withSection: [], others: manifests.map(({ file }) => file) },
   };
 }
 
@@ -264,6 +273,12 @@ export function readDeploymentSource(
     problems.unshift(...reportIgnoredOptions(options, format, path));
   }
   const { kubernetes, snapshot } = source.draft;
+  const { readFiles = { withSection: [], others: [] } } = source;
+  const nodeFiles = filesOfNodes([...source.draft.redis, ...source.draft.sentinels]);
+  reportUnreadInstructions(
+    { ...readFiles, others: [...readFiles.others, ...nodeFiles] },
+    source.draft.problems,
+  );
   reportUncertainStarts(source.draft, (source.compose ?? kubernetes ?? snapshot) !== undefined);
   const checked = withTlsFilesChecked(source.draft, source.compose?.nodes.origins);
   const allowed = [

@@ -1,6 +1,6 @@
 /** Turns a path into a scenario that is ready to simulate. */
 
-import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { type LoadOptions, onlyLoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { asLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
@@ -31,7 +31,7 @@ function withLoadOptions(scenario: Scenario, path: string, options: LoadOptions)
  * @throws InputError if the input is invalid.
  */
 export function prepare(target: string, options: LoadOptions = {}): PreparedRun {
-  return asLoaded(load(resolveExample(target), options));
+  return asLoaded(load(resolveExample(target), onlyLoadOptions(options)));
 }
 
 function load(path: string, options: LoadOptions): PreparedRun {

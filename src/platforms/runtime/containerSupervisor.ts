@@ -35,6 +35,12 @@ export function containerSupervisor(world: World, deployment: Deployment): Super
         if (anonymousVolumes.includes(target)) runtime.clearVolume(volume);
       return true;
     },
+    revertConfig(node) {
+      if (!isScripted(node)) return false;
+      runtime.syncFiles();
+      runtime.revertConfig(node);
+      return true;
+    },
     isRunning: (node) => (isScripted(node) ? runtime.isRunning(node) : undefined),
     pods: () => [],
     assumptions: () => runtime.assumptions(),

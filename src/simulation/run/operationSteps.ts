@@ -78,19 +78,25 @@ function retryStarts(host: OperationHost, nodes: NodeNames, done: () => void, le
   });
 }
 
-/** Starts each container once it may. Those that still may not after `limitUs` without progress stay down. */
+interface StartRule {
+  readonly mayStart: (node: string, pending: NodeNames) => boolean;
+  readonly beforeStart?: (node: string) => void;
+  /** The containers that still may not start after so long without progress stay down. */
+  readonly limitUs?: number;
+}
+
 function startWhen(
   host: OperationHost,
   nodes: NodeNames,
-  mayStart: (node: string, pending: NodeNames) => boolean,
+  { mayStart, beforeStart, limitUs }: StartRule,
   done: () => void,
-  limitUs?: number,
 ): void {
   const startNext = (pending: NodeNames): void => {
     const ready = () => pending.filter((node) => mayStart(node, pending));
     const start = () => {
       const target = ready();
       const rest = pending.filter((node) => !target.includes(node));
+      for (const node of target) beforeStart?.(node);
       if (target.length > 0) host.apply({ do: 'start', target });
       if (target.length > 0 && rest.length > 0) startNext(rest);
       else
@@ -105,11 +111,59 @@ function startWhen(
   startNext(nodes);
 }
 
-/** `docker compose restart` ignores `depends_on`. */
+/** Whether none of the dependencies is pending, and each has reached its state. */
+function areMet(
+  cluster: Cluster,
+  needs: ComposeLifecycle['dependsOn'],
+  nodes: NodeNames,
+  pending: NodeNames,
+): boolean {
+  return Object.entries(needs ?? {}).every(([name, until]) => {
+    if (!nodes.includes(name)) return true;
+    if (pending.includes(name)) return false;
+    if (until === 'running') return processOf(cluster, name).status === 'running';
+    return until === 'started' || until === roleOf(cluster, name);
+  });
+}
+
+function revertConfig(cluster: Cluster, node: string): void {
+  const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
+  Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
+}
+
+/**
+ * `docker compose restart` follows only the dependencies with `restart: true`, and gives up on a container whose
+ * dependency stays unhealthy. It also runs the one-off services again.
+ */
 const restartContainers: Procedure = (host, nodes, done) => {
   if (host.hasOrder) return restartInOrder(host, nodes, () => retryStarts(host, nodes, done));
-  host.apply({ do: 'stop', target: nodes });
-  startWhen(host, nodes, (node) => hasExited(host.cluster, node), done);
+  const { cluster } = host;
+  const rerunJob = (node: string): void => {
+    const isOverwritten = lifecycleOf(cluster, node).losesConfig === 'to-job';
+    if (isOverwritten && !supervisorOf(cluster.world)?.revertConfig(node)) revertConfig(cluster, node);
+  };
+  const readyOf = (pending: NodeNames) =>
+    pending.filter((node) => areMet(cluster, lifecycleOf(cluster, node).restartsAfter, nodes, pending));
+  const restartNext = (pending: NodeNames): void => {
+    const target = readyOf(pending);
+    if (target.length === 0) {
+      done();
+      return;
+    }
+    const rest = pending.filter((node) => !target.includes(node));
+    const next = () =>
+      rest.length === 0
+        ? done()
+        : waitFor(
+            host,
+            () => readyOf(rest).length > 0,
+            () => restartNext(rest),
+            patienceUs(cluster),
+          );
+    host.apply({ do: 'stop', target });
+    startWhen(host, target, { mayStart: (node) => hasExited(cluster, node), beforeStart: rerunJob }, next);
+  };
+  restartNext(nodes);
 };
 
 function removeContainer(cluster: Cluster, node: string): void {
@@ -119,8 +173,7 @@ function removeContainer(cluster: Cluster, node: string): void {
   const { losesConfig, losesData } = lifecycleOf(cluster, node);
   const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
   const data = 'rdb' in disk && (losesData ? { rdb: null, aof: null } : { rdb: disk.rdb, aof: disk.aof });
-  if (!supervisorOf(world)?.remove(node) && losesConfig)
-    Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
+  if (!supervisorOf(world)?.remove(node) && losesConfig) revertConfig(cluster, node);
   Object.assign(disk, data);
 }
 
@@ -130,11 +183,7 @@ const recreateContainers: Procedure = (host, nodes, done) => {
   const needsOf = (node: string) =>
     Object.entries(lifecycleOf(cluster, node).dependsOn ?? {}).filter(([name]) => nodes.includes(name));
   const mayStart = (node: string, pending: NodeNames) =>
-    needsOf(node).every(([name, until]) => {
-      if (pending.includes(name)) return false;
-      if (until === 'running') return processOf(cluster, name).status === 'running';
-      return until === 'started' || until === roleOf(cluster, name);
-    });
+    areMet(cluster, lifecycleOf(cluster, node).dependsOn, nodes, pending);
   const stopNext = (running: NodeNames): void => {
     const needed = running.filter((node) => running.flatMap(needsOf).some(([name]) => name === node));
     // A topology can state a cycle.
@@ -145,7 +194,7 @@ const recreateContainers: Procedure = (host, nodes, done) => {
       () => {
         if (later.length > 0) return stopNext(later);
         for (const node of nodes) removeContainer(cluster, node);
-        startWhen(host, nodes, mayStart, done, patienceUs(cluster));
+        startWhen(host, nodes, { mayStart, limitUs: patienceUs(cluster) }, done);
       },
     );
   };

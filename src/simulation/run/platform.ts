@@ -43,6 +43,8 @@ export interface Supervisor extends Controller {
   control(node: string, command: 'start' | 'stop' | 'kill'): boolean;
   /** Discards the files that do not outlive a node's container. Returns false if the simulator must. */
   remove(node: string): boolean;
+  /** Restores the config file that a node first had. Returns false if the simulator must. */
+  revertConfig(node: string): boolean;
   /** Undefined if the node's process decides. A container can outlive it. */
   isRunning(node: string): boolean | undefined;
   /** The pods that exist now. `status` is what `kubectl get pods` shows. */

@@ -26,6 +26,24 @@ export const DURATION_PATTERN = new RegExp(`^(${PART})+$`);
 export const SIGNED_DURATION_PATTERN = new RegExp(`^-?(${PART})+$`);
 export const DURATION_RANGE_PATTERN = new RegExp(`^(${PART})+\\.\\.(${PART})+$`);
 
+const UNIT_WORDS: Readonly<Record<string, string>> = {
+  ms: 'ms|msecs?|milliseconds?',
+  s: 's|secs?|seconds?',
+  m: 'm|mins?|minutes?',
+  h: 'h|hrs?|hours?',
+};
+const SPELT_PART = `\\d+(?:\\.\\d+)?\\s*(?:${Object.values(UNIT_WORDS).join('|')})`;
+
+/** A duration as people write it, such as `30 s` or `1 minute 30 seconds`. */
+export const SPELT_DURATION = new RegExp(`(?<![\\w.@-])${SPELT_PART}(?:\\s*${SPELT_PART})*(?![\\w.-])`, 'gi');
+
+/** Rewrites each such duration in the syntax of the files: `1m30s`. */
+export function withShortUnits(text: string): string {
+  const shortUnitOf = (word: string): string =>
+    Object.keys(UNIT_WORDS).find((unit) => new RegExp(`^(?:${UNIT_WORDS[unit]})$`, 'i').test(word))!;
+  return text.replace(SPELT_DURATION, (found) => found.replace(/\s/g, '').replace(/[a-z]+/gi, shortUnitOf));
+}
+
 /** The sum of the parts of an unsigned duration, not rounded and of any length. Null if the text is invalid. */
 export function sumDurationUs(text: string): number | null {
   if (!DURATION_PATTERN.test(text)) return null;

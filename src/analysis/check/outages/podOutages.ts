@@ -9,7 +9,10 @@ import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { bareScenarioOf } from '../../../domain/scenario/runConditions.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
 import { faultRunMs, POD_RESTART_RUNS } from '../../../experiment/faults/podFaults.ts';
-import { ADVISED_MIN_READY_MS } from '../../../input/lint/rules/rollingUpdateTooFast.ts';
+import {
+  ADVISED_MIN_READY_MS,
+  isParallelStatefulSet,
+} from '../../../input/lint/rules/rollingUpdateTooFast.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import {
   beginAtMs,
@@ -43,6 +46,15 @@ function withQuickPods(deployment: Deployment): Deployment {
     dnsCacheMs: { ...dnsCacheMs, max: dnsCacheMs.min },
   };
   return { ...deployment, kubernetes: { ...kubernetes, timing } };
+}
+
+/** Those versions ignore `minReadySeconds` in a StatefulSet that has `Parallel`. */
+function beforeKubernetes134(deployment: Deployment): Deployment {
+  const kubernetes = deployment.kubernetes!;
+  const workloads = kubernetes.workloads.map((each) =>
+    isParallelStatefulSet(each) ? { ...each, minReadyMs: 0 } : each,
+  );
+  return { ...deployment, kubernetes: { ...kubernetes, workloads } };
 }
 
 function withPatientRollout(deployment: Deployment): Deployment {
@@ -190,7 +202,7 @@ export const POD_OUTAGES = {
   },
   'fast-rollout': {
     endsWhenHealthy: true,
-    modifyDeployment: (deployment) => withOldAddress(deployment, 'silent'),
+    modifyDeployment: (deployment) => withOldAddress(beforeKubernetes134(deployment), 'silent'),
     remedy: withPatientRollout,
     schedule: ({ master, deployment }) => {
       const fault = faults.rollingUpdate([master]);

@@ -20,6 +20,8 @@ interface CourseProgress {
   readonly place: Place | null;
 }
 
+/** Progress without a version has version 1. */
+const PROGRESS_VERSION = 1;
 const NO_PROGRESS: CourseProgress = { done: [], place: null };
 export const courseProgress = signal(NO_PROGRESS);
 
@@ -37,16 +39,20 @@ function tryStorage<Result>(use: () => Result): Result | null {
   }
 }
 
-export function loadCourseProgress(): void {
+/** Returns false if a later release has stored the progress, which this one must neither read nor replace. */
+export function loadCourseProgress(): boolean {
   const saved = tryStorage(() => JSON.parse(localStorage.getItem(courseKey()) ?? 'null'));
+  if (saved?.version > PROGRESS_VERSION) return false;
   if (Array.isArray(saved?.done)) courseProgress.value = saved;
+  return true;
 }
 
 /** Reads first, because another tab may have gone on. */
 function updateProgress(change: (progress: CourseProgress) => Partial<CourseProgress>): void {
-  loadCourseProgress();
+  const mayStore = loadCourseProgress();
   courseProgress.value = { ...courseProgress.peek(), ...change(courseProgress.peek()) };
-  tryStorage(() => localStorage.setItem(courseKey(), JSON.stringify(courseProgress.peek())));
+  const stored = JSON.stringify({ ...courseProgress.peek(), version: PROGRESS_VERSION });
+  if (mayStore) tryStorage(() => localStorage.setItem(courseKey(), stored));
 }
 
 export const resetProgress = (): void => updateProgress(() => NO_PROGRESS);

@@ -45,3 +45,10 @@ export function dependenciesWithCondition(
 export function healthyDependencies(service: YamlMapping): readonly string[] {
   return dependenciesWithCondition(service, 'service_healthy');
 }
+
+/** The only dependencies that `docker compose restart` follows. */
+export function restartDependencies(service: YamlMapping): readonly string[] {
+  return entriesOf(child(service, 'depends_on')).flatMap(([name, { value }]) =>
+    isTrue(child(value, 'restart')) ? name : [],
+  );
+}

@@ -1,8 +1,9 @@
 /** Reads the mounts of a service: volumes, tmpfs, configs and secrets. */
 
 import { posix } from 'node:path';
+import { MISSING_SECRET_VALUE } from '../../../domain/secrets/missingSecret.ts';
 import type { Mount } from '../../../platforms/containers/containerFiles.ts';
-import { addError, addWarning } from '../../../util/parsing/problems.ts';
+import { addError, addLimit, addNote, addWarning, CHOICE_RULE } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import {
   child,
@@ -114,6 +115,8 @@ function volumeMount(node: YamlNode, context: ServiceContext): Mount {
 /** Base folders for configs and secrets without an absolute target. */
 const BASE_FOLDERS = { configs: '/', secrets: '/run/secrets' } as const;
 
+const SETTINGS_NAME = /(?:^|[._/-])(?:conf|config|cfg|acl|sh|env)(?:[._-]v?\d+)?$/i;
+
 function contentOf(
   node: YamlNode,
   definition: YamlNode,
@@ -133,6 +136,36 @@ function contentOf(
   return value ?? '';
 }
 
+/** Only a swarm supplies an external config or secret. A password can be assumed, but not a file of settings. */
+function externalContentOf(
+  name: string,
+  target: string,
+  { at }: YamlNode,
+  section: keyof typeof BASE_FOLDERS,
+  { serviceProblems }: ServiceContext,
+): string {
+  if (section === 'configs' || [name, target].some((each) => SETTINGS_NAME.test(each)))
+    addLimit(
+      serviceProblems,
+      at,
+      `the external ${section.slice(0, -1)} ${name}`,
+      'only the swarm has its content',
+      {
+        hint: `add a Compose file with ${section}: { ${name}: !override { file: ./${name} } }, and pass it with -f`,
+      },
+    );
+  else
+    addNote(
+      serviceProblems,
+      at,
+      `the swarm supplies the secret ${name}, so its value is assumed to be right`,
+      {
+        rule: CHOICE_RULE,
+      },
+    );
+  return MISSING_SECRET_VALUE;
+}
+
 /**
  * The mount of a config or secret. A file is mounted read-only; inline content is copied into the container.
  */
@@ -145,7 +178,11 @@ function fileMount(
   const definition = definitionOf(node, section, name, context);
   if (definition === null) return null;
   const target = normalizeTarget(posix.resolve(BASE_FOLDERS[section], textOf(child(node, 'target')) || name));
-  const content = contentOf(node, definition, context);
+  const isExternal =
+    isTrue(child(definition, 'external')) || child(definition, 'external')?.kind === 'mapping';
+  const content =
+    contentOf(node, definition, context) ??
+    (isExternal ? externalContentOf(name, target, definition, section, context) : null);
   const source = textOrNull(child(definition, 'file'));
   if (source === null && content === null) {
     addError(

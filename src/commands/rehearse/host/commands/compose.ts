@@ -23,7 +23,13 @@ import { printLogs } from './dockerQueries.ts';
 import { mountOptionsOf } from './dockerRun.ts';
 import { changesOf, dockerExec, noteUnknownContents, runInContainer } from './exec.ts';
 import { missingService } from './missingObjects.ts';
-import { startInOrder, stopInOrder, waitUntilHealthy, withDependencies } from './startOrder.ts';
+import {
+  restartInOrder,
+  startInOrder,
+  stopInOrder,
+  waitUntilHealthy,
+  withDependencies,
+} from './startOrder.ts';
 import { removeVolume } from './volumes.ts';
 
 type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
@@ -267,8 +273,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
         )
       : errorResult(error);
   },
-  restart: serviceCommand('Started', (containers, { runtime }, options) =>
-    runtime.restart(containers, graceMsOf(options)),
+  restart: serviceCommand('Started', (containers, host, options) =>
+    restartInOrder(containers, host, graceMsOf(options), !hasOption(options, 'no-deps')),
   ),
   kill: serviceCommand('Killed', (containers, host, options) => sendSignal(containers, options, host)),
   pause: serviceCommand('Paused', (containers, { runtime }) => {

@@ -1,5 +1,5 @@
 /** Starts containers in Docker Compose's dependency order and waits for their health checks. */
-import { healthyDependencies } from '../../../../input/compose/parser/healthCheck.ts';
+import { healthyDependencies, restartDependencies } from '../../../../input/compose/parser/healthCheck.ts';
 import { startOrder } from '../../../../input/compose/serviceInstances.ts';
 import { healthOf, type RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
@@ -58,6 +58,32 @@ export function stopInOrder(
   graceMs: number | null,
 ): void {
   for (const group of inDependencyOrder(containers).reverse()) host.runtime.stop(group, graceMs);
+}
+
+/** Follows only the dependencies with `restart: true`. With `hasDependents`, it also restarts the services that have one. */
+export function restartInOrder(
+  containers: readonly RunningContainer[],
+  host: DockerHost,
+  graceMs: number | null,
+  hasDependents: boolean,
+): void {
+  const needs = (one: RunningContainer, other: RunningContainer): boolean =>
+    restartDependencies(one.service.yaml).includes(other.service.name);
+  const pending = new Set(containers);
+  for (const each of hasDependents ? pending : [])
+    for (const other of host.runtime.containers)
+      if (!other.state.isRemoved && needs(other, each)) pending.add(other);
+  while (pending.size > 0) {
+    const next = [...pending].filter((one) => ![...pending].some((other) => needs(one, other)));
+    const awaited = host.runtime.containers.filter((other) =>
+      next.some(
+        (one) => needs(one, other) && healthyDependencies(one.service.yaml).includes(other.service.name),
+      ),
+    );
+    if (next.length === 0 || waitUntilHealthy(awaited, host) !== null) return;
+    host.runtime.restart(next, graceMs);
+    for (const each of next) pending.delete(each);
+  }
 }
 
 /**
