@@ -1,4 +1,4 @@
-/** Start-up: which files are read, and what replication identity comes out of them (R-RST-1 to R-RST-6, R-AOF-7). */
+/** Start-up: which files are read, and what replication identity comes out of them (R-RST-1 to R-RST-5, R-AOF-7). */
 
 import type { Snapshot } from '../commands.ts';
 import { createTable } from '../connectionTable.ts';

@@ -32,8 +32,8 @@ const load = mutantsOf('redis/load.ts', [
   },
   {
     id: 'full-sync-leaves-no-file',
-    find: 'writeRdb(state.disk, {',
-    replace: 'if (snapshot === null) writeRdb(state.disk, {',
+    find: 'fsync(state, host);\n    writeRdb(',
+    replace: 'fsync(state, host);\n    if (snapshot === null) writeRdb(',
     rule: 'R-RDB-2',
     wrong: 'a full sync does not replace the RDB file',
   },

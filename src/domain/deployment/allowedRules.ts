@@ -50,5 +50,5 @@ export function allowsNotChecked({ allow = [] }: Pick<Deployment, 'allow'>, item
   return allow.includes(NOT_CHECKED_RULE) || allow.includes(notCheckedId(item));
 }
 
-/** Captures the rules, with the commas between them. */
-export const ALLOW_COMMENT = /#\s*sentinelsim\s*:\s*allow:?\s+([\w./-]*\w(?:\s*,\s*[\w./-]*\w)*)/i;
+/** Captures the rules, with the commas between them. Ids have a hyphen, which tells them from a reason after a comma. */
+export const ALLOW_COMMENT = /#\s*sentinelsim\s*:\s*allow:?\s+([\w./-]*\w(?:\s*,\s*[a-z]+-[\w./-]*\w)*)/i;

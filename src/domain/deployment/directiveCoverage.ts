@@ -77,6 +77,8 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
     'whether this limit is reached depends on your load':
       'maxclients maxmemory-clients client-output-buffer-limit tcp-backlog',
     'a server exits if it cannot load a module, and cannot sync data of a module that it lacks': 'loadmodule',
+    'a save without a fork needs other amounts of memory and time':
+      'forkless-infrastructure-enabled forkless-policy',
     'a node in cluster mode refuses REPLICAOF, so Sentinel cannot manage it': 'cluster-enabled',
     'the server exits if its build or its host does not support the value': `activedefrag locale-collate
       proc-title-template unixsocketgroup mptcp repl-mptcp rdma-port tls-cluster`,

@@ -68,15 +68,17 @@ export function withServer(deployment: Deployment, text: string): ChangeResult {
   };
 }
 
+type Changes = readonly { readonly name: string; readonly value: string }[];
+
+export const changedServerOf = (changes: Changes = []): ServerVersion | null =>
+  parseServerName(changes.findLast(({ name }) => name === SERVER)?.value ?? '');
+
 /**
  * Applies a changed version before a deployment is validated, so that warnings and notes are about that
  * version. An invalid one is left to {@link withServer} to report.
  */
-export function draftWithServer(
-  draft: DeploymentDraft,
-  changes: readonly { readonly name: string; readonly value: string }[] = [],
-): DeploymentDraft {
-  const server = parseServerName(changes.findLast(({ name }) => name === SERVER)?.value ?? '');
+export function draftWithServer(draft: DeploymentDraft, changes: Changes = []): DeploymentDraft {
+  const server = changedServerOf(changes);
   if (server === null) return draft;
   return {
     ...draft,

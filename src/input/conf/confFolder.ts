@@ -11,6 +11,7 @@ import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { introducedIn, supportsName } from '../../domain/deployment/versionSupport.ts';
+import { hasKnownDirectives } from '../../domain/deployment/versions.ts';
 import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
@@ -213,14 +214,25 @@ function reportEmptyFile(file: ConfFile, problems: Problems): void {
 
 /**
  * Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files.
+ * A `stated` version whose directives are not all known reads the files, because it may have those that others refuse.
  */
-export function readConfFolder(root: string, hosts: Hosts, problems: Problems): DeploymentDraft | null {
+export function readConfFolder(
+  root: string,
+  hosts: Hosts,
+  problems: Problems,
+  stated: ServerVersion | null = null,
+): DeploymentDraft | null {
   const files = nodeFiles(root);
   if (files.length === 0) return null;
   const snapshot = readSnapshot(root);
   const saved = new Map(snapshot?.files.map((file) => [file.name, file]));
   const savedHosts = new Map<string, string>();
-  const required = snapshot === null ? requiredServer(files, problems) : undefined;
+  const required =
+    stated !== null && !hasKnownDirectives(stated)
+      ? stated
+      : snapshot === null
+        ? requiredServer(files, problems)
+        : undefined;
   const nodes = files.map((file) => {
     reportEmptyFile(file, problems);
     const name = nameOf(file, files);

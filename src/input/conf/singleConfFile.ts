@@ -54,14 +54,14 @@ function readAs(path: string, kind: ConfKind, server: ServerVersion | undefined)
   };
 }
 
-/** Without `server`, the file is read as the first likely version that rejects or ignores the fewest lines. */
+/** Without `server`, the file is read as the first likely version that rejects, ignores or does not know the fewest lines. */
 export function readSingleConfFile(
   path: string,
   kind: ConfKind,
   server: ServerVersion | null,
 ): DeploymentDraft {
   const problemCount = ({ problems }: DeploymentDraft) =>
-    problems.filter(({ severity }) => severity !== 'note').length;
+    problems.filter(({ severity, notChecked }) => severity !== 'note' || notChecked).length;
   return (server === null ? LIKELY_VERSIONS : [server])
     .map((version) => readAs(path, kind, version))
     .reduce((best, draft) => (problemCount(draft) < problemCount(best) ? draft : best));

@@ -18,7 +18,7 @@ import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loa
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
 import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
-import { draftWithServer } from '../../domain/deployment/serverChange.ts';
+import { changedServerOf, draftWithServer } from '../../domain/deployment/serverChange.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
@@ -121,7 +121,7 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
   const problems: Problems = [];
   const values = valuesFileOf(folder, options.file ?? [], problems);
   if (values !== undefined) return readHelm(values, options, problems);
-  const draft = readConfFolder(folder, options.hosts ?? new Map(), problems);
+  const draft = readConfFolder(folder, options.hosts ?? new Map(), problems, changedServerOf(options.change));
   const subprojects = findSubfolderProjects(folder).map((file) => dirname(file));
   // Configuration files that belong to compose projects in subfolders do not form a deployment on their own.
   const hasOwnConf = listFolder(folder).some((name) => name.endsWith('.conf'));

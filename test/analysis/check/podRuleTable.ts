@@ -133,6 +133,12 @@ export const POD_RULE_TABLE: readonly Row[] = [
     message: /as soon as a new pod is ready/,
   },
   {
+    rule: 'rolling-update-too-fast',
+    yes: { '  replicas: 3\n': '  replicas: 3\n  minReadySeconds: 20\n  podManagementPolicy: Parallel\n' },
+    no: { '  replicas: 3\n': '  replicas: 3\n  minReadySeconds: 20\n' },
+    message: /before 1\.34 ignores minReadySeconds/,
+  },
+  {
     rule: 'no-anti-affinity',
     yes: { 'labelSelector: { matchLabels: { app: store }': 'labelSelector: { matchLabels: { app: other }' },
     no: { 'matchLabels: { app: store }': 'matchExpressions: [{ key: app, operator: Exists }]' },

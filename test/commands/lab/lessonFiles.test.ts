@@ -89,3 +89,35 @@ test('an invalid condition has no effect on a choice or a step, and gets a warni
   expect(plainTextOf(steps[1].text)).toContain('goal: have fun');
   expect(warnings.map(({ found }) => found)).toEqual(['it rains', 'have fun']);
 });
+
+test('a key of a step may have capitals, and an empty line may precede the front matter', () => {
+  const file = join(temporaryFolder(), 'mine.md');
+  writeFileSync(file, `\n${HEAD}## Steps\n1. One\n   - When : no failover\n2. At \`+odwn\`: Two`);
+  const warnings = [];
+  expect(loadLesson(file, prepare, simulate, warnings).steps[0].when).toMatchObject([
+    { text: 'no failover' },
+  ]);
+  expect(warnings).toMatchObject([{ at: { line: 9 } }]);
+});
+
+test.each([
+  '## Steps\n1. One\n   - wen: no failover',
+  '## Steps\n1. One\n   when: no failover',
+  '- [x] Yes\n- when: no failover',
+  '## Stepps\n1. At `2s`: One',
+  '- [] No\n- [x] Yes',
+])('%j gets a warning, because it has no effect', (body) => {
+  const warnings = [];
+  load(body, warnings);
+  expect(warnings).toMatchObject([{ message: expect.stringContaining('shown as text') }]);
+});
+
+test('a course names a file that is left out, although it names a scenario', () => {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'a.md'), HEAD);
+  writeFileSync(join(folder, 'b.md'), `<!-- draft -->\n${HEAD}`);
+  writeFileSync(join(folder, 'README.md'), `\`\`\`\n${HEAD}\`\`\`\n`);
+  const warnings = [];
+  expect(lessonFilesIn(folder, warnings).map((file) => basename(file))).toEqual(['a.md']);
+  expect(warnings.map(({ at }) => basename(at.file))).toEqual(['b.md']);
+});

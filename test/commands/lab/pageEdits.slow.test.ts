@@ -23,6 +23,16 @@ describeLab('edits and progress in Chromium', () => {
     await page.click('#undo');
     await page.waitForSelector('.goal[data-met=false]');
 
+    // Release 0.6.0 stored the same without a version.
+    const versions = await page.evaluate(() =>
+      Object.entries(localStorage).flatMap(([key, text]) => {
+        if (!key.startsWith('sentinelsim course')) return [];
+        const { version, ...progress } = JSON.parse(text);
+        localStorage.setItem(key, JSON.stringify(progress));
+        return version;
+      }),
+    );
+    expect(versions).toEqual([1]);
     const later = await page.context().newPage();
     await later.goto(address);
     await later.click('#course:has-text("1 of 24 done")');

@@ -2,10 +2,12 @@ import { readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { propertiesOf } from '../../../properties/index.ts';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -105,7 +107,7 @@ test('anonymous volumes lose persisted data, but a cache may come back empty', (
 });
 
 test.each([
-  ['', ['recreate after failover: writes-stop']],
+  ['', ['restart after failover: writes-stop', 'recreate after failover: writes-stop']],
   ['[ -f /$$s/node.conf ] ||', []],
 ])('a job that writes the config of the Sentinels runs again, with the guard "%s"', (guard, failures) => {
   const job = {
@@ -119,6 +121,18 @@ test.each([
   };
   const services = `  depends_on: { init: { condition: service_completed_successfully } }\nservices:\n  init: ${JSON.stringify(job)}\n`;
   expect(failuresOf(projectOf(SOUND.replace('services:\n', () => services)))).toEqual(failures);
+});
+
+test('a restart of all containers waits for a dependency with restart: true', () => {
+  const stopsAfterDependency = (restart) => {
+    const compose = parse(SOUND, { merge: true });
+    compose.services.s1.depends_on = { r1: { condition: 'service_started', restart } };
+    const { document } = simulate(prepare(projectOf(JSON.stringify(compose)), { fault: ['restart'] }), 1);
+    const timeOf = (name, kind) =>
+      document.events.find(({ node, event, t }) => node === name && event === kind && t >= 0).t;
+    return timeOf('s1', 'exited') > timeOf('r1', 'ready');
+  };
+  expect([false, true].map(stopsAfterDependency)).toEqual([false, true]);
 });
 
 test('the requirement is inconclusive if a job would send its settings again', async () => {

@@ -1,8 +1,12 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { canLoadRdb } from '../../../models/serverTraits.ts';
 import { parseServerName } from '../../../src/domain/deployment/serverVersion.ts';
 import { rdbSupportOf } from '../../../src/domain/deployment/versions.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 /** Observed with real servers: for each master, `+` for the replicas that synced, in the order of the rows. */
 const OBSERVED = [
@@ -22,4 +26,21 @@ test.each(OBSERVED)('the replicas that load the RDB of %s', (master, synced) => 
     canLoadRdb(supportOf(replica), supportOf(master)!.sends) ? '+' : '-',
   );
   expect(loads.join('')).toBe(synced);
+});
+
+// Observed with Redis 8.8.0 as the master of 7.0.15.
+test('R-RST-6: a replica that has rejected an RDB exits at its next start', () => {
+  const text = `
+topology:
+  server: { redis-1: "redis:7.0", redis-2: "redis:8.8" }
+  redis: { redis-1: [], redis-2: [replicaof redis-1 6379] }
+  sentinels: { s1: [sentinel resolve-hostnames yes, sentinel monitor m redis-1 6379 1, sentinel down-after-milliseconds m 2000] }
+timeline:
+  - { at: 1s, crash: redis-1, for: 20s }
+  - { at: 90s, crash: redis-1, for: 2s }
+duration: 100s`;
+  const { events } = simulate(prepare(join(writeFiles({ 'mixed.yaml': text }), 'mixed.yaml')), 1).document;
+  expect(events.filter(({ event }) => event === 'fatal-config')).toMatchObject([
+    { node: 'redis-1', message: "Can't handle RDB format version 14" },
+  ]);
 });

@@ -36,7 +36,7 @@ test.each(['valkey:9.1', { r2: 'redis:7.2' }])('a written topology keeps server:
 test('notes follow the version that is simulated', () => {
   const messages = ({ notes }: ReturnType<typeof changed>) => notes.map(({ message }) => message);
   expect(messages(changed('server=redis:10'))).toContain(
-    'Redis 10 is simulated as Redis 8.8, the newest known version',
+    'Redis 10 is simulated as Redis 8.10, the newest known version',
   );
   expect(messages(topologyWith({ r1: 'redis:7.4', r2: 'valkey' })).join()).toContain(
     'Valkey 9.1 rejects the RDB format of Redis 7.4',
@@ -45,7 +45,7 @@ test('notes follow the version that is simulated', () => {
 
 test.each([
   ['redis:8.8', [], ['redis_version:8.8.0', 'redis_mode:', ',io-thread=0']],
-  ['valkey', [], ['redis_version:7.2.4', 'valkey_version:9.1.0', 'server_mode:', ',type=replica']],
+  ['valkey', [], ['redis_version:7.2.4', 'valkey_version:9.2.2', 'server_mode:', ',type=replica']],
   ['valkey', ['extended-redis-compatibility yes'], ['redis_mode:']],
 ])('INFO of %s with %j', (server, redis, words) => {
   const run = simulateTimeline({

@@ -66,9 +66,9 @@ describe('redis.conf', () => {
     ['hide-user-data-from-log yes', 'redis 7.2.5', 'redis 7'],
     ['dual-channel-replication-enabled yes', 'redis 7', 'valkey 8'],
     ['gopher-enabled no', 'redis 7.0', 'redis 6.2'],
-    ['lookahead 16', 'valkey', 'redis 8.4'],
+    ['lookahead 16', 'valkey 9.1', 'redis 8.4'],
     ['commandlog-reply-larger-than 1', 'valkey 8.0.1', 'valkey'],
-    ['search-threads 4', 'valkey', 'redis 8.0'],
+    ['search-threads 4', 'valkey 9.1', 'redis 8.0'],
   ])('%s: rejected by %s, accepted by %s', (line, older, newer) => {
     expect(parseRedisConf(older, line).problems.map(({ message }) => message)).toEqual([REFUSED]);
     expect(parseRedisConf(newer, line).problems).toEqual([]);
@@ -88,11 +88,11 @@ describe('redis.conf', () => {
   });
 
   test('Redis 8 defers an unknown directive to modules and exits if none claims it', () => {
-    const [problem] = parseRedisConf('redis 8.0', 'apendonly yes').problems;
+    const [problem] = parseRedisConf('redis 8.8', 'apendonly yes').problems;
     expect(problem!.message).toMatch(
       /^Redis refuses the unknown directive apendonly and exits: 'Module Configuration/,
     );
-    expect(parseRedisConf('redis 8.0', 'apendonly').problems.map(({ message }) => message)).toEqual([
+    expect(parseRedisConf('redis 8.8', 'apendonly').problems.map(({ message }) => message)).toEqual([
       REFUSED,
     ]);
     expect(parseRedisConf('redis 7.4', 'apendonly yes').problems.map(({ message }) => message)).toEqual([
@@ -147,10 +147,28 @@ describe('redis.conf', () => {
     );
   });
 
-  test('the latest versions also reject a misspelt directive', () => {
-    expect(parseRedisConf('redis', 'apendonly yes').problems[0]!.hint).toBe('did you mean appendonly?');
-    expect(parseRedisConf('valkey', 'apendonly yes').problems).toHaveLength(1);
-  });
+  test.each([
+    [parseRedisConf, 'apendonly yes', 'apendonly'],
+    [parseRedisConf, 'maxmemory-policy allkeys-new', 'maxmemory-policy'],
+    [parseRedisConf, 'user a on +newcommand', 'user'],
+    [parseSentinelConf, 'sentinel new-option yes', 'new-option'],
+  ])(
+    'an unknown name is an error only on a version whose directives are known (%#)',
+    (parse, line, notChecked) => {
+      for (const version of ['redis 7', 'redis 8.8', 'valkey 9.1'])
+        expect(parse(version, line).problems).toMatchObject([{ severity: 'error' }]);
+      for (const version of [
+        'redis',
+        'redis 8',
+        'redis 8.2',
+        'redis 8.10',
+        'valkey 9',
+        'valkey 9.2',
+        'valkey 10.0',
+      ])
+        expect(parse(version, line).problems).toMatchObject([{ severity: 'note', notChecked }]);
+    },
+  );
 
   test('defaults depend on the version', () => {
     expect(parseRedisConf('redis 6.2').config).toMatchObject({

@@ -103,11 +103,11 @@ secrets:
     });
   });
 
-  test('missing and external secrets are errors of the service', () => {
+  test('a missing secret is an error of the service, and an external one a note', () => {
     const rest = 'secrets:\n  a: { file: no.txt }\n  b: { external: true }\n';
     expect(mountsOf('    secrets: [a, b]\n', rest).problems).toEqual([
       '6:14 a cannot be mounted, because its file does not exist',
-      '4:18 Docker Compose cannot mount b, because it has no local source',
+      '7:6 the swarm supplies the secret b, so its value is assumed to be right',
     ]);
   });
 });

@@ -102,7 +102,7 @@ test.each([
         starter(`<exclusions>${pom('io.lettuce', 'lettuce-core', '', 'exclusion')}</exclusions>`) +
         pom('redis.clients', 'jedis'),
     },
-    'jedis 7.5',
+    'jedis 8',
   ],
   [
     { 'pom.xml': starter() + pom('org.redisson', 'redisson-spring-boot-starter') },
