@@ -1,8 +1,8 @@
 /** The child process that writes an RDB or rewrites the AOF: one at a time (R-FULL-3). */
 
-import { savedRdbFormat } from '../serverTraits.ts';
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
+import { savedRdbFormat } from '../serverTraits.ts';
 import { durationUs, stall, unixSeconds } from './clock.ts';
 import { tellCopied } from './copyOnWrite.ts';
 import { takeSnapshot } from './keyspace.ts';

@@ -1,8 +1,8 @@
 /** Loading a data set, at start-up or after a full sync: the process is inside the loader (R-CLK-5, R-FULL-8, R-LOAD-1). */
 
-import { savedRdbFormat } from '../serverTraits.ts';
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
+import { savedRdbFormat } from '../serverTraits.ts';
 import { beginInitialRewrite } from './child.ts';
 import { delayTick, fsync, NOTICEABLE_US, passTicks, stall, unixSeconds } from './clock.ts';
 import { signalFlush } from './data/signals.ts';

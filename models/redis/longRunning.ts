@@ -1,8 +1,8 @@
 /** Constructs what days of uptime leave behind on a server: complete files, and under a load a full backlog. */
 
-import { savedRdbFormat } from '../serverTraits.ts';
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
+import { savedRdbFormat } from '../serverTraits.ts';
 import { bulkItem } from './bytes.ts';
 import { replicationInfo } from './child.ts';
 import { unixSeconds } from './clock.ts';

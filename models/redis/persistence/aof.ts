@@ -1,8 +1,8 @@
 /** The append-only file: what is written when, and the rewrite that follows a full sync (R-AOF-2 to R-AOF-9). */
 
-import { savedRdbFormat } from '../../serverTraits.ts';
 import type { Snapshot, StreamCommand } from '../../commands.ts';
 import type { Host } from '../../process.ts';
+import { savedRdbFormat } from '../../serverTraits.ts';
 import { commandBytes } from '../bytes.ts';
 import { fsync } from '../clock.ts';
 import { log } from '../log.ts';

@@ -39,7 +39,7 @@ test('notes follow the version that is simulated', () => {
     'Redis 10 is simulated as Redis 8.10, the newest known version',
   );
   expect(messages(topologyWith({ r1: 'redis:7.4', r2: 'valkey' })).join()).toContain(
-    'Valkey 9.1 rejects the RDB format of Redis 7.4',
+    'Valkey 9.2 rejects the RDB format of Redis 7.4',
   );
 });
 

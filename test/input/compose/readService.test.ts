@@ -103,11 +103,10 @@ secrets:
     });
   });
 
-  test('a missing secret is an error of the service, and an external one a note', () => {
+  test('a missing secret is an error of the service, but an external one is not', () => {
     const rest = 'secrets:\n  a: { file: no.txt }\n  b: { external: true }\n';
     expect(mountsOf('    secrets: [a, b]\n', rest).problems).toEqual([
       '6:14 a cannot be mounted, because its file does not exist',
-      '7:6 the swarm supplies the secret b, so its value is assumed to be right',
     ]);
   });
 });
