@@ -55,6 +55,7 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
     aliases: none,
     addresses: none,
     wiring: FLAT_NETWORK,
+    isRejected: true as const,
     problems,
   };
   return createLintContext(draft, none, null);

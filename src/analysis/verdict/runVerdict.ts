@@ -6,7 +6,7 @@ import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { CheckOutcome, KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
-import { isScriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
+import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import { type CornerTest, simulateCornerTests } from '../pods/cornerTests.ts';
@@ -78,7 +78,7 @@ export async function furtherEvidenceOf(
       ...pinnedApplicationFailures(document, tests, deployment.pinned ?? []),
     ],
     scriptAssumptions: [
-      ...document.unmodelled.filter(isScriptAssumption),
+      ...scriptAssumptionsIn(document, deployment),
       ...podRestarts.flatMap(({ runs }) => runs.flatMap((run) => run.scriptAssumptions ?? [])),
     ],
   }).filter(({ code }) => !isTopology || code !== DATA_LOSS_RULE);

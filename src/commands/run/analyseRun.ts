@@ -26,7 +26,7 @@ import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
-import { isScriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
+import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { capitalize } from '../../util/text/format.ts';
 import type { RunRequest } from './arguments.ts';
@@ -92,7 +92,7 @@ export function analyseRun(
         ...loginWarnings(prepared, result),
         ...libraryLimits(prepared, own),
         // The headline quotes the first known failure.
-        knownFailures[0]?.code === UNSIMULATED_SCRIPT ? null : scriptWarning(result),
+        knownFailures[0]?.code === UNSIMULATED_SCRIPT ? null : scriptWarning(prepared, result),
         libraryWarning(),
         isReplaced ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
@@ -110,8 +110,8 @@ function loginWarnings({ scenario }: PreparedRun, { document }: RunResult): stri
 }
 
 /** Names the first script that the run could not follow. Replicas mostly have the same one. */
-function scriptWarning({ document: { unmodelled } }: RunResult): string | null {
-  const [first, ...others] = unmodelled.filter(isScriptAssumption);
+function scriptWarning({ scenario }: PreparedRun, { document }: RunResult): string | null {
+  const [first, ...others] = scriptAssumptionsIn(document, scenario.deployment);
   if (first === undefined) return null;
   return `${capitalize(first)}.${others.length === 0 ? '' : ` --json lists ${others.length} more under unmodelled.`}`;
 }

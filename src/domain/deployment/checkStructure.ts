@@ -238,8 +238,6 @@ function reportPortConflicts({ redis, sentinels, wiring, unread = [], problems }
   }
 }
 
-export const ADD_REPLICAOF = 'add a replicaof line';
-
 /**
  * Returns the servers in monitored groups. The others take no part in a failover and are dropped with a note.
  */
@@ -257,7 +255,8 @@ function monitoredServers(
     });
     const text = `no Sentinel monitors ${groups.join(', ')}, so ${unmonitored.flat().length === 1 ? 'it is' : 'they are'} not simulated`;
     addNote(draft.problems, first.node.at, text, {
-      hint: `${ADD_REPLICAOF} to ${first.node.name} if it should be a replica`,
+      code: 'unmonitored-server',
+      hint: `add a replicaof line to ${first.node.name} if it should be a replica`,
     });
   }
   return draft.redis.filter((server) => !unmonitored.flat().includes(server));

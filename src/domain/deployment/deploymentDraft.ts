@@ -55,6 +55,8 @@ export interface DeploymentDraft
   readonly findChartValue?: (key: string) => Position | undefined;
   /** Set if the nodes are defined in a scenario. */
   readonly isTopology?: true;
+  /** Set if a file was rejected as a whole, so that there are no nodes. */
+  readonly isRejected?: true;
   readonly allowed?: readonly AllowedRule[];
   readonly require?: Deployment['require'];
   readonly problems: Problems;

@@ -8,7 +8,6 @@ import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import { measureClient } from '../../domain/runResult/measureClient.ts';
 import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { haveAddressesChanged, isFormerAddress, nodeAt } from './addressResolution.ts';
@@ -21,6 +20,7 @@ import { createEventConverter, type NodeNaming, toRunEvents } from './eventRecor
 import { processOf } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
 import { supervisorOf } from './platform.ts';
+import { unmodelledInputOf } from './scriptAssumptions.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
 import { measureWriteLoad } from './writeLoad.ts';
@@ -126,7 +126,7 @@ export class LazyDocument implements RunDocument {
     const { world, scenario } = this.#context.cluster;
     const assumed =
       scenario.deployment.containerSetup === undefined ? [] : supervisorOf(world)!.assumptions();
-    return [...unmodelledOf(scenario), ...assumed];
+    return [...unmodelledInputOf(scenario.deployment), ...assumed];
   }
 
   /** Computes all parts and returns them as plain data. */
@@ -205,9 +205,4 @@ function measureClients(
     const measured = measureClient(records, lost === null ? null : summarizeLostWrites(lost), times, all);
     return [client.measuresLossOnly ? { ...measured, measuresLossOnly: true } : measured];
   });
-}
-
-function unmodelledOf(scenario: Scenario): string[] {
-  const notes = loadNotesOf(scenario.deployment).filter(({ severity }) => severity === 'note');
-  return [...new Set(notes.map(({ message }) => message))];
 }

@@ -10,7 +10,7 @@ import type { Cluster, SimulationMode } from './cluster.ts';
 import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
 import type { LazyDocument } from './lazyRunResult.ts';
 import { runChecksOf, runVerdictOf } from './runChecks.ts';
-import { isScriptAssumption } from './scriptAssumptions.ts';
+import { scriptAssumptionsIn } from './scriptAssumptions.ts';
 import { Simulation } from './simulation.ts';
 
 export interface RunResult {
@@ -70,7 +70,7 @@ export function simulate(
   const document = run.document.toPlain();
   const knownFailures = notCheckedOf(
     prepared.scenario.deployment,
-    document.unmodelled.filter(isScriptAssumption),
+    scriptAssumptionsIn(document, prepared.scenario.deployment),
   );
   return {
     ...run,

@@ -42,6 +42,7 @@ export type DiagnosticCode =
   /** Some versions or tools accept the input, and it then works as intended. */
   | 'may-be-accepted'
   | 'monitors-nothing'
+  | 'unmonitored-server'
   /** A copy of a finding, which its rule must not report again. */
   | 'lint-finding'
   /** The node is simulated as down, so the deployment still loads. For `check` it is an error. */

@@ -1,22 +1,15 @@
-import { composeCommand, invocationOf } from '../../compose/composeCommand.ts';
 import { attachFault, hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import { failedServices, type LintContext } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { faultForMissingNodes, findNodesFailingToStart } from '../startupFailures.ts';
 
-/**
- * Matches messages that name the failing server, container or image. All other messages are about the Compose
- * file.
- */
-const NAMES_CULPRIT = /\bstarts?\b|refuses|cannot be built|finds no settings/;
-
-function asComposeFileError(hit: SimulatedHit, { compose }: LintContext): SimulatedHit {
-  const command = compose && composeCommand(invocationOf(compose.project, hit), ['config']);
+/** The errors of a file that was rejected as a whole name no node. */
+function asFileError(hit: SimulatedHit): SimulatedHit {
   const message = hit.message.replace(/^(?:The|This|There|No|A) /, (word) => word.toLowerCase());
   return {
     ...hit,
     message: `The deployment does not start: ${message}`,
-    fix: hit.fix ?? `Correct the file${command === null ? '' : `, and verify it with ${command}`}.`,
+    fix: hit.fix ?? 'Correct the file.',
   };
 }
 
@@ -44,9 +37,5 @@ export const doesNotStart: SimulatedRule = {
         entails: hit.severity === 'error' ? rulesAboutMissingNodes(context) : [],
       })),
       faultForMissingNodes(context, findNodesFailingToStart(context)),
-    ).map((hit) =>
-      context.draft.kubernetes !== undefined || NAMES_CULPRIT.test(hit.message)
-        ? hit
-        : asComposeFileError(hit, context),
-    ),
+    ).map((hit) => (context.draft.isRejected ? asFileError(hit) : hit)),
 };

@@ -1,11 +1,10 @@
 import { noReplicaKnown } from '../../../domain/causes/sentinelCauses.ts';
-import { ADD_REPLICAOF } from '../../../domain/deployment/checkStructure.ts';
 import { areAllNodesKnown, hasTruncatedLine, type LintContext, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 /** A server without `replicaof` is not among the nodes, so only a note tells of it. */
 function standaloneRemark({ problems }: LintContext): string | undefined {
-  const note = problems.find(({ hint }) => hint.startsWith(ADD_REPLICAOF));
+  const note = problems.find(({ code }) => code === 'unmonitored-server');
   return note && `Or ${note.hint}, which discards its data.`;
 }
 
