@@ -284,8 +284,10 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
   if (goalSearch && (interrupted.aborted || !(request.html || needsYear({ ...request, out: DEFAULT_OUT })))) {
     const notes = request.quiet ? [] : loadNotesOf(goalTarget.scenario.deployment);
     const warnings = printConfigWarnings(output, notes, goalTarget.path, request.verbose, request);
-    if (!request.json && !request.csv)
-      printText(output, formatGoal(goalSearch, request, output, linesLeftAfter(warnings)));
+    (request.json || request.csv ? printToStderr : printText)(
+      output,
+      formatGoal(goalSearch, request, output, linesLeftAfter(warnings)),
+    );
     return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, {});
   }
   if (!goalSearch && isFaultStudy(question, fault)) {

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { recordSearch } from '../../../src/analysis/search/recordedSearch.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../../src/cli/testSetup.ts';
+import { describeGoal } from '../../../src/commands/explore/goal/describeGoal.ts';
 import { repetitionsAfter } from '../../../src/commands/explore/goal/nearThresholds.ts';
+import { searchGoal } from '../../../src/commands/explore/goal/searchGoal.ts';
 import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -55,7 +57,10 @@ test('recommends no variant that lacks a needed repair', async () => {
   const { status, out } = await explored(['downtime within 60s'], '--change', 'replica-priority=0', '--json');
   expect([status, JSON.parse(out)]).toMatchObject([
     0,
-    { recommended: null, goalSearch: { needsRepairs: true } },
+    {
+      recommended: null,
+      goalSearch: { needsRepairs: true, commandLacks: [expect.stringContaining('replica-priority')] },
+    },
   ]);
 });
 
@@ -75,4 +80,42 @@ test('repeats only the faults that came near a threshold', async () => {
   expect(count).toBeGreaterThan(0);
   expect(requirements).toMatchObject([{ text: require[0] }]);
   expect(new Set(space.cases.map(({ kind }) => kind))).toEqual(new Set(['partition']));
+});
+
+test('lowers a failover-timeout with which a tied election costs many times the goal', async () => {
+  const { out } = await explored(
+    ['failover within 9s when crash @master'],
+    '--change',
+    'failover-timeout=3m',
+    '--md',
+  );
+  expect(out).toMatch(/^\*\*PASS: Set failover-timeout to 10 s.*tied leader election takes at least 6 min/s);
+});
+
+test('the nearest result meets the first threshold, whichever that is', async () => {
+  const [fast, calm] = ['failover within 4s when crash @master', 'no failover when pause @master for 6s'];
+  for (const thresholds of [
+    [fast, calm],
+    [calm, fast],
+  ]) {
+    const { out } = await explored(thresholds, '--md');
+    expect(out).toContain(`✓ ${thresholds[0]}`);
+    expect(out).toContain(`✗ ${thresholds[1]}`);
+  }
+});
+
+test('an interruption keeps the best settings so far', async () => {
+  const stop = new AbortController();
+  const require = ['no failover when pause @master for 8s'];
+  const result = await searchGoal(prepare('example:basic'), [], {
+    seed: 1,
+    setupOf: (seed) =>
+      testSetupOf({ ...DEFAULT_TEST, require, seed, workers: 1 }, null, () => {}, stop.signal),
+    isOver: () => stop.signal.aborted,
+    onCandidate: () => stop.abort(),
+  });
+  expect(describeGoal(result, 'stopped')).toMatchObject({
+    verdict: 'INCONCLUSIVE',
+    changes: [{ name: 'down-after-milliseconds', value: '10000' }],
+  });
 });

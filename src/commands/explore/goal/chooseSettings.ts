@@ -5,6 +5,7 @@
 
 import { subjectOf } from '../../../analysis/search/recordedSearch.ts';
 import type { Check } from '../../../analysis/search/searchPlan.ts';
+import { searchChanges, type Tried } from '../../../experiment/changeSearch.ts';
 import { type Choice, keyOf, limitOfCheck, type Probes } from './probes.ts';
 import type { Tunable } from './tunables.ts';
 
@@ -35,12 +36,23 @@ export interface Selection {
   readonly missed: Check | undefined;
 }
 
+/** The figure of each check must stay within its limit. A change may break only later ones. */
+export type Limits = ReadonlyMap<Check, number>;
+
+export function limitsOf(checks: readonly Check[], share = 1): Limits {
+  const rankOf = (check: Check) => ORDER.indexOf(subjectOf(check));
+  const sorted = checks.toSorted((a, b) => rankOf(a) - rankOf(b) || limitOfCheck(a) - limitOfCheck(b));
+  return new Map(sorted.map((check) => [check, share * limitOfCheck(check)]));
+}
+
 interface Candidate extends Selection {
   /** The figure of the missed check. */
   readonly figure: number;
 }
 
-const withValue = (choice: Choice, tunable: Tunable, value: number): Choice =>
+type Setting = [Tunable, number];
+
+export const withValue = (choice: Choice, tunable: Tunable, value: number): Choice =>
   new Map(choice).set(tunable, value);
 const without = (choice: Choice, tunable: Tunable): Choice =>
   new Map([...choice].filter(([each]) => each !== tunable));
@@ -61,26 +73,27 @@ export class SettingSearch {
   readonly #probes: Probes;
   readonly #tunables: readonly Tunable[];
   readonly #checks: readonly Check[];
+  readonly #limits: Limits;
   readonly #isOver: () => boolean;
 
-  constructor(probes: Probes, tunables: readonly Tunable[], checks: readonly Check[], isOver: () => boolean) {
-    const rankOf = (check: Check) => ORDER.indexOf(subjectOf(check));
+  constructor(probes: Probes, tunables: readonly Tunable[], limits: Limits, isOver: () => boolean) {
     this.#probes = probes;
     this.#tunables = tunables;
-    this.#checks = checks.toSorted((a, b) => rankOf(a) - rankOf(b) || limitOfCheck(a) - limitOfCheck(b));
+    this.#checks = [...limits.keys()];
+    this.#limits = limits;
     this.#isOver = isOver;
   }
 
-  async #firstMissed(choice: Choice, checks = this.#checks, share = 1): Promise<Check | undefined> {
+  async firstMissed(choice: Choice, checks = this.#checks, share = 1): Promise<Check | undefined> {
     for (const check of checks) {
-      const limit = share * limitOfCheck(check);
+      const limit = share * this.#limits.get(check)!;
       if ((await this.#probes.measure(choice, check, limit)) > limit) return check;
     }
     return undefined;
   }
 
   async #judge(choice: Choice): Promise<Candidate> {
-    const missed = await this.#firstMissed(choice);
+    const missed = await this.firstMissed(choice);
     return { choice, missed, figure: missed ? await this.#probes.measure(choice, missed) : 0 };
   }
 
@@ -93,7 +106,7 @@ export class SettingSearch {
     const { step, isUnordered } = tunable;
     const from = choice.has(tunable) ? [choice.get(tunable)!] : tunable.current;
     const earlier = this.#checks.slice(0, this.#checks.indexOf(missed!));
-    const limit = limitOfCheck(missed!);
+    const limit = this.#limits.get(missed!)!;
     const figureBelow = async (value: number, bar: number) => {
       const enough = Math.min(Number.MAX_VALUE, Math.max(limit, BETTER_SHARE * bar));
       const measured = await this.#probes.measure(withValue(choice, tunable, value), missed!, enough);
@@ -120,7 +133,7 @@ export class SettingSearch {
         continue;
       }
       const moved = withValue(choice, tunable, value);
-      if ((await this.#firstMissed(moved, earlier)) === undefined)
+      if ((await this.firstMissed(moved, earlier)) === undefined)
         [best, bestFigure, allowed] = [moved, measured, value];
       else if (!isUnordered) {
         const middle =
@@ -131,52 +144,59 @@ export class SettingSearch {
     return best;
   }
 
-  /** Expands the nearest candidate first, and those with a last resort last. */
-  async find(): Promise<Selection> {
+  /** Continues from the nearest candidate, and allows a last resort only if nothing else passes. */
+  async find(from: Choice = new Map()): Promise<Selection> {
     const progressOf = ({ missed }: Candidate) =>
       missed ? this.#checks.indexOf(missed) : this.#checks.length;
     const nearestFirst = (a: Candidate, b: Candidate) =>
       progressOf(b) - progressOf(a) || a.figure - b.figure || 0;
-    const all = [await this.#judge(new Map())];
-    if (all[0]!.missed === undefined) return all[0]!;
+    const start = { changes: [...from], outcome: await this.#judge(from) };
+    if (start.outcome.missed === undefined) return start.outcome;
+    const tried: Candidate[] = [];
     for (const allowsLastResort of [false, true]) {
-      const open = [...all];
-      for (let count = 0; count < MAX_EXPANSIONS && open.length > 0; count++) {
-        const parent = open
-          .sort((a, b) => lastResortsIn(a) - lastResortsIn(b) || nearestFirst(a, b))
-          .shift()!;
-        for await (const choice of this.#movesFrom(parent, allowsLastResort)) {
-          if (all.some((each) => keyOf(each.choice) === keyOf(choice))) continue;
-          const child = await this.#judge(choice);
-          if (child.missed === undefined) return child;
-          for (const list of [all, open]) list.push(child);
-        }
-      }
+      const seen = new Set([keyOf(from)]);
+      const { found, ranked } = await searchChanges<Setting, Candidate>(
+        {
+          candidates: (parent) => this.#movesFrom(parent, allowsLastResort, seen),
+          judge: (settings) => this.#judge(new Map(settings)),
+          compare: ({ outcome: a }, { outcome: b }) =>
+            lastResortsIn(a) - lastResortsIn(b) || nearestFirst(a, b),
+          isGoal: ({ missed }) => missed === undefined,
+          maxExpansions: MAX_EXPANSIONS,
+          isOver: this.#isOver,
+        },
+        start,
+      );
+      if (found !== null) return found.outcome;
+      tried.push(...ranked.map(({ outcome }) => outcome));
     }
     const builtIn = this.#checks.filter(({ requirement }) => requirement === null);
-    let nearest = all[0]!;
-    for (const each of all.filter((candidate) => lastResortsIn(candidate) === 0)) {
+    let nearest = start.outcome;
+    // A further change must bring the figure clearly nearer.
+    for (const each of tried.toSorted((a, b) => a.choice.size - b.choice.size)) {
+      if (lastResortsIn(each) > lastResortsIn(start.outcome)) continue;
       const isNearer = nearestFirst({ ...each, figure: each.figure / SAFE_SHARE }, nearest) < 0;
-      if (isNearer && (await this.#firstMissed(each.choice, builtIn)) === undefined) nearest = each;
+      if (isNearer && (await this.firstMissed(each.choice, builtIn)) === undefined) nearest = each;
     }
     return nearest;
   }
 
-  async *#movesFrom(parent: Candidate, allowsLastResort: boolean): AsyncGenerator<Choice> {
+  *#movesFrom(
+    { outcome: parent }: Tried<Setting, Candidate>,
+    allowsLastResort: boolean,
+    seen: Set<string>,
+  ): Generator<Promise<Setting[] | null>> {
+    const unlessSeen = (choice: Choice | null) =>
+      choice === null || seen.has(keyOf(choice)) || !seen.add(keyOf(choice)) ? null : [...choice];
     for (const tunable of this.#tunables.filter((each) => allowsLastResort || !each.isLastResort))
-      for (const direction of ['lower', 'raise'] as const) {
-        if (this.#isOver() || !tunable[direction]?.includes(subjectOf(parent.missed!))) continue;
-        const moved = await this.#move(parent, tunable, direction);
-        if (moved !== null) yield moved;
-      }
+      for (const direction of ['lower', 'raise'] as const)
+        if (!this.#isOver() && tunable[direction]?.includes(subjectOf(parent.missed!)))
+          yield this.#move(parent, tunable, direction).then(unlessSeen);
   }
 
-  /** Drops each change that the others make needless, and gives the rest a margin. */
-  async simplify(start: Choice): Promise<Choice> {
+  /** Moves each setting back towards the files, as far as leaves a margin. */
+  async withMargins(start: Choice): Promise<Choice> {
     let choice = start;
-    for (const tunable of start.keys())
-      if ((await this.#firstMissed(without(choice, tunable))) === undefined)
-        choice = without(choice, tunable);
     for (const tunable of choice.keys())
       if (!tunable.isUnordered && !tunable.isLastResort) choice = await this.#withMargin(choice, tunable);
     return choice;
@@ -186,18 +206,18 @@ export class SettingSearch {
   async #withMargin(choice: Choice, tunable: Tunable): Promise<Choice> {
     const direction = choice.get(tunable)! < Math.max(...tunable.current) ? 'lower' : 'raise';
     const passing: number[] = [];
-    let reason = await this.#firstMissed(without(choice, tunable));
+    let reason = await this.firstMissed(without(choice, tunable));
     if (reason === undefined) return without(choice, tunable);
     for (const value of valuesBeyond(tunable, tunable.current, direction)) {
       const moved = withValue(choice, tunable, value);
-      const missed = await this.#firstMissed(moved);
+      const missed = await this.firstMissed(moved);
       if (missed !== undefined && passing.length > 0) break;
       reason = missed ?? reason;
       if (missed !== undefined) continue;
       passing.push(value);
       const hasMargin =
         limitOfCheck(reason) > 0
-          ? (await this.#firstMissed(moved, [reason], SAFE_SHARE)) === undefined
+          ? (await this.firstMissed(moved, [reason], SAFE_SHARE)) === undefined
           : tunable.step === undefined || Math.max(value / passing[0]!, passing[0]! / value) >= SAFE_FACTOR;
       if (hasMargin) return moved;
       if (passing.length === 3) break;

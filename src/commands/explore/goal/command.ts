@@ -3,17 +3,23 @@
 import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
-import { startProgress } from '../../../cli/printing.ts';
+import { printToStderr, startProgress } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
+import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import type { Change } from '../../../domain/deployment/changes.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requirements/requirements.ts';
 import { prepare } from '../../../input/load/prepare.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import type { StudyRequest } from '../studyFile.ts';
 import { describeGoal } from './describeGoal.ts';
 import type { GoalAnswer } from './goalAnswer.ts';
 import { isMet, searchGoal } from './searchGoal.ts';
+
+/** From then on, each candidate is printed, because a log shows no progress bar. */
+const LONG_SEARCH_MS = 15_000;
 
 /** Null if the options ask for a year, a range or a comparison. */
 export function goalTargetOf(
@@ -31,24 +37,35 @@ export function goalTargetOf(
 export async function findGoalSettings(
   base: PreparedRun,
   { require, application, sources: [source] }: StudyRequest,
-  { seed, workers, time, for: timeMs = time }: ExploreRequest,
+  { seed, workers, quiet, time, for: timeMs = time }: ExploreRequest,
   { worker, output, interrupted }: CommandHost,
 ): Promise<GoalAnswer> {
-  const deadline = performance.now() + (timeMs ?? Infinity);
+  const startedAt = performance.now();
+  const deadline = startedAt + (timeMs ?? Infinity);
   const isOver = () => interrupted.aborted || performance.now() >= deadline;
   if (timeMs === undefined)
     announceLongWork(output, [typicalScenarioOf(base)], MAX_REPAIR_RUNS, workers, 'up to ');
   const progress = startProgress(output, MAX_REPAIR_RUNS, timeMs ?? null, 'up to ');
-  let steps = 0;
+  let [steps, note] = [0, ''];
+  const onCandidate = (changes: readonly Change[]): void => {
+    const settings = changes.map(({ name, value }) => `${name}=${maskPasswordsIn(value)}`);
+    const line = `Best so far, now in a whole test: ${settings.join(', ') || 'no change'}`;
+    note = `${pluralize(changes.length, 'change')} so far`;
+    if (quiet || performance.now() - startedAt < LONG_SEARCH_MS) return;
+    progress.clear();
+    printToStderr(output, line);
+  };
   const setupOf = (first: number) =>
     testSetupOf(
       { property: [], require, seed: first, ...(workers && { workers }) },
       worker,
-      () => progress.update(++steps),
+      () => progress.update(++steps, note),
       interrupted,
     );
   const client = application === null ? [] : [{ name: 'client', value: application.text }];
-  const result = await searchGoal(base, client, { seed, setupOf, isOver }).finally(progress.clear);
+  const result = await searchGoal(base, client, { seed, setupOf, isOver, onCandidate }).finally(
+    progress.clear,
+  );
   const isFirm = isMet(result) ? result.after !== result.before : result.conflict.length > 0 && !isOver();
   const answer = describeGoal(result, interrupted.aborted ? 'stopped' : isFirm ? 'firm' : 'budget');
   const { path: target, reading } = source!;

@@ -5,6 +5,7 @@ import { repairCostsOf } from '../../../analysis/repair/repairCosts.ts';
 import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
 import { titleOf } from '../../../analysis/search/searchPlan.ts';
+import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
 import { failureText } from '../../../cli/faultSummary.ts';
 import { measuredText } from '../../../cli/measuredValues.ts';
 import { fittingWording } from '../../../cli/screen.ts';
@@ -13,6 +14,7 @@ import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
 import { PROFILES } from '../../../domain/clients/profiles.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
+import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { settingChangesOf } from '../../../domain/deployment/nodeSettings.ts';
 import { moveBetween } from '../../../domain/deployment/settingMoves.ts';
 import { describeTradeOff, type SettingMove } from '../../../domain/deployment/tradeOffs.ts';
@@ -24,10 +26,12 @@ import { instructionFor } from '../../../input/lint/repairs/instruction.ts';
 import { repairSentence } from '../../../input/lint/repairs/repair.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
-import { asLowerBound, formatList, pluralize } from '../../../util/text/format.ts';
+import { asLowerBound, formatDowntime, formatList, pluralize } from '../../../util/text/format.ts';
 import { isCountSetting, settingOf } from '../dimensions.ts';
 import type { GoalAnswer, GoalCheck, GoalEdit } from './goalAnswer.ts';
+import { narrowThresholdsOf } from './nearThresholds.ts';
 import { type GoalResult, isMet } from './searchGoal.ts';
+import { tieMsOf } from './settingChooser.ts';
 
 interface Edit extends GoalEdit {
   readonly move?: SettingMove | undefined;
@@ -99,6 +103,27 @@ function checksOf({ before, after }: GoalResult): GoalCheck[] {
   });
 }
 
+function tieSentences({ before, prepared, splitVote, knownFailures }: GoalResult): string[] {
+  const { space } = before.plan;
+  const written = space.kind === 'clusters' ? prepared : space.base;
+  const [old, now] = [written, prepared].map(({ scenario }) => scenario.deployment) as [
+    Deployment,
+    Deployment,
+  ];
+  const isLowered =
+    tieMsOf(old) > 0 &&
+    maxMasterSetting(now, 'failoverTimeoutMs') < maxMasterSetting(old, 'failoverTimeoutMs');
+  const isWarnedOf = knownFailures.some(({ code }) => code === 'split-vote');
+  return [
+    ...(isLowered
+      ? [
+          `With the present failover-timeout, a tied leader election takes at least ${formatDowntime(tieMsOf(old))}.`,
+        ]
+      : []),
+    ...(splitVote?.breaks.length && !isWarnedOf ? [brokenThresholdText(splitVote)] : []),
+  ];
+}
+
 function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAnswer['end']): string[] {
   const {
     conflict,
@@ -108,6 +133,9 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
   if (end !== 'firm')
     return [
       `The search ${end === 'stopped' ? 'was interrupted' : 'reached its limit'} before it had an answer.`,
+      ...(changes.length + repaired.repairs.length === 0
+        ? []
+        : ['Its best result so far is not confirmed by a whole test.']),
     ];
   if (conflict.length > 0) {
     const names = formatList(conflict.map((check) => `"${titleOf(check)}"`));
@@ -143,7 +171,10 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
     count === 0 ? `The current configuration meets ${goal}: nothing needs to change.` : advice,
     ...(result.hasLastResort ? ['This is a last resort, because no milder settings were found.'] : []),
     `Confirmed with a whole test on new seeds (${pluralize(summary.runs, 'run')} from seed ${plan.seed}).`,
-    ...(repaired.repairs.length === 0 ? [] : ['Make the edits before you run the next command.']),
+    ...narrowThresholdsOf(result.after).map(
+      (name) => `"${name}" is met with little margin, so a real cluster may exceed it.`,
+    ),
+    ...tieSentences(result),
   ];
 }
 
@@ -159,7 +190,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     ...changes.map((each) => editOf(each, result)),
   ].filter(({ text }) => text !== '');
   const worse =
-    edits.length === 0
+    edits.length === 0 || end !== 'firm'
       ? []
       : repairCostsOf(before.summary, after.summary).filter(
           (each) =>
@@ -177,6 +208,12 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
     changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),
     edits: edits.map(({ text, at }) => ({ text, at })),
     ...(repaired.repairs.length > 0 && { needsRepairs: true }),
+    commandLacks: [
+      ...repaired.repairs.map(({ text }) => text),
+      ...result.changes.flatMap(({ name, value }) =>
+        maskPasswordsIn(value) === value ? [] : `Put the password into ${name}`,
+      ),
+    ],
     checks: end === 'firm' ? checksOf(result) : [],
     conflict: end === 'firm' ? result.conflict.map(({ name }) => name) : [],
     costs: [

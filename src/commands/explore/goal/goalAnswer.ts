@@ -42,4 +42,6 @@ export interface GoalAnswer {
   readonly runs: number;
   /** The command that tests the result. */
   readonly command: string;
+  /** The edits that the command cannot express, as instructions without a full stop. */
+  readonly commandLacks?: readonly string[];
 }

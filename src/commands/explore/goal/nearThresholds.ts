@@ -18,6 +18,16 @@ const REPETITIONS = { everyRun: 8, percentile: 3 };
 const safeFigureOf = (check: Check): number =>
   limitOfCheck(check) * (subjectOf(check) === 'lostWrites' ? SAFE_SHARE_OF_LOST_WRITES : SAFE_SHARE);
 
+/** The thresholds that the test meets without a margin. */
+export const narrowThresholdsOf = ({ summary }: RecordedSearch): string[] =>
+  summary.findings.flatMap(({ check, verdict, atPercentile, worst }) =>
+    verdict === 'held' &&
+    limitOfCheck(check) > 0 &&
+    ((atPercentile ?? worst)?.value ?? 0) > SAFE_SHARE * limitOfCheck(check)
+      ? check.name
+      : [],
+  );
+
 interface Repetitions {
   readonly count: number;
   /** Keeps only the near thresholds and their faults. */

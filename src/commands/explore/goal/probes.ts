@@ -111,10 +111,13 @@ export class Probes {
     return this.#prepared.get(key)!;
   }
 
-  learnFrom(test: RecordedSearch): void {
+  /** Adds the failing runs, and the worst runs of the thresholds that are new or among `narrow`. */
+  learnFrom(test: RecordedSearch, narrow: readonly string[] = []): void {
     for (const { check, verdict, atPercentile } of test.summary.findings) {
       const known = this.#byCheck.get(check.name)?.probes;
-      if (verdict !== 'falsified' && (known !== undefined || check.requirement === null)) continue;
+      const needsWorstRuns =
+        check.requirement !== null && (known === undefined || narrow.includes(check.name));
+      if (verdict !== 'falsified' && !needsWorstRuns) continue;
       const runs = runsOfCheck(test, check.name).filter((run) =>
         atPercentile
           ? upperBoundOf(run) <= upperBoundOf(atPercentile)
@@ -122,7 +125,10 @@ export class Probes {
       );
       const distinct = check.requirement?.faults ? runs : firstOfEach(runs, ({ faultClass }) => faultClass);
       const added = distinct.slice(0, PROBES_PER_TEST).map(({ index }) => ({ plan: test.plan, index }));
-      this.#byCheck.set(check.name, { check, probes: [...added, ...(known ?? [])] });
+      this.#byCheck.set(check.name, {
+        check: this.#byCheck.get(check.name)?.check ?? check,
+        probes: [...added, ...(known ?? [])],
+      });
     }
   }
 

@@ -14,6 +14,11 @@ const editText = ({ text, at }: GoalEdit): string =>
 const editLabelOf = ({ verdict }: GoalAnswer): string =>
   verdict === 'PASS' || verdict === 'WARN' ? 'Change' : 'Nearest';
 
+const lackTexts = ({ commandLacks = [] }: GoalAnswer): string[] =>
+  commandLacks.length === 0
+    ? []
+    : [`The next command lacks what you must do first: ${commandLacks.join('. ')}.`];
+
 function tableOf({ checks, edits }: GoalAnswer): string[][] {
   const rows = checks.map(({ text, before, after, isMet }) => [
     `${isMet ? '✓' : '✗'} ${text}`,
@@ -33,6 +38,7 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
   } = answer;
   const { lines, rest } = headlineOf({ verdict, result, knownFailures, reason, notes }, paint);
   const [head, ...rows] = alignColumns(tableOf(answer), 3);
+  const lacks = lackTexts(answer).flatMap((text) => labelledText('First', text));
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: [`${pluralize(answer.runs, 'run')} in all`],
@@ -46,7 +52,7 @@ export function goalReportText(answer: GoalAnswer, paint: Paint, maxLines: numbe
     ...(costs.length === 0 ? [] : labelledText('Worse', costs.join(' '))),
     ...noteLines(rest),
   ];
-  return [...clampLines(body, maxLines - footer.length, 0), ...footer].join('\n');
+  return [...clampLines(body, maxLines - lacks.length - footer.length, 0), ...lacks, ...footer].join('\n');
 }
 
 export function goalMarkdown(answer: GoalAnswer): string {
@@ -59,6 +65,7 @@ export function goalMarkdown(answer: GoalAnswer): string {
     edits.map((edit) => `- ${editLabelOf(answer)}: ${escapeMarkdown(editText(edit))}`).join('\n'),
     escapeMarkdown(costs.join(' ')),
     `Assumes: ${escapeMarkdown(assumptionItems(answer.setup).join(' · '))}`,
+    ...lackTexts(answer).map(escapeMarkdown),
     `Test it: ${markdownCode(answer.command)}`,
   ]
     .filter((text) => text !== '')

@@ -3,12 +3,14 @@
  * confirmed with a whole test, whose failures join those runs. That search also repairs what no tuning can.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { findPlan } from '../../../analysis/repair/findRepairs.ts';
 import { newFindingsOf } from '../../../analysis/repair/repairCosts.ts';
 import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
 import { failedChecksOf, type TestSetup, Trials } from '../../../analysis/repair/trials.ts';
 import { type RecordedSearch, recordSearch } from '../../../analysis/search/recordedSearch.ts';
 import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { qualifyResult } from '../../../cli/testSetup.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -16,11 +18,13 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { contextOfDeployment } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
+import { InterruptedError } from '../../../util/environmentError.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { lastResortsIn, SettingSearch } from './chooseSettings.ts';
-import { failsBeyondSplitVotes, repetitionsAfter } from './nearThresholds.ts';
-import { type Choice, changesOf, Probes } from './probes.ts';
+import { lastResortsIn } from './chooseSettings.ts';
+import { failsBeyondSplitVotes, narrowThresholdsOf, repetitionsAfter } from './nearThresholds.ts';
+import { type Choice, changesOf, limitOfCheck, Probes } from './probes.ts';
+import { SettingChooser } from './settingChooser.ts';
 import { tunablesOf } from './tunables.ts';
 
 export interface GoalHost {
@@ -28,6 +32,8 @@ export interface GoalHost {
   readonly setupOf: (seed: number) => TestSetup;
   /** True after the time limit or an interruption. */
   readonly isOver: () => boolean;
+  /** Called with the best settings so far, before their whole test. */
+  readonly onCandidate: (changes: readonly Change[]) => void;
 }
 
 interface Tuning {
@@ -47,6 +53,8 @@ export interface GoalResult extends Tuning {
   readonly knownFailures: readonly KnownFailure[];
   /** What `check` reports only after the edits. */
   readonly newFindings: readonly LintFinding[];
+  /** The cost of a tied election with the result, if that meets the goal. */
+  readonly splitVote: SplitVote | null;
   readonly runs: number;
 }
 
@@ -55,6 +63,10 @@ const MAX_CONFIRMATIONS = 8;
 const SEED_DISTANCE = 1000;
 
 const hasFailed = (test: RecordedSearch): boolean => failedChecksOf(test).length > 0;
+
+/** Ctrl-C must not lose what the search has found. */
+const unlessInterrupted = <Result>(work: Promise<Result>, fallback: Result): Promise<Result> =>
+  work.catch((error) => (error instanceof InterruptedError ? fallback : Promise.reject(error)));
 
 class GoalSearch {
   readonly #host: GoalHost;
@@ -107,42 +119,62 @@ class GoalSearch {
   }
 
   async tune(base: PreparedRun, before: RecordedSearch): Promise<Tuning> {
-    const { setupOf, isOver } = this.#host;
+    const { setupOf, isOver, onCandidate } = this.#host;
     const probes = new Probes(base, setupOf);
     this.#counters.push(probes);
-    const tunables = tunablesOf(base.scenario);
-    const searchFor = (checks: readonly Check[]) => new SettingSearch(probes, tunables, checks, isOver);
-    const resultOf = (choice: Choice, after: RecordedSearch, conflict: readonly Check[] = []): Tuning => ({
+    const chooser = new SettingChooser(probes, tunablesOf(base.scenario), isOver);
+    /** With `before` as its test, a result is unconfirmed. */
+    const resultOf = (choice: Choice, after = before, conflict: readonly Check[] = []): Tuning => ({
       changes: changesOf(choice),
       prepared: probes.prepare(choice)!,
       after,
       conflict,
       hasLastResort: lastResortsIn({ choice }) > 0,
     });
-    let latest = resultOf(new Map(), before);
+    const tested = async (choice: Choice, test: (prepared: PreparedRun) => Promise<RecordedSearch>) => {
+      onCandidate(changesOf(choice));
+      return unlessInterrupted(test(probes.prepare(choice)!), before);
+    };
+    let latest = resultOf(new Map());
+    /** A result that meets the goal, while the search goes on for one with a margin. */
+    let narrow: Tuning | undefined;
     for (let count = 0; count < MAX_CONFIRMATIONS && !isOver(); count++) {
-      probes.learnFrom(latest.after);
+      probes.learnFrom(latest.after, latest === narrow ? narrowThresholdsOf(latest.after) : []);
       const builtIn = probes.checks.filter(({ requirement }) => requirement === null);
-      const { missed: defect } = await searchFor(builtIn).find();
-      if (defect !== undefined) return resultOf(new Map(), before, [defect]);
-      const search = searchFor(probes.checks);
-      const { choice, missed } = await search.find();
-      if (isOver()) break;
+      const defect = await chooser.missedAmong(builtIn);
+      if (defect !== undefined) return narrow ?? resultOf(new Map(), before, [defect]);
+      const { choice, missed } = await chooser.choose(probes.checks);
+      if (isOver()) return narrow ?? (choice.size === 0 ? latest : resultOf(choice));
       if (missed === undefined) {
-        const simplest = await search.simplify(choice);
-        latest = resultOf(simplest, await this.#confirm(probes.prepare(simplest)!));
-        if (!hasFailed(latest.after)) break;
+        const final = await chooser.withShorterTie(choice, probes.checks);
+        if (narrow && isDeepStrictEqual(changesOf(final), narrow.changes)) return narrow;
+        latest = resultOf(final, await tested(final, (each) => this.#confirm(each)));
+        if (hasFailed(latest.after)) continue;
+        if (narrow || choice.size === 0 || narrowThresholdsOf(latest.after).length === 0) return latest;
+        narrow = latest;
         continue;
       }
-      let conflict = probes.checks.filter(({ requirement }) => requirement !== null);
+      if (narrow) return narrow;
+      const thresholds = probes.checks.filter(({ requirement }) => requirement !== null);
+      const nearest = await chooser.nearest(builtIn, thresholds);
+      const after =
+        nearest.size === 0 || isOver() ? before : await tested(nearest, (each) => this.test(each));
+      // The probes have missed a run in which the first threshold fails, so it may yet be met.
+      const first = thresholds[0]!;
+      const isSurprise =
+        after !== before &&
+        failedChecksOf(after).includes(first.name) &&
+        (await probes.measure(nearest, first)) <= limitOfCheck(first);
+      latest = resultOf(nearest, after);
+      if (isSurprise && count < MAX_CONFIRMATIONS - 1) continue;
+      let conflict = thresholds;
       for (const check of conflict.toSorted((a, b) => Number(a === missed) - Number(b === missed))) {
         const others = conflict.filter((each) => each !== check);
-        if ((await searchFor([...builtIn, ...others]).find()).missed !== undefined) conflict = others;
+        if ((await chooser.missedAmong([...builtIn, ...others])) !== undefined) conflict = others;
       }
-      const nearest = choice.size === 0 ? before : await this.test(probes.prepare(choice)!);
-      return resultOf(choice, nearest, conflict);
+      return { ...latest, conflict };
     }
-    return latest;
+    return narrow ?? latest;
   }
 }
 
@@ -205,22 +237,31 @@ export async function searchGoal(
   const reports = (revision: Revision, id: string) => revision.findings().some(({ rule }) => rule.id === id);
   const isRepaired = ({ source, code }: KnownFailure) =>
     source === 'check' && repaired !== written && reports(written, code) && !reports(repaired, code);
-  const resultOf = (final: Tuning, knownFailures: readonly KnownFailure[]) => ({
+  const resultOf = (
+    final: Tuning,
+    knownFailures: readonly KnownFailure[],
+    splitVote: SplitVote | null = null,
+  ) => ({
     ...final,
     before,
     repaired,
+    splitVote,
     knownFailures: knownFailures.filter((each) => !isRepaired(each)),
     newFindings: newFindingsOf(revisionWith(written, base), revisionWith(repaired, final.prepared)),
     runs: search.runs,
   });
-  if (!isMet(tuning)) return resultOf(tuning, []);
+  if (!isMet(tuning) || setup.stop.aborted) return resultOf(tuning, []);
   const qualify = ({ prepared, after }: Tuning) => qualifyResult(prepared, after, setup, repaired.files);
-  const { ownLibraries, knownFailures } = await qualify(tuning);
-  const library = ownLibraries.find(({ failure }) => failure !== null)?.application;
-  const withLibrary =
-    library &&
-    (await tuneWith(repaired.prepared()!, [...tuning.changes, { name: 'client', value: library.text }]));
-  if (!withLibrary || !isMet(withLibrary)) return resultOf(tuning, knownFailures);
-  const ofOtherLibraries = knownFailures.filter(({ source }) => source === 'library').slice(1);
-  return resultOf(withLibrary, [...ofOtherLibraries, ...(await qualify(withLibrary)).knownFailures]);
+  async function withOwnLibrary(): Promise<GoalResult> {
+    const { ownLibraries, knownFailures, assessed } = await qualify(tuning);
+    const library = ownLibraries.find(({ failure }) => failure !== null)?.application;
+    const withLibrary =
+      library &&
+      (await tuneWith(repaired.prepared()!, [...tuning.changes, { name: 'client', value: library.text }]));
+    if (!withLibrary || !isMet(withLibrary)) return resultOf(tuning, knownFailures, assessed);
+    const ofOtherLibraries = knownFailures.filter(({ source }) => source === 'library').slice(1);
+    const own = await qualify(withLibrary);
+    return resultOf(withLibrary, [...ofOtherLibraries, ...own.knownFailures], own.assessed);
+  }
+  return unlessInterrupted(withOwnLibrary(), resultOf(tuning, []));
 }
