@@ -50,21 +50,45 @@ function costText({ costs, objections }: FailureAdvice): string {
   return [...costSentences(costs), ...warnings].join(' ');
 }
 
+/** What the replays have shown. Undefined if there were none. */
+function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
+  if (!suspect?.evidence || suspect.evidence === 'start') return undefined;
+  const { parts, cured, replayed } = suspect.evidence;
+  const conditions = parts.flatMap(({ ideal }) => ideal?.condition ?? []);
+  const runs = `${cured} of ${replayed} failing runs pass`;
+  return conditions.length === 0 ? `Tried: ${runs}.` : `Not tried, but ${runs} ${formatList(conditions)}.`;
+}
+
+function causeText({ repairs, suspect, downtimeCause, seeksCause }: FailureAdvice): string | undefined {
+  const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
+  const repaired = repairs.flatMap(({ cause, at }) => (cause === null ? [] : `${cause}${placeText(at)}`));
+  const isShown = suspect?.evidence !== null;
+  // What still fails the test matters more than what was repaired.
+  const shown = [...new Set([...(isShown ? remaining : []), ...repaired])].join('; ');
+  const suspicion = isShown ? '' : `Likely: ${remaining.join('; ')}`;
+  if (shown !== '') return isShown ? shown : `${shown}. Not confirmed by a replay: ${remaining.join('; ')}`;
+  if (downtimeCause !== null && isShown) return downtimeCause.text;
+  if (!isShown) return `None was confirmed by a replay. ${suspicion}`;
+  return seeksCause ? 'None was found: no repair and no ideal part of the world cures the run.' : undefined;
+}
+
 function fixText(
   { repairs, result, searchRuns, suspect, downtimeCause }: FailureAdvice,
   placementFix?: string,
 ): string {
   const remedy = downtimeCause?.remedy ? ` Not tried: ${capitalize(downtimeCause.remedy)}.` : '';
-  const texts = [suspect?.fix, placementFix];
+  const evidence = evidenceText(suspect);
+  // Advice on the placement is a guess, which a cause that replays have shown makes needless.
+  const texts = [...(suspect?.defects ?? []).map(({ fix }) => fix.replace(/\.?$/, '.')), evidence ? undefined : placementFix];
   // The advice on the placement covers servers and Sentinels, and so may repeat the fix of one finding.
   const sentences = new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []));
   if (result !== null) for (const { text } of repairs) sentences.delete(`${text}.`);
   const fix = [...sentences].join(' ') || undefined;
-  const untried = fix === undefined ? '' : ` Not tried: ${fix}`;
+  const untried = fix === undefined ? '' : ` ${evidence ? `${fix} ${evidence}` : `Not tried: ${fix}`}`;
   if (result === null)
     return fix === undefined
       ? `None was found in ${pluralize(searchRuns, 'run')}.${remedy}`
-      : `${fix} (Not tried.)`;
+      : `${fix} ${evidence ?? '(Not tried.)'}`;
   const remaining = failedTitlesOf(result.summary);
   const moves = repairs.flatMap(({ move }) => move ?? []);
   const steps = repairs.flatMap((each) => each.steps ?? []);
@@ -89,16 +113,9 @@ function fixText(
 
 /** Pairs of a label and its text. */
 export function adviceRows(advice: FailureAdvice, placementFix?: string): (readonly [string, string])[] {
-  const { repairs, suspect, downtimeCause } = advice;
-  const cost = costText(advice);
-  // What still fails the test matters more than what was repaired.
-  const causes = [
-    ...(suspect === null ? [] : [suspect.cause + placeText(suspect.at)]),
-    ...repairs.flatMap(({ cause, at }) => (cause === null ? [] : `${cause}${placeText(at)}`)),
-  ];
-  if (causes.length === 0 && downtimeCause !== null) causes.push(downtimeCause.text);
+  const [cause, cost] = [causeText(advice), costText(advice)];
   return [
-    ...(causes.length === 0 ? [] : [['Cause', [...new Set(causes)].join('; ')] as const]),
+    ...(cause === undefined ? [] : [['Cause', cause] as const]),
     ['Fix', fixText(advice, placementFix)],
     ...(cost === '' ? [] : [['Cost', cost] as const]),
   ];
@@ -132,10 +149,17 @@ export function adviceJson({
     costs: costs.map(({ figure, before, after }) => ({ figure, before, after })),
     objections,
     untried: suspect && {
-      cause: suspect.cause,
-      fix: suspect.fix,
-      file: fileText(suspect.at.file),
-      line: suspect.at.line,
+      cause: suspect.defects.map(({ cause }) => cause).join('; '),
+      fix: suspect.defects.map(({ fix }) => fix).join(' '),
+      file: fileText(suspect.defects[0]!.at.file),
+      line: suspect.defects[0]!.at.line,
+      isCauseShown: suspect.evidence !== null,
+      ...(typeof suspect.evidence === 'object' &&
+        suspect.evidence && {
+          idealParts: suspect.evidence.parts.flatMap(({ ideal }) => ideal?.id ?? []),
+          replayedRuns: suspect.evidence.replayed,
+          curedRuns: suspect.evidence.cured,
+        }),
     },
     failedChecksAfter: result && failedChecksOf(result),
     searchRuns,

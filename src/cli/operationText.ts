@@ -38,11 +38,16 @@ export function operationAdviceTexts({
   isTried,
 }: OperationAdvice): Record<'cause' | 'fix', string> {
   const moves = remedies.flatMap(({ move }) => move ?? []);
+  const ideal = remedies[0]?.ideal;
   const fix = [
     ...remedies.map(repairSentence),
     ...(moves.length === 0 ? [] : [briefTradeOff(...moves)]),
     ...(remedies.some(({ steps }) => steps?.includes('recreate')) ? ['Back up the data first.'] : []),
-    isTried ? 'Tried: it survives every operation.' : '(Not tried.)',
+    !isTried
+      ? '(Not tried.)'
+      : ideal
+        ? `(Not tried, but ${ideal.condition}, it survives every operation.)`
+        : 'Tried: it survives every operation.',
   ];
   return {
     cause: `${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`,

@@ -212,6 +212,7 @@ export class World {
     if (failureUs !== undefined) return failureUs;
     const machine = this.machineAt(address);
     if (!isNameAttached(this.state, from, machine, hostName)) return CONTAINER_LOOKUP_FAILURE_US;
+    if (this.plan.ideal?.names) return null;
     // Docker removes the name of a stopped container. A host without power cannot, so connections to it time out.
     return this.plan.containers && !this.state.network.off[machine] && areAllServersDown(this, machine)
       ? CONTAINER_LOOKUP_FAILURE_US

@@ -34,6 +34,8 @@ export interface WorldPlan {
   readonly podNetwork?: PodNetworkPlan | undefined;
   /** True if machines are containers, whose hostnames resolve only while they run. */
   readonly containers: boolean;
+  /** An ideal network: a new pod keeps its address, and a hostname resolves while its node is down. */
+  readonly ideal?: { readonly addresses?: true; readonly names?: true } | undefined;
   /** Groups of containers, by machine index, that take each other's addresses. The lowest address comes first. */
   readonly addressPools?: readonly (readonly number[])[];
   /** The machines whose address is configured, and so ends with their attachment. */

@@ -1,29 +1,23 @@
 /** The cause and the fix with which a failed `test` ends. */
 
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
-import { podsOf } from '../../domain/deployment/pods.ts';
 import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
-import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
-import { isStartError } from '../../input/lint/findingOutcome.ts';
-import { allServicesOf, type LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { defectOf, fixOutsideCheck, fixWithoutRemark } from '../../input/lint/runRules.ts';
+import { losesData, defectOf, fixWithoutRemark } from '../../input/lint/runRules.ts';
 import type { DowntimeCause } from '../../simulation/run/downtimeCause.ts';
-import { simulate } from '../../simulation/run/simulate.ts';
-import { type Position, unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { simulateCost } from '../check/simulateCost.ts';
-import { findingFor, type RunSymptom } from '../explain/findingFor.ts';
-import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
+import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
-import { symptomsOfCounterexample } from '../verdict/testSymptoms.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
+import { type RemainingCause, remainingCauseOf } from './remainingCause.ts';
 import { type RepairCost, repairCostsOf } from './repairCosts.ts';
 import { deploymentSource, Revision } from './revision.ts';
 import { RepairSelector } from './selection.ts';
@@ -56,7 +50,11 @@ export interface FailureAdvice {
   /** Null if `check` cannot write the repairs, or would not run this test. */
   readonly fixFlags: readonly string[] | null;
   /** A cause that remains, and whose fix has not been tried. */
-  readonly suspect: { readonly cause: string; readonly at: Position; readonly fix: string } | null;
+  readonly suspect: RemainingCause | null;
+  /** True if the cause is known, and is not a lack of persistence. A cache would then fail too. */
+  readonly hasOtherCause: boolean;
+  /** True if a built-in check fails, for which replays can show a cause. */
+  readonly seeksCause: boolean;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -94,40 +92,6 @@ function findingBehind(
     );
 }
 
-/** The finding that explains a failed start, or the first check that still fails. */
-function suspectOf(
-  { summary }: TestResult,
-  findings: readonly LintFinding[],
-  context: LintContext,
-): LintFinding | undefined {
-  const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
-  const symptoms = failed?.counterexample
-    ? symptomsOfCounterexample(failed.check, failed.counterexample)
-    : [];
-  const ofNodes = findings.filter(
-    (each) => !isStartError(each) || !isInApplication(each.at, allServicesOf(context)),
-  );
-  return findingFor<RunSymptom>(
-    [{ outcome: 'cannot-start', defects: ['no-sentinel'] }, ...symptoms],
-    ofNodes,
-    context,
-  )?.finding;
-}
-
-/** No setting repairs this, so a search could only find one that hides it. */
-function interruptedLoadIn({ summary }: TestResult): FailureAdvice['suspect'] {
-  for (const { verdict, counterexample: run } of summary.findings) {
-    if (verdict !== 'falsified' || run === null || podsOf(run.prepared.scenario.deployment).size === 0)
-      continue;
-    const problem = interruptedLoadOf(
-      simulate(run.prepared, run.seed).document.events,
-      run.prepared.scenario.deployment,
-    );
-    if (problem !== null) return { cause: problem.why, at: problem.at, fix: problem.fix };
-  }
-  return null;
-}
-
 function downtimeCauseIn({ summary }: TestResult): DowntimeCause | null {
   const failed = summary.findings.filter(({ verdict }) => verdict === 'falsified');
   const run = failed.find(({ check }) => check.requirement?.expectation.kind === 'downtime')?.counterexample;
@@ -135,6 +99,9 @@ function downtimeCauseIn({ summary }: TestResult): DowntimeCause | null {
     ? downtimeCauseOfRun(run.prepared, run.seed)
     : null;
 }
+
+const keepsData = ({ move, operations }: Repair): boolean =>
+  move?.setting === 'appendonly' || operations.some((each) => each.do === 'keep-data');
 
 function alternativesTo({ move }: Repair, cause: DowntimeCause | null): string[] {
   const safer = saferAlternativeTo(move);
@@ -155,7 +122,7 @@ function objectionsTo(revision: Revision): FailureAdvice['objections'] {
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
 export async function adviseOnFailure(
   prepared: PreparedRun,
-  before: TestResult,
+  before: RecordedSearch,
   setup: TestSetup,
   isDefaultTest: boolean,
 ): Promise<FailureAdvice> {
@@ -181,10 +148,7 @@ export async function adviseOnFailure(
     { repairs: 'start-errors', allowsUnsafe: true, budgetShare: 1 },
     trials,
   );
-  const interruptedLoad = interruptedLoadIn(before);
-  const canSearch = hasFailedStart
-    ? started.prepared() !== null && startErrorsOf(started).length === 0
-    : interruptedLoad === null;
+  const canSearch = !hasFailedStart || (started.prepared() !== null && startErrorsOf(started).length === 0);
   const planned = canSearch ? (await findPlan(base, trials)).revision : base;
   const revision = isForFiles && canSearch ? await withRepairsByHand(planned, trials) : planned;
   const downtimeCause = downtimeCauseIn(before);
@@ -203,7 +167,7 @@ export async function adviseOnFailure(
     before.summary.figures.promotionMs === null &&
     findings.some((each) => each?.severity === 'error' && BLOCKER_RULES.includes(each.rule));
   const asWritten = repairs.map(
-    ({ candidate, text }, index): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null => {
+    ({ candidate }, index): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null => {
       const [plan, finding] = [candidate.plan(context), findings[index]];
       if (plan === null) return null;
       // A safety setting is no cause merely because its removal hides another.
@@ -213,21 +177,26 @@ export async function adviseOnFailure(
         saferAlternativeTo(plan.move) !== undefined;
       if (finding === undefined)
         return isBlocked || hasFailedStart || hidesCause ? { cause: null, at: plan.at } : plan;
-      const fixes = [finding, ...finding.repeats].map(({ fix }) => fix.toLowerCase()).join();
-      const isSameFix = [plan.text, text].some((each) => fixes.includes(each.toLowerCase()));
+      const isOwnFix = finding.isFixedByRepairs && finding.repairs.some(({ key }) => key === candidate.key);
       return {
         cause: defectOf(finding),
         at: finding.at,
         generalFix:
-          isSameFix || saferAlternativeTo(plan.move) !== undefined ? undefined : fixWithoutRemark(finding),
+          isOwnFix || saferAlternativeTo(plan.move) !== undefined ? undefined : fixWithoutRemark(finding),
       };
     },
   );
-  const error = suspectOf(result ?? before, remaining, context);
+  const last = result === null ? { test: before, revision: base } : { test: result, revision };
+  const suspect = await remainingCauseOf(last.test, last.revision, remaining, canSearch ? trials : null);
+  // Repairs that clear no failed check are no cause of this failure, although their findings are errors.
+  const isCure =
+    result === null ||
+    hasFailedStart ||
+    failedChecksOf(before).some((name) => !failedChecksOf(result).includes(name));
   return {
     repairs: repairs.map((repair, index) => ({
       ...repair,
-      cause: asWritten[index]?.cause ?? null,
+      cause: isCure ? (asWritten[index]?.cause ?? null) : null,
       at: (asWritten[index] ?? asWritten.find(Boolean) ?? repair).at,
       generalFix: asWritten[index]?.generalFix,
       alternatives: alternativesTo(repair, downtimeCause),
@@ -241,8 +210,11 @@ export async function adviseOnFailure(
     fixFlags: isWritable
       ? ['--fix', '--errors-only', ...(planned.repairs.some(isUnsafeRepair) ? ['--unsafe-fixes'] : [])]
       : null,
-    suspect:
-      interruptedLoad ??
-      (error === undefined ? null : { cause: defectOf(error), at: error.at, fix: fixOutsideCheck(error) }),
+    suspect,
+    hasOtherCause:
+      suspect === null
+        ? result !== null && !repairs.some(keepsData) && !findings.some((each) => each && losesData(each))
+        : typeof suspect.evidence === 'object' && suspect.evidence?.parts[0]!.ideal !== undefined,
+    seeksCause: failedChecksOf(before).some((name) => before.plan.questions.includes(name)),
   };
 }

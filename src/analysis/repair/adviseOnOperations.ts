@@ -1,6 +1,7 @@
 /** Finds the fewest changes with which a cluster survives the operations that it has failed. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { searchChangesSync } from '../../experiment/changeSearch.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
@@ -10,11 +11,12 @@ import { defectOf, fixOutsideCheck } from '../../input/lint/runRules.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
-import { plainRemediesOf, type Remedy, revertRemediesOf } from './operationRemedies.ts';
+import { limitPartsOf, networkPartsOf } from './idealParts.ts';
+import { plainRemediesOf, type Remedy, revertRemediesOf } from './remedies.ts';
 
 export interface OperationAdvice {
   readonly remedies: readonly Omit<Remedy, 'apply'>[];
-  /** True if every operation was survived with them. */
+  /** True if every operation was survived with them, or in their ideal world. */
   readonly isTried: boolean;
 }
 
@@ -26,7 +28,7 @@ function findRemedies(
   context: LintContext,
   operations: OperationResults,
   seed: number,
-): Remedy[] {
+): readonly Remedy[] {
   const { scenario } = prepared;
   const failed = failedOperationsOf(operations);
   if (failed.length === 0) return [];
@@ -37,21 +39,24 @@ function findRemedies(
     const { results } = runOperations({ ...prepared, scenario: { ...scenario, deployment } }, seed, options);
     return results.every(({ failure, runs }) => failure === null && runs > 0);
   };
-  const plain = plainRemediesOf(context, scenario.deployment);
-  if (plain.length > 0 && survives(plain)) {
-    const fewest = plain.reduceRight((kept, remedy) => {
-      const rest = kept.filter((each) => each !== remedy);
-      return rest.length > 0 && survives(rest) ? rest : kept;
-    }, plain);
-    const confirmed = [...new Set([fewest, plain])].find((each) => survives(each, others));
-    if (confirmed !== undefined) return confirmed;
-  }
+  const { deployment } = scenario;
+  const plain = plainRemediesOf(context, deployment);
   const singles = [
     ...(plain.length > 1 ? plain : []),
-    ...revertRemediesOf(context, scenario.deployment).slice(0, MAX_REVERTS),
+    ...limitPartsOf(deployment),
+    ...networkPartsOf(deployment),
+    ...revertRemediesOf(context, deployment).slice(0, MAX_REVERTS),
   ];
-  const single = singles.find((each) => survives([each]) && survives([each], others));
-  return single === undefined ? [] : [single];
+  const { found } = searchChangesSync<Remedy, boolean>(
+    {
+      candidates: () => [plain.length > 0 ? plain : null, ...singles.map((each) => [each])],
+      judge: (remedies) => survives(remedies),
+      isGoal: (isSurvived) => isSurvived,
+      confirm: (remedies) => survives(remedies, others),
+    },
+    { changes: [], outcome: false },
+  );
+  return found?.changes ?? [];
 }
 
 /** A finding of `check` with the same outcome, or else the way in which the servers start. */

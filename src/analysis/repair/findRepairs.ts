@@ -3,16 +3,19 @@
  * `check` and the whole test. What fails there joins those runs: it pulls in another repair, or rejects its cause.
  */
 
-import { saferAlternativeTo } from '../../domain/deployment/tradeOffs.ts';
+import { searchChanges } from '../../experiment/changeSearch.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
+import type { TestRun } from '../search/replayRun.ts';
 import { titleOf } from '../search/searchPlan.ts';
+import { additionsFor } from './additions.ts';
+import { findCause } from './findCause.ts';
 import { findingRegression, outageRegression, type Symptom, testRegression } from './regressions.ts';
 import type { Revision } from './revision.ts';
 import { RepairSelector, type Selection, type WithheldRepair, without } from './selection.ts';
 import { startErrorsOf } from './startErrors.ts';
-import { type FailingRun, failedChecksOf, type TestResult, type Trials } from './trials.ts';
+import { failedChecksOf, type TestResult, type Trials } from './trials.ts';
 
 export interface RepairGoal {
   /** `failures` are the failed checks and the errors. `findings` are those of any severity. */
@@ -29,7 +32,7 @@ export interface FoundRepairs {
 
 /** A symptom that takes only a few runs to look for. Without `run`, it is an outage that no longer ends. */
 interface Probe extends Symptom {
-  readonly run?: FailingRun & { readonly check: string };
+  readonly run?: TestRun & { readonly check: string };
 }
 
 /** A check is given up once this many of its runs have failed with repairs that seemed to work. */
@@ -58,7 +61,7 @@ class RepairSearch {
   }
 
   get #canSearch(): boolean {
-    return this.#trials.hasBudget(this.#goal.budgetShare);
+    return this.#trials.canSearch(this.#goal.budgetShare);
   }
 
   #probeOf(run: NonNullable<Probe['run']>, text: string): Probe {
@@ -93,38 +96,51 @@ class RepairSearch {
     return failing;
   }
 
-  /** Tries the repairs without a trade-off together, because a failure may need several. Then each by itself, safety settings last. */
+  /** A trade-off that clears one built-in check of a run, while another still fails, only hides a symptom. */
+  async #hidesSymptom(before: Revision, after: Revision): Promise<boolean> {
+    for (const { run, isIn } of this.#probes) {
+      if (!run?.plan.questions.includes(run.check) || !(await isIn(before)) || (await isIn(after))) continue;
+      const failed = await this.#trials.failedChecks(after, run);
+      if (failed?.some((name) => run.plan.questions.includes(name))) return true;
+    }
+    return false;
+  }
+
+  /** Adds repairs for as long as fewer probes fail with them. */
   async #grow(start: Selection): Promise<Selection> {
     const selector = this.#selector;
-    const { table, reverts, planOf } = selector;
-    const plain = table.filter(({ isTradeOff }) => !isTradeOff);
-    const all = [...table, ...reverts];
-    const onlySets = (candidate: RepairCandidate) =>
-      planOf(candidate)?.operations.every((operation) => operation.do === 'set') ?? true;
-    // A timeout that a warning names is a likelier cause, and a smaller edit, than the layout of the project.
-    const warned = (this.#goal.repairs === 'failures' ? this.#reference.findings() : [])
-      .flatMap(({ severity, repairs }) => (severity === 'warning' ? repairs : []))
-      .filter(({ isTradeOff, needs }) => isTradeOff && needs.length === 0);
-    const weakensSafety = (each: RepairCandidate) =>
-      Number(saferAlternativeTo(planOf(each)?.move) !== undefined);
-    const tradeOffs = () =>
-      all.filter(({ isTradeOff }) => isTradeOff).sort((a, b) => weakensSafety(a) - weakensSafety(b));
-    const additions = [
-      plain.filter(onlySets),
-      [...plain.filter(onlySets), ...warned],
-      plain,
-      ...(this.#probes.some(({ run }) => run === undefined) ? plain.map((each) => [each]) : []),
-      ...(this.#goal.repairs === 'failures' && this.#probes.some(({ run }) => run !== undefined)
-        ? [...tradeOffs().map((each) => [each]), all, table]
-        : []),
-    ];
-    let [selection, count] = [start, (await this.#failing(selector.revisionOf(start))).length];
-    for (let index = 0; index < additions.length && count > 0 && this.#canSearch; index++) {
-      const next = [...selection, ...additions[index]!];
-      const { length } = await this.#failing(selector.revisionOf(next), count);
-      if (length < count) [selection, count, index] = [next, length, -1];
-    }
-    return selection;
+    const failing = await this.#failing(selector.revisionOf(start));
+    if (failing.length === 0 || !this.#canSearch) return start;
+    const runs = failing.flatMap(({ run }) => run ?? []);
+    const isPlan = this.#goal.repairs === 'failures';
+    const broken = runs.find(({ plan, check }) => plan.questions.includes(check));
+    const cause = isPlan && broken ? await findCause(selector.revisionOf(start), broken, this.#trials) : null;
+    const additions = additionsFor(selector, this.#reference, {
+      cause,
+      triesEachPlain: runs.length < failing.length,
+      triesTradeOffs: isPlan && runs.length > 0,
+      mayWeakenSafety: broken === undefined,
+    });
+    const { ranked } = await searchChanges<RepairCandidate, number>(
+      {
+        candidates: ({ changes, outcome }) =>
+          outcome === 0 ? [] : additions.map((each) => [...changes, ...each]),
+        judge: async (changes, from) => {
+          const [before, after] = [selector.revisionOf(from.changes), selector.revisionOf(changes)];
+          const { length } = await this.#failing(after, from.outcome);
+          const hasTradeOff = changes.slice(from.changes.length).some(({ isTradeOff }) => isTradeOff);
+          return length < from.outcome && hasTradeOff && (await this.#hidesSymptom(before, after))
+            ? null
+            : length;
+        },
+        compare: (a, b) => a.outcome - b.outcome,
+        isGreedy: true,
+        maxExpansions: failing.length,
+        isOver: () => !this.#canSearch,
+      },
+      { changes: start, outcome: failing.length },
+    );
+    return ranked[0]?.changes ?? start;
   }
 
   /** The repairs of the goal, and the fewest others with which as many probes pass as possible. */
@@ -178,7 +194,8 @@ class RepairSearch {
   }
 
   /** Whether the check had passed. A step that does not repair failures must not reveal any either. */
-  async #isRegression(check: string): Promise<boolean> {
+  async #isRegression({ isIn }: Probe, check: string): Promise<boolean> {
+    if (await isIn(this.#reference)) return false;
     const first = await this.#trials.test(this.#reference, true);
     if (first !== null && failedChecksOf(first).includes(check)) return false;
     const before = await this.#trials.test(this.#reference);
@@ -194,9 +211,8 @@ class RepairSearch {
     const probes = this.#probes.filter(({ run }) => run?.plan.questions.includes(run.check));
     for (let repeat = 1; repeat <= REPEATS && probes.length > 0; repeat++) {
       const { run, text } = probes[repeat % probes.length]!;
-      const { space } = run!.plan;
-      if (space.kind !== 'single') break;
-      const probe = this.#probeOf({ ...run!, index: run!.index + repeat * space.cases.length }, text);
+      if (run!.plan.space.kind !== 'single') break;
+      const probe = this.#probeOf({ ...run!, repetition: (run!.repetition ?? 0) + repeat }, text);
       if (await probe.isIn(revision)) return probe;
     }
     return null;
@@ -222,7 +238,7 @@ class RepairSearch {
   async #giveUp(probe: Probe): Promise<Symptom | 'retry'> {
     const check = probe.run?.check;
     this.#probes = this.#probes.filter(({ run }) => run?.check !== check);
-    if (check === undefined || (await this.#isRegression(check))) return probe;
+    if (check === undefined || (await this.#isRegression(probe, check))) return probe;
     this.#accepted.add(check);
     return 'retry';
   }

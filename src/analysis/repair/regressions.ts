@@ -1,12 +1,14 @@
 /** Finds what repairs have made worse: in the findings of `check`, in its outages, and in the runs of `test`. */
 
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { comparePaired, PairedComparison } from '../../domain/metrics/pairedComparison.ts';
 import { OUTAGES } from '../check/outages/allOutages.ts';
+import { caseOfRun, faultClassOf, type RecordedSearch, runsOfCheck } from '../search/recordedSearch.ts';
 import { type SearchFinding, verdictOfSearch } from '../search/search.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import { type ComparedOutage, comparedOutages } from './comparedOutages.ts';
 import type { Revision } from './revision.ts';
-import { failedChecksOf, type TestResult, type Trials } from './trials.ts';
+import { failedChecksOf, type Trials } from './trials.ts';
 
 /** Something wrong with one revision, which can be looked for in others. */
 export interface Symptom {
@@ -33,8 +35,6 @@ export function findingRegression(before: Revision, after: Revision): Symptom | 
 
 const MAX_OUTAGE_SEEDS = 16;
 const PROBED_SEEDS = 3;
-/** The threshold of McNemar's test. Restarts are races, so any edit makes some seeds worse and others better. */
-const CRITICAL_CHI_SQUARE = 3.84;
 
 /** Seeds with which the outage ended before and does not now. Empty unless they are more than chance explains. */
 async function worseSeedsOf(
@@ -52,9 +52,10 @@ async function worseSeedsOf(
   for (let seed = 1; seed <= (worse.length > 0 ? MAX_OUTAGE_SEEDS : seeds); seed++) {
     if (!(await changes(before, after, seed))) continue;
     worse.push(seed);
-    let better = 0;
-    for (let earlier = 1; earlier < seed; earlier++) better += Number(await changes(after, before, earlier));
-    if (worse.length - better > Math.sqrt(CRITICAL_CHI_SQUARE * (worse.length + better))) return worse;
+    const comparison = new PairedComparison();
+    for (let each = 1; each <= seed; each++)
+      comparison.add(Number(await changes(after, before, each)), Number(worse.includes(each)));
+    if (comparison.result === 'worse') return worse;
   }
   return [];
 }
@@ -78,20 +79,23 @@ export async function outageRegression(
   return null;
 }
 
-/** A check that failed before is worse if its share of failing runs doubles, and grows by at least this much. */
-const MIN_WORSE_SHARE = 0.03;
+/** The failing runs, each by its class of faults and its round, which the tests of two deployments have in common. */
+function failuresOf(test: RecordedSearch, check: string): Map<string, boolean> {
+  const keyOf = (index: number) =>
+    `${faultClassOf(test.plan, index)} ${caseOfRun(test.plan, index)?.round ?? index}`;
+  const failed = runsOfCheck(test, check).flatMap(({ violation, index }) =>
+    violation === null ? [] : keyOf(index),
+  );
+  return new Map(test.outcomes.map(({ index }) => [keyOf(index), failed.includes(keyOf(index))]));
+}
 
-function changeOf(
-  { check, tally }: SearchFinding,
-  before: TestResult,
-  { summary }: TestResult,
-): string | null {
-  if (check.property === null && !summary.exercised.includes(check.name)) return 'would no longer be tested';
-  const violations = summary.findings.find((each) => each.check.name === check.name)?.tally.violations ?? 0;
-  const share = tally.violations / before.summary.coveredRuns;
-  return violations / summary.coveredRuns > share + Math.max(share, MIN_WORSE_SHARE)
-    ? 'would fail more often'
-    : null;
+function changeOf({ check }: SearchFinding, before: RecordedSearch, after: RecordedSearch): string | null {
+  if (check.property === null && !after.summary.exercised.includes(check.name))
+    return 'would no longer be tested';
+  const [old, now] = [failuresOf(before, check.name), failuresOf(after, check.name)];
+  const shared = [...now.keys()].filter((key) => old.has(key));
+  const figuresOf = (side: typeof old) => shared.map((key) => Number(side.get(key)));
+  return comparePaired(figuresOf(old), figuresOf(now)) === 'worse' ? 'would fail more often' : null;
 }
 
 /** What only the whole test shows: a failed check that is hidden or fails more often, or a client that now fails. */

@@ -1,5 +1,6 @@
 /** A deployment with some repairs applied. Edited files exist only in memory. */
 
+import { resolve } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
@@ -20,9 +21,11 @@ import type { LintFinding } from '../../input/lint/runRules.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { lazy } from '../../util/memoize.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
+import { currentFileOverrides, readText, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { loadLintContext } from '../check/loadLintContext.ts';
+import { withDeployment } from '../search/replayRun.ts';
+import type { Remedy } from './remedies.ts';
 
 /** How a command reads its target. These are called while the edited files are in effect. */
 export interface RevisionSource {
@@ -149,6 +152,25 @@ export class Revision {
       loads,
       loaded: this.prepared,
     });
+  }
+
+  /** For replays only: the findings stay those of this revision. */
+  withRemedies(remedies: readonly Remedy[]): Revision {
+    const files = new Map(this.files);
+    for (const { editFile, at } of remedies) {
+      const opened = editFile && this.read(() => readText(at.file));
+      if (opened && 'text' in opened) files.set(resolve(at.file), editFile(opened.text));
+    }
+    const { source, context, repairs, loads } = this;
+    const edited = remedies.some(({ editFile }) => editFile)
+      ? new Revision(source, context, { files, inMemory: this.#inMemory })
+      : this;
+    const loaded = () => {
+      const prepared = edited.prepared();
+      const change = (each: Deployment) => remedies.reduce((current, { apply }) => apply(current), each);
+      return prepared && withDeployment(prepared, change(prepared.scenario.deployment));
+    };
+    return new Revision(source, context, { files, repairs, loads, loaded });
   }
 
   /** Applies a repair with those that it needs: all of them, or else null. Returns itself if nothing is to do. */

@@ -1,5 +1,6 @@
 /** Applies any selection of repairs to one revision, in a fixed order. */
 
+import { minimizeChanges } from '../../experiment/changeSearch.ts';
 import { deploymentOf } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { isUnsafeRepair, withRepair } from '../../input/lint/repairs/repair.ts';
@@ -114,12 +115,11 @@ export class RepairSelector {
 
   /** Drops each repair without which the rest is still enough, the most intrusive first. */
   async minimize(start: Selection, isEnough: (revision: Revision) => Promise<boolean>): Promise<Selection> {
-    let selection = this.apply(start).effective;
+    const selection = this.apply(start).effective;
     const unsafe = selection.filter((each) => this.planOf(each)?.steps?.length);
-    for (const candidate of new Set([...selection, ...unsafe].reverse()))
-      if (await isEnough(this.revisionOf(without(selection, candidate))))
-        selection = without(selection, candidate);
-    return this.apply(selection).effective;
+    const order = new Set([...selection, ...unsafe].reverse());
+    return this.apply(await minimizeChanges(selection, (rest) => isEnough(this.revisionOf(rest)), order))
+      .effective;
   }
 
   withhold(selection: Selection, { key }: RepairCandidate, reason: string): void {

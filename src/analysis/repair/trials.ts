@@ -1,6 +1,7 @@
 /** Tries revisions on single runs, outages and the whole test, within one budget of runs. */
 
 import { setImmediate } from 'node:timers/promises';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import {
@@ -8,14 +9,16 @@ import {
   type OperationResults,
   runOperations,
 } from '../../experiment/runner/operationRuns.ts';
-import { findNodeDraft } from '../../input/lint/repairs/repair.ts';
-import { memoize } from '../../util/memoize.ts';
+import { lazy, memoize } from '../../util/memoize.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { recoversFrom } from '../check/outageRecovery.ts';
+import { maxReplayEventsOf, withFailureLimit } from '../search/eventLimits.ts';
+import { faultClassOf, type RecordedSearch, recordSearch } from '../search/recordedSearch.ts';
+import { replayRun, type TestRun, withDeployment } from '../search/replayRun.ts';
 import type { SearchOptions, SearchSummary } from '../search/search.ts';
-import { search } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import { checksOf } from '../search/searchPlan.ts';
-import { createSearchTaskHandler } from '../search/searchTasks.ts';
+import type { RunOutcome } from '../search/tally.ts';
 import { type ComparedOutage, outageKeyOf } from './comparedOutages.ts';
 import type { Revision } from './revision.ts';
 
@@ -34,12 +37,6 @@ export interface TestSetup {
   readonly stop: AbortSignal;
 }
 
-/** A run that has failed, and on which repairs are tried. */
-export interface FailingRun {
-  readonly plan: SearchPlan;
-  readonly index: number;
-}
-
 /** The budget of all repairs together. A large test raises it to `MIN_TESTS` times its own runs. */
 export const MAX_REPAIR_RUNS = 1500;
 const MIN_TESTS = 5;
@@ -49,28 +46,63 @@ const IN_PROCESS_FACTOR = 4;
 export const failedChecksOf = ({ summary }: TestResult): string[] =>
   summary.findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? check.name : []));
 
+const failedNamesOf = (plan: SearchPlan, verdicts: RunOutcome['verdicts']): string[] =>
+  checksOf(plan).flatMap(({ name }, index) => (verdicts[index]!.violation === null ? [] : name));
+
 export class Trials {
   readonly #setup: TestSetup;
   readonly #base: Revision;
-  readonly #results = new Map<Revision, TestResult>();
+  readonly #results = new Map<Revision, RecordedSearch>();
   /** The tests that were stopped at their first failure. */
-  readonly #stopped = new Map<Revision, TestResult>();
+  readonly #stopped = new Map<Revision, RecordedSearch>();
+  readonly #outcomes = new Map<SearchPlan, readonly RunOutcome[]>();
   #budget: number | null = null;
+  #replayedEvents = 0;
+  #maxReplayedEvents = Infinity;
   runs = 0;
 
   /** `result` is the test of the files as written, which does not count against the budget. */
-  constructor(setup: TestSetup, base: Revision, result?: TestResult) {
+  constructor(setup: TestSetup, base: Revision, result?: RecordedSearch) {
     this.#setup = setup;
     this.#base = base;
     if (result !== undefined) this.remember(base, result);
   }
 
-  remember(revision: Revision, result: TestResult): void {
+  remember(revision: Revision, result: RecordedSearch): void {
     this.#results.set(revision, result);
+    this.#rememberRuns(revision, result);
     this.#setBudget(result.plan);
   }
 
+  #rememberRuns(revision: Revision, { plan, outcomes }: RecordedSearch): void {
+    this.#outcomes.set(plan, outcomes);
+    // A replay takes a percentile as a limit on each run.
+    if (plan.requirements.some(({ percentile }) => percentile !== null)) return;
+    const deployment = revision.prepared()?.scenario.deployment;
+    if (deployment === undefined) return;
+    const { known } = this.#replays(deployment)(plan);
+    for (const { index, verdicts } of outcomes) known.set(`${index} 0`, failedNamesOf(plan, verdicts));
+  }
+
+  get isStopped(): boolean {
+    return this.#setup.stop.aborted;
+  }
+
+  /** The search for a cause has a size of its own, and leaves the events for repairs untouched. */
+  async withoutEventLimit<Result>(work: () => Promise<Result>): Promise<Result> {
+    const events = this.#replayedEvents;
+    return work().finally(() => {
+      this.#replayedEvents = events;
+    });
+  }
+
+  /** Whether further repairs may be tried on single runs. */
+  canSearch(share: number): boolean {
+    return this.hasBudget(share) && this.#replayedEvents < this.#maxReplayedEvents;
+  }
+
   #setBudget(plan: SearchPlan): void {
+    this.#maxReplayedEvents = maxReplayEventsOf(plan);
     this.#budget ??= Math.max(MAX_REPAIR_RUNS, MIN_TESTS * this.#setup.optionsOf(plan).runs);
   }
 
@@ -81,14 +113,14 @@ export class Trials {
   }
 
   /** Null if the revision cannot be simulated. With `stopsAtFirstFailure`, a failed result is incomplete. */
-  async test(revision: Revision, stopsAtFirstFailure = false): Promise<TestResult | null> {
+  async test(revision: Revision, stopsAtFirstFailure = false): Promise<RecordedSearch | null> {
     const [stopped, prepared] = [this.#stopped.get(revision), revision.prepared()];
     const known = this.#results.get(revision) ?? (stopsAtFirstFailure ? stopped : undefined);
     if (known !== undefined || prepared === null) return known ?? null;
     const { planOf, optionsOf, progress, stop } = this.#setup;
     const plan = stopped?.plan ?? planOf(prepared);
     this.#setBudget(plan);
-    const usual = optionsOf(plan);
+    const usual = withFailureLimit(plan, optionsOf(plan));
     const options = {
       ...usual,
       ...(usual.inProcessMs !== undefined && { inProcessMs: IN_PROCESS_FACTOR * usual.inProcessMs }),
@@ -96,7 +128,8 @@ export class Trials {
       skipsShrinking: true,
       progress: (runs: number) => progress(this.runs + runs),
     };
-    const result = { plan, summary: await search(plan, options, stop) };
+    const result = await recordSearch(plan, options, stop);
+    this.#rememberRuns(revision, result);
     if (revision !== this.#base) this.runs += result.summary.runs;
     if (!stopsAtFirstFailure || failedChecksOf(result).length === 0) this.#results.set(revision, result);
     else this.#stopped.set(revision, result);
@@ -142,34 +175,50 @@ export class Trials {
   }
 
   /** The checks that fail when the run is repeated on the revision. Null if it cannot be repeated there. */
-  async failedChecks(revision: Revision, run: FailingRun): Promise<string[] | null> {
+  async failedChecks(revision: Revision, run: TestRun): Promise<string[] | null> {
     await setImmediate();
-    return this.#replay(revision)(run);
+    const deployment = revision.prepared()?.scenario.deployment;
+    if (deployment === undefined) return null;
+    const { known, replay } = this.#replays(deployment)(run.plan);
+    const key = `${run.index} ${run.repetition ?? 0}`;
+    if (!known.has(key)) known.set(key, replay(run));
+    return known.get(key)!;
   }
 
-  readonly #replay = memoize((revision: Revision) =>
-    memoize(({ plan, index }: FailingRun): string[] | null => {
-      const { space } = plan;
-      const names = checksOf(plan).map(({ name }) => name);
-      const deployment = revision.prepared()?.scenario.deployment;
-      if (space.kind === 'clusters' || deployment === undefined) return null;
-      const { scenario } = space.base;
-      const { redis, sentinels } = scenario.deployment;
-      if ([...redis, ...sentinels].some(({ name }) => findNodeDraft(revision.context, name) === undefined))
-        return null;
-      const changed = {
+  readonly #replays = memoize((deployment: Deployment) =>
+    memoize((plan: SearchPlan) => {
+      const checks = {
         ...plan,
-        space: { ...space, base: { ...space.base, scenario: { ...scenario, deployment } } },
         requirements: plan.requirements.map((each) => ({ ...each, percentile: null })),
+        evaluateProperties: this.#setup.optionsOf(plan).evaluateProperties,
       };
-      const result = createSearchTaskHandler(
-        changed,
-        this.#setup.optionsOf(plan).evaluateProperties,
-      )({ do: 'play', index });
-      this.#setup.progress(++this.runs);
-      return names.filter(
-        (_, check) => 'outcome' in result && result.outcome.verdicts[check]!.violation !== null,
-      );
+      const baseOf = lazy(() => {
+        if (plan.space.kind === 'clusters') return null;
+        const { redis, sentinels } = plan.space.base.scenario.deployment;
+        const names = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
+        const hasAllNodes = [...redis, ...sentinels].every(({ name }) => names.includes(name));
+        return hasAllNodes ? withDeployment(plan.space.base, deployment) : null;
+      });
+      const replay = (run: TestRun): string[] | null => {
+        const base = baseOf();
+        if (base === null) return null;
+        const { verdicts, events } = replayRun(run, base, checks);
+        this.#replayedEvents += events;
+        this.#setup.progress(++this.runs);
+        return failedNamesOf(plan, verdicts);
+      };
+      return { known: new Map<string, string[] | null>(), replay };
     }),
   );
+
+  /** One failing run of each other class of faults, from the test that `run` belongs to. */
+  otherFailuresOf({ plan, index }: TestRun): TestRun[] {
+    const failing = (this.#outcomes.get(plan) ?? []).filter(({ verdicts }) =>
+      failedNamesOf(plan, verdicts).some((name) => plan.questions.includes(name)),
+    );
+    const classOf = (each: number) => faultClassOf(plan, each) || each;
+    return firstOfEach([index, ...failing.map((each) => each.index)], classOf)
+      .slice(1)
+      .map((each) => ({ plan, index: each }));
+  }
 }

@@ -42,6 +42,8 @@ export interface JudgedRun {
   /** Computed lazily, so it keeps the simulation in memory. That of a case is valid until the next case. */
   readonly document: RunDocument;
   readonly simulatedMs: number;
+  /** The events that were simulated, without a shared start-up. They measure the work on any machine alike. */
+  readonly events: number;
   /** It has ended in a loop of resyncs or restarts. */
   readonly isLooping?: boolean;
   /** Writes stopped until a repair, which its random faults explain. */
@@ -110,6 +112,7 @@ export function judgeRun(
 ): JudgedRun {
   const { questions, requirements } = checks;
   const { scenario } = run.prepared;
+  const handledBefore = experiment.simulation.cluster.world.handled;
   const { said: document, cluster } = stopsEarly ? experiment.runUntilSteady() : experiment.run();
   const verdicts = [
     ...(questions.length === 0 ? [] : evaluateBuiltInChecks(document, scenario, questions)),
@@ -121,6 +124,7 @@ export function judgeRun(
     verdicts,
     document,
     simulatedMs: cluster.world.nowUs / 1000,
+    events: cluster.world.handled - handledBefore,
     isLooping: loopDetectorOf(experiment.simulation)(),
     scriptAssumptions: scriptAssumptionsOf(cluster.world),
   };
@@ -167,10 +171,13 @@ export const turnsFor = (requirements: readonly Requirement[]): PlanningOptions 
  */
 export function judgeCase(base: PreparedRun, faultCase: SingleFaultCase, checks: RunChecks): JudgedCase {
   const stopsEarly = allowsEarlyStop(checks);
+  let events = 0;
   const judge = (isExtended: boolean) => {
     const run = singleFaultRun(base, faultCase, faultCase.seed, isExtended);
     const resumed = stopsEarly ? resume(base, faultCase, run, checks) : undefined;
-    return withOutcome(judgeRun(run, checks, stopsEarly, resumed), checks, isExtended);
+    const judged = judgeRun(run, checks, stopsEarly, resumed);
+    events += judged.events;
+    return withOutcome({ ...judged, events }, checks, isExtended);
   };
   const first = judge(false);
   const failedIn = ({ verdicts }: JudgedRun) =>

@@ -65,6 +65,8 @@ export interface SearchSummary {
   /** What any run assumed about a script that it could not simulate. */
   readonly scriptAssumptions: readonly string[];
   readonly interrupted: boolean;
+  /** Set if `maxFailingEvents` has ended it. */
+  readonly isStoppedByFailures?: true;
 }
 
 export interface SearchOptions {
@@ -84,6 +86,8 @@ export interface SearchOptions {
   readonly evaluateProperties: PropertyEvaluator;
   /** Stop at the first run that fails a check, or one of the checks that the function selects. */
   readonly stopsAtFirstFailure?: boolean | ((check: Check) => boolean);
+  /** Stop once the runs that fail a built-in check have taken this many events. */
+  readonly maxFailingEvents?: number;
   /** Only failed checks get a counterexample. */
   readonly omitsWorstRuns?: boolean;
   readonly skipsShrinking?: boolean;
@@ -217,6 +221,8 @@ export async function search(
     const { stopsAtFirstFailure: stops = false } = options;
     const stopsAt = typeof stops === 'function' ? stops : () => stops;
     let coveredRuns = 0;
+    let failingEvents = 0;
+    const isOverLimit = () => failingEvents > (options.maxFailingEvents ?? Infinity);
     for await (const outcome of outcomesOf(plan, options, workers, stop)) {
       const checkIndex =
         tallies.violatedChecks > 0
@@ -241,6 +247,9 @@ export async function search(
       }
       progress(coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
       if (checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0)) break;
+      if (outcome?.verdicts.slice(0, plan.questions.length).some(({ violation }) => violation !== null))
+        failingEvents += outcome.events;
+      if (isOverLimit()) break;
     }
     const runsEndedAt = performance.now();
     const { namedFaultSeeds = defaultNamedFaultSeeds(plan.requirements) } = options;
@@ -291,6 +300,7 @@ export async function search(
       timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
       interrupted: stop.aborted,
+      ...(isOverLimit() && { isStoppedByFailures: true }),
     };
   } finally {
     workers.close();

@@ -63,7 +63,7 @@ type EvaluablePlan = SearchPlan & RunChecks;
 const hasRandomFaults = ({ space }: SearchPlan): boolean => space.kind === 'around' && space.kinds.length > 0;
 
 /** The built-in checks learn nothing more from a cluster that has recovered, but protocol properties do. */
-const mayStopEarly = (plan: EvaluablePlan): boolean =>
+export const mayStopEarly = (plan: EvaluablePlan): boolean =>
   ('stopsEarly' in plan.space || (hasRandomFaults(plan) && plan.questions.length > 0)) &&
   allowsEarlyStop(plan);
 
@@ -85,11 +85,19 @@ const latestRuns = new WeakMap<EvaluablePlan, Pick<JudgedRun, 'run' | 'verdicts'
 
 function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
   try {
-    const { run, outcome, verdicts, document, simulatedMs, scriptAssumptions, hasExpectedOutage } =
+    const { run, outcome, verdicts, document, simulatedMs, events, scriptAssumptions, hasExpectedOutage } =
       judgeRunAt(plan, index);
     latestRuns.set(plan, { index, run, verdicts });
     if (isNamedFaultRun(index))
-      return { index, faults: 1, verdicts, simulatedMs, scriptAssumptions, reached: situationsOf(document) };
+      return {
+        index,
+        faults: 1,
+        verdicts,
+        simulatedMs,
+        events,
+        scriptAssumptions,
+        reached: situationsOf(document),
+      };
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
     const figures = plan.questions.length > 0 && {
       figures: subjectFiguresOf(document, run.prepared.scenario, hasExpectedOutage),
@@ -99,6 +107,7 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
       faults,
       verdicts,
       simulatedMs,
+      events,
       scriptAssumptions,
       reached: situationsOf(document),
       ...(plan.space.kind === 'around' &&

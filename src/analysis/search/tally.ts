@@ -19,6 +19,7 @@ export interface RunOutcome {
   /** One verdict per check, in the order of the checks. */
   readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
+  readonly events: number;
   readonly scriptAssumptions?: readonly string[];
   readonly reached?: readonly Situation[];
   /** Set for random faults. */

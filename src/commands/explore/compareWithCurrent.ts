@@ -1,4 +1,5 @@
 /** Compares a variant with the current configuration, figure by figure. */
+import { compareInterval, type Difference } from '../../domain/metrics/pairedComparison.ts';
 import type { ComparedFigure, Comparison, Estimate, FigureChange } from './studyResult.ts';
 
 /** A difference is negligible up to this fraction of the current value, or up to one second a year. */
@@ -25,17 +26,23 @@ function marginOf({ figure, currentValue }: PairedFigure, fraction: number): num
   return Math.max(isDuration(figure) ? NEGLIGIBLE_MS : 0, fraction * currentValue);
 }
 
+const differenceOf = ({ low, high }: Estimate): Difference => compareInterval(low, high ?? Infinity);
+
 function changeOf(paired: PairedFigure): FigureChange[] {
   const { figure } = paired;
-  const { value, low, high } = paired.difference();
+  const estimate = paired.difference();
+  const [{ value }, difference] = [estimate, differenceOf(estimate)];
   const negligible = marginOf(paired, NEGLIGIBLE_FRACTION);
   // Reports show the yearly figures. They differ from the paired runs if one of the two has more runs.
   const shown = paired.value - paired.currentValue;
   const increase = shown > 0 ? shown : value;
-  if (low > 0 && paired.isAboveMargins && shown > negligible)
+  if (difference === 'worse' && paired.isAboveMargins && shown > negligible)
     return [{ figure, verdict: 'worse', by: increase }];
-  if (low > 0 || Math.max(value, shown) > negligible) return [{ figure, verdict: 'unclear', by: increase }];
-  return high! < 0 && Math.max(value, shown) < -negligible ? [{ figure, verdict: 'better', by: shown }] : [];
+  if (difference === 'worse' || Math.max(value, shown) > negligible)
+    return [{ figure, verdict: 'unclear', by: increase }];
+  return difference === 'better' && Math.max(value, shown) < -negligible
+    ? [{ figure, verdict: 'better', by: shown }]
+    : [];
 }
 
 export function compareWithCurrent(figures: readonly PairedFigure[]): Comparison {
@@ -54,8 +61,10 @@ export function isCertainImprovement(figures: readonly PairedFigure[], alpha: nu
   const resolution = (paired: PairedFigure) => marginOf(paired, RESOLUTION_FRACTION);
   if (compareWithCurrent(figures).standing === 'better') {
     const isNoWorse = figures.every((paired) => paired.difference().high! <= resolution(paired));
-    return isNoWorse && figures.some((paired) => paired.difference(alpha).high! < 0) ? true : null;
+    return isNoWorse && figures.some((paired) => differenceOf(paired.difference(alpha)) === 'better')
+      ? true
+      : null;
   }
-  const isWorse = figures.some((paired) => paired.difference(alpha).low > 0);
+  const isWorse = figures.some((paired) => differenceOf(paired.difference(alpha)) === 'worse');
   return isWorse || figures.every((paired) => paired.difference().low >= -resolution(paired)) ? false : null;
 }

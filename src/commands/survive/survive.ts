@@ -15,6 +15,7 @@ import {
   type Verdict,
 } from '../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
+import { searchChanges } from '../../experiment/changeSearch.ts';
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { loginAsReplica } from '../../input/lint/logins.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
@@ -121,14 +122,22 @@ async function findBestChange(
     evaluate(candidateTopology, enumerateFailures(candidateTopology).filter(isWithoutLinks), 1);
   const before = await screen(topology);
   for (const changesOf of changeGeneratorsFor(topology)) {
-    const promising: { readonly candidate: CandidateChange; readonly scores: Scores }[] = [];
-    for (const candidate of changesOf(topology).slice(0, MAX_CANDIDATES)) {
-      const scores = await screen(candidate.topology);
-      if (stop.aborted) return null;
-      if (compareScores(scores, before) < 0) promising.push({ candidate, scores });
-    }
-    promising.sort((a, b) => compareScores(a.scores, b.scores));
-    for (const { candidate } of promising.slice(0, MAX_FULLY_EVALUATED)) {
+    const { ranked } = await searchChanges<CandidateChange, Scores>(
+      {
+        candidates: () =>
+          changesOf(topology)
+            .slice(0, MAX_CANDIDATES)
+            .map((each) => [each]),
+        async judge([candidate]) {
+          const scores = await screen(candidate!.topology);
+          return compareScores(scores, before) < 0 ? scores : null;
+        },
+        compare: (a, b) => compareScores(a.outcome, b.outcome),
+        isOver: () => stop.aborted,
+      },
+      { changes: [], outcome: before },
+    );
+    for (const candidate of ranked.slice(0, MAX_FULLY_EVALUATED).flatMap(({ changes }) => changes)) {
       const scores = await evaluate(candidate.topology, enumerateFailures(candidate.topology), runs);
       if (stop.aborted) return null;
       if (compareScores(scores, current) >= 0) continue;

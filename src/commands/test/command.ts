@@ -6,6 +6,7 @@ import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
 import type { TestSetup } from '../../analysis/repair/trials.ts';
 import { MAX_REPAIR_RUNS } from '../../analysis/repair/trials.ts';
 import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
+import { withFailureLimit } from '../../analysis/search/eventLimits.ts';
 import type { OwnLibraryResult } from '../../analysis/search/ownLibraries.ts';
 import { recordSearch } from '../../analysis/search/recordedSearch.ts';
 import type { SavedSplitVote } from '../../analysis/search/saveCounterexamples.ts';
@@ -163,7 +164,11 @@ async function testOnce(
   const tested = await withProgress(progress, '', ({ optionsOf }) =>
     recordSearch(
       plan,
-      { ...optionsOf(plan), stopsAtFirstFailure, ...(!request.quiet && { onFailure }) },
+      {
+        ...(request.watch ? optionsOf(plan) : withFailureLimit(plan, optionsOf(plan))),
+        stopsAtFirstFailure,
+        ...(!request.quiet && { onFailure }),
+      },
       interrupted,
     ),
   );

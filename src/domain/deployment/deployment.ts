@@ -235,6 +235,15 @@ export interface Deployment {
    * (`publishNotReadyAddresses`).
    */
   readonly keepsNames?: true;
+  /** Set only in the replays that look for the cause of a failure. */
+  readonly ideal?: {
+    /** A new pod has the address of the one that it replaces. */
+    readonly addresses?: true;
+    /** A hostname always resolves to the latest address of its node. */
+    readonly names?: true;
+    /** No node has a password, so no client sends one. */
+    readonly logins?: true;
+  };
   /** Set if container commands run during the simulation. The nodes show the result of their first start. */
   readonly containerSetup?: ContainerSetup;
   readonly kubernetes?: Kubernetes;

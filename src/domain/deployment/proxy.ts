@@ -42,12 +42,15 @@ function checksForRole({ config }: ProxyFrontend, role: RegExp, otherRole: RegEx
   );
 }
 
+export const checksForMaster = (proxy: ProxyFrontend): boolean =>
+  checksForRole(proxy, MASTER_ROLE, REPLICA_ROLE);
+
 /**
  * The frontends whose health check looks for the master. If there are none, those that choose among several servers
  * and are not evidently for reads: their health check is what is wrong.
  */
 export function frontendsForWrites({ proxies = [] }: WithProxies): ProxyFrontend[] {
-  const following = proxies.filter((proxy) => checksForRole(proxy, MASTER_ROLE, REPLICA_ROLE));
+  const following = proxies.filter(checksForMaster);
   if (following.length > 0) return following;
   return proxies.filter((proxy) => {
     const { name, servers } = proxy.config.backends[0]!;

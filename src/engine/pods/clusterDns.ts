@@ -121,6 +121,7 @@ export class ClusterDns {
     if (record === undefined) return this.#dashedAddressOf(state, name);
     const { service, machine } = record;
     if (machine === null && service.clusterIp !== null) return [service.clusterIp];
+    if (machine !== null && this.#plan.keepsNames) return [state.machines[machine]!.address];
     return publishedMachines(service, state.podNetwork!)
       .filter((each) => machine === null || each === machine)
       .map((each) => state.machines[each]!.address);

@@ -88,11 +88,15 @@ function targetPortOf({ ports }: ServicePlan, port: number): number | undefined 
   return ports.find((each) => each.port === port)?.targetPort;
 }
 
-/** Gives a machine an address that no machine has had. */
-export function assignAddress(state: WorldState, machine: number): void {
+/** Gives a machine an address that no machine has had, or with `isKept` its former one. */
+export function assignAddress(state: WorldState, machine: number, isKept = false): void {
   const { owners, supersededUs } = state.podNetwork!;
   const target = state.machines[machine]!;
   releaseAddress(state, machine);
+  if (isKept) {
+    setAddress(state, machine, target.address);
+    return;
+  }
   // The same for all seeds, so that the runs share the cached steps of scripts that see the address.
   for (let slot = below(bitsOf(0, `address/${target.address}`), ADDRESS_COUNT); ; slot++) {
     const address = `10.244.${128 + (Math.floor(slot / 250) % 128)}.${(slot % 250) + 2}`;

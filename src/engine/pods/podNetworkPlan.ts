@@ -26,6 +26,8 @@ export interface PodNetworkPlan {
   readonly blocked?: readonly (readonly { readonly machine: number; readonly port: number }[])[];
   /** How long the cluster's DNS server keeps an answer, including that a name does not exist. */
   readonly dnsCacheUs: number;
+  /** Set if the hostname of a pod resolves also while the pod is unready or absent. */
+  readonly keepsNames?: true | undefined;
   /** False if a connection to an address that no pod has fails when address resolution (ARP) gives up. */
   readonly isOldAddressSilent: boolean;
 }

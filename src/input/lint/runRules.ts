@@ -45,6 +45,8 @@ export interface LintFinding
   readonly message: string;
   /** Ends with the remark. */
   readonly fix: string;
+  /** True if `fix` has the words of `repairs`, and not a general advice. */
+  readonly isFixedByRepairs?: boolean;
   readonly repeats: readonly Repeat[];
   readonly repairs: readonly RepairCandidate[];
   readonly advice: readonly SettingAdvice[];
@@ -123,8 +125,8 @@ export function findAll(
     const names = group && { name: group.monitors[0]?.master.name, master: nameOf(group.master) };
     // Without a group, the repairs are those of all masters.
     const isAmbiguous = group === undefined && context.monitorSets.length > 1;
-    const fix =
-      hit.fix ?? (isAmbiguous ? undefined : editOf(context, repairs)) ?? defaultFixOf(rule, cause, names);
+    const edit = hit.fix !== undefined || isAmbiguous ? undefined : editOf(context, repairs);
+    const fix = hit.fix ?? edit ?? defaultFixOf(rule, cause, names);
     return {
       ...hit,
       ...(cause && { cause }),
@@ -132,6 +134,7 @@ export function findAll(
       severity,
       fault,
       repairs,
+      isFixedByRepairs: edit !== undefined,
       repeats: [],
       advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
       fix: withCompatibleDirectiveNames(servers, hit.remark ? `${fix} ${hit.remark}` : fix),

@@ -85,7 +85,8 @@ export function podNetworkPlanOf(
         isBlocked: blockedFrom(name).some(({ to }) => to === null),
       };
     }),
-    dnsCacheUs: drawDnsCacheMs(timing, seed) * 1000,
+    dnsCacheUs: deployment.ideal?.names ? 0 : drawDnsCacheMs(timing, seed) * 1000,
+    keepsNames: deployment.ideal?.names,
     isOldAddressSilent:
       oldAddress === 'either' ? below(bitsOf(seed, 'old-address'), 2) === 0 : oldAddress === 'silent',
   };

@@ -135,7 +135,7 @@ function start(context: KubernetesContext, pod: PodPlan): void {
   state.isAddressReported = false;
   state.reportAtUs = null;
   state.waitsFor = '';
-  assignAddress(world.state, pod.machine);
+  assignAddress(world.state, pod.machine, world.plan.ideal?.addresses);
   for (const operator of pod.operators) world.start(operator);
   context.announce(pod, 'pod-started', world.state.machines[pod.machine]!.address);
 }

@@ -304,6 +304,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     routes,
     podNetwork: platformPlan?.podNetwork,
     containers: scenario.deployment.containers && scenario.deployment.keepsNames !== true,
+    ideal: deployment.ideal,
     ...addressPlanOf(deployment, machineOf, seed),
     programs,
     network: {

@@ -15,7 +15,7 @@ import {
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, PropertyEvaluator } from '../../../analysis/search/searchPlan.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
-import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
+import { compareFigure, PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { situationsOf } from '../../../domain/metrics/situations.ts';
 import { thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
@@ -44,6 +44,8 @@ const MAX_REPEATS = 40;
 const CONVINCING_RUNS = 6;
 /** A failure that the baseline has too may be a race, which gets many chances to look more frequent. */
 const CONVINCING_RUNS_IF_SHARED = 10;
+/** A failure of the baseline counts as new only if it is this many times as frequent. */
+const MIN_FAILURE_FACTOR = 3;
 const MAX_SUSPECTS = 3;
 const LOSSES = ['lost-writes', 'lostWrites', 'second-master'];
 
@@ -101,11 +103,13 @@ class Comparison {
   #isNewFailure(check: Check, run: CheckedRun, isShared = false): boolean {
     const old = this.#repeat(this.#before, this.#after, run, check, run.hasSplitVote);
     const now = this.#repeat(this.#after, this.#after, run, check, true);
+    const comparison = new PairedComparison(isShared ? CONVINCING_RUNS_IF_SHARED : CONVINCING_RUNS);
     let [before, after] = [0, 0];
     for (let count = 0; count < MAX_REPEATS; count++) {
-      before += Number(old(count).some(hasFailed));
-      after += Number(now(count).some(hasFailed));
-      if (after >= (isShared ? CONVINCING_RUNS_IF_SHARED : CONVINCING_RUNS) + 3 * before) return true;
+      const [failed, fails] = [Number(old(count).some(hasFailed)), Number(now(count).some(hasFailed))];
+      comparison.add(failed, fails);
+      [before, after] = [before + failed, after + fails];
+      if (comparison.result === 'worse' && after > MIN_FAILURE_FACTOR * before) return true;
       if (before > 1 && before >= after) return false;
     }
     const failsElsewhere = runsOfCheck(this.#before, check.name).some(hasFailed);

@@ -8,37 +8,21 @@ import {
   namedFaultIndexes,
 } from '../../../analysis/search/namedFaultRuns.ts';
 import { caseOfRun, faultClassOf } from '../../../analysis/search/recordedSearch.ts';
+import { failoverTo, REPETITION_SEED } from '../../../analysis/search/replayRun.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { judgeDrawnRun } from '../../../analysis/search/searchTasks.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { type FirstFailover, findFirstFailovers } from '../../../experiment/runner/firstFailovers.ts';
 import { caseAt } from '../../../experiment/runner/singleFaults.ts';
-import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 
 /** Takes the number of the repetition. Its result is valid until the next call. */
 export type Repeater = (count: number) => JudgedRun;
 
-/** Beyond the seeds of a default test. */
-const SEED_OFFSET = 100_000;
-
 /** More than the attempts to promote one replica. */
 const FAILOVER_SEEDS = 10;
-
-/** A fault after a failover has the seed of that failover, so only another failover makes its run independent. */
-function failoverTo(base: PreparedRun, master: string, seed: number): FirstFailover | undefined {
-  const { failoverTest: _, ...scenario } = base.scenario;
-  const group = masterGroupsOf(scenario.deployment).find(({ servers }) => servers.includes(master))!;
-  const isCovered = (replica: string, reached: readonly string[]) =>
-    replica !== master || reached.includes(master);
-  return findFirstFailovers(scenario, group, seed, { isCovered, onAttempt() {} }).find(
-    ({ recoveredUs }) => recoveredUs !== null,
-  );
-}
 
 /** Null if `plan` has no fault like that of run `index` of `source`. */
 export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, index: number): Repeater | null {
   const { space } = plan;
-  const seedOf = (count: number) => source.seed + SEED_OFFSET + count;
+  const seedOf = (count: number) => source.seed + REPETITION_SEED + count;
   const isAlike = (other: number) => faultClassOf(plan, other) === faultClassOf(source, index);
   if (space.kind === 'clusters') return null;
   if (isNamedFaultRun(index)) {
@@ -54,6 +38,7 @@ export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, ind
   const own = alike.find(({ name, master }) => name === wanted?.name && master === wanted.master) ?? alike[0];
   if (wanted === null || own === undefined) return null;
   return (count) => {
+    // A fault after a failover has the seed of that failover, so only another failover makes its run independent.
     const failover =
       (own.isAfterFailover && failoverTo(space.base, own.master, seedOf(FAILOVER_SEEDS * count))) ||
       own.failover;

@@ -146,7 +146,7 @@ function testCase(
       : [
           commandText(saved),
           ...adviceTexts(advice),
-          ...adviceOn(check, saved.counterexample.prepared.scenario),
+          ...(advice?.hasOtherCause ? [] : adviceOn(check, saved.counterexample.prepared.scenario)),
         ].join('\n');
   return { name, status: 'failed', message: failureMessage(finding), details };
 }

@@ -168,6 +168,7 @@ function fixesOf(
   tried: FailureAdvice | undefined,
 ): string[] {
   if (tried?.result && !failedChecksOf(tried.result).includes(check.name)) return [];
+  if (tried?.suspect && tried.hasOtherCause) return [];
   const advice = adviceOn(check, counterexample.prepared.scenario);
   // Hints from the events would contradict a known cause.
   const hints = tried?.suspect ? [] : causes.flatMap(({ lasting, toChange }) => lasting?.fix ?? toChange);

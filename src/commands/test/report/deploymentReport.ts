@@ -161,20 +161,20 @@ function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult
 }
 
 /** A loss of data is often accepted, so it must not hide an outage. */
-function failureNotes([first, second]: readonly SearchFinding[], plan: SearchPlan): string[] {
+function failureNotes([first, second]: readonly SearchFinding[], { plan, advice }: ReportContext): string[] {
   if (first!.check.name !== 'keeps-data') return [];
   const other = brokenClusterText(plan) === null ? second : first;
-  return [...adviceOnFinding(first!), ...(other === undefined ? [] : [`Also, ${failureText(other, plan)}.`])];
+  return [...(advice?.hasOtherCause ? [] : adviceOnFinding(first!)), ...(other === undefined ? [] : [`Also, ${failureText(other, plan)}.`])];
 }
 
 const adviceOnFinding = ({ check, counterexample }: SearchFinding) =>
   adviceOn(check, counterexample!.prepared.scenario);
 
 /** Without a failure, these say what the test left out. */
-function verdictNotes({ findings }: SearchSummary, plan: SearchPlan): string[] {
+function verdictNotes({ findings }: SearchSummary, context: ReportContext): string[] {
   const failed = failedWorstFirst(findings);
-  if (failed.length > 0) return failureNotes(failed, plan);
-  const { space, questions } = plan;
+  if (failed.length > 0) return failureNotes(failed, context);
+  const { space, questions } = context.plan;
   const needsFastDns = space.kind === 'single' && dependsOnFailedLookups(space.base.scenario.deployment);
   return [
     ...(needsFastDns
@@ -225,7 +225,7 @@ export function deploymentReportText(
       ? [brokenThresholdText(splitVote)]
       : []),
     ...downtimeReasonOf(search),
-    ...verdictNotes(search, plan),
+    ...verdictNotes(search, context),
     ...(search.figures.unbounded.includes('lostWrites') &&
     verdict !== 'FAIL' &&
     knownFailures.every(({ code }) => code !== 'unbounded')
@@ -238,6 +238,9 @@ export function deploymentReportText(
       : []),
     ...ownLibraries.flatMap(ownLibraryNotes),
     ...thresholdNotes(search),
+    ...(search.isStoppedByFailures
+      ? [`Stopped after ${pluralize(search.runs, 'run')}, as many fail. --runs sets a number.`]
+      : []),
   ];
   const subjects =
     plan.space.kind === 'clusters'

@@ -34,6 +34,12 @@ export function operationFields(report: OperationReport): object {
   }));
   return {
     operations: operationsJson(report),
-    ...(failure && { operationAdvice: { repairs, isTried: failure.isTried, replay: failure.replay } }),
+    ...(failure && {
+      operationAdvice: {
+        repairs,
+        isTried: failure.isTried && !failure.remedies[0]?.ideal,
+        replay: failure.replay,
+      },
+    }),
   };
 }

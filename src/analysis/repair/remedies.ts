@@ -1,4 +1,4 @@
-/** The changes that may let a cluster survive an operation. They act in memory, so they can be tried on any kind of input. */
+/** Changes that may cure a failed run or operation. They act in memory, so they can be tried on any kind of input. */
 
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
@@ -20,9 +20,34 @@ import { isScriptedNode } from '../../simulation/run/scriptedNodes.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 
+/** A part of the world that is made ideal. No edit of the files has exactly that effect. */
+export interface IdealWorld {
+  readonly id:
+    | 'disk'
+    | 'memory'
+    | 'links'
+    | 'logins'
+    | 'versions'
+    | 'probes'
+    | 'proxy'
+    | 'dns'
+    | 'addresses'
+    | 'start-order';
+  /** A phrase such as "with unlimited disk space". */
+  readonly condition: string;
+  /** The rules of `check` that know more about this part. */
+  readonly rules: readonly string[];
+  /** The settings that belong to it. */
+  readonly settings?: RegExp;
+}
+
 export interface Remedy extends Pick<Repair, 'text' | 'cause' | 'at' | 'steps' | 'move'> {
   /** The repairs with which `--fix` writes it, where the files allow that. */
   readonly repairs: readonly RepairCandidate[];
+  /** If set, `apply` makes the world ideal, and `text` is advice that has not been tried. */
+  readonly ideal?: IdealWorld;
+  /** Edits the file of `at`, before it is read again. */
+  readonly editFile?: (text: string) => string;
   apply(deployment: Deployment): Deployment;
 }
 
@@ -154,18 +179,33 @@ function roleFreeHealthChecks(context: LintContext): Remedy[] {
   }));
 }
 
-function podRemedies(context: LintContext, { workloads, services }: Kubernetes): Remedy[] {
+const changing = (change: Partial<Kubernetes>): Pick<Remedy, 'repairs' | 'apply'> => ({
+  repairs: [],
+  apply: ({ kubernetes, ...rest }) => ({ ...rest, kubernetes: { ...kubernetes!, ...change } }),
+});
+
+export function unreadyNamesOf({ draft }: LintContext): Remedy[] {
+  const { services = [] } = draft.kubernetes ?? {};
+  const hidden = services.filter((each) => each.clusterIp === null && !each.publishNotReadyAddresses);
+  return hidden.slice(0, 1).map(({ name, at }) => ({
+    cause: 'a pod has no hostname until it is ready',
+    text: `Set publishNotReadyAddresses: true on the Service ${name}`,
+    at,
+    ...changing({
+      services: services.map((each) =>
+        hidden.includes(each) ? { ...each, publishNotReadyAddresses: true } : each,
+      ),
+    }),
+  }));
+}
+
+function podRemedies(context: LintContext, { workloads }: Kubernetes): Remedy[] {
   const { chart, sentinels } = context.draft;
   // The scripts of the chart rely on these settings.
   if (chart !== undefined) return [];
-  const changing = (change: Partial<Kubernetes>): Pick<Remedy, 'repairs' | 'apply'> => ({
-    repairs: [],
-    apply: ({ kubernetes, ...rest }) => ({ ...rest, kubernetes: { ...kubernetes!, ...change } }),
-  });
   const ordered = workloads.filter(
     ({ kind, podManagement }) => kind === 'StatefulSet' && podManagement === 'OrderedReady',
   );
-  const hidden = services.filter((each) => each.clusterIp === null && !each.publishNotReadyAddresses);
   const mounts = sentinels
     .map((each) => podConfigFile(context, each))
     .flatMap((file) => (file?.kind === 'emptyDir' ? file.mount! : []));
@@ -176,16 +216,7 @@ function podRemedies(context: LintContext, { workloads, services }: Kubernetes):
       at,
       ...changing({ workloads: workloads.map((each) => ({ ...each, podManagement: 'Parallel' })) }),
     })),
-    ...hidden.slice(0, 1).map(({ name, at }) => ({
-      cause: 'a pod has no hostname until it is ready',
-      text: `Set publishNotReadyAddresses: true on the Service ${name}`,
-      at,
-      ...changing({
-        services: services.map((each) =>
-          hidden.includes(each) ? { ...each, publishNotReadyAddresses: true } : each,
-        ),
-      }),
-    })),
+    ...unreadyNamesOf(context),
     ...mounts.slice(0, 1).map(({ target, at }) => ({
       cause: 'the Sentinels keep their config in an emptyDir',
       text: `Mount a volume from volumeClaimTemplates at ${target}`,
@@ -209,8 +240,8 @@ function settingRemedies(context: LintContext, candidates: readonly RepairCandid
   });
 }
 
-/** These do no harm together. The likeliest cause comes first. */
-export function plainRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
+/** The changes of volumes, addresses and start conditions. The likeliest cause comes first. */
+export function structuralRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
   const { redis, sentinels, kubernetes } = context.draft;
   return [
     ...dataVolumes(context),
@@ -222,6 +253,13 @@ export function plainRemediesOf(context: LintContext, deployment: Deployment): R
           ...fixedAddresses(context, deployment),
         ]
       : podRemedies(context, kubernetes)),
+  ];
+}
+
+/** These do no harm together. */
+export function plainRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {
+  return [
+    ...structuralRemediesOf(context, deployment),
     ...settingRemedies(
       context,
       tableRepairs(context).filter(({ isTradeOff }) => !isTradeOff),

@@ -1,0 +1,68 @@
+/** The sets of repairs to try against failing runs, the likeliest first. */
+
+import { saferAlternativeTo } from '../../domain/deployment/tradeOffs.ts';
+import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
+import { type FoundCause, findingsAbout } from './findCause.ts';
+import type { Revision } from './revision.ts';
+import type { RepairSelector, Selection } from './selection.ts';
+
+interface Situation {
+  /** If it is known, only its own trade-offs are tried. Any other could merely hide it. */
+  readonly cause: FoundCause | null;
+  readonly triesEachPlain: boolean;
+  readonly triesTradeOffs: boolean;
+  /** Otherwise a safety setting is weakened only where the cause or a finding points at it. */
+  readonly mayWeakenSafety: boolean;
+}
+
+/** The repairs without a trade-off come together, because a failure may need several. Then each trade-off by itself. */
+export function additionsFor(
+  { table, reverts, planOf }: RepairSelector,
+  reference: Revision,
+  { cause, triesEachPlain, triesTradeOffs, mayWeakenSafety }: Situation,
+): Selection[] {
+  const plain = table.filter(({ isTradeOff }) => !isTradeOff);
+  const onlySets = (each: RepairCandidate) =>
+    planOf(each)?.operations.every((operation) => operation.do === 'set') ?? true;
+  const findings = reference.findings().filter(({ severity }) => severity !== 'note');
+  const parts = cause?.parts ?? [];
+  const ofCause = parts.flatMap((part) => [
+    ...part.repairs,
+    ...findingsAbout(part, reference).flatMap(({ repairs }) => repairs),
+  ]);
+  const concernsCause = (each: RepairCandidate) =>
+    ofCause.some(({ key }) => key === each.key) ||
+    planOf(each)?.operations.some(
+      (operation) =>
+        operation.do === 'set' &&
+        operation.settings.some(({ name }) => parts.some(({ ideal }) => ideal?.settings?.test(name))),
+    ) === true;
+  const isReported = (each: RepairCandidate) =>
+    findings.some(
+      ({ repairs, at, severity }) =>
+        repairs.some(({ key }) => key === each.key) ||
+        (severity === 'error' && at.file === planOf(each)?.at.file && at.line === planOf(each)?.at.line),
+    );
+  const weakensSafety = (each: RepairCandidate) => saferAlternativeTo(planOf(each)?.move) !== undefined;
+  const isAllowed = (each: RepairCandidate) =>
+    !each.isTradeOff ||
+    (cause !== null ? concernsCause(each) : mayWeakenSafety || !weakensSafety(each) || isReported(each));
+  const all = triesTradeOffs ? [...table, ...reverts].filter(isAllowed) : [];
+  // A timeout that a warning names is a likelier cause, and a smaller edit, than the layout of the project.
+  const warned = (triesTradeOffs ? findings : [])
+    .flatMap(({ severity, repairs }) => (severity === 'warning' ? repairs : []))
+    .filter((each) => each.isTradeOff && each.needs.length === 0 && isAllowed(each));
+  const tradeOffs = all
+    .filter(({ isTradeOff }) => isTradeOff)
+    .sort((a, b) => Number(weakensSafety(a)) - Number(weakensSafety(b)));
+  return [
+    plain.filter(onlySets),
+    [...plain.filter(onlySets), ...warned],
+    ofCause.filter(({ isTradeOff }) => !isTradeOff),
+    plain,
+    ...(triesEachPlain ? plain.map((each) => [each]) : []),
+    ...tradeOffs.map((each) => [each]),
+    all,
+    all.filter((each) => table.includes(each)),
+  ].filter(({ length }) => length > 0);
+}

@@ -1,0 +1,83 @@
+/** The cause of a failure that no repair has removed. */
+
+import { podsOf } from '../../domain/deployment/pods.ts';
+import { isInApplication } from '../../input/compose/applicationErrors.ts';
+import { isStartError } from '../../input/lint/findingOutcome.ts';
+import { allServicesOf } from '../../input/lint/lintContext.ts';
+import { defectOf, fixOutsideCheck, type LintFinding } from '../../input/lint/runRules.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { findingFor, type RunSymptom } from '../explain/findingFor.ts';
+import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
+import type { Counterexample } from '../search/searchTasks.ts';
+import { symptomsOfCounterexample } from '../verdict/testSymptoms.ts';
+import { type FoundCause, findCause, findingsAbout } from './findCause.ts';
+import type { Remedy } from './remedies.ts';
+import type { Revision } from './revision.ts';
+import type { TestResult, Trials } from './trials.ts';
+
+export interface Defect {
+  readonly cause: string;
+  readonly at: Position;
+  /** Whole sentences. */
+  readonly fix: string;
+}
+
+export interface RemainingCause {
+  /** Several only if the failure needs all their fixes. */
+  readonly defects: readonly Defect[];
+  /** The replays that show it, or `start` for a node that exits. Null for a finding that merely fits the symptoms. */
+  readonly evidence: FoundCause | 'start' | null;
+}
+
+const defectOfFinding = (finding: LintFinding): Defect => ({
+  cause: defectOf(finding),
+  at: finding.at,
+  fix: fixOutsideCheck(finding),
+});
+
+function interruptedLoadIn({ prepared, seed }: Counterexample): Defect | null {
+  const { deployment } = prepared.scenario;
+  const problem =
+    podsOf(deployment).size === 0
+      ? null
+      : interruptedLoadOf(simulate(prepared, seed).document.events, deployment);
+  return problem && { cause: problem.why, at: problem.at, fix: problem.fix };
+}
+
+/** The run or a finding may know more than the part that has cured the run. */
+function defectOfPart(part: Remedy, revision: Revision, run: Counterexample): Defect {
+  const [finding] = findingsAbout(part, revision);
+  return (
+    (part.ideal?.id === 'probes' ? interruptedLoadIn(run) : null) ??
+    (finding ? defectOfFinding(finding) : { cause: part.cause, at: part.at, fix: `${part.text}.` })
+  );
+}
+
+/** `findings` are those that the repairs have left. Without `trials`, nothing is replayed. */
+export async function remainingCauseOf(
+  { plan, summary }: TestResult,
+  revision: Revision,
+  findings: readonly LintFinding[],
+  trials: Trials | null,
+): Promise<RemainingCause | null> {
+  const { context } = revision;
+  const ofNodes = findings.filter(
+    (each) => !isStartError(each) || !isInApplication(each.at, allServicesOf(context)),
+  );
+  const fitting = (symptoms: readonly RunSymptom[]) => findingFor(symptoms, ofNodes, context)?.finding;
+  const startError = fitting([{ outcome: 'cannot-start', defects: ['no-sentinel'] }]);
+  if (startError) return { defects: [defectOfFinding(startError)], evidence: 'start' };
+  const failed = summary.findings.flatMap(({ verdict, check, counterexample: run }) =>
+    verdict === 'falsified' && run !== null ? { check, run } : [],
+  );
+  for (const { run } of failed.toSorted((a, b) => a.run.index - b.run.index)) {
+    const evidence = trials && (await findCause(revision, { plan, index: run.index }, trials));
+    if (evidence)
+      return { defects: evidence.parts.map((part) => defectOfPart(part, revision, run)), evidence };
+  }
+  const [first] = failed;
+  const suspect = first && fitting(symptomsOfCounterexample(first.check, first.run));
+  const defect = (first && interruptedLoadIn(first.run)) ?? (suspect && defectOfFinding(suspect));
+  return defect ? { defects: [defect], evidence: null } : null;
+}

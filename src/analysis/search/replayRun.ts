@@ -1,0 +1,75 @@
+/** Repeats one run of a test on a changed deployment, or with another seed. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { type FirstFailover, findFirstFailovers } from '../../experiment/runner/firstFailovers.ts';
+import { caseAt } from '../../experiment/runner/singleFaults.ts';
+import { mastersAtZero } from '../../simulation/run/builtInChecks.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { generateRun } from './generateRuns.ts';
+import { type JudgedRun, judgeCase, type RunChecks } from './judgeRun.ts';
+import { isNamedFaultRun, judgeNamedFault } from './namedFaultRuns.ts';
+import type { SearchPlan } from './searchPlan.ts';
+import { judgeDrawnRun, mayStopEarly } from './searchTasks.ts';
+
+export interface TestRun {
+  readonly plan: SearchPlan;
+  readonly index: number;
+  /** Above 0, the same fault has another seed or start time. */
+  readonly repetition?: number;
+}
+
+/** Beyond the seeds of a default test. */
+export const REPETITION_SEED = 100_000;
+
+/** A failover that makes `master` the master of a healthy cluster. */
+export function failoverTo(base: PreparedRun, master: string, seed: number): FirstFailover | undefined {
+  const { failoverTest: _, ...scenario } = base.scenario;
+  const group = masterGroupsOf(scenario.deployment).find(({ servers }) => servers.includes(master))!;
+  const isCovered = (replica: string, reached: readonly string[]) =>
+    replica !== master || reached.includes(master);
+  return findFirstFailovers(scenario, group, seed, { isCovered, onAttempt() {} }).find(
+    ({ recoveredUs }) => recoveredUs !== null,
+  );
+}
+
+/** Clients follow the deployment: without their proxy they go, and without passwords they do not log in. */
+export function withDeployment(base: PreparedRun, deployment: Deployment): PreparedRun {
+  const { scenario } = base;
+  const lacksProxy = ({ connect }: ClientPlan) =>
+    proxyNamed(scenario.deployment, connect) !== undefined && proxyNamed(deployment, connect) === undefined;
+  const clients = scenario.clients
+    .filter((each) => !lacksProxy(each))
+    .map((each) => {
+      const { sentinelLogin: _, ...client } = each;
+      return deployment.ideal?.logins ? { ...client, user: null, password: null } : each;
+    });
+  return { ...base, scenario: { ...scenario, deployment, clients } };
+}
+
+/** Calls with the same `base` and `checks` share their start-ups. The result is valid until the next call. */
+export function replayRun(
+  { plan, index, repetition = 0 }: TestRun,
+  base: PreparedRun,
+  checks: RunChecks,
+): JudgedRun {
+  const { space } = plan;
+  const seedShift = repetition && REPETITION_SEED + repetition;
+  if (isNamedFaultRun(index)) return judgeNamedFault(base, checks, index, plan.seed + seedShift);
+  if (space.kind !== 'single') {
+    const changed = { ...plan, ...checks, space: { ...space, base } };
+    const { prepared, seed } = generateRun(changed, index);
+    return judgeDrawnRun({ prepared, seed: seed + seedShift }, changed, mayStopEarly(changed));
+  }
+  const position = index + repetition * space.cases.length;
+  const faultCase = caseAt(space, position, plan.seed + position);
+  const judged = judgeCase(base, faultCase, checks);
+  const { master, isAfterFailover, seed } = faultCase;
+  if (!isAfterFailover || mastersAtZero(judged.document, base.scenario.deployment).includes(master))
+    return judged;
+  // The fault is aimed at a role, and on this deployment the seed has promoted another replica.
+  const failover = failoverTo(base, master, seed);
+  return failover === undefined ? judged : judgeCase(base, { ...faultCase, failover }, checks);
+}
