@@ -39,7 +39,8 @@ export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): 
 }
 
 /** The end of a sentence or clause, outside brackets. A short lead, such as "Not checked:", is no clause. */
-const CLAUSE_END = /(?:(?<=.{15})[.;]|(?<=[^,:]{15})(?<!\. \w+):) (?![^()]*\))/g;
+const CLAUSE_END =
+  /(?:(?<=.{15})[.;]|(?<=[^,:]{15})(?<!\. \w+|\. (?:Lost writes|Write downtime)):) (?![^()]*\))/g;
 
 /** Splits off the clauses that fit. If none does, the lines end with "…" and the rest is the whole text. */
 function splitToFit(text: string, width: number, maxLines: number): [lines: string[], rest: string] {

@@ -1,14 +1,11 @@
 /**
- * Explains a client's long waits: what it waited for, what ended the wait, and which option would shorten it.
+ * Explains a client's long waits: what it waited for, and what ended the wait.
  */
 
-import { libraryLabel } from '../../domain/clients/libraryChoice.ts';
-import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
-import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
 import { formatMs, pluralize } from '../../util/text/format.ts';
 import type { Evidence } from './evidence.ts';
-import { type Finding, type Step, step, withImportance } from './explanation.ts';
+import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import type { ClientWait } from './observeRun.ts';
 import type { WaitEndCause } from './traceClient.ts';
 
@@ -84,10 +81,13 @@ function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }
     until: until >= evidence.document.durationMs ? null : until,
     steps: withImportance(
       'high',
-      groupSimilarWaits(waits).flatMap(([first, ...others]) => stepsOf(client.name, first!, others)),
+      sortSteps([
+        ...groupSimilarWaits(waits).flatMap(([first, ...others]) => stepsOf(client.name, first!, others)),
+        ...ignoredSwitchSteps(evidence, client.name, waits),
+      ]),
     ),
     ahead: null,
-    toChange: fixesFor(evidence, client, gap),
+    toChange: [],
     unknown: [],
   };
 }
@@ -145,20 +145,29 @@ function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[
   return [begin, step(last.until, client, what)];
 }
 
-/**
- * Reruns the simulation with each candidate change to the client's options, and returns the first that
- * shortens the gap to less than half.
- */
-function fixesFor({ run, document }: Evidence, client: RunClient, [from, to]: Gap): string[] {
-  const plan = run!.plans.find(({ name }) => name === client.name)!;
-  for (const fix of clientFixesOf(plan)) {
-    const gaps = gapsOf(run!.rerunWithClient(fix.client)).filter((gap) => gap[0] < to && gap[1] > from);
-    const remainingMs = longestOutageMs.wholeGap(gaps);
-    if (remainingMs >= (to - from) / 2 || gaps.some(([, end]) => end >= document.durationMs)) continue;
-    const effect =
-      remainingMs === 0 ? 'removes this outage' : `shortens this outage to ${formatMs(remainingMs)}`;
-    const basis = plan.library === undefined ? '' : `; ${libraryLabel(plan.library)}, ${fix.evidence}`;
-    return [`use ${fix.text} (${effect}${basis})`];
-  }
-  return [];
+/** A switch that the client learns of this shortly before its wait ends would not have helped much. */
+const MIN_IGNORED_MS = 1000;
+
+/** Says why a subscription to +switch-master did not end one of these waits. Empty if it was not in the way. */
+function ignoredSwitchSteps({ run, context }: Evidence, name: string, waits: readonly ClientWait[]): Step[] {
+  const plan = run?.plans.find((each) => each.name === name);
+  if (!plan?.subscribe || plan.library !== undefined) return [];
+  const published = context.byEvent
+    .get('+switch-master')
+    ?.find(({ t }) =>
+      waits.some(
+        ({ awaited, from, until }) =>
+          awaited?.what === 'reply' && from < t && (until ?? Infinity) > t + MIN_IGNORED_MS,
+      ),
+    );
+  if (published === undefined) return [];
+  const because = 'a subscriber closes only an idle connection, so it needs a short timeout too';
+  return [step(published.t, name, 'ignores +switch-master while it is waiting for a reply', { because })];
+}
+
+/** The same for all clients of a run. */
+export function ignoredSwitchesOf(evidence: Evidence): Step[] {
+  return evidence.document.clients.flatMap((client) =>
+    longWaitsOf(evidence, client).flatMap(({ waits }) => ignoredSwitchSteps(evidence, client.name, waits)),
+  );
 }

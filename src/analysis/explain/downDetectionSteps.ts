@@ -24,6 +24,11 @@ import { peerRefusalsOf } from './peerRefusals.ts';
 /** Returns the step for a timeline action on a node. A partition names its two sides instead. */
 export function actionStep(action: RunAction, node: string): Step {
   const [left, right] = action.args.filter((arg) => Array.isArray(arg)).map(formatList);
+  const side = formatList(action.args.map(String));
+  if (action.do === 'isolate' && action.args.length > 1)
+    return step(action.t, null, `a network partition separates ${side} from all other nodes`);
+  if (action.do === 'rejoin' && action.args.length > 1)
+    return step(action.t, null, `${side} rejoin the network`);
   if (right === undefined) return step(action.t, node, describeAction(action));
   if (action.do === 'heal')
     return step(action.t, null, `the partition that separated ${left} from ${right} heals`);

@@ -12,6 +12,7 @@ import { type Evidence, evidenceOfDocument, evidenceOfRun, monitoredMasterNames 
 import type { Explanation, Finding, NoFailover } from './explanation.ts';
 import { attemptSteps, failoverFinding } from './failoverFinding.ts';
 import { isAttemptInProgress } from './failoverObstacle.ts';
+import { notSimulated } from './fixes/fixText.ts';
 import { deniedRightsOf } from './handoverSteps.ts';
 import { type Incident, incidentsOf } from './incidents.ts';
 import { lostWritesFindings } from './lostWritesFinding.ts';
@@ -38,13 +39,15 @@ export function explainDocument(document: ExplainableRun, deployment?: Deploymen
 }
 
 /**
- * Returns the reason for each incident or attempt without a promotion. Skips masters that had a successful
- * failover.
+ * Returns the reason for each incident or attempt without a promotion. Of a master that had a successful
+ * failover, only an incident that lasts to the end counts.
  */
 export function whyNoFailover({ findings }: Explanation): NoFailover[] {
   const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
-  const missed = findings.filter(
-    ({ kind, subject }) => (kind === 'no-failover' || kind === 'attempt') && !replaced.has(subject),
+  const missed = findings.filter(({ kind, subject, until }) =>
+    replaced.has(subject)
+      ? kind === 'no-failover' && until === null
+      : kind === 'no-failover' || kind === 'attempt',
   );
   if (missed.length === 0 && replaced.size === 0) {
     const text = 'No failover: the master was never down.';
@@ -97,7 +100,8 @@ function masterFindings(evidence: Evidence, master: string): Finding[] {
   // success.
   const succeeded = failovers.filter(({ promotedAt, from, to }) => promotedAt !== null && to !== from);
   const unresolved = incidentsOf(evidence, master).filter(
-    (incident) => !succeeded.some((failover) => belongsTo(failover, incident)),
+    (incident) =>
+      !succeeded.some((failover) => belongsTo(failover, incident) || overlaps(failover, incident)),
   );
   const incidentOf = (failover: RunFailover) => unresolved.find((incident) => belongsTo(failover, incident));
   const others = failovers.filter((failover) => !succeeded.includes(failover));
@@ -124,6 +128,13 @@ function belongsTo(failover: RunFailover, { host, from, until }: Incident): bool
   return failover.tryAt >= from && failover.tryAt <= (until ?? Number.POSITIVE_INFINITY) + 1000;
 }
 
+/** True if the failover replaced the master during the incident, although it was forced or had begun earlier. */
+function overlaps(failover: RunFailover, { host, from, until }: Incident): boolean {
+  const { promotedAt, switchAt, everySentinelAt } = failover;
+  const endAt = Math.max(promotedAt!, switchAt ?? 0, everySentinelAt ?? 0);
+  return failover.from === host && endAt >= from && promotedAt! <= (until ?? Number.POSITIVE_INFINITY);
+}
+
 function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
   const { master, leader, epoch, outcome, tryAt, abortedAt } = failover;
   const isInProgress = isAttemptInProgress(evidence, failover);
@@ -137,7 +148,7 @@ function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
     until: abortedAt,
     steps: attemptSteps(evidence, failover),
     ahead: isInProgress ? predictFailover(evidence, master, true) : null,
-    toChange: denied === null ? [] : [addRightsText(denied)],
+    toChange: denied === null ? [] : [notSimulated(addRightsText(denied))],
     unknown: [],
   };
 }

@@ -4,9 +4,11 @@
  */
 
 import type { Question } from '../../domain/causes/questions.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatList } from '../../util/text/format.ts';
+import type { Effect, FigureName } from './fixes/figures.ts';
 
 /** `high` for a cause of the outcome, `medium` for a milestone on the way, `low` for any other detail. */
 export type Importance = 'high' | 'medium' | 'low';
@@ -177,6 +179,24 @@ export interface ReplyCoverage {
   readonly assumptions: readonly string[];
 }
 
+/** A change that has clearly helped in replays of the run. */
+export interface TriedFix {
+  /** An instruction in lower case. */
+  readonly text: string;
+  /** The arguments that apply it, to be added to the command. Empty for an edit of a client or of an action. */
+  readonly options: readonly string[];
+  /** The timeline entry that it replaces. */
+  readonly entry?: { readonly index: number; readonly by: TimelineEntry };
+  /** The client that it changes, and whose downtime the effects give. */
+  readonly client?: string;
+  /** The most important figure that it improves. */
+  readonly aim: FigureName;
+  /** Measured with the seed of the run. */
+  readonly effects: readonly Effect[];
+  /** A cost that the run does not show. */
+  readonly tradeOff?: string;
+}
+
 export interface Explanation {
   readonly schema: 'sentinelsim/explanation/1';
   readonly scenario: string;
@@ -190,6 +210,12 @@ export interface Explanation {
    */
   readonly basis: 'simulation' | 'document';
   readonly findings: readonly Finding[];
+  /** The headline figures of `run`. Only the command `explain` sets this and the next two, for a simulation. */
+  readonly result?: readonly string[];
+  /** The best first. Each is also in `toChange` of a finding. */
+  readonly fixes?: readonly TriedFix[];
+  /** The number of changes that were replayed. */
+  readonly triedFixes?: number;
   /** Only set for real evidence: the one note of `unknown` that is worth answering next. Null if there is none. */
   readonly question?: string | null;
   /** Only set for imported logs. */

@@ -1,20 +1,19 @@
 /** Builds the finding for a failover, from its cause to its end. */
 
 import { isPodEvent } from '../../../models/events.ts';
-import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
-import { isFault, isOverBeforeZero } from '../../domain/runResult/actions/classifyActions.ts';
+import { failoverStartAt } from '../../domain/metrics/runMetrics.ts';
+import { isFault, isOverBeforeZero, mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { downSpans } from '../../domain/runResult/stateSpans.ts';
-import { formatExactMs, formatRoughTime } from '../../util/text/format.ts';
+import { formatDowntime } from '../../util/text/format.ts';
 import { actionStep, actionsOn, detectionSteps, otherNodeSteps } from './downDetectionSteps.ts';
 import { attemptStartStep, electedStep, notElectedStep, voteSteps } from './electionSteps.ts';
-import { downAfterOf, type Evidence } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { deniedRightsOf } from './handoverSteps.ts';
 import { oldMasterSteps } from './oldMasterSteps.ts';
 import { podSteps } from './podSteps.ts';
 import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from './promotionSteps.ts';
-import { DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
 
 /**
  * Returns the finding for a failover that promoted a replica.
@@ -23,29 +22,29 @@ import { DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
 export function failoverFinding(evidence: Evidence, failover: RunFailover, until: number): Finding {
   const { master, from, to, promotedAt, switchAt, odownAt } = failover;
   const { events, actions } = evidence.document;
-  const { startAt, phases, switchAt: first } = phasesOf(failover, events, actions);
-  const startAction = actions.find(({ t, args }) => t === startAt && args.flat().includes(from));
-  const isCommand = odownAt === null || startAction?.do === 'command';
+  const startAt = failoverStartAt(failover, evidence.document);
+  const startAction = actions.find(({ t }) => t === startAt);
+  const isCommand = startAction === undefined ? odownAt === null : startAction.do === 'command';
   const isScripted =
     evidence.context.deployment?.kubernetes !== undefined &&
     !actions.some(
       ({ do: verb, t }) => verb === 'command' && t <= failover.tryAt && t > failover.tryAt - 1000,
     );
-  const command = isScripted && odownAt === null ? 'a script requested it' : 'a manual command';
+  const command = isScripted && startAction === undefined ? 'a script requested it' : 'a manual command';
   const isTermination = events.some(({ t, event }) => t === startAt && isPodEvent(event));
   const withoutAction = isTermination ? 'its pod began to terminate' : 'the first SDOWN';
-  const start = isCommand ? command : startAction === undefined ? withoutAction : 'the fault';
+  const afterAction = startAction !== undefined && mayBeFault(startAction) ? 'the fault' : 'the last action';
+  const start =
+    isCommand && !isTermination ? command : startAction === undefined ? withoutAction : afterAction;
   const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(
     (action) => isFault(action) && !isOverBeforeZero(action, actions),
   );
   const masterActions =
     odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);
-  const duration = first === null ? '' : ` ${formatRoughTime(first - startAt)} after ${start}`;
-  const detect = phases.find(({ name }) => name === 'detect')?.ms ?? 0;
   return {
     kind: 'failover',
     subject: master,
-    title: `Failover of ${master}${duration}: ${to} replaced ${from}`,
+    title: `Failover of ${master} ${formatDowntime(promotedAt! - startAt)} after ${start}: ${to} replaced ${from}`,
     at: startAt,
     until: switchAt,
     steps: sortSteps([
@@ -65,28 +64,13 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
       ...oldMasterSteps(evidence, failover, until),
     ]),
     ahead: null,
-    toChange: first === null ? [] : adviceFor(downAfterOf(evidence, master), detect, first - startAt),
+    toChange: [],
     unknown: evidence.run !== null ? [] : [UNKNOWN_FROM_LOG],
   };
 }
 
 const UNKNOWN_FROM_LOG =
   'the log does not show why this replica was selected, or when INFO and PING were sent';
-
-/**
- * If a fault silences the master at once, Sentinel marks it as down within down-after-milliseconds plus this
- * time (S-SDOWN-2).
- */
-const DETECTION_SLACK_MS = 1500;
-
-/** Suggests a smaller down-after-milliseconds if that setting accounts for most of the failover time. */
-function adviceFor(downAfterMs: number | null, detectMs: number, totalMs: number): string[] {
-  if (downAfterMs === null || detectMs > downAfterMs + DETECTION_SLACK_MS || detectMs < 0.6 * totalMs)
-    return [];
-  return [
-    `for a faster failover, lower down-after-milliseconds (now ${formatExactMs(downAfterMs)}). Detection took ${formatRoughTime(detectMs)} of the ${formatRoughTime(totalMs)}. ${DOWN_AFTER_TRADE_OFF}`,
-  ];
-}
 
 /** Returns the steps of the attempt itself: election, replica selection and promotion, or the abort. */
 export function attemptSteps(evidence: Evidence, failover: RunFailover): Step[] {

@@ -1,33 +1,29 @@
 /** Determines why no failover happened. This is the only place that decides the reason. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { peerPassword, peerRights } from '../../domain/causes/accessCauses.ts';
 import { type Cause, fixClauseOf } from '../../domain/causes/cause.ts';
 import { slowDns } from '../../domain/causes/sentinelCauses.ts';
-import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
-import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
 import { failingLookupMs } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
-import { formatExactMs, formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { formatExactMs, formatList, pluralize } from '../../util/text/format.ts';
 import { noQuorumSteps } from './downDetectionSteps.ts';
 import { type Evidence, eventsIn, observationsIn, quorumOf, viewAt } from './evidence.ts';
 import type { RunPrediction, Step } from './explanation.ts';
-import { attemptFixes, quorumFixes } from './failoverFixes.ts';
 import type { Incident } from './incidents.ts';
 import { agreeingSentinels, knowsNoPeersOrReplicas } from './masterView.ts';
 import type { SentinelObservation } from './observeRun.ts';
 import { findAttemptBlocker, findQuorumBlocker, type PermanentBlocker } from './permanentBlockers.ts';
-import { DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
-import { MAX_NORMAL_SILENCE_MS, type UndetectedGroup, undetectedGroups } from './undetectedFault.ts';
+import { undetectedGroups } from './undetectedFault.ts';
 
 /** The reason why no failover happened: the first of Sentinel's conditions that was not met. */
 export interface Obstacle {
   /** A short form of the reason, which ends the title of the finding. */
   readonly summary: string;
   readonly steps: readonly Step[];
-  readonly toChange: readonly string[];
+  /** Advice that a replay cannot try. */
+  readonly advice?: string | undefined;
   /**
    * The configuration problem that prevents every failover. Null or absent if a failover might succeed in
    * another run.
@@ -46,14 +42,13 @@ export interface IncidentContext {
 }
 
 export function obstacleOf(incidentContext: IncidentContext): Obstacle {
-  const obstacle =
+  return (
     blockedByLookups(incidentContext) ??
     attemptsFailed(incidentContext) ??
     attemptDelayed(incidentContext) ??
     noQuorum(incidentContext) ??
-    notDetected(incidentContext);
-  const fixes = finalStateFixes(incidentContext);
-  return fixes.length === 0 ? obstacle : { ...obstacle, toChange: fixes };
+    notDetected(incidentContext)
+  );
 }
 
 const TILT_EVENTS = new Set(['+tilt']);
@@ -78,7 +73,7 @@ function blockedByLookups({ evidence, incident }: IncidentContext): Obstacle | n
   return {
     summary: `DNS lookups of ${host} blocked Sentinel for ${formatExactMs(longest)} each before failing. This put ${formatList(inTilt)} in TILT mode, which suspends failovers`,
     steps: [],
-    toChange: [fixClauseOf(slowDns)],
+    advice: fixClauseOf(slowDns),
     cause: slowDns,
   };
 }
@@ -118,9 +113,6 @@ function attemptsFailed({ evidence, attempts: all }: IncidentContext): Obstacle 
   return {
     summary: formatList(clauses),
     steps: [],
-    toChange: isPeerRefusal(permanentBlocker)
-      ? []
-      : [...new Set(ended.flatMap((each) => attemptFixes(evidence, each)))],
     permanentBlocker,
   };
 }
@@ -146,7 +138,7 @@ function attemptDelayed({ evidence, incident }: IncidentContext): Obstacle | nul
   const odowns = eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs);
   if (!odowns.some(({ message }) => parseInstance(message).master === master)) return null;
   const summary = 'a Sentinel must wait 2 × failover-timeout after its last attempt or vote';
-  return { summary, steps: [], toChange: [], permanentBlocker: findQuorumBlocker(evidence, incident) };
+  return { summary, steps: [], permanentBlocker: findQuorumBlocker(evidence, incident) };
 }
 
 const ODOWN_EVENTS = new Set(['+odown']);
@@ -168,7 +160,7 @@ function noQuorum(incidentContext: IncidentContext): Obstacle | null {
   const { evidence, incident } = incidentContext;
   const { sdowns, master, until } = incident;
   if (sdowns.length === 0) return null;
-  if (endsTooEarly(incidentContext, PEER_REPLY_MS)) return { summary: TOO_EARLY, steps: [], toChange: [] };
+  if (endsTooEarly(incidentContext, PEER_REPLY_MS)) return { summary: TOO_EARLY, steps: [] };
   const end = until ?? evidence.document.durationMs;
   const quorum = quorumOf(evidence, master);
   const observations = sdowns.flatMap(({ sentinel, from, until: over }) =>
@@ -182,25 +174,27 @@ function noQuorum(incidentContext: IncidentContext): Obstacle | null {
     const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
     const needed = quorum === null ? '' : `, and the quorum is ${quorum}`;
     const summary = `only ${formatList(sdownSentinels)} marked the master as down${needed}`;
-    return { summary, steps: [], toChange: [] };
+    return { summary, steps: [] };
   }
   const mostAgreed = rest.reduce(
     (best, observation) => (agreeingCount(observation) > agreeingCount(best) ? observation : best),
     first,
   );
-  const last = new Map(observations.map((observation) => [observation.node, observation]));
+  // After the fault has ended, the views no longer show what was in the way.
+  const during = observations.filter(({ t }) => t < (incident.faultUntil ?? Infinity));
+  const last = new Map((during.length > 0 ? during : observations).map((each) => [each.node, each]));
   const permanentBlocker = findQuorumBlocker(evidence, incident, mostAgreed.view);
   return {
     summary: noQuorumSummary(mostAgreed, incident),
     steps: noQuorumSteps(evidence, [...last.values()]),
-    // More Sentinels or a lower quorum do not help while the Sentinels refuse each other.
-    toChange: isPeerRefusal(permanentBlocker) ? [] : quorumFixes(mostAgreed, incident.host),
+    advice:
+      permanentBlocker === null && knowsNoPeersOrReplicas(mostAgreed.view) ? DISCOVERY_ADVICE : undefined,
     permanentBlocker,
   };
 }
 
-const isPeerRefusal = (blocker: PermanentBlocker | null) =>
-  blocker?.cause === peerPassword || blocker?.cause === peerRights;
+const DISCOVERY_ADVICE =
+  'start replicas, and start or reset Sentinels, while the master is up, because discovery goes through it';
 
 function noQuorumSummary(mostAgreed: SentinelObservation, { host, sdowns }: Incident): string {
   const { view } = mostAgreed;
@@ -232,9 +226,6 @@ function notDetected(incidentContext: IncidentContext): Obstacle {
     return {
       summary: 'Sentinel treats a master that is loading its data as available',
       steps,
-      toChange: [
-        `to replace a loading master, run SENTINEL FAILOVER once a replica is up. This loses any data that only ${incident.host} has`,
-      ],
     };
   }
   const silent = groups.find(({ reason }) => reason === 'silent');
@@ -243,47 +234,16 @@ function notDetected(incidentContext: IncidentContext): Obstacle {
     return {
       summary: isAttemptPredicted ? TOO_EARLY : 'the run ends before down-after-milliseconds expires',
       steps,
-      toChange: [],
     };
   }
   return {
     summary: groups.map(({ summary }) => summary).join('; '),
     steps,
-    toChange: groups.flatMap(undetectedFixes),
+    advice: groups.some(({ reason }) => reason === 'tilt') ? TILT_ADVICE : undefined,
   };
 }
 
 const LOADING_EVENTS = new Set(['loading']);
 
-function undetectedFixes({ reason, numbers }: UndetectedGroup): string[] {
-  const { silenceMs = 0, downAfterMs = 0 } = numbers;
-  if (reason === 'tilt') {
-    return [
-      'slew the clocks of Sentinel hosts instead of stepping them, and avoid pausing Sentinels. A clock jump or a pause starts 30 s of TILT mode',
-    ];
-  }
-  if (reason !== 'silent' || silenceMs < MAX_NORMAL_SILENCE_MS) return [];
-  return [
-    `to detect an outage this short, set down-after-milliseconds below about ${formatRoughTime(silenceMs)} (now ${formatExactMs(downAfterMs)}). ${DOWN_AFTER_TRADE_OFF}`,
-  ];
-}
-
-/**
- * Returns fixes for final states that no failover condition explains: Sentinels that permanently disagree
- * about the master, or a replication cycle.
- */
-function finalStateFixes({ evidence, incident }: IncidentContext): string[] {
-  if (incident.until !== null) return [];
-  const split = findSentinelDisagreement(evidence.document);
-  const other = split?.sides.find(({ master }) => master !== incident.host);
-  if (split?.name === incident.master && other !== undefined) {
-    return [
-      `run SENTINEL FAILOVER on ${other.sentinels[0]} while no attempt is in progress. The Sentinels disagree about the master, and only a higher configuration epoch resolves that`,
-    ];
-  }
-  const cycle = findFinalReplicationCycle(evidence.document);
-  if (!cycle?.includes(incident.host)) return [];
-  return [
-    `run REPLICAOF NO ONE on the node with the most recent data (check ${formatList(cycle)}). Replication forms a cycle, and Sentinel does not promote a replica whose link has been down this long`,
-  ];
-}
+const TILT_ADVICE =
+  'slew the clocks of Sentinel hosts instead of stepping them, and avoid pausing Sentinels. A clock jump or a pause starts 30 s of TILT mode';

@@ -126,6 +126,8 @@ function createOutage(host: string, from: number, until: number | null, descript
 }
 
 function faultDescription(action: RunAction, host: string, condition: string): string {
+  const beside = action.do === 'isolate' ? action.args.filter((node) => node !== host).map(String) : [];
+  if (beside.length > 0) return `was partitioned from all nodes but ${formatList(beside)}`;
   const others = action.args.filter((arg) => Array.isArray(arg) && !arg.includes(host)).flat();
   return others.length === 0 ? condition : `${condition} from ${formatList(others.map(String))}`;
 }

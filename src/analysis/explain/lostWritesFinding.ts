@@ -1,60 +1,38 @@
-/**
- * Explains why acknowledged writes are missing on the final master, grouped by acknowledging node, time and
- * reason.
- */
-import { isForced } from '../../domain/runResult/failovers.ts';
-import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
-import { lossTextsOf, restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
+/** Explains why acknowledged writes are missing on the final master, and which event discarded their last copy. */
+import type { LostWrite, WriteCopy, WriteTrace } from '../../domain/runResult/lostWrites.ts';
+import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
-import { coordinatedFailoverAdvice } from '../../input/lint/failoverRights.ts';
-import { formatMs, formatTimeRange, pluralize } from '../../util/text/format.ts';
+import { groupBy } from '../../util/sorted.ts';
+import {
+  capitalizeWord,
+  formatList,
+  formatMs,
+  formatRoughTime,
+  formatTimeRange,
+  pluralize,
+} from '../../util/text/format.ts';
 import type { Evidence } from './evidence.ts';
-import { type Finding, type Step, step, withImportance } from './explanation.ts';
-
-const LOWER_MAX_LAG =
-  'lower min-replicas-max-lag, so that a partitioned master stops accepting writes sooner. Trade-off: more write downtime when replicas lag';
-
-/** Does not suggest min-replicas-to-write to a deployment that already sets it everywhere. */
-function fixOf(reason: string, { context: { deployment } }: Evidence): string {
-  const { fix } = lossTextsOf(reason);
-  if (reason === 'restarted-with-older-data') return restartLossFix(deployment);
-  const isSetEverywhere = deployment?.redis.every(({ config }) => config.minReplicasToWrite > 0) ?? false;
-  return isSetEverywhere && (reason === 'isolated-master' || reason === 'demoted') ? LOWER_MAX_LAG : fix;
-}
-
-/** The ways in which a plain SENTINEL FAILOVER loses writes, and a coordinated one does not. */
-const PLANNED_LOSS_REASONS = ['old-master-still-writable', 'not-replicated'];
-
-/** The advice to coordinate, if the first lost write falls into a plain SENTINEL FAILOVER and the version can. */
-function plannedFailoverAdvice({ document, context }: Evidence, firstLostAt: number | null): string | null {
-  const failover = document.failovers.findLast(
-    ({ tryAt, promotedAt }) => promotedAt !== null && firstLostAt !== null && tryAt <= firstLostAt,
-  );
-  if (failover === undefined || !isForced(failover)) return null;
-  return coordinatedFailoverAdvice(context.deployment, failover.master);
-}
+import { type Finding, type Step, sortSteps, step, stepSentence, withImportance } from './explanation.ts';
 
 /** Returns the finding for a client's lost writes, or an empty list if it lost none. */
 export function lostWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
   const { lost } = client;
   if (lost === null || lost.count === 0) return [];
   const lostWrites = evidence.run?.clients.find(({ name }) => name === client.name)?.lost ?? null;
-  const steps = lostWrites === null ? stepsFromCounts(client) : groupLosses(lostWrites).map(groupStep);
-  const last = lostWrites?.at(-1)?.t ?? lost.last;
-  const advice = plannedFailoverAdvice(evidence, lost.first);
-  const fixes = Object.entries(lost.reasons)
-    .sort(([, a], [, b]) => b - a)
-    .map(([reason]) => (PLANNED_LOSS_REASONS.includes(reason) && advice) || fixOf(reason, evidence));
+  const steps =
+    lostWrites === null
+      ? stepsFromCounts(client)
+      : sortSteps(groupLosses(lostWrites).flatMap((group) => [groupStep(group), ...copySteps(group)]));
   return [
     {
       kind: 'lost-writes',
       subject: client.name,
       title: `${client.name} lost ${pluralize(lost.count, 'acknowledged write')}`,
       at: lost.first ?? 0,
-      until: last,
+      until: lostWrites?.at(-1)?.t ?? lost.last,
       steps: withImportance('high', steps),
       ahead: null,
-      toChange: [...new Set(fixes.filter((fix) => fix !== ''))],
+      toChange: [],
       unknown:
         lostWrites === null && Object.keys(lost.reasons).length === 0
           ? ['the run result does not record why the writes were lost']
@@ -63,40 +41,97 @@ export function lostWritesFindings(evidence: Evidence, client: RunClient): Findi
   ];
 }
 
-interface LossGroup {
-  readonly by: string;
-  readonly reason: string;
-  readonly first: number;
-  last: number;
-  writes: number;
+/** Writes of one server that were lost in the same way, in order. */
+type LossGroup = readonly LostWrite[];
+
+const discardTimeOf = ({ discard }: WriteCopy): number => discard?.t ?? -Infinity;
+
+/** Undefined if no server has discarded the write. */
+function lastDiscardOf({ copies }: WriteTrace): WriteCopy | undefined {
+  return copies
+    .filter(({ discard }) => discard !== null)
+    .sort((a, b) => discardTimeOf(b) - discardTimeOf(a))[0];
 }
 
-/** Groups consecutive lost writes that have the same node and reason. */
 function groupLosses(lost: readonly LostWrite[]): LossGroup[] {
-  const groups: LossGroup[] = [];
-  for (const { t, by, reason } of lost) {
-    const last = groups.at(-1);
-    if (last !== undefined && last.by === by && last.reason === reason) {
-      last.last = t;
-      last.writes++;
-    } else groups.push({ by, reason, first: t, last: t, writes: 1 });
-  }
-  return groups;
+  const keyOf = ({ by, reason, trace }: LostWrite) => {
+    const ownCopy = trace?.copies.find(({ node }) => node === by);
+    return `${by} ${reason} ${trace?.node} ${ownCopy?.discard?.t}`;
+  };
+  return [...groupBy(lost, keyOf).values()];
 }
 
-function groupStep({ by, reason, first, last, writes }: LossGroup): Step {
-  const { because, rule } = lossTextsOf(reason);
+function reasonOf({ reason, trace, by }: LostWrite): string {
+  if (trace === undefined) return lossTextsOf(reason).because;
+  const { node, gap, at } = trace;
+  if (gap === 'down') return `${node} was down then, and became the master without them`;
+  if (gap === 'restart') {
+    const role = reason === 'restarted-with-older-data' ? 'as the master' : 'and became the master';
+    const disk = reason === 'power-loss' ? 'after a power loss ' : '';
+    return `${node} restarted ${disk}without them at ${formatRoughTime(at)} ${role}`;
+  }
+  if (reason === 'isolated-master') return `${by} was partitioned from ${node}, which became the master`;
+  return reason === 'not-replicated'
+    ? `they had not reached ${node}, which became the master`
+    : lossTextsOf(reason).because;
+}
+
+function groupStep(group: LossGroup): Step {
+  const [write] = group as [LostWrite];
+  const [first, last, writes] = [write.t, group.at(-1)!.t, group.length];
   const when = writes === 1 ? '' : ` over ${formatMs(last - first)} (${formatTimeRange(first, last)})`;
   return step(
     first,
-    by,
+    write.by,
     `acknowledges ${pluralize(writes, 'write')}${when} that ${writes === 1 ? 'is' : 'are'} later lost`,
     {
-      because,
-      rule,
+      because: reasonOf(write),
+      rule: lossTextsOf(write.reason).rule,
       numbers: { writes, firstMs: first, lastMs: last },
     },
   );
+}
+
+/** What became of the copies of the group's first write, which the most servers had. */
+function copySteps([write]: LossGroup): Step[] {
+  const { trace } = write!;
+  if (trace === undefined || trace.gap === 'deletion') return [];
+  const holders = trace.copies.filter(({ discard }) => discard === null).map(({ node }) => node);
+  const last = lastDiscardOf(trace);
+  const steps: Step[] = [];
+  // The reason names this restart already.
+  if (last?.discard && !(trace.gap === 'restart' && last.discard.t === trace.at)) {
+    const { t, cause, from } = last.discard;
+    const how =
+      cause === 'full resync' ? `a full resync${from === null ? '' : ` from ${from}`}` : `a ${cause}`;
+    const which = holders.length === 0 ? 'the last copy' : 'its copy';
+    steps.push(step(t, last.node, `discards ${which} in ${how}`));
+  }
+  if (holders.length > 0)
+    steps.push(step(null, null, `${formatList(holders)} had them, and did not rejoin before the run ended`));
+  return steps;
+}
+
+/** The largest losses first, each as a paragraph with its rule. */
+export function lossParagraphs(lost: readonly LostWrite[]): { text: string; rule: string | null }[] {
+  return groupLosses(lost)
+    .sort((a, b) => b.length - a.length)
+    .map((group) => {
+      const [write] = group as [LostWrite];
+      const when =
+        group.length === 1
+          ? `at ${formatRoughTime(write.t)}`
+          : `from ${formatTimeRange(write.t, group.at(-1)!.t)}`;
+      const sentences = [
+        `${write.by} acknowledged ${pluralize(group.length, 'lost write')} ${when}: ${reasonOf(write)}`,
+        ...copySteps(group).map((each) =>
+          each.at === null
+            ? capitalizeWord(each.what)
+            : `At ${formatRoughTime(each.at)}, ${stepSentence(each)}`,
+        ),
+      ];
+      return { text: `${sentences.join('. ')}.`, rule: lossTextsOf(write.reason).rule };
+    });
 }
 
 function stepsFromCounts({ lost }: RunClient): Step[] {

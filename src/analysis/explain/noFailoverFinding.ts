@@ -1,4 +1,5 @@
 /** Builds the finding for a master that was unavailable or marked as down and was not replaced. */
+
 import { parseDelay, parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { formatList, formatMs, formatTime } from '../../util/text/format.ts';
@@ -7,6 +8,7 @@ import { downAfterOf, type Evidence, eventsIn, failoverTimeoutOf, quorumOf } fro
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { attemptSteps } from './failoverFinding.ts';
 import { obstacleOf } from './failoverObstacle.ts';
+import { notSimulated } from './fixes/fixText.ts';
 import type { Incident } from './incidents.ts';
 import { podSteps } from './podSteps.ts';
 import { predictFailover } from './predictions.ts';
@@ -48,7 +50,7 @@ export function noFailoverFinding(
     until,
     steps: sortSteps(steps),
     ahead: prediction,
-    toChange: obstacle.toChange,
+    toChange: obstacle.advice === undefined ? [] : [notSimulated(obstacle.advice)],
     obstacle: obstacle.summary,
     ...(blocker && { lasting: blocker.problem }),
     ...(cause === undefined ? {} : { causes: [cause.id] }),

@@ -1,10 +1,12 @@
 /** Explains a master that fails in a deployment without Sentinels. */
+
 import { fixClauseOf } from '../../domain/causes/cause.ts';
 import { noSentinel } from '../../domain/causes/sentinelCauses.ts';
 import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
 import { actionStep } from './downDetectionSteps.ts';
 import { concernsNode, type Evidence } from './evidence.ts';
 import { type Finding, withImportance } from './explanation.ts';
+import { notSimulated } from './fixes/fixText.ts';
 
 export function noSentinelFindings({ context: { deployment }, document }: Evidence): Finding[] {
   if (deployment === undefined || deployment.sentinels.length > 0) return [];
@@ -20,7 +22,7 @@ export function noSentinelFindings({ context: { deployment }, document }: Eviden
         until: null,
         steps: withImportance('high', [actionStep(fault, name)]),
         ahead: null,
-        toChange: [fixClauseOf(noSentinel)],
+        toChange: [notSimulated(fixClauseOf(noSentinel))],
         obstacle: noSentinel.title,
         causes: [noSentinel.id],
         unknown: [],

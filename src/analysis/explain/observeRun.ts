@@ -9,7 +9,7 @@ import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index
 import { masterByName } from '../../../models/sentinel/state.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
-import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
@@ -20,7 +20,7 @@ import { createEndpointResolver, isFormerAddress, nodeAt } from '../../simulatio
 import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import { type Cluster, clientProcessNames } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
-import { simulate, withActualDuration } from '../../simulation/run/simulate.ts';
+import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
 import { type MasterView, masterView, type SentinelStateReader } from './masterView.ts';
@@ -70,11 +70,6 @@ export interface ObservedRun extends ResultWithClients {
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
   readonly plans: readonly ClientPlan[];
   readonly scenario: PreparedRun['scenario'];
-  /**
-   * Reruns the simulation with `client` in place of the client of the same name, and returns that client's
-   * result.
-   */
-  rerunWithClient(client: ClientPlan): RunClient;
   /** Continues the same run past its end without further actions, and returns the longer result. */
   continued(): ResultWithClients;
 }
@@ -113,13 +108,6 @@ function collectClientWaits(
       }),
     ]),
   );
-}
-
-function rerunWithClient(prepared: PreparedRun, seed: number, client: ClientPlan): RunClient {
-  const { scenario } = prepared;
-  const clients = scenario.clients.map((each) => (each.name === client.name ? client : each));
-  const { document } = simulate({ ...prepared, scenario: { ...scenario, clients } }, seed);
-  return document.clients.find(({ name }) => name === client.name)!;
 }
 
 /** Events whose cause can only be read from the Sentinel's internal state. */
@@ -202,7 +190,6 @@ export function observeRun(given: PreparedRun, seed: number): ObservedRun {
     waits,
     plans: prepared.scenario.clients,
     scenario: prepared.scenario,
-    rerunWithClient: (client) => rerunWithClient(prepared, seed, client),
     refusals: serverRefusals(simulation, () => new Simulation(extended, seed)),
     continued: () => {
       if (continued === null) simulation.runTo();

@@ -221,7 +221,7 @@ function refusedWritesFinding(
       ...withImportance('medium', until === null ? [] : endSteps(evidence, kinds, from, until, texts.next)),
     ]),
     ahead: until === null ? predictNextWrite(evidence, client.name) : null,
-    toChange: hidden.map(({ remedy }) => remedy),
+    toChange: [],
     unknown: [],
   };
 }

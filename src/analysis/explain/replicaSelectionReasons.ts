@@ -1,59 +1,26 @@
 /** Describes why Sentinel selected or rejected a replica for promotion. */
 import { compareCandidates, type Ineligibility } from '../../../models/sentinel/selection.ts';
-import { formatExactMs, formatList, formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
+import { formatExactMs, formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
 import type { Step } from './explanation.ts';
 import type { ReplicaView } from './masterView.ts';
 
 type Reason = Pick<Step, 'because' | 'rule' | 'numbers' | 'importance'>;
 
-interface IneligibilityText {
-  because(ineligibility: Ineligibility, replica: ReplicaView): string;
-  /** Returns the fix that would make the named replicas eligible. */
-  fix(names: string): string;
-}
+type IneligibilityText = (ineligibility: Ineligibility, replica: ReplicaView) => string;
 
 const INELIGIBILITY_TEXTS: Readonly<Record<Ineligibility['test'], IneligibilityText>> = {
-  down: {
-    because: () => 'the leader has marked it as down (SDOWN)',
-    fix: (names) => `bring ${names} back online`,
-  },
-  disconnected: {
-    because: () => 'the leader has no connection to it',
-    fix: (names) => `restore the connection from the Sentinels to ${names}`,
-  },
-  silent: {
-    because: ({ forMs, limitMs }) =>
-      `its last valid reply is ${formatMs(forMs)} old (the limit is ${formatExactMs(limitMs)})`,
-    fix: (names) => `find out why PING gets no valid reply from ${names}`,
-  },
-  'priority-0': {
-    because: () => 'replica-priority 0 excludes it from promotion',
-    fix: (names) => `set replica-priority above 0 on ${names}`,
-  },
-  'old-info': {
-    because: ({ forMs, limitMs }, { lastInfoAt }) =>
-      lastInfoAt === null
-        ? 'the leader has never received an INFO reply from it'
-        : `its last INFO reply is ${formatMs(forMs)} old (the limit is ${formatExactMs(limitMs)})`,
-    fix: (names) => `find out why INFO gets no reply from ${names}`,
-  },
-  'link-down': {
-    because: ({ forMs, limitMs }) =>
-      `its link to the master has been down for ${formatMs(forMs)} (the limit is ${formatMs(limitMs)})`,
-    fix: (names) =>
-      `run REPLICAOF NO ONE on the replica with the most recent data (check ${names}). A node without a master passes the link check`,
-  },
+  down: () => 'the leader has marked it as down (SDOWN)',
+  disconnected: () => 'the leader has no connection to it',
+  silent: ({ forMs, limitMs }) =>
+    `its last valid reply is ${formatMs(forMs)} old (the limit is ${formatExactMs(limitMs)})`,
+  'priority-0': () => 'replica-priority 0 excludes it from promotion',
+  'old-info': ({ forMs, limitMs }, { lastInfoAt }) =>
+    lastInfoAt === null
+      ? 'the leader has never received an INFO reply from it'
+      : `its last INFO reply is ${formatMs(forMs)} old (the limit is ${formatExactMs(limitMs)})`,
+  'link-down': ({ forMs, limitMs }) =>
+    `its link to the master has been down for ${formatMs(forMs)} (the limit is ${formatMs(limitMs)})`,
 };
-
-/** Returns the fixes that would make these replicas eligible, one for each failed check. */
-export function eligibilityFixes(replicas: readonly ReplicaView[]): string[] {
-  const byTest = new Map<Ineligibility['test'], string[]>();
-  for (const { ineligibility, name } of replicas) {
-    if (ineligibility !== null)
-      byTest.set(ineligibility.test, [...(byTest.get(ineligibility.test) ?? []), name]);
-  }
-  return [...byTest].map(([test, names]) => INELIGIBILITY_TEXTS[test].fix(formatList(names)));
-}
 
 /**
  * Returns why this replica was not selected. Null if it is eligible and does not rank below a selected
@@ -65,7 +32,7 @@ export function whyRejected(replica: ReplicaView, chosen: ReplicaView | undefine
     const { forMs, limitMs, test } = ineligibility;
     const numbers: Step['numbers'] = limitMs === 0 ? {} : { forMs, limitMs };
     return {
-      because: INELIGIBILITY_TEXTS[test].because(ineligibility, replica),
+      because: INELIGIBILITY_TEXTS[test](ineligibility, replica),
       rule: 'S-SELECT-2',
       numbers,
       importance: 'high',

@@ -6,6 +6,7 @@ import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
+import { notSimulated } from './fixes/fixText.ts';
 
 /** Null if the client can log in, or if its credentials are unknown, as in a recording. */
 export function sentinelLoginFinding({ run, context }: Evidence, client: RunClient): Finding | null {
@@ -22,7 +23,7 @@ export function sentinelLoginFinding({ run, context }: Evidence, client: RunClie
     until: null,
     steps: [step(null, client.name, 'never connects to a server', { because, importance: 'high' })],
     ahead: null,
-    toChange: [problem.fix],
+    toChange: [notSimulated(problem.fix)],
     causes: [clientPassword.id],
     unknown: [],
   };

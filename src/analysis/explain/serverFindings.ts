@@ -1,13 +1,7 @@
 /** Explains what happened to the servers and their data: a lost data set, OOM kills, two masters and full resyncs. */
 
 import { lostDatasetText } from '../../domain/metrics/lostDataset.ts';
-import {
-  FULL_RESYNC_REASONS,
-  mainFullResyncOf,
-  RESYNC_FIXES,
-  resyncLoopOf,
-} from '../../domain/metrics/resyncs.ts';
-import { restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
+import { FULL_RESYNC_REASONS, mainFullResyncOf, resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { eventsWithStartUp, type FullResync, type RunEvent } from '../../domain/runResult/runDocument.ts';
 import { placeSuffix } from '../../domain/verdict/notChecked.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
@@ -18,6 +12,7 @@ import { capitalize, formatBytes, pluralize } from '../../util/text/format.ts';
 import { eventsOf, findRedisNode } from './eventContext.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step, withImportance } from './explanation.ts';
+import { notSimulated } from './fixes/fixText.ts';
 import { outputLimitFix } from './outputLimitFix.ts';
 
 const DEFAULTS = { until: null, ahead: null, toChange: [], unknown: [] };
@@ -84,9 +79,7 @@ function lostDatasetFindings({ document, context, datasetKeys }: Evidence): Find
       step(t, node, `replaces its copy with that of ${master} in a full resync`, { rule: 'R-LOSS-7' }),
     ),
   ];
-  return [
-    { ...finding, at: start.t, steps: withImportance('high', steps), toChange: [restartLossFix(deployment)] },
-  ];
+  return [{ ...finding, at: start.t, steps: withImportance('high', steps) }];
 }
 
 function oomKillFindings({ document, context }: Evidence): Finding[] {
@@ -116,7 +109,9 @@ function oomKillFindings({ document, context }: Evidence): Finding[] {
       title: `${node} was OOM-killed${kills.length > 1 ? ` ${kills.length} times` : ''}${limitText}`,
       at: kills[0]!.t,
       steps: [...(isSyncing ? [resyncStep(resync)] : []), ...steps],
-      toChange: ['raise the memory limit, so that it also holds a fork and the replication buffers'],
+      toChange: [
+        notSimulated('raise the memory limit, so that it also holds a fork and the replication buffers'),
+      ],
     };
   });
 }
@@ -138,6 +133,13 @@ function extraMasterFindings({ document, context: { deployment } }: Evidence): F
   ];
 }
 
+const REPEATING_CAUSES: readonly FullResync['cause'][] = [
+  'hard-limit',
+  'soft-limit',
+  'outside-backlog',
+  'timeout',
+];
+
 function resyncFindings({ document, context, run }: Evidence): Finding[] {
   const lastActionMs = document.actions.at(-1)?.t ?? 0;
   return [...groupBy(document.fullResyncs ?? [], ({ replica }) => replica)].map(([replica, resyncs]) => {
@@ -149,7 +151,7 @@ function resyncFindings({ document, context, run }: Evidence): Finding[] {
     // The master's reason for the first resync does not say why they repeat.
     const hasDiskError = eventsOf(context, 'disk-error').some(({ node }) => node === replica);
     const loopReason = hasDiskError ? 'it cannot write to its disk' : 'none lasts';
-    const reason = isLoop && RESYNC_FIXES[cause] === undefined ? loopReason : FULL_RESYNC_REASONS[cause];
+    const reason = isLoop && !REPEATING_CAUSES.includes(cause) ? loopReason : FULL_RESYNC_REASONS[cause];
     const count = pluralize(resyncs.length, 'full resync');
     return {
       ...DEFAULTS,
@@ -161,11 +163,7 @@ function resyncFindings({ document, context, run }: Evidence): Finding[] {
       until: isLoop ? null : (done?.t ?? null),
       // The title says all about a single one.
       steps: withImportance(resyncs.length > 1 ? 'high' : 'low', resyncs.map(resyncStep)),
-      toChange: [
-        (isLoop && cause.endsWith('-limit') ? outputLimitFix(run, replica) : undefined) ??
-          RESYNC_FIXES[cause] ??
-          [],
-      ].flat(),
+      toChange: [(isLoop && cause.endsWith('-limit') && outputLimitFix(run, replica)) || []].flat(),
     };
   });
 }

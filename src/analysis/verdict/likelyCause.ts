@@ -1,17 +1,13 @@
 /** Selects the finding of `check` that can explain a failed run, so that `run` and `explain` give its place and fix. */
 
 import { missingKeysText } from '../../domain/metrics/lostDataset.ts';
-import { restartLossFix } from '../../domain/runResult/outcomeTexts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
-import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { defectOf, fixOutsideCheck, losesData } from '../../input/lint/runRules.ts';
-import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
+import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
-import { explainRun } from '../explain/explain.ts';
-import type { Explanation, Finding, PermanentProblem } from '../explain/explanation.ts';
+import type { PermanentProblem } from '../explain/explanation.ts';
 import { findingFor } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
@@ -75,47 +71,4 @@ export function likelyCauseOfRun(
     rule: finding.rule.id,
     losesData: losesData(finding),
   };
-}
-
-const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
-
-/** A likely cause replaces the advice on speed and persistence, which knows only the events. */
-function explainWithLikelyCause(prepared: PreparedRun, seed: number): Explanation {
-  const explanation = explainRun(prepared, seed, lintContextOf);
-  const hasBlocker = explanation.findings.some(({ lasting }) => lasting !== undefined);
-  const mayHaveFailed =
-    prepared.isDeployment ||
-    explanation.findings.some(({ kind }) => ['lost-writes', 'lost-dataset', 'pod'].includes(kind));
-  const cause = hasBlocker || !mayHaveFailed ? null : likelyCauseOfRun(prepared, simulate(prepared, seed));
-  if (cause === null) return explanation;
-  const finding: Finding = {
-    ...CAUSE_DEFAULTS,
-    subject: cause.at.file,
-    title: `${cause.symptom}. Likely cause: ${cause.why} (${lineText(cause.at)})`,
-    toChange: [cause.fix.replace(/\.$/, '')],
-  };
-  const generalFix = cause.losesData ? restartLossFix(prepared.scenario.deployment) : null;
-  const others = explanation.findings.map((each) => ({
-    ...each,
-    toChange:
-      each.kind === 'failover' || (cause.losesData && each.kind === 'lost-dataset')
-        ? []
-        : each.toChange.filter((fix) => fix !== generalFix),
-  }));
-  return { ...explanation, findings: [...others, finding] };
-}
-
-/** Explains a run with its files at hand. A node that never starts has no events, so only the files tell of it. */
-export function explainRunOfFiles(prepared: PreparedRun, seed: number): Explanation {
-  const explanation = explainWithLikelyCause(prepared, seed);
-  const failedStarts = startFailuresOf(prepared.scenario.deployment).map(
-    ({ text, at }): Finding => ({
-      ...CAUSE_DEFAULTS,
-      outcome: 'cannot-start',
-      subject: at!.file,
-      title: text.slice(0, -1) + placeSuffix(at!),
-      toChange: [],
-    }),
-  );
-  return { ...explanation, findings: [...explanation.findings, ...failedStarts] };
 }

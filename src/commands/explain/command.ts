@@ -3,7 +3,7 @@
 import { isatty } from 'node:tty';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
-import { explainRunOfFiles } from '../../analysis/verdict/likelyCause.ts';
+import { explainWithFixes } from '../../analysis/verdict/explainWithFixes.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -13,6 +13,7 @@ import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { incidentFilesIn } from '../../input/load/incidentFiles.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -74,7 +75,9 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
   announceLongWork(output, [prepared.scenario], 1);
   const targetArgs = [target, ...loadOptionsToArgs(request)];
   printExplanation(
-    explainRunOfFiles(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED),
+    explainWithFixes(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED, (change) =>
+      prepare(target, { ...withFurtherChanges(request, change), sentinelsOptional: true }),
+    ),
     { prepared, targetArgs },
     request,
     output,

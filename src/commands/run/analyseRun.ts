@@ -7,6 +7,11 @@ import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import { findFixes } from '../../analysis/explain/fixes/findFixes.ts';
+import type { Reload } from '../../analysis/explain/fixes/fix.ts';
+import { replay } from '../../analysis/explain/fixes/replay.ts';
+import { outlookAfterDuration } from '../../analysis/explain/predictions.ts';
+import { withReplayedFix } from '../../analysis/repair/replayFileFix.ts';
 import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
@@ -18,18 +23,21 @@ import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
 import { formOf } from '../../domain/clients/optionFixes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
+import { isNeverServed, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
+import { isAccepted } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
+import { lazy } from '../../util/memoize.ts';
 import { capitalize } from '../../util/text/format.ts';
 import type { RunRequest } from './arguments.ts';
+import { replayNotesOf } from './replayNotes.ts';
 import { type PodRuns, podRunAssumptions, runDependenceOf } from './report/cornerTexts.ts';
 import { hasFailed } from './report/masterOutcome.ts';
 import type { ReportContext } from './report/reportContext.ts';
@@ -44,10 +52,22 @@ export function analyseRun(
   result: RunResult,
   requested: readonly Application[],
   { podRestarts, cornerTests, forecasts, knownFailures }: FurtherEvidence,
+  reload: Reload,
 ): Omit<ReportContext, 'replay' | 'speed'> {
   const { deployment, clients } = prepared.scenario;
   const isReplaced = hasFailover(result);
-  const noFailover = isReplaced ? [] : noFailoverReasons(prepared, request.seed);
+  const original = lazy(() => replay(prepared, request.seed));
+  const endsWithoutWrites = hasTimeline(prepared) && writeDowntimeOf(result.document)?.isOpen === true;
+  const noFailover = (isReplaced && !endsWithoutWrites ? [] : noFailoverReasons(prepared, request.seed)).map(
+    ({ lasting, ...reason }) => ({
+      ...reason,
+      lasting: lasting && withReplayedFix(lasting, original(), reload),
+    }),
+  );
+  const hasBlocker = noFailover.some(({ lasting }) => lasting);
+  const likelyCause = hasBlocker ? null : likelyCauseOfRun(prepared, result, podRestarts);
+  const { verdict = null } = result;
+  const needsFixes = hasTimeline(prepared) && !hasBlocker && (verdict === null || !isAccepted(verdict));
   const own = selectApplications(requested, deployment).filter(({ isOwn }) => isOwn);
   const shown = request.verbose ? [...own, ...otherLibraries(own, deployment)] : own;
   const canCompareLibraries = findWorkingFailover(result) !== undefined;
@@ -82,9 +102,10 @@ export function analyseRun(
         ? problemWithoutFaults(prepared.scenario)
         : null,
     noFailover,
-    likelyCause: noFailover.some(({ lasting }) => lasting)
-      ? null
-      : likelyCauseOfRun(prepared, result, podRestarts),
+    likelyCause: likelyCause && withReplayedFix(likelyCause, original(), reload),
+    replayNotes: replayNotesOf(prepared, result.document, original),
+    fixes: () => (needsFixes ? findFixes(original(), reload) : null),
+    outlook: outlookAfterDuration(prepared, result.document),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),
     furtherWarnings: () =>
@@ -105,7 +126,9 @@ function loginWarnings({ scenario }: PreparedRun, { document }: RunResult): stri
   return scenario.clients.flatMap((client) => {
     const problem = sentinelLoginProblem(client, scenario.deployment);
     const isUnserved = document.clients.some((each) => each.name === client.name && isNeverServed(each));
-    return problem !== null && isUnserved ? [`${client.name} ${problem.text}. Fix: ${problem.fix}.`] : [];
+    return problem !== null && isUnserved
+      ? [`${client.name} ${problem.text}. Fix (not simulated): ${problem.fix}.`]
+      : [];
   });
 }
 

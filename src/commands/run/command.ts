@@ -2,6 +2,8 @@
 
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
+import type { Reload } from '../../analysis/explain/fixes/fix.ts';
+import { outlookAfterDuration } from '../../analysis/explain/predictions.ts';
 import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
@@ -35,6 +37,7 @@ import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { withClientLibraries } from '../../experiment/runner/applications.ts';
+import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
@@ -172,7 +175,8 @@ async function runOnce(
     await printRunResult(output, `${text}\n`);
     printPodFailures(podFailures(evidence), output);
   } else if (!request.quiet) {
-    const context = { ...analyseRun(request, prepared, result, requested, evidence), replay, speed };
+    const reload: Reload = (change) => prepareRun(withFurtherChanges(request, change));
+    const context = { ...analyseRun(request, prepared, result, requested, evidence, reload), replay, speed };
     if (request.verbose) {
       let separator = '';
       for (const paragraph of reportParagraphs(document, context, output)) {
@@ -284,7 +288,10 @@ function summaryTexts(
     .map((test) => testOutcomeOf(document, test, reasons))
     .flatMap(({ text, details }) => [text, ...details]);
   const likelyCause = reasons.length > 0 ? null : likelyCauseOfRun(prepared, first, podRestarts);
+  const openRun = runs.find(({ hasOpenOutage }) => hasOpenOutage);
+  const outlook = openRun && outlookAfterDuration(prepared, simulateLazily(prepared, openRun.seed).document);
   const details = [
+    ...(outlook ? [`With seed ${openRun.seed}, ${outlook}.`] : []),
     // The reasons describe a failed master, which a scenario need not have.
     ...(tests.length === 1 && runs.length > 0 && !hasFailures
       ? downtimeReasonOfRun(prepared, worstRunOf(runs).seed)

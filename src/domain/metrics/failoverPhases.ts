@@ -123,7 +123,14 @@ export function outageStartAt(
   run: Pick<RunDocument, 'actions' | 'events'>,
   before: number,
 ): number | null {
-  if (failover.odownAt === null) return lastCauseAt(failover, run, before);
+  if (failover.odownAt === null) {
+    // A script forces a failover because its pod or container ends. An operator may force one long after a fault.
+    const isScripted = !run.actions.some(
+      (action) => action.do === 'command' && action.t <= before && action.t > before - 1000,
+    );
+    const isDown = unreachableSince(run, failover.from, failover.leader, before) !== null;
+    return isScripted || isDown ? lastCauseAt(failover, run, before) : null;
+  }
   const odown = run.events.findLast(
     ({ t, node, event }) => t <= failover.odownAt! && node === failover.leader && event === '+odown',
   );

@@ -1,4 +1,4 @@
-/** Decides whether a run has lost the data that existed before its faults. */
+/** Decides whether a run has lost most of the data that existed before its faults. */
 
 import { formatNumber, pluralize } from '../../util/text/format.ts';
 import type { Deployment } from '../deployment/deployment.ts';
@@ -13,36 +13,49 @@ export function lacksInitialKeys(
   return keys + evictedKeys < datasetKeys;
 }
 
-/** Null unless the only master lacks initial keys at the end. */
-export function missingKeysText(
-  { final, events }: Pick<RunDocument, 'final' | 'events'>,
-  datasetKeys: number,
-): string | null {
-  if (datasetKeys === 0) return null;
+type Run = Pick<RunDocument, 'final' | 'events'>;
+
+/** Undefined unless the run ends with one master, which has loaded its data. */
+function finalMasterOf({ final, events }: Run) {
   const [master, other] = final.flatMap((view) => ('role' in view && view.role === 'master' ? view : []));
-  if (master === undefined || other !== undefined || !lacksInitialKeys(master, datasetKeys)) return null;
   const load = events.findLast(
-    ({ node, event }) => node === master.node && (event === 'loading' || event === 'loaded'),
+    ({ node, event }) => node === master?.node && (event === 'loading' || event === 'loaded'),
   );
-  if (load?.event === 'loading') return null;
-  return `the master ends with ${formatNumber(master.keys)} of ${pluralize(datasetKeys, 'key')}`;
+  return other !== undefined || load?.event === 'loading' ? undefined : master;
 }
 
-/** The evidence for the loss, as a clause. Null if there is none. */
+/** By how many keys the master ends short of those of time zero. Null if there were none, or no single master is left. */
+export function lostKeysOf(run: Run, datasetKeys: number): number | null {
+  const master = datasetKeys === 0 ? undefined : finalMasterOf(run);
+  return master === undefined ? null : Math.max(0, datasetKeys - master.keys - (master.evictedKeys ?? 0));
+}
+
+/** Null unless the only master lacks initial keys at the end. */
+export function missingKeysText(run: Run, datasetKeys: number): string | null {
+  if (!lostKeysOf(run, datasetKeys)) return null;
+  return `the master ends with ${formatNumber(finalMasterOf(run)!.keys)} of ${pluralize(datasetKeys, 'key')}`;
+}
+
+/** The evidence that most of the data is gone, as a clause. Null if there is none. */
 export function lostDatasetText(
   run: Pick<RunDocument, 'final' | 'events' | 'actions' | 'clients'>,
   deployment: Deployment | undefined,
   datasetKeys = 0,
 ): string | null {
-  const missing = missingKeysText(run, datasetKeys);
-  if (missing !== null) return missing;
   const affected = run.clients.filter(
     ({ lost }) => lost?.reasons['restarted-with-older-data'] || lost?.reasons['replica-restarted'],
   );
+  const lostKeys = lostKeysOf(run, datasetKeys) ?? 0;
+  if (lostKeys > datasetKeys / 2) return missingKeysText(run, datasetKeys);
   if (affected.length === 0) return null;
   if (deployment?.redis.every(({ config }) => !config.appendonly && config.save.length === 0))
     return 'a server without persistence restarted, and is the master';
-  return hasLostEarlierWrites(affected, run.actions.find(({ t }) => t >= 0)?.t ?? 0)
-    ? 'the master lacks keys that were written well before the fault'
+  // New writes can hide a loss of initial keys, but not if these outnumber them.
+  const lostWrites = affected.reduce((sum, { lost }) => sum + lost!.count, 0);
+  if (datasetKeys > lostWrites && lostKeys === 0) return null;
+  // Clients write at a steady rate, so the lengths of the periods compare the lost writes with the earlier ones.
+  const mostlyLost = affected.filter(({ lost }) => lost!.last! - lost!.first! > lost!.first!);
+  return hasLostEarlierWrites(mostlyLost, run.actions.find(({ t }) => t >= 0)?.t ?? 0)
+    ? 'the master lacks most keys that were written before the fault'
     : null;
 }

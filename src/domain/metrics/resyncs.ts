@@ -17,18 +17,6 @@ export const FULL_RESYNC_REASONS: Readonly<Record<Cause, string>> = {
   'no-history': 'it started without a replication offset',
 };
 
-const RAISE_OUTPUT_LIMIT =
-  'raise client-output-buffer-limit replica above what is written during a full resync. Trade-off: more memory use';
-
-/** The other causes follow from a restart or a failover. */
-export const RESYNC_FIXES: Readonly<Partial<Record<Cause, string>>> = {
-  'hard-limit': RAISE_OUTPUT_LIMIT,
-  'soft-limit': RAISE_OUTPUT_LIMIT,
-  'outside-backlog':
-    'raise repl-backlog-size above what is written while a replica is away. Trade-off: more memory use',
-  timeout: 'raise repl-timeout above the duration of a full resync',
-};
-
 /** `events` are `replica-dropped` and `full-resync-needed`, each with a replica and a cause. */
 export function fullResyncsOf(events: readonly RunEvent[]): FullResync[] {
   const drops = new Map<string, string>();

@@ -1,10 +1,10 @@
 /** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
 
+import { isPowerLoss } from '../scenario/actionTable.ts';
 import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
-import { isPowerLoss } from '../scenario/actionTable.ts';
-import { lastFaultAt, outageStartAt, type PhaseName, phasesOf } from './failoverPhases.ts';
+import { firstSdownAt, lastFaultAt, outageStartAt, type PhaseName, phasesOf } from './failoverPhases.ts';
 import { splitBrainMs } from './splitBrain.ts';
 import { applicationClientsOf, isWriter, totalOutageMs, writeDowntimeOf } from './writeOutage.ts';
 
@@ -128,14 +128,22 @@ export function sumByName(counts: readonly Readonly<Record<string, number>>[]): 
   return sums;
 }
 
-/**
- * Returns the duration of a failover, up to the moment when clients can learn of the new master. It counts
- * from the start of the outage that it ends, or else from the last action before the attempt.
- */
-export function failoverTimeMs(failover: RunFailover, run: Pick<RunDocument, 'actions' | 'events'>): number {
-  const before = run.actions.filter(({ t }) => t <= failover.tryAt);
-  const cause = outageStartAt(failover, run, failover.tryAt) ?? before.at(-1)?.t ?? 0;
-  return (failover.promotedAt ?? failover.tryAt) - cause;
+type ActionsAndEvents = Pick<RunDocument, 'actions' | 'events'>;
+
+/** The start of the outage that a failover ends, or else the last action before the attempt. */
+export function failoverStartAt(failover: RunFailover, run: ActionsAndEvents): number {
+  const { tryAt } = failover;
+  return (
+    outageStartAt(failover, run, tryAt) ??
+    run.actions.findLast(({ t }) => t <= tryAt)?.t ??
+    firstSdownAt(failover, run.events) ??
+    tryAt
+  );
+}
+
+/** Returns the duration of a failover, up to the moment when clients can learn of the new master. */
+export function failoverTimeMs(failover: RunFailover, run: ActionsAndEvents): number {
+  return (failover.promotedAt ?? failover.tryAt) - failoverStartAt(failover, run);
 }
 
 /** True if the failover was not forced and the old master had no active fault other than a pause. */

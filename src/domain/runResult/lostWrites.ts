@@ -3,14 +3,33 @@
  * each.
  */
 
+import { isPowerLoss } from '../scenario/actionTable.ts';
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { toMs } from '../../util/time.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
-import { actionRowOf, isPowerLoss } from '../scenario/actionTable.ts';
-import { endsProcess, isFault } from './actions/classifyActions.ts';
+import { endsProcess } from './actions/classifyActions.ts';
 import { parseInstance } from './eventPayloads.ts';
 import type { LossReason } from './outcomeTexts.ts';
 import type { LostWrites, RunAction, RunEvent } from './runDocument.ts';
+
+export type DiscardCause = 'restart' | 'full resync' | 'deletion';
+
+/** A server that has held a write. */
+export interface WriteCopy {
+  readonly node: string;
+  /** Null if it still holds the write, or held it when it went down. `from` is the master of a full resync. */
+  readonly discard: { readonly t: number; readonly cause: DiscardCause; readonly from: string | null } | null;
+}
+
+/** What the record of a simulation shows about one lost write. */
+export interface WriteTrace {
+  readonly copies: readonly WriteCopy[];
+  /** The server whose data the final master has taken over, which may be that master itself. */
+  readonly node: string;
+  /** Why that data lacks the write: the server was down, did not receive it, or dropped it at the time `at`. */
+  readonly gap: 'down' | 'not-received' | 'restart' | 'deletion';
+  readonly at: number;
+}
 
 /** The facts about a run that are needed to classify lost writes. */
 export interface LossContext {
@@ -21,6 +40,8 @@ export interface LossContext {
   nodeAtEndpoint(endpoint: string, client: string, atUs: number): string | undefined;
   /** True if a server evicted the key to stay below its `maxmemory`. */
   isEvicted(key: string): boolean;
+  /** Absent from a recording of real servers, where the events must do. */
+  traceOf?(key: string, ackedUs: number): WriteTrace | null;
   readonly servers: readonly string[];
   /** Their configurations, if known. */
   readonly nodes?: readonly RedisNode[];
@@ -33,6 +54,7 @@ export interface LostWrite {
   readonly t: number;
   readonly by: string;
   readonly reason: LossReason;
+  readonly trace?: WriteTrace;
 }
 
 /**
@@ -50,7 +72,10 @@ export function findLostWrites(
     if (isKept(key)) continue;
     const t = toMs(ackedAtUs[i]! - context.zeroUs);
     const by = context.nodeAtEndpoint(ackedBy[i]!, name, ackedAtUs[i]!) ?? '';
-    lost.push({ t, by, reason: context.isEvicted(key) ? 'evicted' : lossReason(t, by, context) });
+    const isEvicted = context.isEvicted(key);
+    const trace = isEvicted ? null : context.traceOf?.(key, ackedAtUs[i]!);
+    if (trace) lost.push({ t, by, reason: tracedReason(t, by, trace, context), trace });
+    else lost.push({ t, by, reason: isEvicted ? 'evicted' : lossReason(t, by, context) });
   }
   return lost;
 }
@@ -62,45 +87,46 @@ export function summarizeLostWrites(lost: readonly LostWrite[]): LostWrites {
   return { count: lost.length, first: lost[0]?.t ?? null, last: lost.at(-1)?.t ?? null, reasons };
 }
 
-/** Why the final master lacks a write that node `by` acknowledged at `t`. */
-export function lossReason(t: number, by: string, context: LossContext): LossReason {
-  const { events, master } = context;
-  if (by === master && hasRestartedWithoutSync(by, t, events)) return 'restarted-with-older-data';
+function tracedReason(
+  t: number,
+  by: string,
+  { node, gap, at }: WriteTrace,
+  context: LossContext,
+): LossReason {
+  if (gap === 'deletion') return 'deleted';
+  if (gap === 'down') return 'stale-server';
+  if (gap === 'not-received')
+    return unreplicatedReason(t, by, { ...context, master: node }) ?? 'not-replicated';
+  const end = context.actions.findLast(
+    (action) => action.t <= at && endsProcess(action) && action.args.includes(node),
+  );
+  if (node === by || lastPromoted(end?.t ?? at, context.events) === node) return 'restarted-with-older-data';
+  const hasAof = context.nodes?.some(({ name, config }) => name === node && config.appendonly);
+  return hasAof && end !== undefined && isPowerLoss(end.do) ? 'power-loss' : 'replica-restarted';
+}
+
+/** Why a write did not reach the master, unless it was only replication lag. */
+function unreplicatedReason(t: number, by: string, context: LossContext): LossReason | null {
+  const { events } = context;
   if (isPartitioned(by, t, context)) return 'isolated-master';
   const successor = lastPromoted(t, events);
   if (successor !== null && successor !== by) return 'old-master-still-writable';
+  const isReplaced = events.some((event) => event.t >= t && promotedNodeOf(event) !== null);
+  return !isReplaced && isDemoted(by, t, events) ? 'demoted' : null;
+}
+
+/** Infers from the events why the final master lacks a write that node `by` acknowledged at `t`. */
+export function lossReason(t: number, by: string, context: LossContext): LossReason {
+  const { events, master } = context;
+  if (by === master && hasRestartedWithoutSync(by, t, events)) return 'restarted-with-older-data';
+  const reason = unreplicatedReason(t, by, context);
+  if (reason !== null && reason !== 'demoted') return reason;
   const next = events.find(
     (event) =>
       event.t >= t && ((event.event === 'ready' && event.node === by) || promotedNodeOf(event) !== null),
   );
-  if (next === undefined) return isDemoted(by, t, events) ? 'demoted' : 'unexplained';
-  return next.event === 'ready'
-    ? 'restarted-with-older-data'
-    : lossOnSuccessor(t, promotedNodeOf(next)!, context);
-}
-
-/** How long a write can wait for its fsync (R-LOSS-8, R-LOSS-9). */
-const UNSYNCED_MS = { always: 0, everysec: 2000, no: Number.POSITIVE_INFINITY };
-
-/** Tells a write that never reached the promoted replica from one that it had, and lost in a restart. */
-function lossOnSuccessor(t: number, successor: string, { actions, events, nodes }: LossContext): LossReason {
-  const config = nodes?.find(({ name }) => name === successor)?.config;
-  const own = actions.filter(({ args }) => args.includes(successor));
-  const earlier = own.findLast((action) => action.t < t);
-  const end = own.find((action) => action.t >= t && endsProcess(action));
-  const wasReplicating = earlier === undefined || !isFault(earlier);
-  if (
-    config === undefined ||
-    end === undefined ||
-    !wasReplicating ||
-    !hasRestartedWithoutSync(successor, end.t, events)
-  )
-    return 'not-replicated';
-  if (!config.appendonly)
-    return actionRowOf(end.do).ends === 'shutdown' && config.save.length > 0
-      ? 'not-replicated'
-      : 'replica-restarted';
-  return isPowerLoss(end.do) && end.t - t < UNSYNCED_MS[config.appendfsync] ? 'power-loss' : 'not-replicated';
+  if (next === undefined) return reason ?? 'unexplained';
+  return next.event === 'ready' ? 'restarted-with-older-data' : 'not-replicated';
 }
 
 function isDemoted(by: string, t: number, events: readonly RunEvent[]): boolean {

@@ -171,6 +171,8 @@ export interface Scenario {
   readonly durationUs: number;
   /** The last part of a derived duration, which is simulated only while resyncs need it. Ignored unless it ends at `durationUs`. */
   readonly resyncWait?: { readonly fromUs: number; readonly untilUs: number } | undefined;
+  /** Equal to `durationUs` if the user has stated no duration. The run then follows an open write outage further. */
+  readonly derivedDurationUs?: number | undefined;
   readonly clients: readonly ClientPlan[];
   readonly timeline: readonly TimelineEntry[];
   readonly expect: readonly Expectation[];

@@ -83,6 +83,9 @@ export const WAITS_MS = {
   secondAttempt: (deployment) =>
     Math.min(MAX_FAULT_MS, downAfterMs(deployment) + retryMs(deployment) + 45_000),
   thirdAttempt: (deployment) => downAfterMs(deployment) + 5 * failoverTimeoutMs(deployment) + 120_000,
+  /** An attempt and two retries, or as much of them as fits in two hours. */
+  secondRetry: (deployment) =>
+    Math.min(7_200_000, downAfterMs(deployment) + 4 * failoverTimeoutMs(deployment) + 45_000),
   /** A replica notices a dead link only after repl-timeout, and a full resync may fail once. */
   resyncRequest: () => 120_000,
   /** Before a cluster is reported as not recovering. */
@@ -96,14 +99,24 @@ export function recoveryMs(scenario: Scenario, awaited: Recovery, faultMs = 0): 
   return WAITS_MS[awaited](scenario.deployment) + resyncWaitMs(scenario, faultMs);
 }
 
-export type RunLength = Pick<Scenario, 'durationUs' | 'resyncWait'>;
+export type RunLength = Pick<Scenario, 'durationUs' | 'resyncWait' | 'derivedDurationUs'>;
+
+export const hasDerivedDuration = ({ durationUs, derivedDurationUs }: RunLength): boolean =>
+  derivedDurationUs === durationUs;
+
+/** Lets the run go on beyond this length while a write outage may still end. */
+export const asDerived = <Length extends RunLength>(length: Length): Length => ({
+  ...length,
+  derivedDurationUs: length.durationUs,
+});
 
 /** Splits a derived duration into what an empty, idle cluster gets, and the extra wait for resyncs. */
 export function runLengthOf(scenario: Scenario, durationUsOf: (scenario: Scenario) => number): RunLength {
   const untilUs = durationUsOf(scenario);
-  if (!hasDataOrLoad(scenario)) return { durationUs: untilUs };
+  const length = { durationUs: untilUs, ...(scenario.derivedDurationUs && { derivedDurationUs: undefined }) };
+  if (!hasDataOrLoad(scenario)) return length;
   const fromUs = durationUsOf({ ...scenario, dataset: { keys: 0, valueBytes: 0 }, workload: {} });
-  return { durationUs: untilUs, resyncWait: { fromUs, untilUs } };
+  return { ...length, resyncWait: { fromUs, untilUs } };
 }
 
 /** The earliest end of a run. */

@@ -42,21 +42,16 @@ export function missingFailoverRights(
 export const addRightsText = ({ user, rules }: MissingRights) =>
   `add ${rules} to the ACL user ${user} on every server`;
 
-/** How to switch masters without losing writes, as a fix in lower case. Null unless the versions can. */
-export function coordinatedFailoverAdvice(
-  deployment: Deployment | undefined,
-  masterName: string,
-): string | null {
-  const sentinels =
-    deployment?.sentinels.filter(({ config }) => config.masters.some(({ name }) => name === masterName)) ??
-    [];
+/** True if the versions and the ACL rights allow SENTINEL FAILOVER … COORDINATED. */
+export function canCoordinateFailover(deployment: Deployment, masterName: string): boolean {
+  const sentinels = deployment.sentinels.filter(({ config }) =>
+    config.masters.some(({ name }) => name === masterName),
+  );
   const [first] = sentinels;
-  if (deployment === undefined || first === undefined) return null;
-  const isSupported =
+  return (
+    first !== undefined &&
     sentinels.every(({ server }) => serverHas(server, 'coordinatedFailover')) &&
-    deployment.redis.every(({ server }) => serverHas(server, 'failoverCommand'));
-  if (!isSupported) return null;
-  const missing = missingFailoverRights(first, masterName, deployment.redis, true);
-  const rights = missing === null ? '' : `${addRightsText(missing)}, and `;
-  return `${rights}use SENTINEL FAILOVER ${masterName} COORDINATED. Trade-off: writes pause during the handover, and for up to failover-timeout if it fails`;
+    deployment.redis.every(({ server }) => serverHas(server, 'failoverCommand')) &&
+    missingFailoverRights(first, masterName, deployment.redis, true) === null
+  );
 }

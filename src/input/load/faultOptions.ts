@@ -15,7 +15,12 @@ import {
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import { isOperation, OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { defaultDurationUs, extendedRunLength } from '../../domain/scenario/timeSpans.ts';
+import {
+  asDerived,
+  defaultDurationUs,
+  extendedRunLength,
+  hasDerivedDuration,
+} from '../../domain/scenario/timeSpans.ts';
 import { clientBesideMaster, failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
@@ -174,15 +179,16 @@ export function withFaults(scenario: Scenario, faults: readonly string[]): Scena
     readFault(text, scenario, faults.length + scenario.timeline.length === 1),
   );
   const names = { deployment: scenario.deployment, clients: scenario.clients.map(({ name }) => name) };
+  const length = extendedRunLength(scenario, (each) =>
+    defaultDurationUs({ ...each, timeline: added }, 'failoverAndRepair'),
+  );
   return {
     ...scenario,
     timeline: [
       ...scenario.timeline,
       ...added.flatMap((entry) => withRejoin(entry, [...scenario.timeline, ...added], names)),
     ].sort((a, b) => a.atUs - b.atUs),
-    ...extendedRunLength(scenario, (each) =>
-      defaultDurationUs({ ...each, timeline: added }, 'failoverAndRepair'),
-    ),
+    ...(hasDerivedDuration(scenario) || length.durationUs > scenario.durationUs ? asDerived(length) : length),
   };
 }
 

@@ -18,7 +18,12 @@ import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { outlineSchema } from '../../domain/scenario/schema.ts';
 import type { ScenarioNames } from '../../domain/scenario/targets.ts';
 import { readTimeline } from '../../domain/scenario/timelineSyntax.ts';
-import { defaultDurationUs, type RunLength, runLengthOf } from '../../domain/scenario/timeSpans.ts';
+import {
+  asDerived,
+  defaultDurationUs,
+  type RunLength,
+  runLengthOf,
+} from '../../domain/scenario/timeSpans.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { overriddenWorkload, readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
@@ -139,7 +144,9 @@ export type ScenarioSchedule = Pick<Scenario, 'timeline' | 'durationUs'>;
 
 function readRunLength(root: YamlNode, scenario: Scenario): RunLength {
   const durationUs = readDurationUs(child(root, 'duration'));
-  return durationUs === null ? runLengthOf(scenario, defaultDurationUs) : { durationUs };
+  if (durationUs !== null) return { durationUs };
+  const length = runLengthOf(scenario, defaultDurationUs);
+  return scenario.timeline.length === 0 ? length : asDerived(length);
 }
 
 function readSchedule(root: YamlNode, names: ScenarioNames): ScenarioSchedule {

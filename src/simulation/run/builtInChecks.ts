@@ -92,7 +92,9 @@ function isEffectiveStart(action: RunAction, index: number, actions: readonly Ru
 const endsWithOperation = (timeline: readonly TimelineEntry[]): boolean =>
   isOperation(timeline.at(-1)?.verb.do ?? '');
 
-function faultsEndMs(run: CheckedRun, { timeline, durationUs, deployment }: Scenario): number {
+function faultsEndMs(run: CheckedRun, scenario: Scenario): number {
+  const { timeline, deployment } = scenario;
+  const durationUs = Math.max(scenario.durationUs, 1000 * run.durationMs);
   if (
     !endsWithOperation(timeline) &&
     run.final.some((view) => 'down' in view && isLeftDown(view.node, run, deployment))

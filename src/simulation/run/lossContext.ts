@@ -5,6 +5,7 @@ import type { LossContext } from '../../domain/runResult/lostWrites.ts';
 import type { RunDocument, RunEvent } from '../../domain/runResult/runDocument.ts';
 import { createEndpointResolver } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
+import { dataHistoryOf } from './dataHistory.ts';
 import { rootsByServer, runningRedis } from './nodeRoles.ts';
 
 export function lossContextOf(
@@ -22,12 +23,15 @@ export function lossContextOf(
     .map(({ state }) => state.evicted)
     .filter((keys) => keys.size > 0);
   const isEvicted = (key: string) => evicted.some((keys) => keys.has(key));
+  const history = dataHistoryOf(cluster);
+  history.update();
   return {
     events: groupEvents,
     actions,
     zeroUs,
     nodeAtEndpoint: createEndpointResolver(cluster),
     isEvicted,
+    traceOf: (key, ackedUs) => history.trace(key, ackedUs, master, zeroUs),
     servers,
     nodes: cluster.scenario.deployment.redis,
     master,

@@ -3,7 +3,7 @@
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
-import { minDurationUs } from '../../domain/scenario/timeSpans.ts';
+import { hasDerivedDuration, minDurationUs } from '../../domain/scenario/timeSpans.ts';
 import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import type { Cluster, SimulationMode } from './cluster.ts';
@@ -82,8 +82,10 @@ export function simulate(
 
 /** For a caller that advances step by step, and must end where `simulate` does. */
 export function withActualDuration(prepared: PreparedRun, seed: number): PreparedRun {
-  if (minDurationUs(prepared.scenario) === prepared.scenario.durationUs) return prepared;
+  const { scenario } = prepared;
+  if (minDurationUs(scenario) === scenario.durationUs && !hasDerivedDuration(scenario)) return prepared;
   const simulation = new Simulation(prepared, seed);
   simulation.runTo();
+  simulation.endAt(simulation.endUs);
   return simulation.prepared;
 }

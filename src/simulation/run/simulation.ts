@@ -10,17 +10,20 @@ import { bitsOf, within } from '../../../models/random.ts';
 import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
 import type { WorldEvents } from '../../engine/world.ts';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { ActionResult } from './applyAction.ts';
 import { type Cluster, clientProcessNames, createCluster, type SimulationMode } from './cluster.ts';
 import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
+import { dataHistoryOf } from './dataHistory.ts';
 import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
 import { LazyDocument } from './lazyRunResult.ts';
 import { detailedViewsOf } from './nodeViews.ts';
 import { addOomRestarts } from './oomRestarts.ts';
+import { outageWaitOf } from './outageWait.ts';
 import { resyncWaitOf } from './resyncWait.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import { constructSteadyState } from './steadyStart.ts';
@@ -43,6 +46,7 @@ export class Simulation implements SimulationContext {
   #prepared: PreparedRun;
   /** Scheduled callbacks. The world's action events refer to them by index. */
   readonly #callbacks: (() => void)[] = [];
+  #outageWait: (() => boolean) | null = null;
 
   /** Starts the cluster and stops at the instant when the Sentinels start, which is before time zero. */
   constructor(prepared: PreparedRun, seed: number, mode = DEFAULT_MODE) {
@@ -56,6 +60,7 @@ export class Simulation implements SimulationContext {
     world.onAction = runCallback;
     world.onProgress = assertHeapHasRoom;
     this.recorder = new Recorder(world);
+    dataHistoryOf(this.cluster);
     const outOfSync = startDataNodes(this.cluster, mode.notStarted);
     this.sentinelsStartUs = world.nowUs;
     this.zeroUs = world.nowUs + within(bitsOf(seed, 'settle'), scenario.settleUs);
@@ -89,10 +94,30 @@ export class Simulation implements SimulationContext {
     return this.cluster.world.bus;
   }
 
-  /** Handles all events up to and including this instant. Default: the end of the run, which then waits for resyncs only as long as needed. */
-  runTo(atUs: number = this.endUs): void {
+  /**
+   * Handles all events up to and including this instant. Default: the end of the run. Without a stated duration,
+   * that waits for resyncs only as long as needed, and for an open write outage as long as it may end.
+   */
+  runTo(atUs = Infinity): void {
     if (atUs >= this.endUs) this.#awaitResyncs();
-    this.cluster.world.runUntil(this.zeroUs + Math.min(atUs, this.endUs));
+    do this.cluster.world.runUntil(this.zeroUs + Math.min(atUs, this.endUs));
+    while (atUs > this.endUs && this.#extendForOutage());
+  }
+
+  /** False if the outcome is known, or the duration is stated. */
+  #extendForOutage(): boolean {
+    if (this.test !== null || !hasDerivedDuration(this.#prepared.scenario)) return false;
+    this.#outageWait ??= outageWaitOf(this);
+    if (!this.#outageWait()) return false;
+    this.#moveEnd(this.endUs + SECOND_US);
+    return true;
+  }
+
+  /** Unlike `endAt`, it leaves a derived duration open to further changes. */
+  #moveEnd(durationUs: number): void {
+    const { scenario } = this.#prepared;
+    const derived = hasDerivedDuration(scenario) && { derivedDurationUs: durationUs };
+    this.#prepared = { ...this.#prepared, scenario: { ...scenario, durationUs, ...derived } };
   }
 
   #awaitResyncs(): void {
@@ -101,7 +126,7 @@ export class Simulation implements SimulationContext {
     for (let atUs = wait.fromUs; atUs < this.endUs; atUs += SECOND_US) {
       this.cluster.world.runUntil(this.zeroUs + atUs);
       if (!wait.isOver()) continue;
-      this.endAt(atUs);
+      this.#moveEnd(atUs);
       this.test?.endEarly(atUs / 1000);
     }
   }
@@ -110,8 +135,8 @@ export class Simulation implements SimulationContext {
   step(): boolean {
     const { world } = this.cluster;
     if (world.nextUs - this.zeroUs <= this.endUs) return world.step();
-    this.runTo();
-    return false;
+    this.runTo(this.endUs);
+    return this.#extendForOutage();
   }
 
   /** Applies an action at the next microsecond and returns its result. Undefined if the run ends first. */
@@ -134,9 +159,10 @@ export class Simulation implements SimulationContext {
 
   /** Moves the end of the run. */
   endAt(durationUs: number, resyncWait?: Scenario['resyncWait']): void {
+    const { derivedDurationUs: _, ...scenario } = this.#prepared.scenario;
     this.#prepared = {
       ...this.#prepared,
-      scenario: { ...this.#prepared.scenario, durationUs, ...(resyncWait && { resyncWait }) },
+      scenario: { ...scenario, durationUs, ...(resyncWait && { resyncWait }) },
     };
   }
 
@@ -161,6 +187,7 @@ export class Simulation implements SimulationContext {
     const prepared = this.#prepared;
     return () => {
       this.#prepared = prepared;
+      this.#outageWait = null;
       rewindWorld();
       rewindTimeline();
       announcements.length = eventCount;

@@ -1,7 +1,8 @@
 /** The screen of `explain`: the findings, then what they rest on and what to run next. */
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
-import { DOWN_AFTER_TRADE_OFF } from '../../../analysis/explain/tradeOffs.ts';
+import { triedFixText } from '../../../analysis/explain/fixes/fixText.ts';
 import { explanationText, summaryLines } from '../../../cli/explanation/explanationText.ts';
+import { fixBlocks } from '../../../cli/explanation/fixLines.ts';
 import { coverageRows } from '../../../cli/explanation/logCoverageText.ts';
 import { footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../cli/screen.ts';
@@ -35,14 +36,31 @@ export function explainScreen(
   input: ExplainedInput,
   { isVerbose, paint, maxLines = SCREEN_LINES }: ScreenOptions,
 ): string {
+  const { fixes = [], triedFixes = 0, result = [] } = explanation;
+  const findings = withoutFixes(explanation, fixes.map(triedFixText));
+  const rows =
+    explanation.findings.length === 0
+      ? []
+      : [...labelledRow('Result', result), ...fixBlocks(fixes, triedFixes).flat()];
+  const outcome = rows.length === 0 ? [] : ['', ...rows];
   if (isVerbose) {
-    const text = explanationText(explanation, paint);
-    return [text, '', ...scenarioRow(explanation), ...footerOf(explanation, input, text, true)].join('\n');
+    const text = explanationText(findings, paint);
+    const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, text, true)];
+    return [text, ...outcome, '', ...footer].join('\n');
   }
   // The footer names a rule that the summary shows, so the summary leaves room for the longest footer.
   const footerLength = footerOf(explanation, input, `[${LONGEST_RULE_ID}]`).length;
-  const lines = summaryLines(explanation, maxLines - footerLength - 1, paint);
-  return [...lines, '', ...footerOf(explanation, input, lines.join('\n'))].join('\n');
+  const lines = summaryLines(findings, maxLines - outcome.length - footerLength - 1, paint);
+  return [...lines, ...outcome, '', ...footerOf(explanation, input, lines.join('\n'))].join('\n');
+}
+
+/** The replayed fixes follow all findings, so that the best comes first. */
+function withoutFixes(explanation: Explanation, texts: readonly string[]): Explanation {
+  const findings = explanation.findings.map((each) => ({
+    ...each,
+    toChange: each.toChange.filter((text) => !texts.includes(text)),
+  }));
+  return { ...explanation, findings };
 }
 
 const LONGEST_RULE_ID = 'S-XXXXXXXXXX-99';
@@ -62,7 +80,7 @@ function footerOf(
   text: string,
   isVerbose = false,
 ): string[] {
-  const { seed, source, durationMs, findings } = explanation;
+  const { seed, source, durationMs, fixes = [] } = explanation;
   const rule = /\[([RS]-[A-Z]+-\d+)\]/.exec(text)?.[1];
   const next = [
     ...(rule === undefined ? [] : [`sentinelsim explain --glossary ${rule} (look up a rule ID)`]),
@@ -91,9 +109,7 @@ function footerOf(
     ];
   }
   const { prepared, targetArgs } = input;
-  const hasTradeOff = findings.some(({ toChange }) =>
-    toChange.some((fix) => fix.includes(DOWN_AFTER_TRADE_OFF)),
-  );
+  const hasTradeOff = fixes.some(({ tradeOff }) => tradeOff !== undefined);
   const explore = sentinelsimCommand('explore', targetArgs);
   return footerLines({
     assumptions: assumptionsOfRun(prepared),

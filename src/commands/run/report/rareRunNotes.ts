@@ -14,12 +14,8 @@ import { findFinalReplicationCycle } from '../../../domain/metrics/replicationCy
 import { findSentinelDisagreement } from '../../../domain/metrics/sentinelDisagreement.ts';
 import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
-import { durabilityAdvice } from '../../../domain/runResult/outcomeTexts.ts';
 import type { RunAction, RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
-import { maxAnsweringSentinels } from '../../../input/lint/aclRights.ts';
-import { missingFailoverRights } from '../../../input/lint/failoverRights.ts';
 import {
-  capitalize,
   formatDowntime,
   formatExactMs,
   formatList,
@@ -27,60 +23,6 @@ import {
   pluralize,
 } from '../../../util/text/format.ts';
 import { type RunNote, remark, warning } from './runNote.ts';
-import { HIGHER_DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
-
-/** True if the master's quick restart was the only reason why the Sentinels did not fail over. */
-function wasBackTooSoon(context: EventContext): boolean {
-  const { deployment, document } = context;
-  if (deployment === undefined || eventsOf(context, '+sdown').length > 0) return false;
-  const hasPromotableReplica = deployment.redis.some(
-    ({ config }) =>
-      config.replicaof !== null && config.replicaPriority > 0 && config.renamedCommands.length === 0,
-  );
-  return (
-    hasPromotableReplica &&
-    document.final.some((view) => {
-      if (!('configEpoch' in view) || view.replicas === 0) return false;
-      const quorum = findMonitoredMaster(context, view.name)?.quorum ?? Infinity;
-      const mayPromote = deployment.sentinels.some(
-        (each) => missingFailoverRights(each, view.name, deployment.redis, false) === null,
-      );
-      return (
-        mayPromote && Math.min(view.sentinels + 1, maxAnsweringSentinels(deployment.sentinels)) >= quorum
-      );
-    })
-  );
-}
-
-export function replicasWipedNote(context: EventContext): RunNote | null {
-  const { clients, failovers } = context.document;
-  const lost = clients.reduce((sum, { lost }) => sum + (lost?.reasons['restarted-with-older-data'] ?? 0), 0);
-  const start = firstRestartOf(context);
-  if (lost === 0 || failovers.length > 0 || start === undefined) return null;
-  const wiped = eventsOf(context, 'full-resync-done').filter(({ t }) => t > start.t);
-  const last = wiped.at(-1);
-  if (last === undefined) return null;
-  const replicas = formatList([...new Set(wiped.map(({ node }) => node))].sort());
-  const delay = wasBackTooSoon(context) ? ', or delay the restart until the failover is done' : '';
-  const fix = `Fix: ${capitalize(durabilityAdvice(context.deployment))}${delay}.`;
-  const config = context.deployment?.redis.find(({ name }) => name === start.node)?.config;
-  const extent =
-    config?.appendonly === false && config.save.length === 0
-      ? ' It has no persistence, so the whole dataset is lost.'
-      : '';
-  return warning(
-    `${start.node} restarted without ${pluralize(lost, 'write')} that it had not saved. Within ${formatDowntime(last.t - start.t)}, a full resync erased the copy on ${replicas} too.${extent} ${fix}`,
-    'R-LOSS-7',
-  );
-}
-
-/** On pods it is the kubelet that restarts the master, some time after any action. */
-function firstRestartOf(context: EventContext): { readonly t: number; readonly node: string } | undefined {
-  if (context.deployment?.kubernetes !== undefined)
-    return eventsOf(context, 'ready').find(({ t, node }) => t >= 0 && context.nodeLabels.masters.has(node));
-  const start = context.document.actions.find(({ do: verb, t }) => verb === 'start' && t >= 0);
-  return start && { t: start.t, node: String(start.args[0]) };
-}
 
 function findLastStop(context: EventContext, node: string, before: number): RunAction | undefined {
   return context.document.actions.findLast(
@@ -102,7 +44,7 @@ export function staleReplicasNote(context: EventContext): RunNote | null {
   const disconnectedMs = attempt.tryAt - (fault?.t ?? attempt.tryAt);
   if (disconnectedMs <= FIT_FOR_DOWN_AFTERS * downAfterMs) return null;
   return warning(
-    `The replicas had been disconnected from ${attempt.from} for ${formatDowntime(disconnectedMs)} when the failover started, but stay eligible only for about ${FIT_FOR_DOWN_AFTERS} × down-after (${formatExactMs(FIT_FOR_DOWN_AFTERS * downAfterMs)}). Waiting does not help. Fix: Restart ${attempt.from}, run REPLICAOF NO ONE on a replica, or raise down-after-milliseconds with SENTINEL SET. ${HIGHER_DOWN_AFTER_TRADE_OFF}`,
+    `The replicas had been disconnected from ${attempt.from} for ${formatDowntime(disconnectedMs)} when the failover started, but stay eligible only for about ${FIT_FOR_DOWN_AFTERS} × down-after (${formatExactMs(FIT_FOR_DOWN_AFTERS * downAfterMs)}). Waiting does not help.`,
     'S-SELECT-1',
   );
 }
@@ -121,14 +63,14 @@ export function splitViewsNote(context: EventContext): RunNote | null {
   );
   if (split.configEpoch === 0 && newPod !== undefined)
     return warning(
-      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge. Fix: Make the start script wait for a Sentinel's answer instead of choosing a master itself.`,
+      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge. Fix (not simulated): Make the start script wait for a Sentinel's answer instead of choosing a master itself.`,
     );
   if (split.configEpoch === 0)
     return warning(
-      `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge. Fix: Use the same address in all of them.`,
+      `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge. Fix (not simulated): Use the same address in all of them.`,
     );
   return warning(
-    `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge. Fix: While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master.`,
+    `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge. Fix (not simulated): While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master.`,
     'S-HELLO-10',
   );
 }
@@ -144,7 +86,7 @@ export function replicationCycleNote({ document }: EventContext): RunNote | null
           cycle.map((name, index) => `${name} replicates from ${cycle[(index + 1) % cycle.length]}`),
         );
   return warning(
-    `The run ends in a replication loop: ${cycleText}. No node in it can sync, and its link has been down too long for Sentinel to promote it. Fix: Run REPLICAOF NO ONE on the node with the best data (${first} has ${keyCountText(document, first!)}${second === first ? '' : `, ${second} has ${keyCountText(document, second!)}`}).`,
+    `The run ends in a replication loop: ${cycleText}. No node in it can sync, and its link has been down too long for Sentinel to promote it. ${first} has ${keyCountText(document, first!)}${second === first ? '' : `, and ${second} has ${keyCountText(document, second!)}`}.`,
     'R-RSM-5',
     'S-SELECT-2',
   );
@@ -245,7 +187,7 @@ export function failoverWithoutSentinelNote(context: EventContext): RunNote | nu
   );
   if (demotion === undefined || sdown === undefined) return null;
   return warning(
-    `FAILOVER made ${node} a replica at ${formatRoughTime(demotion.t)} without informing Sentinel. Sentinel marked it as down only at ${formatRoughTime(sdown.t)}, because it waits down-after plus 20 s for a master that reports role:slave. Fix: Use SENTINEL FAILOVER.`,
+    `FAILOVER made ${node} a replica at ${formatRoughTime(demotion.t)} without informing Sentinel. Sentinel marked it as down only at ${formatRoughTime(sdown.t)}, because it waits down-after plus 20 s for a master that reports role:slave. Fix (not simulated): Use SENTINEL FAILOVER.`,
     'S-SDOWN-5',
     'R-FO-3',
   );

@@ -2,6 +2,7 @@
 
 import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import type { FoundFixes } from '../../../analysis/explain/fixes/findFixes.ts';
 import type { CornerTest } from '../../../analysis/pods/cornerTests.ts';
 import type { PodRestart } from '../../../analysis/pods/podRestarts.ts';
 import type { LikelyCause } from '../../../analysis/verdict/likelyCause.ts';
@@ -9,6 +10,7 @@ import type { Footer } from '../../../cli/footer.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+import type { RunNote } from './runNote.ts';
 
 export interface ReportContext {
   /** What is wrong even without a fault. Only looked for after a failure. */
@@ -39,6 +41,12 @@ export interface ReportContext {
   readonly furtherWarnings?: () => readonly string[];
   /** The limits on memory and disk that are reached, unless the headline quotes them. */
   readonly exhaustedResources?: readonly string[];
+  /** Why writes were lost, and what else takes a replay to find out. They precede the other warnings. */
+  readonly replayNotes?: readonly RunNote[];
+  /** Replays the run with each fix that may suit it. Also called lazily. */
+  readonly fixes?: () => FoundFixes | null;
+  /** Set if the stated duration ends the run during a write outage that would end later. */
+  readonly outlook?: string | null;
   readonly footer?: Footer;
 }
 

@@ -16,19 +16,13 @@ import { deniedRightsOf } from '../../../analysis/explain/handoverSteps.ts';
 import { POD_ADDRESS_ADVICE } from '../../../domain/deployment/addressAdvice.ts';
 import { failoverTimeMs } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { endsProcess, isPartition } from '../../../domain/runResult/actions/classifyActions.ts';
+import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
-import { isForced } from '../../../domain/runResult/failovers.ts';
 import type { RunClient, RunFailover } from '../../../domain/runResult/runDocument.ts';
-import {
-  addRightsText,
-  coordinatedFailoverAdvice,
-  missingFailoverRights,
-} from '../../../input/lint/failoverRights.ts';
+import { addRightsText, missingFailoverRights } from '../../../input/lint/failoverRights.ts';
 import { downtimeCauseOf } from '../../../simulation/run/downtimeCause.ts';
 import {
   asLowerBound,
-  capitalize,
   formatDowntime,
   formatList,
   formatTimeRange,
@@ -41,7 +35,6 @@ import {
   leaderCrashNote,
   misconfPingNote,
   quickSecondFailoverNote,
-  replicasWipedNote,
   replicationCycleNote,
   retryDelayNote,
   splitViewsNote,
@@ -70,19 +63,6 @@ function unreplicatedWrites(clients: readonly RunClient[]): number {
     .reduce((sum, count) => sum + count, 0);
 }
 
-function plannedFailoverLossNote(context: EventContext): RunNote | null {
-  const failover = findCompletedFailover(context);
-  const lost = unreplicatedWrites(context.document.clients);
-  if (failover === undefined || !isForced(failover) || lost === 0) return null;
-  const fix =
-    coordinatedFailoverAdvice(context.deployment, failover.master) ??
-    'stop the writers before a planned failover';
-  return warning(
-    `The planned failover lost ${pluralize(lost, 'write')}: ${failover.from} kept acknowledging writes that ${failover.to} never received. Fix: ${capitalize(fix)}.`,
-    'R-LOSS-15',
-  );
-}
-
 /** The rights of a plain failover are checked when the deployment loads; those of a coordinated one are not. */
 function coordinatedRightsNote(context: EventContext): RunNote | null {
   const attempt = context.document.failovers.find(({ coordinated }) => coordinated);
@@ -95,12 +75,12 @@ function coordinatedRightsNote(context: EventContext): RunNote | null {
   if (missing === null) return null;
   if (deniedRightsOf(context, attempt) !== null)
     return warning(
-      `${attempt.from} discarded the commands of the coordinated failover. Fix: ${addRightsText(missing)}.`,
+      `${attempt.from} discarded the commands of the coordinated failover. Fix (not simulated): ${addRightsText(missing)}.`,
       'S-COORD-3',
     );
   if (attempt.promotedAt === null) return null;
   return warning(
-    `The leader lacks the rights to clean up after the handover, so clients stay connected and the new roles may not be saved. Fix: ${addRightsText(missing)}.`,
+    `The leader lacks the rights to clean up after the handover, so clients stay connected and the new roles may not be saved. Fix (not simulated): ${addRightsText(missing)}.`,
     'S-COORD-4',
   );
 }
@@ -114,24 +94,6 @@ function lossDespiteMinReplicasNote(context: EventContext): RunNote | null {
   return warning(
     `min-replicas-to-write ${config.minReplicasToWrite} on ${failover.from} did not prevent ${pluralize(lost, 'lost write')}. It only checks that replicas have replied within min-replicas-max-lag (${config.minReplicasMaxLagSec} s), and does not wait for replication.`,
     'R-MINREP-5',
-  );
-}
-
-function isolatedMasterNote(context: EventContext): RunNote | null {
-  const failover = findCompletedFailover(context);
-  if (failover === undefined) return null;
-  const wasIsolated = context.document.actions.some(
-    (action) => isPartition(action) && actionMentions(action, failover.from),
-  );
-  const clientsWithLoss = context.document.clients.filter((client) => unreplicatedWrites([client]) > 0);
-  const lost = clientsWithLoss[0]?.lost;
-  if (!wasIsolated || !lost || lost.first === null || lost.last === null) return null;
-  const died = context.document.actions.some(
-    (action) => endsProcess(action) && actionMentions(action, failover.from),
-  );
-  return warning(
-    `${failover.from} kept accepting writes while it was partitioned${died ? ', until it went down' : ''}. The writes that it acknowledged from ${formatTimeRange(lost.first, lost.last)} never reached the new master.`,
-    'R-LOSS-3',
   );
 }
 
@@ -211,7 +173,7 @@ function noReplicasNote(context: EventContext): RunNote | null {
     const cause = context.deployment && downtimeCauseOf(context.document, client, when, context.deployment);
     if (cause?.code === 'stale-client')
       return warning(
-        `${client.name} stayed on the replaced master for ${formatDowntime(cause.ms)}, which refused its writes.${client.measuresLossOnly ? '' : ` Fix: ${capitalize(cause.remedy)}.`}`,
+        `${client.name} stayed on the replaced master for ${formatDowntime(cause.ms)}, which refused its writes.`,
         'R-MINREP-3',
       );
     return warning(
@@ -270,7 +232,7 @@ function formerAddressNote(context: EventContext): RunNote | null {
     const users = final.filter((view) => 'master' in view && view.master === address).map(({ node }) => node);
     if (users.length === 0) continue;
     return warning(
-      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there. Fix: ${POD_ADDRESS_ADVICE}`,
+      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there. Fix (not simulated): ${POD_ADDRESS_ADVICE}`,
     );
   }
   return null;
@@ -280,11 +242,8 @@ const NOTE_RULES: readonly NoteRule[] = [
   formerAddressNote,
   splitViewsNote,
   replicationCycleNote,
-  plannedFailoverLossNote,
   coordinatedRightsNote,
-  isolatedMasterNote,
   lossDespiteMinReplicasNote,
-  replicasWipedNote,
   quickRestartNote,
   loadingMasterNote,
   staleReplicasNote,

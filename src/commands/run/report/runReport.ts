@@ -1,4 +1,5 @@
 /** The report of `run --verbose`: the verdict, the timeline per node, what clients saw, and all notes. */
+
 import { createEventContext, type EventContext } from '../../../analysis/explain/eventContext.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { footerLines } from '../../../cli/footer.ts';
@@ -20,6 +21,7 @@ import { keyFigureLines } from './keyFigures.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
 import type { RunNote } from './runNote.ts';
 import { runNotesOf } from './runNotes.ts';
+import { fixesSection } from './runScreen.ts';
 import { sectionLines } from './screenLayout.ts';
 import { timelineText } from './timeline/timelineText.ts';
 import { runVerdictSection } from './verdict.ts';
@@ -56,6 +58,7 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
   }
   yield expectationsText(document, paint);
   yield* notesSections(story, context, paint);
+  yield sectionLines(fixesSection(context));
   yield closingLines(context, paint);
 }
 
@@ -144,7 +147,7 @@ function expectationsText(document: RunDocument, paint: Paint): string[] {
 }
 
 function notesSections(story: EventContext, context: ReportContext, paint: Paint): string[][] {
-  const notes = runNotesOf(story);
+  const notes = [...(context.replayNotes ?? []), ...runNotesOf(story)];
   const withRules = ({ text, rules }: RunNote) =>
     rules.length === 0 ? text : `${text} (${rules.join(', ')})`;
   const warnings = [

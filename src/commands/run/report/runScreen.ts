@@ -1,6 +1,7 @@
 /** The default screen of a run: verdict, key figures, failed checks, the decisive events and warnings. */
 
 import { createEventContext } from '../../../analysis/explain/eventContext.ts';
+import { fixBlocks } from '../../../cli/explanation/fixLines.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { runChecksOf, unmetChecksOf } from '../../../simulation/run/runChecks.ts';
@@ -22,19 +23,12 @@ export function runScreenText(
   { colour }: ReportOptions,
   maxLines: number,
 ): string {
-  const { deployment, likelyCause, footer } = context;
+  const { deployment, replayNotes = [], footer } = context;
   const paint = createPaint(colour);
   const events = createEventContext(document, deployment);
   const forecasts = context.applications?.() ?? null;
   const warnings = [
-    // The likely cause has a more exact fix than the note on erased replicas.
-    ...runNotesOf(events).flatMap(({ text, isRoutine, rules }) =>
-      isRoutine
-        ? []
-        : likelyCause?.losesData && rules.includes('R-LOSS-7')
-          ? text.replace(/ Fix: .*/, '')
-          : text,
-    ),
+    ...[...replayNotes, ...runNotesOf(events)].flatMap(({ text, isRoutine }) => (isRoutine ? [] : text)),
     ...configWarningsOf(context, false),
     ...(context.furtherWarnings?.() ?? []),
   ];
@@ -45,6 +39,7 @@ export function runScreenText(
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
     storySection(events),
     warningsSection('Warnings', warnings, paint),
+    fixesSection(context),
     fixedSection(footer === undefined ? [] : footerLines(footer)),
   ];
   return fitSections(sections, maxLines);
@@ -56,4 +51,16 @@ function failedChecksSection(document: RunDocument, { tests }: ReportContext, pa
     rank: RANK.failure,
   }));
   return { entries, moreLine: moreLineFor('failed check') };
+}
+
+export function fixesSection(context: ReportContext): Section {
+  const { fixes = [], triedCount = 0 } = context.fixes?.() ?? {};
+  const entries = fixBlocks(fixes, triedCount).map((lines, index) => ({
+    lines,
+    rank: index < 2 ? RANK.failure : RANK.medium,
+  }));
+  return {
+    entries,
+    moreLine: (count) => `         … ${count} more ${count === 1 ? 'fix' : 'fixes'} (--verbose)`,
+  };
 }

@@ -10,8 +10,3 @@ export const LOWER_DOWN_AFTER_TRADE_OFF = twoSidedTradeOff('a lower value', {
   setting: 'down-after-milliseconds',
   direction: 'lower',
 });
-
-export const HIGHER_DOWN_AFTER_TRADE_OFF = twoSidedTradeOff('a higher value', {
-  setting: 'down-after-milliseconds',
-  direction: 'raise',
-});

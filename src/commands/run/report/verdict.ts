@@ -10,7 +10,7 @@ import { headlineOf } from '../../../cli/screen.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
-import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { gapsEndingAfter, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import {
@@ -128,12 +128,13 @@ function proxyTexts(
 /** What is worse than any figure. */
 function leadingTexts(
   document: RunDocument,
-  { deployment, datasetKeys, noFailover, problemWithoutFaults }: ReportContext,
+  { deployment, datasetKeys, noFailover, problemWithoutFaults, outlook }: ReportContext,
 ): string[] {
   // The reason for a missing failover follows, and is more exact.
   const isExplained = noFailover.some(({ lasting }) => lasting !== null);
   const worst = deployment && worstOutcomeOf(document, deployment, datasetKeys);
-  const texts = worst === undefined ? [] : [`${capitalize(worst.text)}.`];
+  const clauses = [worst?.outcome === 'writes-stop' && outlook ? null : worst?.text, outlook];
+  const texts = clauses.flatMap((clause) => (clause ? `${capitalize(clause)}.` : []));
   if (!problemWithoutFaults) return texts;
   return [
     ...(worst?.outcome === 'data-lost' ? texts : []),
@@ -147,9 +148,11 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
   const verdict = overallVerdictOf(checks, context);
   const outcome = outcomeOf(document, tests, noFailover);
   const podFailure = podFailureText(context);
+  // The reason for a missing failover can fill the headline.
+  const leadsWithLoss = promotionsOf(document).length === 0 && (lostWritesOf(document.clients) ?? 0) > 0;
   const sentences =
     verdict === null
-      ? [outcome.text, ...costTexts(document)]
+      ? costTexts(document).toSpliced(leadsWithLoss ? 2 : 0, 0, outcome.text)
       : [
           ...expectationsText(document, tests),
           ...(podFailure === null ? [] : [capitalize(podFailure)]),
@@ -238,5 +241,5 @@ function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[
     promotions.length === 1
       ? `Failover in ${slowest}: ${first.to} replaced ${first.from}.`
       : `${promotions.length} failovers, the slowest in ${slowest}.`;
-  return { text, details: texts };
+  return { text, details: texts.map((each) => each.replace(/^No failover/, 'No further failover')) };
 }

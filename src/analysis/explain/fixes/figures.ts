@@ -1,0 +1,127 @@
+/** The figures by which a fix is judged, and the text of its effect. */
+
+import { lostKeysOf } from '../../../domain/metrics/lostDataset.ts';
+import { compareFigure, type Difference, type FigureUnit } from '../../../domain/metrics/pairedComparison.ts';
+import { countResyncs, lostLoadOf } from '../../../domain/metrics/resyncs.ts';
+import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
+import { longestGap, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+import { asLowerBound, formatBytes, formatDowntime, formatNumber } from '../../../util/text/format.ts';
+
+/** The most important first. */
+const FIGURES = {
+  lostKeys: { label: 'lost keys', unit: 'count', format: formatNumber },
+  lostWrites: { label: 'lost writes', unit: 'count', format: formatNumber },
+  lostLoadBytes: { label: 'lost load', unit: 'count', format: formatBytes },
+  failedSteps: { label: 'failed test steps', unit: 'count', format: formatNumber },
+  downtimeMs: { label: 'write downtime', unit: 'ms', format: formatDowntime },
+  readDowntimeMs: { label: 'read downtime', unit: 'ms', format: formatDowntime },
+  fullResyncs: { label: 'full resyncs', unit: 'count', format: formatNumber },
+} as const satisfies Record<string, { label: string; unit: FigureUnit; format(value: number): string }>;
+
+export type FigureName = keyof typeof FIGURES;
+export const FIGURE_NAMES = Object.keys(FIGURES) as FigureName[];
+export const LOSS_FIGURES: readonly FigureName[] = ['lostKeys', 'lostWrites', 'lostLoadBytes'];
+
+export interface Figure {
+  readonly value: number;
+  /** Set if the outage lasts to the end of the run. */
+  readonly isOpen?: true;
+}
+
+/** Null for what the run does not measure. */
+export type Figures = Readonly<Record<FigureName, Figure | null>>;
+
+export interface Effect {
+  readonly figure: FigureName;
+  readonly before: Figure | null;
+  readonly after: Figure | null;
+}
+
+export interface MeasuredRun {
+  readonly document: RunDocument;
+  readonly tests: readonly MasterVerdict[];
+  readonly datasetKeys: number;
+}
+
+const figureOf = (value: number | null | undefined, isOpen = false): Figure | null =>
+  value == null ? null : { value, ...(isOpen && { isOpen }) };
+
+/** With a client's name, the downtimes are those of that client. */
+export function figuresOf(
+  { document, tests, datasetKeys }: MeasuredRun,
+  client: string | null = null,
+): Figures {
+  const downtime = writeDowntimeOf(document, client);
+  const readGaps = document.clients.flatMap(({ name, received }) =>
+    (client ?? name) === name ? (received?.gaps ?? []) : [],
+  );
+  const [from, to] = longestGap(readGaps) ?? [0, 0];
+  return {
+    lostKeys: figureOf(lostKeysOf(document, datasetKeys)),
+    lostWrites: figureOf(lostWritesOf(document.clients)),
+    lostLoadBytes: figureOf(lostLoadOf(document)?.bytes),
+    failedSteps: figureOf(
+      tests.flatMap(({ steps }) => steps).filter(({ verdict }) => verdict === false).length,
+    ),
+    downtimeMs: figureOf(downtime?.ms, downtime?.isOpen),
+    readDowntimeMs: figureOf(
+      to - from,
+      readGaps.some(([, end]) => end >= document.durationMs),
+    ),
+    fullResyncs: figureOf(countResyncs(document).full),
+  };
+}
+
+/** An outage without an end is worse than any other. A loss that cannot be counted has not been shown. */
+export const sizeOf = (figure: Figure | null): number => (figure?.isOpen ? Infinity : (figure?.value ?? 0));
+
+export const unitOf = (name: FigureName): FigureUnit => FIGURES[name].unit;
+
+export function differenceIn(name: FigureName, before: Figures, after: Figures): Difference {
+  return compareFigure(sizeOf(before[name]), sizeOf(after[name]), unitOf(name));
+}
+
+/** A fix that leaves more than this share of a figure is not worth the change. */
+const MAX_REMAINING_SHARE = 0.8;
+
+export function clearlyImproves(name: FigureName, before: Figures, after: Figures): boolean {
+  const [old, now] = [before[name], after[name]];
+  return (
+    now !== null &&
+    differenceIn(name, before, after) === 'better' &&
+    sizeOf(now) <= MAX_REMAINING_SHARE * sizeOf(old)
+  );
+}
+
+/** Lost writes and write downtime, and each other figure that has changed. */
+export function effectsOf(before: Figures, after: Figures): Effect[] {
+  return FIGURE_NAMES.filter((name) =>
+    name === 'lostWrites' || name === 'downtimeMs'
+      ? sizeOf(before[name]) + sizeOf(after[name]) > 0 || (before[name] === null) !== (after[name] === null)
+      : differenceIn(name, before, after) !== 'undecided',
+  ).map((figure) => ({ figure, before: before[figure], after: after[figure] }));
+}
+
+function valueText(name: FigureName, figure: Figure | null): string {
+  if (figure === null) return 'unknown';
+  const { format, unit } = FIGURES[name];
+  return unit === 'ms' && figure.value === 0 ? 'none' : asLowerBound(format(figure.value), figure.isOpen);
+}
+
+/** Such as "lost writes 448 → 0; write downtime 91.3 → 95.0 s". */
+export function effectsText(effects: readonly Effect[]): string {
+  const texts = effects.map(({ figure, before, after }) => {
+    const values = `${valueText(figure, before)} → ${valueText(figure, after)}`;
+    return `${FIGURES[figure].label} ${values.replace(/^([\d.]+) s( → [\d.]+ s)$/, '$1$2')}`;
+  });
+  return texts.join('; ');
+}
+
+/** Lost writes and write downtime, as far as the run measures them. */
+export function figuresText(figures: Figures): string[] {
+  return (['lostWrites', 'downtimeMs'] as const).flatMap((name) =>
+    figures[name] === null ? [] : `${FIGURES[name].label} ${valueText(name, figures[name])}`,
+  );
+}

@@ -1,0 +1,197 @@
+/** Replays an incident with each fix that may suit it, and keeps those that clearly help. */
+
+import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/tradeOffs.ts';
+import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
+import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
+import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
+import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
+import { searchChangesSync, type Tried } from '../../../experiment/changeSearch.ts';
+import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
+import { lazy } from '../../../util/memoize.ts';
+import type { TriedFix } from '../explanation.ts';
+import {
+  clearlyImproves,
+  differenceIn,
+  effectsOf,
+  FIGURE_NAMES,
+  type FigureName,
+  type Figures,
+  figuresOf,
+  LOSS_FIGURES,
+  sizeOf,
+  unitOf,
+} from './figures.ts';
+import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
+import { type Replay, replay } from './replay.ts';
+import { clientFixes, downtimeFixes, lossFixes, resyncFixes } from './settingFixes.ts';
+import { outageFixes, plannedFailoverFixes, startOrderFixes } from './timelineFixes.ts';
+
+const MAX_FIXES = 3;
+/** A fix is confirmed on so many other seeds that show the same harm, out of the next `SEARCHED_SEEDS`. */
+const CONFIRMING_SEEDS = 2;
+const SEARCHED_SEEDS = 4;
+/** No further fix is tried after so many simulated events, unless fewer than `MIN_TRIED` were. */
+const BUDGET_EVENTS = 1_000_000;
+const MIN_TRIED = 4;
+/** A crash can lose the writes in flight, whatever the settings are. */
+const MINOR_LOSS_WRITES = 3;
+
+export interface FoundFixes {
+  /** The best first. */
+  readonly fixes: readonly TriedFix[];
+  readonly triedCount: number;
+}
+
+interface Trial {
+  readonly fix: Fix;
+  readonly run: Replay;
+  readonly before: Figures;
+  readonly after: Figures;
+  /** The most important figure that the fix clearly improves. */
+  readonly aim: FigureName;
+}
+
+function* candidatesOf(run: Replay): Generator<Fix> {
+  const figures = figuresOf(run);
+  const canEdit = hasTimeline(run.prepared);
+  const hasLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
+  if (hasLoss && canEdit) yield* [...startOrderFixes(run), ...plannedFailoverFixes(run)];
+  if (hasLoss) yield* lossFixes(run);
+  yield* clientFixes(run);
+  if (canEdit) yield* outageFixes(run);
+  yield* downtimeFixes(run);
+  yield* resyncFixes(run);
+}
+
+/** A fix after which writes stay down so much longer than without it counts as stopping them for good. */
+const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
+
+/** True if the run ends in a state that is worse than any figure. */
+function endsWorse(original: Replay, fixed: Replay): boolean {
+  const statesOf = (run: Replay) => [
+    sizeOf(figuresOf(run).downtimeMs) === Infinity,
+    hasExtraMaster(run.document, run.prepared.scenario.deployment),
+    lostDatasetText(run.document, run.prepared.scenario.deployment, run.datasetKeys) !== null,
+  ];
+  const before = statesOf(original);
+  return statesOf(fixed).some((isBad, index) => isBad && !before[index]);
+}
+
+function compareTrials(a: Trial, b: Trial): number {
+  const [first, second] = [figuresOf(a.run), figuresOf(b.run)];
+  const isMinor = [first, second].every(({ lostWrites }) => sizeOf(lostWrites) <= MINOR_LOSS_WRITES);
+  const difference = FIGURE_NAMES.filter((name) => name !== 'lostWrites' || !isMinor)
+    .map((name) => differenceIn(name, first, second))
+    .find((each) => each !== 'undecided');
+  return difference === undefined ? 0 : difference === 'worse' ? -1 : 1;
+}
+
+/** True if the fix does not aim at the loss, and loses data that the other one keeps. */
+function losesMoreThan({ aim, after }: Trial, other: Trial): boolean {
+  return (
+    !LOSS_FIGURES.includes(aim) &&
+    LOSS_FIGURES.some(
+      (name) => sizeOf(after[name]) > MINOR_LOSS_WRITES && clearlyImproves(name, after, other.after),
+    )
+  );
+}
+
+function triedFixOf({ fix, run, before, after, aim }: Trial): TriedFix {
+  const { text, move, tradeOff, entry, client } = fix;
+  const cost = move ? briefTradeOff(move).slice(0, -1) : tradeOff && `Trade-off: ${tradeOff}`;
+  return {
+    text,
+    options: optionsOf(fix),
+    ...(entry && { entry }),
+    ...(client && { client: client.name }),
+    aim,
+    // Without data, a full resync costs nothing.
+    effects: effectsOf(before, after).filter(
+      ({ figure }) => figure !== 'fullResyncs' || figure === aim || run.datasetKeys > 0,
+    ),
+    ...(cost && { tradeOff: cost }),
+  };
+}
+
+class FixSearch {
+  readonly #original: Replay;
+  readonly #reload: Reload;
+  readonly #seed: number;
+  /** The incident as it is, with the following seeds. */
+  readonly #others: readonly (() => Replay)[];
+  #events = 0;
+  triedCount = 0;
+
+  constructor(original: Replay, reload: Reload) {
+    this.#original = original;
+    this.#reload = reload;
+    this.#seed = original.document.seed;
+    this.#others = Array.from({ length: SEARCHED_SEEDS }, (_, index) =>
+      lazy(() => replay(original.prepared, this.#seed + 1 + index)),
+    );
+  }
+
+  #try(fix: Fix): Trial | null {
+    const original = this.#original;
+    const prepared = applyFix(original.prepared, fix, this.#reload);
+    if (prepared === null || exceededLimitOf(prepared.scenario) !== null) return null;
+    const run = replay(prepared, this.#seed, maxOutageMsAfter(original));
+    this.#events += run.events;
+    this.triedCount++;
+    const [before, after] = [figuresOf(original, fix.client?.name), figuresOf(run, fix.client?.name)];
+    const aim = FIGURE_NAMES.find(
+      (name) =>
+        clearlyImproves(name, before, after) && (name !== 'fullResyncs' || /^(repl|client)-/.test(fix.group)),
+    );
+    return aim === undefined || endsWorse(original, run) ? null : { fix, run, before, after, aim };
+  }
+
+  /** A race can decide one replay, so the fix must help with other seeds too, where they show the harm. */
+  #isConfirmed({ fix, run, before, after, aim }: Trial): boolean {
+    const comparison = new PairedComparison(fix.actsAfterOnset ? 1 : CONFIRMING_SEEDS);
+    comparison.add(sizeOf(before[aim]), sizeOf(after[aim]), unitOf(aim));
+    let count = 0;
+    for (const other of this.#others) {
+      const harmed = figuresOf(other(), fix.client?.name);
+      if (sizeOf(harmed[aim]) < Math.min(sizeOf(before[aim]), before[aim]!.value) / 2) continue;
+      const fixed = replay(run.prepared, other().document.seed, maxOutageMsAfter(other()));
+      const figures = figuresOf(fixed, fix.client?.name);
+      const isHelped = clearlyImproves(aim, harmed, figures) && !endsWorse(other(), fixed);
+      // A seed with the same harm that the fix does not help counts against it.
+      comparison.add(Number(isHelped), Number(!isHelped));
+      if (comparison.result === 'better' || ++count >= CONFIRMING_SEEDS) break;
+    }
+    return comparison.result === 'better';
+  }
+
+  find(): Trial[] {
+    const { ranked } = searchChangesSync<Fix, Trial | undefined>(
+      {
+        candidates: () => [...candidatesOf(this.#original)].map((fix) => [fix]),
+        judge: ([fix]) => this.#try(fix!),
+        compare: (a: Tried<Fix, Trial | undefined>, b) => compareTrials(a.outcome!, b.outcome!),
+        isOver: () => this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED,
+      },
+      { changes: [], outcome: undefined },
+    );
+    const trials = ranked.map(({ outcome }) => outcome!);
+    const weakensSafety = ({ fix }: Trial) => saferAlternativeTo(fix.move) !== undefined;
+    const kept: Trial[] = [];
+    for (const trial of [...trials.filter((each) => !weakensSafety(each)), ...trials.filter(weakensSafety)]) {
+      const isRedundant = kept.some(
+        (each) =>
+          each.fix.group === trial.fix.group ||
+          losesMoreThan(trial, each) ||
+          (weakensSafety(trial) && each.aim === trial.aim && each.fix.change !== undefined),
+      );
+      if (kept.length < MAX_FIXES && !isRedundant && this.#isConfirmed(trial)) kept.push(trial);
+    }
+    return kept.sort(compareTrials);
+  }
+}
+
+/** `original` is the replay of the incident as it is. */
+export function findFixes(original: Replay, reload: Reload): FoundFixes {
+  const search = new FixSearch(original, reload);
+  return { fixes: search.find().map(triedFixOf), triedCount: search.triedCount };
+}

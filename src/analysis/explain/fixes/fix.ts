@@ -1,0 +1,60 @@
+/** A fix of an incident as data: a change of settings, of the timeline or of a client. */
+
+import type { Change } from '../../../domain/deployment/changes.ts';
+import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
+import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { ClientPlan, Scenario, TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import {
+  asDerived,
+  defaultDurationUs,
+  extendedRunLength,
+  hasDerivedDuration,
+} from '../../../domain/scenario/timeSpans.ts';
+import { withFaults } from '../../../input/load/faultOptions.ts';
+import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+
+export interface Fix {
+  /** An instruction in lower case. */
+  readonly text: string;
+  /** Of the fixes with one group, only the best is shown. */
+  readonly group: string;
+  /** Values of `--change`. */
+  readonly change?: readonly Change[];
+  /** Values of `--fault`: what an operator does. */
+  readonly fault?: readonly string[];
+  /** Replaces the timeline entry with this index. */
+  readonly entry?: { readonly index: number; readonly by: TimelineEntry };
+  /** Replaces the client of the same name. Its effect is measured on that client. */
+  readonly client?: ClientPlan;
+  /** Names the cost that one incident does not show. */
+  readonly move?: SettingMove;
+  readonly tradeOff?: string;
+  /** Set if it changes nothing before the harm begins, so that it cannot avoid a rare race by chance. */
+  readonly actsAfterOnset?: true;
+}
+
+/** Loads the run again with further `--change` options. */
+export type Reload = (change: readonly Change[]) => PreparedRun;
+
+export const optionsOf = ({ change = [], fault = [] }: Fix): readonly string[] =>
+  loadOptionsToArgs({ change, fault });
+
+function withEntry(scenario: Scenario, { index, by }: NonNullable<Fix['entry']>): Scenario {
+  const timeline = scenario.timeline.with(index, by).sort((a, b) => a.atUs - b.atUs);
+  const edited = { ...scenario, timeline };
+  return hasDerivedDuration(scenario)
+    ? asDerived({ ...edited, ...extendedRunLength(edited, defaultDurationUs) })
+    : edited;
+}
+
+/** Null if the command line would refuse the fix for this input. */
+export function applyFix(original: PreparedRun, fix: Fix, reload: Reload): PreparedRun | null {
+  const { change, fault = [], entry, client } = fix;
+  return unlessInputError(() => {
+    const prepared = change === undefined ? original : reload(change);
+    const scenario = withFaults(entry ? withEntry(prepared.scenario, entry) : prepared.scenario, fault);
+    const clients = scenario.clients.map((each) => (each.name === client?.name ? client : each));
+    return { ...prepared, scenario: { ...scenario, clients } };
+  });
+}

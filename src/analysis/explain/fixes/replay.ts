@@ -1,0 +1,88 @@
+/** Simulates an incident again, and counts the work. */
+
+import type { LostWrite } from '../../../domain/runResult/lostWrites.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
+import { hasDataOrLoad } from '../../../domain/scenario/snapshotCosts.ts';
+import { findClientLostWrites } from '../../../simulation/run/clientLostWrites.ts';
+import {
+  clusterStateOf,
+  healthProblemsOf,
+  isServing,
+  isWritable,
+} from '../../../simulation/run/clusterHealth.ts';
+import { Simulation } from '../../../simulation/run/simulation.ts';
+import { timelineEndUs } from '../../../simulation/run/timeline.ts';
+import { SECOND_US } from '../../../util/time.ts';
+import type { MeasuredRun } from './figures.ts';
+
+export interface Replay extends MeasuredRun {
+  readonly prepared: PreparedRun;
+  /** The same run, with the duration that it has turned out to have. */
+  readonly withActualDuration: PreparedRun;
+  /** The number of events that the engine has handled. */
+  readonly events: number;
+  /** Those of all clients, in order. */
+  lostWrites(): LostWrite[];
+}
+
+/** Longer than a Sentinel takes to correct a role. */
+const SETTLED_SECONDS = 12;
+
+/** False if memory, hooks, test steps or other tasks than writing could go wrong after a quiet period. */
+function canEndEarly({ test, cluster: { scenario } }: Simulation): boolean {
+  return (
+    test === null &&
+    !hasDataOrLoad(scenario) &&
+    scenario.deployment.containerSetup === undefined &&
+    scenario.timeline.every(({ verb }) => verb.do !== 'network' && verb.do !== 'disk') &&
+    scenario.clients.every(
+      ({ task, readsUs, fromUs }) => task === undefined && readsUs === null && fromUs <= 0,
+    )
+  );
+}
+
+/** True if writes succeed, and all running nodes have their roles. */
+function isSettled({ cluster, timeline }: Simulation): boolean {
+  return (
+    !timeline.isOperating &&
+    isServing(cluster) &&
+    healthProblemsOf(clusterStateOf(cluster), cluster.scenario.deployment).every(
+      ({ code }) => code === 'not-running',
+    )
+  );
+}
+
+/** Runs to the end, or until the figures can no longer change, or writes have been down for `maxOutageMs`. */
+function runUntilKnown(simulation: Simulation, maxOutageMs: number): void {
+  const isSimple = canEndEarly(simulation);
+  let [settledSeconds, downSeconds] = [0, 0];
+  for (let atUs = timelineEndUs(simulation) + SECOND_US; isSimple; atUs += SECOND_US) {
+    simulation.runTo(atUs);
+    if (simulation.nowUs < atUs) return;
+    settledSeconds = isSettled(simulation) ? settledSeconds + 1 : 0;
+    downSeconds = isWritable(simulation.cluster) ? 0 : downSeconds + 1;
+    if (settledSeconds >= SETTLED_SECONDS || 1000 * downSeconds > maxOutageMs) return;
+  }
+  simulation.runTo();
+}
+
+/** A replay whose outage exceeds `maxOutageMs` may end in it. */
+export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
+  const simulation = new Simulation(prepared, seed);
+  runUntilKnown(simulation, maxOutageMs);
+  simulation.endAt(simulation.endUs);
+  const { said: document, cluster, zeroUs } = simulation;
+  return {
+    prepared,
+    withActualDuration: simulation.prepared,
+    document,
+    tests: simulation.test?.verdicts(document) ?? [],
+    datasetKeys: keysAtTimeZeroOf(prepared.scenario),
+    events: cluster.world.handled,
+    lostWrites: () =>
+      prepared.scenario.clients
+        .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? [])
+        .sort((a, b) => a.t - b.t),
+  };
+}

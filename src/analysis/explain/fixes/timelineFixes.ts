@@ -1,0 +1,228 @@
+/** What an operator could have done differently: the changes of the timeline that are worth a replay. */
+
+import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import { isFault, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
+import { isForced } from '../../../domain/runResult/failovers.ts';
+import type { RunAction, RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { isEndedByStart } from '../../../domain/scenario/actionMeaning.ts';
+import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import { groupBy } from '../../../util/sorted.ts';
+import { durationText } from '../../../util/text/durations.ts';
+import { formatExactMs, formatList } from '../../../util/text/format.ts';
+import type { Fix } from './fix.ts';
+import type { Replay } from './replay.ts';
+
+/** After down-after-milliseconds, an operator waits this long for Sentinel before acting. */
+const REACTION_MS = 10_000;
+
+const roundUp = (ms: number): number => 5000 * Math.ceil(ms / 5000);
+const timeOf = (ms: number): string => durationText(1000 * ms);
+const waitMsOf = (deployment: Deployment): number =>
+  maxMasterSetting(deployment, 'downAfterMs') + REACTION_MS;
+
+/** An action of an operator, without its time. */
+interface Remedy {
+  readonly text: string;
+  readonly faultsAt: (atMs: number) => readonly string[];
+}
+
+const onNodes = (verb: string, nodes: readonly string[], text = `${verb} ${formatList(nodes)}`): Remedy => ({
+  text,
+  faultsAt: (atMs) => [`${verb} ${nodes.join(',')} at ${timeOf(atMs)}`],
+});
+
+const command = (node: string, words: string): Remedy => ({
+  text: `run ${words} on ${node}`,
+  faultsAt: (atMs) => [`at: ${timeOf(atMs)}, command: [${node}, ${words.replaceAll(' ', ', ')}]`],
+});
+
+const HEAL: Remedy = { text: 'heal the partition', faultsAt: (atMs) => [`at: ${timeOf(atMs)}, heal: all`] };
+
+function fixOf(group: string, atMs: number, remedies: readonly Remedy[]): Fix {
+  return {
+    text: `${formatList(remedies.map(({ text }) => text))} at ${formatExactMs(atMs)}`,
+    group,
+    fault: remedies.flatMap(({ faultsAt }) => faultsAt(atMs)),
+    actsAfterOnset: true,
+  };
+}
+
+/** The nodes with a fault that this action would end at `atMs`. */
+function nodesAwaiting(repair: string, actions: readonly RunAction[], atMs: number): string[] {
+  const nodes = new Set<string>();
+  for (const action of actions.filter(({ t }) => t < atMs)) {
+    const names = action.args.flat().map(String);
+    if (meaningOf(action)?.endedBy === repair) for (const name of names) nodes.add(name);
+    else if (action.do === repair && names.length === 0) nodes.clear();
+    else if (action.do === repair) for (const name of names) nodes.delete(name);
+  }
+  return [...nodes];
+}
+
+function lastMasterAt(document: RunDocument, deployment: Deployment, atMs: number): string | undefined {
+  const last = promotionsOf(document).findLast(({ promotedAt }) => promotedAt! < atMs);
+  return last?.to ?? masterGroupsOf(deployment)[0]?.master;
+}
+
+function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<Fix> {
+  const { deployment } = prepared.scenario;
+  const awaiting = (repair: string) => nodesAwaiting(repair, document.actions, atMs);
+  const master = lastMasterAt(document, deployment, atMs);
+  const isIn = (nodes: readonly { name: string }[]) => (node: string) =>
+    nodes.some(({ name }) => name === node);
+  const isolated = awaiting('rejoin');
+  const network = [
+    ...(isolated.length > 0 ? [onNodes('rejoin', isolated, `reconnect ${formatList(isolated)}`)] : []),
+    ...(awaiting('heal').length > 0 ? [HEAL] : []),
+  ];
+  const all: Remedy[] = [];
+  let count = network.length;
+  for (const verb of ['start', 'resume']) {
+    const [servers = [], sentinels = []] = [deployment.redis, deployment.sentinels].map((nodes) =>
+      awaiting(verb).filter(isIn(nodes)),
+    );
+    if (servers.includes(master!))
+      yield fixOf('repair', atMs, [onNodes(verb, [master!], `${verb} ${master}, the last master,`)]);
+    for (const server of servers.filter((each) => each !== master).slice(0, 2))
+      yield fixOf('repair', atMs, [onNodes(verb, [server])]);
+    if (sentinels.length > 0) yield fixOf('repair', atMs, [onNodes(verb, sentinels)]);
+    if (servers.length + sentinels.length > 0) all.push(onNodes(verb, [...servers, ...sentinels]));
+    count += servers.length + Math.min(1, sentinels.length);
+  }
+  for (const remedy of network) yield fixOf('repair', atMs, [remedy]);
+  if (count > 1) yield fixOf('repair', atMs, [...all, ...network]);
+}
+
+/** The replicas that have priority 0, by their file or by CONFIG SET. */
+function unpromotableOf({ actions }: RunDocument, { redis }: Deployment): string[] {
+  return redis.flatMap(({ name, config }) => {
+    const set = actions.findLast(
+      ({ args }) =>
+        args[0] === name && /^config set (replica|slave)-priority /i.test(args.slice(1).join(' ')),
+    );
+    return Number(set?.args.at(-1) ?? config.replicaPriority) === 0 ? name : [];
+  });
+}
+
+function* promotionFixes({ document, prepared }: Replay, atMs: number): Generator<Fix> {
+  const { deployment } = prepared.scenario;
+  const absent = ['start', 'resume'].flatMap((repair) => nodesAwaiting(repair, document.actions, atMs));
+  const isolated = nodesAwaiting('rejoin', document.actions, atMs);
+  const master = lastMasterAt(document, deployment, atMs);
+  const group = masterGroupsOf(deployment).find(({ servers }) => servers.includes(master!));
+  const isUsable = (node: string) => !absent.includes(node) && !isolated.includes(node);
+  const replicas = group?.servers.filter((node) => node !== master && isUsable(node)) ?? [];
+  if (group === undefined || replicas.length === 0) return;
+  // Sentinels that disagree about the master give different results.
+  const views = document.final.filter((view) => 'configEpoch' in view);
+  const sides = groupBy(
+    group.sentinels.filter(isUsable),
+    (node) => views.find((view) => view.node === node)?.master ?? '',
+  );
+  const failovers = [...sides.values()].map(([sentinel]) =>
+    command(sentinel!, `SENTINEL FAILOVER ${group.name}`),
+  );
+  for (const failover of failovers) yield fixOf('promotion', atMs, [failover]);
+  for (const replica of unpromotableOf(document, deployment).filter((node) => replicas.includes(node)))
+    yield fixOf('promotion', atMs, [command(replica, 'CONFIG SET replica-priority 100')]);
+  const isCycle = !document.final.some((view) => 'role' in view && view.role === 'master');
+  if (isCycle || document.failovers.some(({ outcome }) => outcome === 'no-good-replica'))
+    for (const replica of replicas.slice(0, 2))
+      yield fixOf('promotion', atMs, [command(replica, 'REPLICAOF NO ONE')]);
+}
+
+/** What ends the longest write outage sooner, once it is clear that Sentinel does not. */
+export function* outageFixes(run: Replay): Generator<Fix> {
+  const { document, prepared } = run;
+  const [from, to] = writeDowntimeOf(document)?.gap ?? [0, 0];
+  const onsets = document.actions.filter((action) => isFault(action) && action.t > from).map(({ t }) => t);
+  const atMs = [Math.max(0, from), ...onsets]
+    .map((t) => roundUp(t + waitMsOf(prepared.scenario.deployment)))
+    .findLast((t) => t < to - (to - from) / 5);
+  if (atMs === undefined) return;
+  yield* repairFixes(run, atMs);
+  yield* promotionFixes(run, atMs);
+}
+
+/** Moves the restart of `node` that the timeline has at `atMs`. Undefined if it has none, as when a kubelet restarts it. */
+function delayedStart(timeline: readonly TimelineEntry[], node: string, atMs: number, toMs: number) {
+  const index = timeline.findIndex(({ atUs, verb }) => {
+    const forUs = verb.do === 'start' ? 0 : isEndedByStart(verb.do) ? actionDurationUs(verb) : null;
+    return forUs !== null && 'target' in verb && verb.target.includes(node) && atUs + forUs === 1000 * atMs;
+  });
+  const entry = timeline[index];
+  if (entry === undefined || !('target' in entry.verb)) return undefined;
+  const { atUs, verb } = entry;
+  const by =
+    verb.do === 'start'
+      ? { atUs: 1000 * toMs, verb }
+      : { atUs, verb: { ...verb, forUs: 1000 * toMs - atUs } };
+  return { nodes: verb.target, entry: { index, by } };
+}
+
+/** Keeps the server that lacks the writes from becoming the master, by starting it later or a better one earlier. */
+export function* startOrderFixes(run: Replay): Generator<Fix> {
+  const { document, prepared } = run;
+  const { deployment, timeline } = prepared.scenario;
+  const traced = run.lostWrites().filter(({ trace }) => trace?.gap === 'down' || trace?.gap === 'restart');
+  const write = traced.at(-1);
+  if (write?.trace === undefined) return;
+  const { node, copies } = write.trace;
+  const start = document.actions.find(
+    (action) => action.do === 'start' && action.t >= write.t && action.args.includes(node),
+  );
+  if (start === undefined) return;
+  const down = nodesAwaiting('start', document.actions, start.t);
+  const master = lastMasterAt(document, deployment, start.t);
+  const earlierMs = 1000 * Math.ceil(start.t / 1000 - 2);
+  for (const holder of copies
+    .map((copy) => copy.node)
+    .filter((each) => each !== node && down.includes(each))) {
+    const which = holder === master ? 'the last master' : 'which has the writes';
+    const fix = fixOf('repair', earlierMs, [onNodes('start', [holder], `start ${holder}, ${which},`)]);
+    yield { ...fix, text: `${fix.text}, before ${node}` };
+  }
+  const stop = document.actions.findLast((action) => action.t <= start.t && isFault(action));
+  const laterMs = roundUp((stop?.t ?? 0) + waitMsOf(deployment));
+  const delayed = laterMs > start.t ? delayedStart(timeline, node, start.t, laterMs) : undefined;
+  if (delayed === undefined) return;
+  yield {
+    text: `start ${formatList(delayed.nodes)} at ${formatExactMs(laterMs)} instead of ${formatExactMs(start.t)}, so that a failover comes first`,
+    group: 'delay',
+    entry: delayed.entry,
+  };
+}
+
+/** Longer than the Sentinels take to demote the old master. */
+const PLANNED_PAUSE_MS = 15_000;
+
+/** Stops the writes that the old master would accept during a plain SENTINEL FAILOVER. */
+export function* plannedFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
+  const { deployment, timeline } = prepared.scenario;
+  const failover = promotionsOf(document).find(isForced);
+  const index = timeline.findIndex(
+    ({ verb }) => verb.do === 'command' && /^sentinel failover \S+$/i.test(verb.words.join(' ')),
+  );
+  const entry = timeline[index];
+  if (failover === undefined || entry?.verb.do !== 'command') return;
+  if (canCoordinateFailover(deployment, failover.master))
+    yield {
+      text: `use SENTINEL FAILOVER ${failover.master} COORDINATED`,
+      group: 'planned',
+      entry: {
+        index,
+        by: { ...entry, verb: { ...entry.verb, words: [...entry.verb.words, 'COORDINATED'] } },
+      },
+      tradeOff: 'writes pause for up to failover-timeout if the handover fails',
+    };
+  const pause = command(failover.from, `CLIENT PAUSE ${PLANNED_PAUSE_MS} WRITE`);
+  yield {
+    text: `${pause.text} when the planned failover begins`,
+    group: 'planned',
+    fault: pause.faultsAt(entry.atUs / 1000),
+  };
+}

@@ -1,0 +1,59 @@
+/** Replays a run with the edit of the files that `check` gives for a defect. */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { lintDeployment } from '../check/findings.ts';
+import { lintContextOf } from '../check/loadLintContext.ts';
+import type { PermanentProblem } from '../explain/explanation.ts';
+import {
+  clearlyImproves,
+  effectsOf,
+  effectsText,
+  FIGURE_NAMES,
+  figuresOf,
+  LOSS_FIGURES,
+  sizeOf,
+} from '../explain/fixes/figures.ts';
+import type { Reload } from '../explain/fixes/fix.ts';
+import { type Replay, replay } from '../explain/fixes/replay.ts';
+import { deploymentSource, Revision } from './revision.ts';
+
+/** Null if the defect has no repair that can be applied. */
+function withRepairedFiles(prepared: PreparedRun, { rule, at }: PermanentProblem, reload: Reload) {
+  const context = lintContextOf(prepared);
+  if (context === null) return null;
+  const findings = lintDeployment(context).findings.filter((each) => each.rule.id === rule);
+  const finding =
+    findings.find((each) => each.at.file === at.file && each.at.line === at.line) ?? findings[0];
+  const source = {
+    ...deploymentSource(prepared.path, prepared.reading ?? {}),
+    prepare: () => reload([]),
+    edits: 'memory',
+  } as const;
+  const base = new Revision(source, context, { loaded: () => prepared });
+  const all = finding?.repairs ?? [];
+  // Beside another repair, more nodes are only an alternative.
+  const edits = all.filter(
+    ({ plan }) => plan(context)?.steps?.includes('new-nodes') !== true && plan(context) !== null,
+  );
+  const revision = (edits.length > 0 ? edits : all).reduce((each, repair) => each.with(repair) ?? each, base);
+  return revision === base ? null : revision.prepared();
+}
+
+/** Adds the effect of the fix, or that it was not simulated, as a sentence of its own. */
+export function withReplayedFix<Problem extends PermanentProblem>(
+  problem: Problem,
+  original: Replay,
+  reload: Reload,
+): Problem {
+  const prepared = withRepairedFiles(original.prepared, problem, reload);
+  const withNote = (note: string) => ({ ...problem, fix: `${problem.fix.replace(/\.$/, '')}. ${note}.` });
+  if (prepared === null) return withNote('Not simulated');
+  const [before, after] = [figuresOf(original), figuresOf(replay(prepared, original.document.seed))];
+  const hasFailed =
+    before.downtimeMs?.isOpen ||
+    [...LOSS_FIGURES, 'failedSteps' as const].some((name) => sizeOf(before[name]) > 0);
+  if (FIGURE_NAMES.some((name) => clearlyImproves(name, before, after)))
+    return withNote(`Replayed: ${effectsText(effectsOf(before, after))}`);
+  // The defect may have shown in another run, such as a restart of a pod.
+  return withNote(hasFailed ? 'In a replay, this alone is not enough' : 'Not simulated');
+}

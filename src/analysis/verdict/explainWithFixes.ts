@@ -1,0 +1,98 @@
+/** Explains a run with its files at hand: with the defect that fits it, and the fixes that a replay has confirmed. */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
+import { lintContextOf } from '../check/loadLintContext.ts';
+import { explainRun } from '../explain/explain.ts';
+import type { Explanation, Finding, FindingKind, TriedFix } from '../explain/explanation.ts';
+import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/fixes/figures.ts';
+import { findFixes } from '../explain/fixes/findFixes.ts';
+import type { Reload } from '../explain/fixes/fix.ts';
+import { triedFixText } from '../explain/fixes/fixText.ts';
+import { type Replay, replay } from '../explain/fixes/replay.ts';
+import { outlookAfterDuration } from '../explain/predictions.ts';
+import { rankFindings } from '../explain/ranking.ts';
+import { withReplayedFix } from '../repair/replayFileFix.ts';
+import { likelyCauseOfRun } from './likelyCause.ts';
+
+const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
+
+function likelyCauseFindings(findings: readonly Finding[], original: Replay, reload: Reload): Finding[] {
+  const { prepared, document } = original;
+  const hasBlocker = findings.some(({ lasting }) => lasting !== undefined);
+  const mayHaveFailed =
+    prepared.isDeployment ||
+    findings.some(({ kind }) => ['lost-writes', 'lost-dataset', 'pod'].includes(kind));
+  const cause =
+    hasBlocker || !mayHaveFailed ? null : likelyCauseOfRun(prepared, simulate(prepared, document.seed));
+  if (cause === null) return [];
+  return [
+    {
+      ...CAUSE_DEFAULTS,
+      subject: cause.at.file,
+      title: `${cause.symptom}. Likely cause: ${cause.why} (${lineText(cause.at)})`,
+      toChange: [withReplayedFix(cause, original, reload).fix.replace(/\.$/, '')],
+    },
+  ];
+}
+
+/** A node that never starts has no events, so only the files tell of it. */
+function failedStartFindings({ scenario }: PreparedRun): Finding[] {
+  return startFailuresOf(scenario.deployment).map(({ text, at }) => ({
+    ...CAUSE_DEFAULTS,
+    outcome: 'cannot-start',
+    subject: at!.file,
+    title: text.slice(0, -1) + placeSuffix(at!),
+    toChange: [],
+  }));
+}
+
+/** The finding whose `toChange` lists the fix. `ranked` has the most important first. */
+function ownerOf({ aim, client }: TriedFix, ranked: readonly Finding[]): Finding | undefined {
+  const kinds: readonly FindingKind[] = LOSS_FIGURES.includes(aim)
+    ? ['lost-dataset', 'lost-writes']
+    : aim === 'fullResyncs'
+      ? ['replication']
+      : client === undefined
+        ? ['no-failover', 'failover']
+        : ['waited', 'refused-writes'];
+  return (
+    ranked.find(({ kind, subject }) => kinds.includes(kind) && (client ?? subject) === subject) ?? ranked[0]
+  );
+}
+
+export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Reload): Explanation {
+  const original = replay(prepared, seed);
+  const explanation = explainRun(
+    prepared.isDeployment ? prepared : original.withActualDuration,
+    seed,
+    lintContextOf,
+  );
+  const causes = likelyCauseFindings(explanation.findings, original, reload);
+  const findings = [
+    ...explanation.findings.map(({ lasting, ...each }) => ({
+      ...each,
+      ...(lasting && { lasting: withReplayedFix(lasting, original, reload) }),
+    })),
+    ...causes,
+    ...failedStartFindings(prepared),
+  ];
+  // No setting helps while a defect prevents every failover, or fails the built-in test.
+  const hasDefect =
+    findings.some((each) => 'lasting' in each) || (prepared.isDeployment && causes.length > 0);
+  const { fixes, triedCount } = hasDefect ? { fixes: [], triedCount: 0 } : findFixes(original, reload);
+  const ranked = rankFindings(findings, explanation.durationMs);
+  const outlook = outlookAfterDuration(prepared, original.document);
+  return {
+    ...explanation,
+    findings: findings.map((each) => ({
+      ...each,
+      toChange: [...fixes.filter((fix) => ownerOf(fix, ranked) === each).map(triedFixText), ...each.toChange],
+    })),
+    result: [...figuresText(figuresOf(original)), ...(outlook === null ? [] : [outlook])],
+    fixes,
+    triedFixes: triedCount,
+  };
+}

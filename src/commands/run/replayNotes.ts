@@ -1,0 +1,28 @@
+/** The notes of a run report that need more than its run result. */
+
+import { ignoredSwitchesOf } from '../../analysis/explain/clientWaitFinding.ts';
+import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
+import { stepSentence } from '../../analysis/explain/explanation.ts';
+import type { Replay } from '../../analysis/explain/fixes/replay.ts';
+import { lossParagraphs } from '../../analysis/explain/lostWritesFinding.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { formatRoughTime } from '../../util/text/format.ts';
+import { type RunNote, warning } from './report/runNote.ts';
+
+const MAX_LOSS_NOTES = 2;
+
+export function replayNotesOf(prepared: PreparedRun, document: RunDocument, replay: () => Replay): RunNote[] {
+  const { clients, seed } = document;
+  const losses = clients.some(({ lost }) => lost?.count) ? lossParagraphs(replay().lostWrites()) : [];
+  const hasSubscriber = prepared.scenario.clients.some(({ subscribe }) => subscribe);
+  const switches = hasSubscriber ? ignoredSwitchesOf(evidenceOfRun(prepared, seed)) : [];
+  return [
+    ...losses
+      .slice(0, MAX_LOSS_NOTES)
+      .map(({ text, rule }) => warning(text, ...(rule === null ? [] : [rule]))),
+    ...switches
+      .slice(0, 1)
+      .map((step) => warning(`At ${formatRoughTime(step.at!)}, ${stepSentence(step)}: ${step.because}.`)),
+  ];
+}

@@ -1,0 +1,115 @@
+/**
+ * Applies each fix that `explain` prints for a random incident as a user would, and compares the headlines of `run`
+ * and `explain` with the final state. `INCIDENTS=200` draws more of them, and `FIRST_INCIDENT` others.
+ */
+import { expect, test } from 'vitest';
+import { asLowerBound, formatDowntime, formatNumber } from '../../src/util/text/format.ts';
+import { runCli } from '../support/cli.ts';
+import { argsOf, drawIncident, type Incident, withEditedClient } from './incidents.ts';
+
+const FIRST = Number(process.env.FIRST_INCIDENT ?? 1);
+const INDEXES = Array.from({ length: Number(process.env.INCIDENTS ?? 5) }, (_, index) => FIRST + index);
+
+async function outputOf(...args: string[]): Promise<string> {
+  const { status, out, err } = await runCli(args);
+  expect(status, `${args.join(' ')}\n${err}`).toBe(0);
+  return out;
+}
+
+const resultOf = async (args: readonly string[]) => JSON.parse(await outputOf('run', ...args, '--json'));
+const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ');
+
+/** The figures as a screen words them, computed from a run result. */
+function figuresOf({ clients }) {
+  const { gaps, hasOpenOutage = false } = clients.find(({ name }) => name === 'app');
+  const downtimeMs = Math.max(0, ...gaps.map(([from, to]) => to - from));
+  const isCounted = clients.every(({ lost, acked }) => lost !== null || acked === 0);
+  return {
+    lost: isCounted
+      ? formatNumber(clients.reduce((sum, { lost }) => sum + (lost?.count ?? 0), 0))
+      : 'unknown',
+    downtime: downtimeMs === 0 ? 'none' : asLowerBound(formatDowntime(downtimeMs), hasOpenOutage),
+    isOpen: hasOpenOutage,
+  };
+}
+
+/** Follows the printed words alone. */
+function argsWithFix(incident: Incident, printed: string): string[] {
+  const options = / Try (--.*)$/.exec(printed)?.[1];
+  if (options !== undefined)
+    return [...argsOf(incident), ...options.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''))];
+  if (printed.startsWith('Let app subscribe')) return argsOf(withEditedClient(incident, { subscribe: true }));
+  if (printed.startsWith('Let app use a 1 s reply timeout'))
+    return argsOf(withEditedClient(incident, { timeout: '1s' }));
+  const [, nodes, later, earlier] = /^Start (.*) at (.*?) instead of (.*?), so that/.exec(printed)!;
+  const secondsOf = (text: string) => Number.parseFloat(text) * (text.endsWith('min') ? 60 : 1);
+  const delayed = incident.faults.find(
+    ({ kind, targets, until }) =>
+      !['pause', 'partition'].includes(kind) &&
+      until === secondsOf(earlier!) &&
+      targets.every((each) => nodes!.includes(each)),
+  );
+  const faults = incident.faults.map((each) =>
+    each === delayed ? { ...each, until: secondsOf(later!) } : each,
+  );
+  return argsOf({ ...incident, faults });
+}
+
+const fixesOn = (screen: string): string[] =>
+  (screen.match(/^Fix: .*(?:\n {9}[^ …].*)*/gm) ?? []).map((each) => oneLine(each).slice(5));
+
+function expectEffect(printed: string, before, after): void {
+  const lost = /lost writes (\S+) → ([\w,]+)/.exec(printed)?.slice(1) ?? [before.lost, before.lost];
+  expect(lost, printed).toEqual([before.lost, after.lost]);
+  const [, old = 'none', now = 'none'] =
+    /write downtime (.*?) → (none|.*? (?:s|min))(?:;|\.(?: |$))/.exec(printed) ?? [];
+  expect([/\d$/.test(old) ? `${old} s` : old, now], printed).toEqual([before.downtime, after.downtime]);
+}
+
+async function expectTrueHeadline(args: readonly string[], screen: string, result): Promise<void> {
+  const headline = oneLine(screen.split('\n  Write downtime ')[0]!);
+  const { lost, downtime, isOpen } = figuresOf(result);
+  const promotions = result.failovers.filter(({ promotedAt }) => promotedAt !== null);
+  const masters = result.final.filter(({ role }) => role === 'master');
+  expect(headline).toContain(`Lost writes: ${lost}`);
+  if (downtime !== 'none') expect(headline).toContain(`Write downtime: ${downtime}`);
+  expect(/No failover/.test(headline), headline).toBe(promotions.length === 0);
+  if (/data set is lost/.test(headline)) {
+    const [{ lost: loss }] = result.clients;
+    // All keys of time zero are gone, or the client's first write is.
+    expect(masters[0].keys <= result.clients.reduce((sum, { acked }) => sum + acked, 0), headline).toBe(true);
+    expect(loss.first, headline).toBeLessThan(0);
+  } else expect(/Writes do not resume/.test(headline), headline).toBe(isOpen);
+  if (/are masters/.test(headline)) expect(masters.length, headline).toBeGreaterThan(1);
+  if (!isOpen) return;
+  // A command that changes nothing makes the run ten minutes long.
+  const longer = await resultOf([...args, '--fault', 'at: 10m, command: [sentinel-1, PING]']);
+  expect(figuresOf(longer).isOpen, headline).toBe(true);
+}
+
+test.each(INDEXES)(
+  'incident %i: each fix has its printed effect, and the headlines agree with the run',
+  async (index) => {
+    const incident = drawIncident(index);
+    const args = argsOf(incident);
+    const result = await resultOf(args);
+    const before = figuresOf(result);
+    const [ran, explained] = [await outputOf('run', ...args), await outputOf('explain', ...args)];
+    if (process.env.SHOW)
+      require('node:fs').appendFileSync(
+        process.env.SHOW,
+        `#### ${index} ${JSON.stringify(incident)}\n${ran}\n--\n${explained}\n`,
+      );
+    await expectTrueHeadline(args, ran, result);
+    expect(oneLine(explained)).not.toContain('the run does not show');
+    if (!explained.startsWith('Nothing to explain'))
+      expect(explained).toContain(
+        `Result   ${before.lost === 'unknown' ? '' : `lost writes ${before.lost} · `}write downtime ${before.downtime}`,
+      );
+    const fixes = fixesOn(explained);
+    expect(fixes).toEqual(expect.arrayContaining(fixesOn(ran)));
+    for (const printed of fixes)
+      expectEffect(printed, before, figuresOf(await resultOf(argsWithFix(incident, printed))));
+  },
+  120_000,
+);
