@@ -103,13 +103,19 @@ test.each(INDEXES)(
     await expectTrueHeadline(args, ran, result);
     expect(oneLine(explained)).not.toContain('the run does not show');
     if (!explained.startsWith('Nothing to explain'))
-      expect(explained).toContain(
+      expect(explained.replace(/writes only on the old master \S+ · /, '')).toContain(
         `Result   ${before.lost === 'unknown' ? '' : `lost writes ${before.lost} · `}write downtime ${before.downtime}`,
       );
     const fixes = fixesOn(explained);
     expect(fixes).toEqual(expect.arrayContaining(fixesOn(ran)));
-    for (const printed of fixes)
-      expectEffect(printed, before, figuresOf(await resultOf(argsWithFix(incident, printed))));
+    for (const printed of fixes) {
+      const fixed = argsWithFix(incident, printed);
+      expectEffect(printed, before, figuresOf(await resultOf(fixed)));
+      const stranded = /only on the old master \S+ → ([\d,]+)/.exec(printed)?.[1];
+      if (stranded === undefined) continue;
+      const note = /The old master has (\S+) acknowledged/.exec(await outputOf('run', ...fixed, '--verbose'));
+      expect(note?.[1] ?? '0', printed).toBe(stranded);
+    }
   },
   120_000,
 );

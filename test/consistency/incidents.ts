@@ -47,7 +47,10 @@ export function drawIncident(index: number): Incident {
     );
     return { kind, targets, at, until: seconds === null || kind === 'failover' ? null : at + seconds };
   });
-  const client = pick(null, null, { timeout: '1s' }, { timeout: '20s', at: pick(undefined, 'redis-1') });
+  const beside = pick(undefined, 'redis-1');
+  // A client loses its record of writes when its host loses power.
+  const at = faults.some(({ kind }) => kind === 'power-off') ? undefined : beside;
+  const client = pick(null, null, { timeout: '1s' }, { timeout: '20s', at });
   return { change: settings, faults: faults.sort((a, b) => a.at - b.at), client };
 }
 

@@ -214,8 +214,8 @@ export interface Explanation {
   readonly result?: readonly string[];
   /** The best first. Each is also in `toChange` of a finding. */
   readonly fixes?: readonly TriedFix[];
-  /** The number of changes that were replayed. */
-  readonly triedFixes?: number;
+  /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
+  readonly failedTries?: number;
   /** Only set for real evidence: the one note of `unknown` that is worth answering next. Null if there is none. */
   readonly question?: string | null;
   /** Only set for imported logs. */

@@ -23,7 +23,9 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
   const { master, from, to, promotedAt, switchAt, odownAt } = failover;
   const { events, actions } = evidence.document;
   const startAt = failoverStartAt(failover, evidence.document);
-  const startAction = actions.find(({ t }) => t === startAt);
+  const startAction =
+    actions.find(({ t, args }) => t === startAt && args.flat().includes(from)) ??
+    actions.findLast(({ t }) => t === startAt);
   const isCommand = startAction === undefined ? odownAt === null : startAction.do === 'command';
   const isScripted =
     evidence.context.deployment?.kubernetes !== undefined &&

@@ -82,7 +82,9 @@ export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Re
   // No setting helps while a defect prevents every failover, or fails the built-in test.
   const hasDefect =
     findings.some((each) => 'lasting' in each) || (prepared.isDeployment && causes.length > 0);
-  const { fixes, triedCount } = hasDefect ? { fixes: [], triedCount: 0 } : findFixes(original, reload);
+  const { fixes, failedTries } = hasDefect
+    ? { fixes: [], failedTries: 0 }
+    : findFixes(original, reload, causes.length > 0);
   const ranked = rankFindings(findings, explanation.durationMs);
   const outlook = outlookAfterDuration(prepared, original.document);
   return {
@@ -93,6 +95,6 @@ export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Re
     })),
     result: [...figuresText(figuresOf(original)), ...(outlook === null ? [] : [outlook])],
     fixes,
-    triedFixes: triedCount,
+    failedTries,
   };
 }

@@ -17,9 +17,9 @@ function linesOf(fix: TriedFix): string[] {
   return last.length <= WIDTH ? lines.with(-1, last) : [...lines, `Try ${options}`];
 }
 
-/** The lines of each fix, the best first. Empty if no fix was tried. */
-export function fixBlocks(fixes: readonly TriedFix[], triedCount: number): string[][] {
+/** The lines of each fix, the best first. */
+export function fixBlocks(fixes: readonly TriedFix[], failedTries: number): string[][] {
   if (fixes.length > 0) return fixes.map((fix) => withLabelColumn('Fix:', linesOf(fix), LABEL_WIDTH));
-  const text = `${pluralize(triedCount, 'change was', 'changes were')} replayed, and none clearly helps.`;
-  return triedCount === 0 ? [] : [withLabelColumn('No fix', [text], LABEL_WIDTH)];
+  const text = `${pluralize(failedTries, 'change was', 'changes were')} replayed, and none clearly helps.`;
+  return failedTries === 0 ? [] : [withLabelColumn('No fix', [text], LABEL_WIDTH)];
 }

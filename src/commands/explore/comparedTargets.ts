@@ -25,7 +25,7 @@ export function regressionTexts(stats: StudyStatistics): string[] {
   const missed = compared.flatMap((candidate) =>
     study.requirements.flatMap((requirement, index) =>
       misses(candidate, index) && !misses(current, index)
-        ? `${lead(candidate)}: it misses “${requirement.text}”${scopeOf([requirement])}.`
+        ? `${lead(candidate)}: it misses “${requirement.text}”${candidate.test?.missed ? '' : scopeOf([requirement])}.`
         : [],
     ),
   );

@@ -3,6 +3,7 @@
  */
 
 import { setImmediate } from 'node:timers/promises';
+import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { distFile } from '../../util/distFile.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import {
@@ -24,6 +25,7 @@ import type { JobExecutor, JobResult } from './jobs.ts';
 import { createLocalExecutor } from './localExecutor.ts';
 import { withoutPasswords } from './runJob.ts';
 import { measureSingleFaults } from './singleFaultFigures.ts';
+import type { SampledVariant } from './statistics.ts';
 import type { FaultStudy, Study } from './studyDefinition.ts';
 import type { Answer } from './studyResult.ts';
 import { knownFailuresOfStudy } from './studyVerdict.ts';
@@ -74,6 +76,19 @@ async function testLeadingVariants(sampler: AdaptiveSampler, stop: AbortSignal):
   if (sampler.best === first || sampler.best === null) return false;
   sampler.reopen();
   return true;
+}
+
+/** True if the table would show more writes lost in a partition than a threshold allows that is not marked as missed. */
+function losesTooMuchInPartition(sampler: AdaptiveSampler, candidate: SampledVariant): boolean {
+  const results = sampler.requirementResults(candidate);
+  return sampler.study.requirements.some(
+    ({ expectation, isYearly, percentile }, index) =>
+      expectation.kind === 'lostWrites' &&
+      !isYearly &&
+      percentile === null &&
+      results[index]!.verdict !== 'missed' &&
+      (candidate.singleFaults?.partitionLostWrites ?? 0) > limitOf(expectation)!,
+  );
 }
 
 /** A study with named faults or a range has one result, and uses only `workers`, `stop` and `progress`. */
@@ -136,6 +151,9 @@ export async function* explore(
           measureSingleFaults(candidate.variant.scenario, study.seed),
         );
     }
+    for (const candidate of study.goalSearch || timelines ? [] : sampler.candidates)
+      if (!stop.aborted && losesTooMuchInPartition(sampler, candidate))
+        candidate.test ??= await testVariant(candidate.variant, study, stop);
     const knownFailures = stop.aborted || timelines ? [] : await knownFailuresOfStudy(sampler);
     const year = buildStudyResult(sampler, {
       end: stop.aborted ? 'stopped' : sampler.isConclusive ? 'firm' : 'budget',

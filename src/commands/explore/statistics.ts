@@ -204,8 +204,11 @@ export class StudyStatistics {
 
   requirementResults(candidate: SampledVariant): readonly RequirementResult[] {
     const yearly = (metric: Metric) => this.yearly(candidate, metric);
+    const { text, value = 0 } = candidate.test?.missed ?? {};
     return this.study.requirements.map((requirement) =>
-      evaluateStudyRequirement(requirement, this.crashSample(candidate), yearly),
+      requirement.text === text
+        ? { verdict: 'missed', observed: { value, low: value, high: null } }
+        : evaluateStudyRequirement(requirement, this.crashSample(candidate), yearly),
     );
   }
 

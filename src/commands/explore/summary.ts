@@ -236,12 +236,14 @@ function unmetRequirementsText(stats: StudyStatistics): string[] {
     b.factor < a.factor || (b.factor === a.factor && b.candidate.variant.isCurrent) ? b : a,
   );
   const name = capitalize(nameOf(stats, candidate));
-  const scope = scopeOf(stats.study.requirements);
-  if (shortfalls.length === 1) return [`${name} misses ${formatList(texts)}${scope}.`];
+  const failures = candidate.test?.missed ? rejectionText(stats, candidate) : [];
+  const scope = stats.candidates.some(({ test }) => test?.missed) ? '' : scopeOf(stats.study.requirements);
+  if (shortfalls.length === 1) return [`${name} misses ${formatList(texts)}${scope}.`, ...failures];
   const what = stats.study.requirements.length === 1 ? 'the requirement' : 'all requirements';
   return [
     `None of the ${shortfalls.length} variants meets ${what}${scope}.`,
     `${name} comes closest: it misses ${formatList(texts)}.`,
+    ...failures,
   ];
 }
 
@@ -296,8 +298,10 @@ function noRecommendationText(stats: StudyStatistics, leader: SampledVariant): s
 
 /** Why the variant with the best yearly figures is not the recommended one. */
 function rejectionText(stats: StudyStatistics, leader: SampledVariant): string[] {
-  const failure = leader.test?.failure;
-  return failure ? [`${capitalize(nameOf(stats, leader))} fails sentinelsim test: ${failure}.`] : [];
+  const rejected = leader.test?.failure ? leader : stats.candidates.find(({ test }) => test?.missed);
+  return rejected === undefined
+    ? []
+    : [`${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${rejected.test!.failure}.`];
 }
 
 export function summarizeStudy(

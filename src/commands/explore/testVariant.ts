@@ -15,6 +15,8 @@ import type { Study, Variant } from './studyDefinition.ts';
 export interface VariantTest {
   /** What fails under which fault, without a capital or a full stop. */
   readonly failure: string | null;
+  /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
+  readonly missed?: { readonly text: string; readonly value: number } | undefined;
   /** What else fails, or is not checked. Takes further runs. */
   knownFailures(): Promise<readonly KnownFailure[]>;
 }
@@ -64,7 +66,16 @@ export async function testVariant(
         ]
       : [],
   );
+  const missed = summary.findings.find(
+    ({ verdict, check, atPercentile }) =>
+      verdict === 'falsified' && check.requirement !== null && atPercentile === null,
+  );
+  const worst = missed?.worst;
   return {
+    missed: missed && {
+      text: missed.check.requirement!.text,
+      value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
+    },
     failure: failed?.counterexample ? failureText(failed, plan) : null,
     knownFailures: async () => [
       ...unmeasured,

@@ -104,7 +104,7 @@ export function analyseRun(
     noFailover,
     likelyCause: likelyCause && withReplayedFix(likelyCause, original(), reload),
     replayNotes: replayNotesOf(prepared, result.document, original),
-    fixes: () => (needsFixes ? findFixes(original(), reload) : null),
+    fixes: () => (needsFixes ? findFixes(original(), reload, likelyCause !== null) : null),
     outlook: outlookAfterDuration(prepared, result.document),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),

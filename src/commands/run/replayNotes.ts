@@ -7,7 +7,8 @@ import type { Replay } from '../../analysis/explain/fixes/replay.ts';
 import { lossParagraphs } from '../../analysis/explain/lostWritesFinding.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { formatRoughTime } from '../../util/text/format.ts';
+import { hasExtraMaster } from '../../simulation/run/clusterHealth.ts';
+import { formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { type RunNote, warning } from './report/runNote.ts';
 
 const MAX_LOSS_NOTES = 2;
@@ -17,7 +18,10 @@ export function replayNotesOf(prepared: PreparedRun, document: RunDocument, repl
   const losses = clients.some(({ lost }) => lost?.count) ? lossParagraphs(replay().lostWrites()) : [];
   const hasSubscriber = prepared.scenario.clients.some(({ subscribe }) => subscribe);
   const switches = hasSubscriber ? ignoredSwitchesOf(evidenceOfRun(prepared, seed)) : [];
+  const stranded = hasExtraMaster(document, prepared.scenario.deployment) ? replay().strandedWrites : 0;
+  const strandedText = `The old master has ${pluralize(stranded, 'acknowledged write')} that the new one lacks, and discards them when it rejoins.`;
   return [
+    ...(stranded === 0 ? [] : [warning(strandedText, 'R-LOSS-3')]),
     ...losses
       .slice(0, MAX_LOSS_NOTES)
       .map(({ text, rule }) => warning(text, ...(rule === null ? [] : [rule]))),

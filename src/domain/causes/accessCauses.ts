@@ -12,6 +12,7 @@ export const sentinelPassword: Cause = {
   confirmedBy: ['sentinel-lacks-password'],
   typicalFacts: ['login-refused', 'entry-gets-errors', 'replicas-give-errors'],
   excludedBy: [
+    'replica-stayed-up',
     'denied',
     'no-connection',
     'connection-closed',
@@ -50,6 +51,7 @@ export const peerPassword: Cause = {
   confirmedBy: ['peer-passwords-differ'],
   typicalFacts: ['login-refused', 'entry-gets-errors', 'peers-give-errors'],
   excludedBy: [
+    'peers-stayed-up',
     'denied',
     'no-connection',
     'connection-closed',
@@ -207,6 +209,7 @@ export const nodeUnreachable: Cause = {
   confirmedBy: ['listens-locally'],
   typicalFacts: ['no-connection', 'entry-gets-nothing', 'replicas-silent', 'kept-running'],
   excludedBy: [
+    'replica-stayed-up',
     'login-refused',
     'denied',
     'too-many-clients',

@@ -76,6 +76,9 @@ export const FACTS = {
     'SENTINEL REPLICAS',
   ),
 
+  'replica-found': lasting(group('Sentinel has logged the discovery of a replica')),
+  'replica-stayed-up': lasting(group('Sentinel has found a replica, and never marked it as down')),
+
   'no-peers': empty(group('the list is empty', 'SENTINEL SENTINELS')),
   'some-peers-down': group('too many Sentinels have the flag s_down', 'SENTINEL SENTINELS'),
   'peers-stopped': group(
@@ -100,6 +103,10 @@ export const FACTS = {
   'quorum-marks-down': lasting(
     group('as many Sentinels as the quorum mark the master as down', 'SENTINEL MASTERS'),
   ),
+  'quorum-logs-down': lasting(
+    group('as many Sentinels with different IDs as the quorum log the master as down'),
+  ),
+  'peers-stayed-up': lasting(group('Sentinel has found other Sentinels, and never marked one as down')),
   'peers-up': group('no Sentinel has the flag s_down', 'SENTINEL SENTINELS'),
   'peers-silent': group('Sentinels are s_down, with an old last-ping-reply', 'SENTINEL SENTINELS'),
   'peers-give-errors': group('Sentinels are s_down, with a recent last-ping-reply', 'SENTINEL SENTINELS'),

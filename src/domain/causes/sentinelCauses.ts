@@ -16,7 +16,7 @@ export const tooFewSentinels: Cause = {
   symptoms: ['peers-unknown', 'no-agreement'],
   sideEffects: ['too-few-votes'],
   typicalFacts: ['too-few-known', 'no-peers'],
-  excludedBy: ['quorum-reachable', 'enough-sentinels', 'enough-known'],
+  excludedBy: ['quorum-reachable', 'enough-sentinels', 'enough-known', 'quorum-logs-down'],
   confirmedBy: ['quorum-above-count'],
 };
 
@@ -62,7 +62,7 @@ export const duplicateId: Cause = {
   fix: 'Give each Sentinel its own config directory, and remove myid from copied files.',
   symptoms: ['peers-unknown', 'id-moves', 'no-agreement'],
   confirmedBy: ['ids-equal'],
-  excludedBy: ['before-redis-3.2', 'ids-differ', 'quorum-reachable', 'enough-known'],
+  excludedBy: ['before-redis-3.2', 'ids-differ', 'quorum-reachable', 'enough-known', 'quorum-logs-down'],
   isCommon: true,
   typicalFacts: ['no-peers'],
 };
@@ -82,6 +82,16 @@ export const staleSentinels: Cause = {
   isCommon: true,
   likelyIf: [['peers-left-over']],
   sideEffects: ['peer-silent'],
+};
+
+export const sentinelStateLost: Cause = {
+  id: 'sentinel-state-lost',
+  title: 'Sentinel came back with a new ID, so it has lost its saved state',
+  meaning:
+    'It has forgotten the replicas, the other Sentinels and every failover. It learns of them only through the master in its file, so it cannot replace that master if it is down.',
+  fix: 'Keep sentinel.conf on a volume, and create it only if it is missing. If the master stays down, run SENTINEL REMOVE <name> and SENTINEL MONITOR with a server that is a master.',
+  sideEffects: ['no-agreement', 'master-silent', 'peers-unknown', 'replicas-unknown', 'no-good-replica'],
+  notSimulated: 'it needs a start script that rewrites the file. The test uses logs that were written for it',
 };
 
 export const staleReplicas: Cause = {
@@ -114,6 +124,7 @@ export const wrongAnnouncedAddress: Cause = {
   confirmedBy: ['entry-has-twin'],
   typicalFacts: ['no-connection', 'entry-gets-nothing', 'ids-differ', 'replicas-silent'],
   excludedBy: [
+    'replica-stayed-up',
     'login-refused',
     'denied',
     'too-many-clients',
@@ -168,7 +179,7 @@ export const noReplicaKnown: Cause = {
   prevention: 'Add two replicas.',
   symptoms: ['no-good-replica', 'replicas-unknown'],
   sideEffects: ['no-agreement'],
-  excludedBy: ['some-replicas'],
+  excludedBy: ['some-replicas', 'replica-found'],
   typicalFacts: ['no-replicas'],
 };
 
@@ -291,7 +302,7 @@ export const sentinelCutOff: Cause = {
   symptoms: ['no-agreement'],
   likelyIf: [['views-differ']],
   typicalFacts: ['peers-up'],
-  excludedBy: ['quorum-marks-down'],
+  excludedBy: ['quorum-marks-down', 'quorum-logs-down'],
   notSimulated: 'the test uses replies that were written for it',
 };
 
@@ -302,6 +313,6 @@ export const downAfterDiffers: Cause = {
   fix: 'Run SENTINEL SET <name> down-after-milliseconds with one value on every Sentinel.',
   sideEffects: ['no-agreement'],
   confirmedBy: ['others-wait-longer'],
-  excludedBy: ['quorum-marks-down', 'down-after-equal', 'views-differ'],
+  excludedBy: ['quorum-marks-down', 'quorum-logs-down', 'down-after-equal', 'views-differ'],
   notSimulated: 'the test uses replies that were written for it',
 };

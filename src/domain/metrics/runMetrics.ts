@@ -1,9 +1,9 @@
 /** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
 
-import { isPowerLoss } from '../scenario/actionTable.ts';
 import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
+import { isPowerLoss } from '../scenario/actionTable.ts';
 import { firstSdownAt, lastFaultAt, outageStartAt, type PhaseName, phasesOf } from './failoverPhases.ts';
 import { splitBrainMs } from './splitBrain.ts';
 import { applicationClientsOf, isWriter, totalOutageMs, writeDowntimeOf } from './writeOutage.ts';

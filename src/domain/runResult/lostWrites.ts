@@ -3,10 +3,10 @@
  * each.
  */
 
-import { isPowerLoss } from '../scenario/actionTable.ts';
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { toMs } from '../../util/time.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
+import { isPowerLoss } from '../scenario/actionTable.ts';
 import { endsProcess } from './actions/classifyActions.ts';
 import { parseInstance } from './eventPayloads.ts';
 import type { LossReason } from './outcomeTexts.ts';

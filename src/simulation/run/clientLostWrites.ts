@@ -22,8 +22,8 @@ export function findClientLostWrites(
   zeroUs: number,
   document: Pick<RunDocument, 'events' | 'actions'>,
   client: ClientPlan,
+  master = masterForClient(cluster, client),
 ): LostWrite[] | null {
-  const master = masterForClient(cluster, client);
   if (master === null) return null;
   const state = processOf(cluster, master).state as RedisState;
   const context = lossContextOf(cluster, zeroUs, document, master);

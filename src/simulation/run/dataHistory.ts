@@ -38,7 +38,8 @@ class DataHistory {
     this.#sets = world.rewindable([]);
     world.bus.on('acting', () => this.update());
     world.bus.on('announce', ({ node, event }) => {
-      if (this.#servers.has(node)) this.#sample(node, event === 'full-resync-done');
+      // A server announces the end of a load just before it has the data.
+      if (this.#servers.has(node) && event !== 'loaded') this.#sample(node, event === 'full-resync-done');
     });
   }
 

@@ -13,6 +13,7 @@ import { asLowerBound, formatBytes, formatDowntime, formatNumber } from '../../.
 const FIGURES = {
   lostKeys: { label: 'lost keys', unit: 'count', format: formatNumber },
   lostWrites: { label: 'lost writes', unit: 'count', format: formatNumber },
+  strandedWrites: { label: 'writes only on the old master', unit: 'count', format: formatNumber },
   lostLoadBytes: { label: 'lost load', unit: 'count', format: formatBytes },
   failedSteps: { label: 'failed test steps', unit: 'count', format: formatNumber },
   downtimeMs: { label: 'write downtime', unit: 'ms', format: formatDowntime },
@@ -22,7 +23,12 @@ const FIGURES = {
 
 export type FigureName = keyof typeof FIGURES;
 export const FIGURE_NAMES = Object.keys(FIGURES) as FigureName[];
-export const LOSS_FIGURES: readonly FigureName[] = ['lostKeys', 'lostWrites', 'lostLoadBytes'];
+export const LOSS_FIGURES: readonly FigureName[] = [
+  'lostKeys',
+  'lostWrites',
+  'strandedWrites',
+  'lostLoadBytes',
+];
 
 export interface Figure {
   readonly value: number;
@@ -43,6 +49,8 @@ export interface MeasuredRun {
   readonly document: RunDocument;
   readonly tests: readonly MasterVerdict[];
   readonly datasetKeys: number;
+  /** The acknowledged writes that only a second master has at the end. */
+  readonly strandedWrites: number;
 }
 
 const figureOf = (value: number | null | undefined, isOpen = false): Figure | null =>
@@ -50,7 +58,7 @@ const figureOf = (value: number | null | undefined, isOpen = false): Figure | nu
 
 /** With a client's name, the downtimes are those of that client. */
 export function figuresOf(
-  { document, tests, datasetKeys }: MeasuredRun,
+  { document, tests, datasetKeys, strandedWrites }: MeasuredRun,
   client: string | null = null,
 ): Figures {
   const downtime = writeDowntimeOf(document, client);
@@ -61,6 +69,8 @@ export function figuresOf(
   return {
     lostKeys: figureOf(lostKeysOf(document, datasetKeys)),
     lostWrites: figureOf(lostWritesOf(document.clients)),
+    // Once the old master has rejoined, they are lost.
+    strandedWrites: figureOf(lostWritesOf(document.clients) === null ? strandedWrites : null),
     lostLoadBytes: figureOf(lostLoadOf(document)?.bytes),
     failedSteps: figureOf(
       tests.flatMap(({ steps }) => steps).filter(({ verdict }) => verdict === false).length,
@@ -100,7 +110,7 @@ export function effectsOf(before: Figures, after: Figures): Effect[] {
   return FIGURE_NAMES.filter((name) =>
     name === 'lostWrites' || name === 'downtimeMs'
       ? sizeOf(before[name]) + sizeOf(after[name]) > 0 || (before[name] === null) !== (after[name] === null)
-      : differenceIn(name, before, after) !== 'undecided',
+      : after[name] !== null && differenceIn(name, before, after) !== 'undecided',
   ).map((figure) => ({ figure, before: before[figure], after: after[figure] }));
 }
 
@@ -121,7 +131,9 @@ export function effectsText(effects: readonly Effect[]): string {
 
 /** Lost writes and write downtime, as far as the run measures them. */
 export function figuresText(figures: Figures): string[] {
-  return (['lostWrites', 'downtimeMs'] as const).flatMap((name) =>
-    figures[name] === null ? [] : `${FIGURES[name].label} ${valueText(name, figures[name])}`,
+  return (['lostWrites', 'strandedWrites', 'downtimeMs'] as const).flatMap((name) =>
+    figures[name] === null || (name === 'strandedWrites' && sizeOf(figures[name]) === 0)
+      ? []
+      : `${FIGURES[name].label} ${valueText(name, figures[name])}`,
   );
 }

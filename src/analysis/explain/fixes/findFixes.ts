@@ -5,6 +5,7 @@ import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
+import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
 import { searchChangesSync, type Tried } from '../../../experiment/changeSearch.ts';
 import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
 import { lazy } from '../../../util/memoize.ts';
@@ -39,7 +40,8 @@ const MINOR_LOSS_WRITES = 3;
 export interface FoundFixes {
   /** The best first. */
   readonly fixes: readonly TriedFix[];
-  readonly triedCount: number;
+  /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
+  readonly failedTries: number;
 }
 
 interface Trial {
@@ -164,10 +166,10 @@ class FixSearch {
     return comparison.result === 'better';
   }
 
-  find(): Trial[] {
+  find(candidates: readonly Fix[]): Trial[] {
     const { ranked } = searchChangesSync<Fix, Trial | undefined>(
       {
-        candidates: () => [...candidatesOf(this.#original)].map((fix) => [fix]),
+        candidates: () => candidates.map((fix) => [fix]),
         judge: ([fix]) => this.#try(fix!),
         compare: (a: Tried<Fix, Trial | undefined>, b) => compareTrials(a.outcome!, b.outcome!),
         isOver: () => this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED,
@@ -190,8 +192,22 @@ class FixSearch {
   }
 }
 
-/** `original` is the replay of the incident as it is. */
-export function findFixes(original: Replay, reload: Reload): FoundFixes {
+/** False for no more than an ordinary failover costs. */
+function isSerious(run: Replay): boolean {
+  const figures = figuresOf(run);
+  return (
+    LOSS_FIGURES.some((name) => sizeOf(figures[name]) > MINOR_LOSS_WRITES) ||
+    sizeOf(figures.downtimeMs) > promptFailoverMs(run.prepared.scenario.deployment)
+  );
+}
+
+/** `original` is the replay of the incident as it is. `hasRestartFix`: an edit of the files already keeps the data. */
+export function findFixes(original: Replay, reload: Reload, hasRestartFix = false): FoundFixes {
   const search = new FixSearch(original, reload);
-  return { fixes: search.find().map(triedFixOf), triedCount: search.triedCount };
+  const candidates = [...candidatesOf(original)].filter(
+    ({ group, change }) => !(hasRestartFix && group === 'appendonly' && change?.length === 1),
+  );
+  const fixes = search.find(candidates).map(triedFixOf);
+  const hasFailed = fixes.length === 0 && !hasRestartFix && isSerious(original);
+  return { fixes, failedTries: hasFailed ? search.triedCount : 0 };
 }

@@ -1,16 +1,19 @@
 /** Simulates an incident again, and counts the work. */
 
 import type { LostWrite } from '../../../domain/runResult/lostWrites.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import { hasDataOrLoad } from '../../../domain/scenario/snapshotCosts.ts';
 import { findClientLostWrites } from '../../../simulation/run/clientLostWrites.ts';
 import {
   clusterStateOf,
+  hasExtraMaster,
   healthProblemsOf,
   isServing,
   isWritable,
 } from '../../../simulation/run/clusterHealth.ts';
+import { currentMaster, masterForClient } from '../../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../../simulation/run/timeline.ts';
 import { SECOND_US } from '../../../util/time.ts';
@@ -67,6 +70,21 @@ function runUntilKnown(simulation: Simulation, maxOutageMs: number): void {
   simulation.runTo();
 }
 
+/** With two masters, the writes that the one which the Sentinels report lacks. They are lost once the other rejoins. */
+function countStrandedWrites({ cluster, zeroUs }: Simulation, document: RunDocument): number {
+  const { clients, deployment } = cluster.scenario;
+  if (!hasExtraMaster(document, deployment)) return 0;
+  const counts = clients.map((client) => {
+    const master = currentMaster(cluster, client.master);
+    const isUp = document.final.some(
+      (view) => view.node === master && 'role' in view && view.role === 'master',
+    );
+    const isUncounted = client.connect === null && masterForClient(cluster, client) === null;
+    return isUp && isUncounted ? findClientLostWrites(cluster, zeroUs, document, client, master)!.length : 0;
+  });
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
 /** A replay whose outage exceeds `maxOutageMs` may end in it. */
 export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infinity): Replay {
   const simulation = new Simulation(prepared, seed);
@@ -79,6 +97,7 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
     document,
     tests: simulation.test?.verdicts(document) ?? [],
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
+    strandedWrites: countStrandedWrites(simulation, document),
     events: cluster.world.handled,
     lostWrites: () =>
       prepared.scenario.clients

@@ -1,6 +1,5 @@
 /** The changes of settings and clients that are worth a replay, given what a run has shown. */
 
-import { isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { maxMasterSetting } from '../../../domain/deployment/deployment.ts';
@@ -10,6 +9,7 @@ import { lostLoadOf, resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, sumByName } from '../../../domain/metrics/runMetrics.ts';
 import { longestOutageMs, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
+import { isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { clientFixesOf } from '../../../domain/scenario/clientFixes.ts';
 import { outputLimitMegabytesOf } from '../../../input/lint/repairs/replicationBuffers.ts';
 import { downtimeCauseOf } from '../../../simulation/run/downtimeCause.ts';
@@ -47,13 +47,11 @@ function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
     );
 }
 
-function* replicationFixes(run: Replay, hasStaleServer: boolean): Generator<Fix> {
+function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): Generator<Fix> {
   const { deployment, workload } = run.prepared.scenario;
   const configs = deployment.redis.map(({ config }) => config);
   const replicas = replicaCountOf(run);
-  const counts = [...new Set([1, ...(hasStaleServer ? [replicas] : [])])].filter(
-    (n) => n > 0 && n <= replicas,
-  );
+  const counts = [...new Set([1, ...(mayNeedAll ? [replicas] : [])])].filter((n) => n > 0 && n <= replicas);
   const least = Math.min(...configs.map(({ minReplicasToWrite }) => minReplicasToWrite));
   for (const count of counts.filter((each) => each > least))
     yield setting(
@@ -64,7 +62,7 @@ function* replicationFixes(run: Replay, hasStaleServer: boolean): Generator<Fix>
   const lagSec = Math.max(...configs.map(({ minReplicasMaxLagSec }) => minReplicasMaxLagSec));
   // Replicas report once a second, so a lag of one second is normal.
   const lowerSec = Math.max(2, Math.floor(lagSec / 3));
-  if (least > 0 && lowerSec < lagSec)
+  if (mayLag && least > 0 && lowerSec < lagSec)
     yield setting(
       `lower min-replicas-max-lag from ${lagSec} to ${lowerSec}`,
       { 'min-replicas-max-lag': lowerSec },
@@ -96,10 +94,15 @@ export function* lossFixes(run: Replay): Generator<Fix> {
     );
   if (
     !hasLostLoad &&
+    run.strandedWrites === 0 &&
     !has('isolated-master', 'old-master-still-writable', 'not-replicated', 'demoted', 'stale-server')
   )
     return;
-  yield* replicationFixes(run, has('stale-server', 'not-replicated', 'isolated-master'));
+  yield* replicationFixes(
+    run,
+    has('stale-server', 'not-replicated', 'isolated-master'),
+    !has('stale-server'),
+  );
   const downAfterMs = maxMasterSetting(prepared.scenario.deployment, 'downAfterMs');
   if (countFalseFailovers(document) > 0)
     yield setting(

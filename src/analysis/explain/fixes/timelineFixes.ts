@@ -6,7 +6,7 @@ import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { isFault, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
 import type { RunAction, RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { isEndedByStart } from '../../../domain/scenario/actionMeaning.ts';
+import { isEndedByStart } from '../../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';

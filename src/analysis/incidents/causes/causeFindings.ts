@@ -35,7 +35,8 @@ function evaluated(signature: SymptomSignature, matches: readonly Match[], allFa
     const { lines, address, name } = match;
     const times = lines.slice(-MAX_TIMES).flatMap(({ t, lastT }) => [t, lastT]);
     const symptom = { id: signature.symptom, observer: lines[0]!.node, address, name, times };
-    return { match, notes: symptomNotes({ ...symptom, facts: signature.facts }, allFacts) };
+    const facts = [...(signature.facts ?? []), ...(match.facts ?? [])];
+    return { match, notes: symptomNotes({ ...symptom, facts }, allFacts) };
   });
   // A cause that the logs or an invariant show has a finding of its own.
   const open = all.filter(({ notes }) => !notes.isToldElsewhere);

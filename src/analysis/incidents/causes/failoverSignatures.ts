@@ -1,5 +1,6 @@
 /** The signatures of failovers that do not start, or that fail. */
 
+import type { FactKind } from '../../../domain/causes/facts.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import type { SentinelEvent } from '../history/history.ts';
@@ -8,8 +9,10 @@ import {
   countOf,
   eventsOf,
   hasEventSince,
+  hasGap,
   lastEventsOf,
   lastingSdownsOf,
+  lastTimeOf,
   type NodeLog,
 } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
@@ -49,6 +52,28 @@ function findLostElections(log: NodeLog, all: readonly NodeLog[]): Match[] {
   });
 }
 
+/** A replica that fails together with the master is marked as down up to a second later. */
+const LATER_SDOWN_MS = 2000;
+
+/** What the log has shown of the replicas since Sentinel last forgot them, when it finds none to promote at `abortT`. */
+function replicaFactsAt(log: NodeLog, master: string, abortT: number): FactKind[] {
+  const own = (event: string) => eventsOf(log, event).filter((each) => each.master === master);
+  const resets = ['+monitor', '+reset-master', '+switch-master'].flatMap(own);
+  const sinceT = Math.max(...resets.map(({ line }) => (line.t < abortT ? line.t : -Infinity)));
+  const found = own('+slave').filter(({ line }) => line.t >= sinceT && line.t < abortT);
+  const endT = abortT + LATER_SDOWN_MS;
+  const hasStayedUp = found.some(
+    ({ key, line }) =>
+      lastTimeOf(log.lines) >= endT &&
+      !hasGap(log, line.t, endT) &&
+      !own('+sdown').some((sdown) => sdown.key === key || sdown.line.count > 1),
+  );
+  return [
+    ...(found.length > 0 ? ['replica-found' as const] : []),
+    ...(hasStayedUp ? ['replica-stayed-up' as const] : []),
+  ];
+}
+
 const MIN_REPEATS = 3;
 
 /** Instances for which an event repeats with no failover in between. */
@@ -81,6 +106,7 @@ export const FAILOVER_SIGNATURES: readonly Signature[] = [
       lastingAbortsOf(log, all, '-failover-abort-no-good-slave').map(({ name, last, lines }) => ({
         lines: [...lines, ...downAt(log, 'slave', last)],
         name,
+        facts: replicaFactsAt(log, name, lines[0]!.t),
       })),
   },
   {

@@ -1,6 +1,6 @@
 /** The facts in imported logs: the causes that they show, and when each server ran, stopped and started. */
 
-import { outsideControl } from '../../../domain/causes/sentinelCauses.ts';
+import { outsideControl, sentinelStateLost } from '../../../domain/causes/sentinelCauses.ts';
 import { parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
 import { shapeOf } from '../../../input/logs/lineBuffer.ts';
@@ -16,6 +16,7 @@ import type { SignatureMatches } from './matchSignatures.ts';
 import {
   addressOf,
   eventsOf,
+  hasGap,
   lastEventsOf,
   lastingSdownsOf,
   lastTimeOf,
@@ -25,6 +26,7 @@ import {
 } from './nodeLogs.ts';
 import { BY_OTHER_CLIENT } from './operatorSignatures.ts';
 import { LOGGED_END, silentRestartsOf } from './processSignatures.ts';
+import { quorumLogFacts } from './sentinelIds.ts';
 
 /** How far apart a cause and its symptom may be: Sentinel's default down-after-milliseconds, twice. */
 const SAME_INCIDENT_MS = 60_000;
@@ -49,10 +51,12 @@ function subjectOf(log: NodeLog, { nodes }: ImportedLogs): Subject {
 
 function loggedCauses(found: readonly SignatureMatches[], subjects: ReadonlyMap<string, Subject>): Fact[] {
   return found.flatMap(({ signature, matches }) =>
-    matches.flatMap(({ lines, address, unknown }): Fact[] => {
+    matches.flatMap(({ lines, address, unknown, isMinor }): Fact[] => {
       if (!('cause' in signature) || unknown !== undefined) return [];
       // Roles are also changed by hand when a cluster is set up, so that line alone explains no symptom.
       if (signature.cause === outsideControl) return [];
+      // A Sentinel that has found its group again explains nothing.
+      if (signature.cause === sentinelStateLost && isMinor) return [];
       const [first] = lines as [ImportedLine];
       return [
         {
@@ -138,6 +142,22 @@ function peerFacts(log: NodeLog): Fact[] {
     return factsIf({ node: log.node, name: master, source: placeOf(line).source }, [
       [count > 0 && quorum > 0, 'peers-known', text],
       [count > 1 && count + 1 >= quorum, 'enough-known', text],
+    ]);
+  });
+}
+
+/** A peer that rejects the login is marked as down before a master that answered after that peer was found. */
+function reachablePeerFacts(log: NodeLog): Fact[] {
+  return lastingSdownsOf(log, 'master').flatMap(({ master, line }) => {
+    const found = eventsOf(log, '+sentinel').findLast(
+      (each) => each.master === master && each.line.t < line.t,
+    );
+    const hasStayedUp =
+      found !== undefined &&
+      !hasGap(log, found.line.t, line.t) &&
+      eventsOf(log, '+sdown', 'sentinel').length === 0;
+    return factsIf({ node: log.node, name: master, source: placeOf(line).source, period: [line.t, line.t] }, [
+      [hasStayedUp, 'peers-stayed-up', 'has found other Sentinels, and has marked none as down'],
     ]);
   });
 }
@@ -275,6 +295,7 @@ export function logFacts(
     {
       facts: [
         ...loggedCauses(found, subjects),
+        ...quorumLogFacts(logs),
         ...logs.flatMap(closedPortFacts),
         ...logs.flatMap(loggedVersionFacts),
       ],
@@ -288,6 +309,7 @@ export function logFacts(
             ...rebootFacts(log),
             ...failoverFacts(log),
             ...peerFacts(log),
+            ...reachablePeerFacts(log),
             ...downAfterFacts(log, logs),
           ],
           answers: [],

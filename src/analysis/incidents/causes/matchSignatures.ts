@@ -9,6 +9,7 @@ import { RESTART_SIGNATURES } from './restartSignatures.ts';
 import { RESYNC_SIGNATURES } from './resyncSignatures.ts';
 import { ROLE_SIGNATURES } from './roleSignatures.ts';
 import { SCRIPT_SIGNATURES } from './scriptSignatures.ts';
+import { LOST_STATE_SIGNATURE } from './sentinelIds.ts';
 import type { Match, Signature } from './signature.ts';
 import { TILT_SIGNATURES } from './tiltSignatures.ts';
 
@@ -21,6 +22,7 @@ export const LOG_SIGNATURES: readonly Signature[] = [
   ...REPLICATION_SIGNATURES,
   ...RESYNC_SIGNATURES,
   ...RESTART_SIGNATURES,
+  LOST_STATE_SIGNATURE,
   ...DISCOVERY_SIGNATURES,
   ...FAILOVER_SIGNATURES,
   ...OPERATOR_SIGNATURES,

@@ -13,6 +13,8 @@ export interface Match {
   readonly address?: string | undefined;
   /** The name under which Sentinel monitors the master. */
   readonly name?: string;
+  /** What the log establishes besides, for the signature of a symptom. */
+  readonly facts?: readonly FactKind[];
   /** What follows from these lines in particular, as a sentence without a full stop. */
   readonly follows?: string;
   /** A fix for these lines in particular. It replaces the meaning and the fix of the cause. */

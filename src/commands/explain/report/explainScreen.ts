@@ -36,12 +36,12 @@ export function explainScreen(
   input: ExplainedInput,
   { isVerbose, paint, maxLines = SCREEN_LINES }: ScreenOptions,
 ): string {
-  const { fixes = [], triedFixes = 0, result = [] } = explanation;
+  const { fixes = [], failedTries = 0, result = [] } = explanation;
   const findings = withoutFixes(explanation, fixes.map(triedFixText));
   const rows =
     explanation.findings.length === 0
       ? []
-      : [...labelledRow('Result', result), ...fixBlocks(fixes, triedFixes).flat()];
+      : [...labelledRow('Result', result), ...fixBlocks(fixes, failedTries).flat()];
   const outcome = rows.length === 0 ? [] : ['', ...rows];
   if (isVerbose) {
     const text = explanationText(findings, paint);

@@ -64,7 +64,10 @@ function requirementTexts({ requirements, variants }: Answer): string[] {
       const { length } = variants.filter((variant) => variant.requirements[index]!.verdict === verdict);
       return length === 0 ? [] : [`${verdict === 'open' ? 'undecided for' : `${verdict} by`} ${length}`];
     });
-    return `“${requirement.text}”${scopeOf([requirement])} is ${formatList(counts)} of the ${variants.length} variants.`;
+    const isMissedInTest = variants.some(
+      (variant) => variant.testFailure !== undefined && variant.requirements[index]!.verdict === 'missed',
+    );
+    return `“${requirement.text}”${isMissedInTest ? '' : scopeOf([requirement])} is ${formatList(counts)} of the ${variants.length} variants.`;
   });
 }
 

@@ -219,7 +219,7 @@ function slowDetectionNote(context: EventContext): RunNote | null {
   const sentinel = context.deployment?.sentinels[0]?.config.masters.find((m) => m.name === failover?.master);
   if (failover?.odownAt == null || sentinel === undefined || sentinel.downAfterMs < 10_000) return null;
   const tookMs = failoverTimeMs(failover, context.document);
-  if (tookMs < sentinel.downAfterMs / 2 || tookMs > 2 * sentinel.downAfterMs) return null;
+  if (tookMs < sentinel.downAfterMs / 2 || tookMs > 1.5 * sentinel.downAfterMs) return null;
   return warning(
     `down-after-milliseconds ${sentinel.downAfterMs} accounts for most of the ${formatDowntime(tookMs)} that the failover took. ${LOWER_DOWN_AFTER_TRADE_OFF}`,
   );

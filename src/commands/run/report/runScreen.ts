@@ -54,8 +54,8 @@ function failedChecksSection(document: RunDocument, { tests }: ReportContext, pa
 }
 
 export function fixesSection(context: ReportContext): Section {
-  const { fixes = [], triedCount = 0 } = context.fixes?.() ?? {};
-  const entries = fixBlocks(fixes, triedCount).map((lines, index) => ({
+  const { fixes = [], failedTries = 0 } = context.fixes?.() ?? {};
+  const entries = fixBlocks(fixes, failedTries).map((lines, index) => ({
     lines,
     rank: index < 2 ? RANK.failure : RANK.medium,
   }));

@@ -142,17 +142,21 @@ function leadingTexts(
   ];
 }
 
+/** A longer reason would push the figures out of the two lines of a headline. */
+const MAX_LEADING_REASON = 120;
+
 export function runVerdictSection(document: RunDocument, context: ReportContext, paint: Paint): Section {
   const { tests, noFailover, deployment, podRestarts = [] } = context;
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, context);
   const outcome = outcomeOf(document, tests, noFailover);
   const podFailure = podFailureText(context);
-  // The reason for a missing failover can fill the headline.
-  const leadsWithLoss = promotionsOf(document).length === 0 && (lostWritesOf(document.clients) ?? 0) > 0;
+  const leadsWithCost =
+    promotionsOf(document).length === 0 &&
+    ((lostWritesOf(document.clients) ?? 0) > 0 || outcome.text.length > MAX_LEADING_REASON);
   const sentences =
     verdict === null
-      ? costTexts(document).toSpliced(leadsWithLoss ? 2 : 0, 0, outcome.text)
+      ? costTexts(document).toSpliced(leadsWithCost ? 2 : 0, 0, outcome.text)
       : [
           ...expectationsText(document, tests),
           ...(podFailure === null ? [] : [capitalize(podFailure)]),
@@ -222,7 +226,8 @@ function outcomeOf(
 
 /** The reason without the times of the outage, which the story and the verbose report have. */
 function noFailoverText({ master, text, because }: NoFailover, showMaster: boolean): string {
-  if (because === '' || text.startsWith(because)) return text;
+  if (because === '') return text;
+  if (text.startsWith(because)) return `No failover. ${text}`;
   return `No failover${showMaster ? ` of ${master}` : ''}: ${because}.`;
 }
 

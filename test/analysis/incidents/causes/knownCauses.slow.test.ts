@@ -29,6 +29,7 @@ const WRITTEN_LOGS = [
   'min-replicas-too-high',
   'required-replica-down',
   'promotion-undone',
+  'sentinel-state-lost',
   'master-names-differ',
   'clusters-merged',
   'outside-control',
