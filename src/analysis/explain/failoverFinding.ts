@@ -3,7 +3,7 @@
 import { isPodEvent } from '../../../models/events.ts';
 import { failoverStartAt } from '../../domain/metrics/runMetrics.ts';
 import { isFault, isOverBeforeZero, mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
-import type { RunFailover } from '../../domain/runResult/runDocument.ts';
+import type { RunAction, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { downSpans } from '../../domain/runResult/stateSpans.ts';
 import { formatDowntime } from '../../util/text/format.ts';
 import { actionStep, actionsOn, detectionSteps, otherNodeSteps } from './downDetectionSteps.ts';
@@ -26,18 +26,7 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
   const startAction =
     actions.find(({ t, args }) => t === startAt && args.flat().includes(from)) ??
     actions.findLast(({ t }) => t === startAt);
-  const isCommand = startAction === undefined ? odownAt === null : startAction.do === 'command';
-  const isScripted =
-    evidence.context.deployment?.kubernetes !== undefined &&
-    !actions.some(
-      ({ do: verb, t }) => verb === 'command' && t <= failover.tryAt && t > failover.tryAt - 1000,
-    );
-  const command = isScripted && startAction === undefined ? 'a script requested it' : 'a manual command';
-  const isTermination = events.some(({ t, event }) => t === startAt && isPodEvent(event));
-  const withoutAction = isTermination ? 'its pod began to terminate' : 'the first SDOWN';
-  const afterAction = startAction !== undefined && mayBeFault(startAction) ? 'the fault' : 'the last action';
-  const start =
-    isCommand && !isTermination ? command : startAction === undefined ? withoutAction : afterAction;
+  const start = startText(evidence, failover, startAt, startAction);
   const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(
     (action) => isFault(action) && !isOverBeforeZero(action, actions),
   );
@@ -69,6 +58,16 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
     toChange: [],
     unknown: evidence.run !== null ? [] : [UNKNOWN_FROM_LOG],
   };
+}
+
+/** Names the instant from which the time of a failover counts. */
+function startText({ document }: Evidence, failover: RunFailover, startAt: number, action?: RunAction): string {
+  const isCommand = action === undefined ? failover.odownAt === null : action.do === 'command';
+  if (action === undefined && document.events.some(({ t, event }) => t === startAt && isPodEvent(event)))
+    return 'its pod began to terminate';
+  if (isCommand) return 'a manual command';
+  if (action === undefined) return 'the first SDOWN';
+  return mayBeFault(action) ? 'the fault' : 'the last action';
 }
 
 const UNKNOWN_FROM_LOG =

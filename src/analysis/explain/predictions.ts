@@ -76,20 +76,3 @@ export function predictNextWrite(evidence: Evidence, client: string): RunPredict
       : `the next write is acknowledged at ${formatTime(span.to)}`;
   return { until, moments: { write: span.to }, text: `without intervention, ${what}` };
 }
-
-/** A clause for a stated duration that ends during a write outage. Null if the outage would not end anyway. */
-export function outlookAfterDuration(prepared: PreparedRun, document: RunDocument): string | null {
-  const { scenario } = prepared;
-  if (!hasTimeline(prepared) || hasDerivedDuration(scenario) || !writeDowntimeOf(document)?.isOpen)
-    return null;
-  const longer = asDerived({ ...scenario, ...extendedRunLength(scenario, defaultDurationUs) });
-  if (exceededLimitOf(longer) !== null) return null;
-  const later = simulateLazily({ ...prepared, scenario: longer }, document.seed).document;
-  if (writeDowntimeOf(later)?.isOpen !== false) return null;
-  const { durationMs } = document;
-  const ends = applicationClientsOf(later).flatMap(({ gaps }) =>
-    gaps.flatMap(([from, to]) => (from <= durationMs ? to : [])),
-  );
-  const resumedAt = formatRoughTime(Math.max(durationMs, ...ends));
-  return `the stated duration of ${formatExactMs(durationMs)} ends the run before writes resume at ${resumedAt}`;
-}

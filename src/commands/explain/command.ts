@@ -3,7 +3,7 @@
 import { isatty } from 'node:tty';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
-import { explainWithFixes } from '../../analysis/verdict/explainWithFixes.ts';
+import { explainWithFixes } from '../../analysis/repair/explainWithFixes.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';

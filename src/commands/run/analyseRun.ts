@@ -10,7 +10,7 @@ import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { findFixes } from '../../analysis/explain/fixes/findFixes.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { replay } from '../../analysis/explain/fixes/replay.ts';
-import { outlookAfterDuration } from '../../analysis/explain/predictions.ts';
+import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
 import { withReplayedFix } from '../../analysis/repair/replayFileFix.ts';
 import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';

@@ -3,7 +3,7 @@
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
-import { outlookAfterDuration } from '../../analysis/explain/predictions.ts';
+import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
 import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';

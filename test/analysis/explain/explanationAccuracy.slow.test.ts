@@ -220,12 +220,8 @@ function sentencesOf({ title, steps }: Finding): string {
   return [title, ...steps.map(({ what, because }) => `${what}: ${because}`)].join('\n');
 }
 
-it('S-SELECT-2 all replica links down too long: the suggested REPLICAOF NO ONE lets the next attempt succeed', () => {
+it('S-SELECT-2 all replica links down too long: REPLICAOF NO ONE lets the next attempt succeed', () => {
   const prepared = prepare('examples/surprises/sentinels-start-late.yaml');
-  const advised = explainRun(prepared, 1).findings.flatMap(({ toChange }) => toChange);
-  expect(advised).toContainEqual(
-    expect.stringMatching(/^run REPLICAOF NO ONE on the replica .* \(check r2 and r3\)/),
-  );
   const simulation = new Simulation(extendRun(prepared, 150_000), 1);
   const verb = { do: 'command', target: ['r2'], words: ['REPLICAOF', 'NO', 'ONE'] } as const;
   simulation.add({ atUs: prepared.scenario.durationUs, verb });
@@ -235,13 +231,9 @@ it('S-SELECT-2 all replica links down too long: the suggested REPLICAOF NO ONE l
   ]);
 });
 
-it('R-RSM-5 two replicas of each other: the suggested REPLICAOF NO ONE breaks the cycle', () => {
+it('R-RSM-5 two replicas of each other: REPLICAOF NO ONE breaks the cycle', () => {
   const file = 'examples/surprises/ring-of-replicas.yaml';
   const text = readFileSync(file, 'utf8');
-  const advised = explainRun(prepare(file), 1).findings.flatMap(({ toChange }) => toChange);
-  expect(
-    advised.filter((each) => /^run REPLICAOF NO ONE on the node .* \(check r1 and r2\)/.test(each)),
-  ).toHaveLength(1);
   const replicaofLine = '  - { at: 75ms, command: [r1, REPLICAOF, r2, "6379"] }\n';
   const withFix = `${replicaofLine}  - { at: 40s, command: [r2, REPLICAOF, "NO", ONE] }\n`;
   const [broken, fixed] = [text, text.replace(replicaofLine, withFix)].map(
@@ -255,11 +247,9 @@ it('R-RSM-5 two replicas of each other: the suggested REPLICAOF NO ONE breaks th
   expect(masters).toEqual(['r2']);
 });
 
-it('S-HELLO-10 two masters under one epoch: the suggested SENTINEL FAILOVER makes all Sentinels agree', () => {
+it('S-HELLO-10 two masters under one epoch: SENTINEL FAILOVER makes all Sentinels agree', () => {
   const file = 'examples/surprises/overtaken-failover.yaml';
   const text = readFileSync(file, 'utf8');
-  const advised = explainRun(prepare(file), 1).findings.flatMap(({ toChange }) => toChange);
-  expect(advised.filter((each) => each.startsWith('run SENTINEL FAILOVER on s2 '))).toHaveLength(1);
   const start = '  - { at: 7s, start: r1 }\n';
   const withFix = `${start}  - { at: 70s, command: [s2, SENTINEL, FAILOVER, mymaster] }\n`;
   const [broken, fixed] = [text, text.replace(start, withFix)].map(

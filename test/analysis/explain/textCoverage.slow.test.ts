@@ -113,7 +113,18 @@ function* podRuns(): Generator<PreparedRun> {
   yield withActions(prepare(`${INCIDENTS}/stale-addresses.yaml`), 90, [0, 'rollout', 'redis-0']);
 }
 
+function* lossRuns(): Generator<PreparedRun> {
+  const change = [{ name: 'min-replicas-to-write', value: '0' }];
+  const basic = (...fault: string[]) => prepare('example:basic', { change, fault });
+  yield basic('power-off redis-2,redis-3 for 2s', 'crash redis-1');
+  yield basic('crash redis-1 for 2s', 'failover at 2s');
+  const { scenario: outage, ...rest } = basic('power-off redis-1');
+  const clients = outage.clients.map((client) => ({ ...client, subscribe: true, timeoutUs: 20e6 }));
+  yield { ...rest, scenario: { ...outage, clients } };
+}
+
 function* explanations(): Generator<Explanation> {
+  for (const prepared of lossRuns()) yield explainRun(prepared, 1);
   for (const prepared of podRuns()) yield explainRun(prepared, 1);
   for (const [setting] of Object.values(PERMANENT_BLOCKER_CASES))
     yield explainRun(scenario([{ at: '0s', kill: '@master' }], setting), 1);

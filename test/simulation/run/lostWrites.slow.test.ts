@@ -326,12 +326,12 @@ test('2 master groups, one master stays down: lost writes are unknown, not check
   expect(app!.lost).toBeNull();
 });
 
-test('a superseded failover back to a master that lost its data classifies each lost write (R-LOSS-6, R-LOSS-1, R-LOSS-15)', () => {
+test('a superseded failover back to a master that lost its data classifies each lost write (R-LOSS-6, R-LOSS-2, R-LOSS-15)', () => {
   const lost = lostBy(simulate(prepare('examples/surprises/overtaken-failover.yaml'), 1).document);
-  const [restarted, unsent, after] = [99, 327, 501];
+  const [restarted, unsent, after] = [99, 331, 497];
   expect(lost.reasons).toEqual({
     'restarted-with-older-data': restarted,
-    'not-replicated': unsent,
+    'stale-server': unsent,
     'old-master-still-writable': after,
   });
   expect(lost.count).toBe(restarted + unsent + after);

@@ -88,12 +88,16 @@ function compareTrials(a: Trial, b: Trial): number {
   return difference === undefined ? 0 : difference === 'worse' ? -1 : 1;
 }
 
-/** True if the fix does not aim at the loss, and loses data that the other one keeps. */
-function losesMoreThan({ aim, after }: Trial, other: Trial): boolean {
+/** True if the fix does not aim at the loss, and adds to it or leaves it where the other one does its job without. */
+function losesMoreThan({ aim, before, after }: Trial, other: Trial): boolean {
+  const hasSameUse = clearlyImproves(aim, other.before, other.after);
   return (
     !LOSS_FIGURES.includes(aim) &&
     LOSS_FIGURES.some(
-      (name) => sizeOf(after[name]) > MINOR_LOSS_WRITES && clearlyImproves(name, after, other.after),
+      (name) =>
+        sizeOf(after[name]) > MINOR_LOSS_WRITES &&
+        clearlyImproves(name, after, other.after) &&
+        (hasSameUse || clearlyImproves(name, after, before)),
     )
   );
 }
@@ -179,14 +183,18 @@ class FixSearch {
     const trials = ranked.map(({ outcome }) => outcome!);
     const weakensSafety = ({ fix }: Trial) => saferAlternativeTo(fix.move) !== undefined;
     const kept: Trial[] = [];
-    for (const trial of [...trials.filter((each) => !weakensSafety(each)), ...trials.filter(weakensSafety)]) {
+    const ordered = [...trials.filter((each) => !weakensSafety(each)), ...trials.filter(weakensSafety)];
+    for (const [index, trial] of ordered.entries()) {
       const isRedundant = kept.some(
         (each) =>
           each.fix.group === trial.fix.group ||
           losesMoreThan(trial, each) ||
           (weakensSafety(trial) && each.aim === trial.aim && each.fix.change !== undefined),
       );
-      if (kept.length < MAX_FIXES && !isRedundant && this.#isConfirmed(trial)) kept.push(trial);
+      // The last place is kept for a figure that no other fix improves.
+      const isWanted = ({ aim }: Trial) => !kept.some((each) => clearlyImproves(aim, each.before, each.after));
+      const mustYield = kept.length === MAX_FIXES - 1 && !isWanted(trial) && ordered.slice(index).some(isWanted);
+      if (kept.length < MAX_FIXES && !isRedundant && !mustYield && this.#isConfirmed(trial)) kept.push(trial);
     }
     return kept.sort(compareTrials);
   }

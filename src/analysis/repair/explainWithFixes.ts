@@ -12,10 +12,10 @@ import { findFixes } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import { triedFixText } from '../explain/fixes/fixText.ts';
 import { type Replay, replay } from '../explain/fixes/replay.ts';
-import { outlookAfterDuration } from '../explain/predictions.ts';
+import { outlookAfterDuration } from '../explain/fixes/outlook.ts';
 import { rankFindings } from '../explain/ranking.ts';
-import { withReplayedFix } from '../repair/replayFileFix.ts';
-import { likelyCauseOfRun } from './likelyCause.ts';
+import { withReplayedFix } from './replayFileFix.ts';
+import { likelyCauseOfRun } from '../verdict/likelyCause.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
 

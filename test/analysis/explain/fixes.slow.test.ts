@@ -1,0 +1,140 @@
+/** The fixes and the statements of `run` and `explain`, for incidents whose right answer is known. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+
+const basic = (changes: string[], ...faults: string[]) => [
+  'example:basic',
+  ...changes.flatMap((each) => ['--change', each]),
+  ...faults.flatMap((each) => ['--fault', each]),
+];
+const fileOf = (scenario) =>
+  join(writeFiles({ 'a.yaml': JSON.stringify({ deployment: 'example:basic', ...scenario }) }), 'a.yaml');
+const screenOf = async (...args: string[]) => (await runCli(args)).out.replaceAll(/\s+/g, ' ');
+const explained = async (...args: string[]) => JSON.parse((await runCli(['explain', ...args, '--json'])).out);
+const textsOf = ({ fixes }) => fixes.map(({ text }) => text);
+
+test('a stale server becomes the master: it is named, and the fix starts the last master first', async () => {
+  const args = basic(
+    ['replicas=1', 'min-replicas-to-write=0', 'failover-timeout=15s'],
+    'crash redis-1 for 40s',
+    'crash redis-2 at 20s',
+  );
+  const explanation = await explained(...args);
+  expect(JSON.stringify(explanation)).toContain('redis-1 was down then, and became the master without them');
+  expect(textsOf(explanation)).toContain('start redis-2, the last master, at 38 s, before redis-1');
+  for (const { effects } of explanation.fixes)
+    expect(effects.find(({ figure }) => figure === 'lostWrites').after).toEqual({ value: 0 });
+});
+
+test('writes that a replica had: the full resync that discards them is named, and WAIT 1 is no fix', async () => {
+  const file = fileOf({
+    clients: [{ name: 'app', write: '100ms' }],
+    timeline: [
+      { at: '0s', command: ['redis-2', 'CONFIG', 'SET', 'replica-priority', '0'] },
+      { at: '2s', crash: 'redis-3', for: '28s' },
+      { at: '12s', crash: 'redis-1' },
+    ],
+  });
+  const screen = await screenOf('run', file, '--verbose');
+  expect(screen).toMatch(/redis-3 was down then.* redis-2 discards its copy in a full resync from redis-3/);
+  expect(screen).toMatch(/Fix: .*lost writes \d+ → 0/);
+  expect(screen).not.toContain('WAIT 1');
+});
+
+test('a master that restarts from its snapshot loses some writes, not the data set', async () => {
+  const args = basic(['appendonly=no', 'data=2mb'], 'crash redis-1 for 2s');
+  const screen = await screenOf('run', ...args);
+  expect(screen).toMatch(/^Lost writes: \d+ of /);
+  expect(screen).toMatch(/appendonly yes.*lost writes \d+ → 0/);
+  expect(textsOf(await explained(...args))).toContain(
+    'start redis-1 at 15 s instead of 2 s, so that a failover comes first',
+  );
+});
+
+test('a later restart is no fix where no failover can happen', async () => {
+  const args = basic(['appendonly=no', 'replica-priority=0'], 'crash redis-1 for 2s');
+  expect(textsOf(await explained(...args)).join()).not.toContain('instead of');
+});
+
+test('a run without harm gets no fix', async () => {
+  const args = basic([], 'partition redis-1 from sentinel-3 for 15s');
+  expect(await screenOf('explain', ...args)).not.toContain('Fix');
+});
+
+test('a master that stops during a planned failover needs no second one', async () => {
+  const { findings } = await explained(...basic([], 'failover', 'crash redis-1 at 600ms'));
+  expect(findings.map(({ kind }) => kind).filter((kind) => kind.endsWith('failover'))).toEqual(['failover']);
+});
+
+test('a partition is stated with both its sides', async () => {
+  expect(await screenOf('explain', ...basic([], 'partition redis-1,sentinel-1,sentinel-2 for 15s'))).toContain(
+    'separates redis-1, sentinel-1 and sentinel-2 from all other nodes',
+  );
+});
+
+test('with two masters at the end, the fix is judged by the writes that only the old one has', async () => {
+  const screen = await screenOf('run', ...basic(['min-replicas-to-write=0'], 'partition redis-1'), '--verbose');
+  const [, count] = /The old master has (\d+) acknowledged writes/.exec(screen)!;
+  expect(screen).toContain(`min-replicas-to-write 1 on every server: writes only on the old master ${count} → `);
+});
+
+test('a subscriber that waits for a reply is told why, and gets a shorter timeout', async () => {
+  const file = fileOf({
+    clients: [{ name: 'worker', write: '100ms', timeout: '25s', subscribe: true }],
+    timeline: [{ at: '1s', pause: 'redis-1' }],
+  });
+  for (const command of ['run', 'explain'])
+    expect(await screenOf(command, file)).toMatch(
+      /ignores \+switch-master while it is waiting.*Let worker use a 1 s reply timeout: write downtime 25\.\d → \d\.\d s/,
+    );
+});
+
+const RETRIED = {
+  clients: [{ name: 'app', write: '100ms' }],
+  timeline: [
+    { at: '1s', crash: ['redis-2', 'redis-3'], for: '15s' },
+    { at: '1s', crash: 'redis-1' },
+  ],
+};
+
+test('an open outage is followed through the retry, with the same figures in run and explain', async () => {
+  const args = [fileOf(RETRIED), '--change', 'failover-timeout=50s'];
+  const [, failover, downtime] = /^Failover in (.*?): .* Write downtime: (.*? s)\./.exec(await screenOf('run', ...args))!;
+  expect(failover).toMatch(/^10\d\.\d s$/);
+  const screen = await screenOf('explain', ...args);
+  expect(screen).toContain(`Failover of mymaster ${failover} after the fault`);
+  expect(screen).toContain(`write downtime ${downtime}`);
+});
+
+test('where a stated duration ends the outage, the report says when writes would resume', async () => {
+  const args = [fileOf({ ...RETRIED, duration: '40s' }), '--change', 'failover-timeout=50s'];
+  for (const command of [['run'], ['run', '--runs', '2'], ['explain']]) {
+    const screen = await screenOf(...command, ...args);
+    expect(screen).toMatch(/he stated duration of 40 s ends the run before writes resume at 1\d\d\.\d s/);
+    expect(screen).not.toMatch(/writes do not resume/i);
+  }
+});
+
+test('an outage that nothing can end does not lengthen the run', async () => {
+  const { out } = await runCli(['run', ...basic([], 'crash @sentinels', 'crash redis-1'), '--json']);
+  expect(JSON.parse(out).durationMs).toBe(65_000);
+});
+
+test.each([
+  ['surprises/sentinels-start-late', /^run REPLICAOF NO ONE on r[23] /],
+  ['surprises/ring-of-replicas', /^run REPLICAOF NO ONE on r[12] /],
+  ['surprises/overtaken-failover', /./],
+])('examples/%s gets a fix', async (name, fix) => {
+  expect(textsOf(await explained(`examples/${name}.yaml`))).toContainEqual(expect.stringMatching(fix));
+});
+
+test('a backlog that is too small is raised, and the full resync is gone', async () => {
+  const args = basic(['load=200kb/s', 'data=1mb'], 'partition redis-3 for 70s');
+  expect(await screenOf('explain', ...args)).toMatch(/Raise repl-backlog-size to \d+mb: full resyncs 1 → 0/);
+});
+
+test('the edit of a defective file is replayed', async () => {
+  expect(await screenOf('run', 'examples/causes/priority-zero.yaml')).toMatch(/Replayed: .*write downtime over /);
+});
