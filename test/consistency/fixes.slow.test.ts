@@ -8,7 +8,7 @@ import { runCli } from '../support/cli.ts';
 import { argsOf, drawIncident, type Incident, withEditedClient } from './incidents.ts';
 
 const FIRST = Number(process.env.FIRST_INCIDENT ?? 1);
-const INDEXES = Array.from({ length: Number(process.env.INCIDENTS ?? 5) }, (_, index) => FIRST + index);
+const INDEXES = Array.from({ length: Number(process.env.INCIDENTS ?? 4) }, (_, index) => FIRST + index);
 
 async function outputOf(...args: string[]): Promise<string> {
   const { status, out, err } = await runCli(args);

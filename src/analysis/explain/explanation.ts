@@ -52,6 +52,8 @@ export interface PermanentProblem {
   readonly fix: string;
   /** The rule of `check` that reports it, if one does. */
   readonly rule?: string;
+  /** Set if the fix has clearly helped in a replay. */
+  readonly isFixConfirmed?: true;
 }
 
 export type FindingKind =

@@ -21,7 +21,7 @@ import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from 
  */
 export function failoverFinding(evidence: Evidence, failover: RunFailover, until: number): Finding {
   const { master, from, to, promotedAt, switchAt, odownAt } = failover;
-  const { events, actions } = evidence.document;
+  const { actions } = evidence.document;
   const startAt = failoverStartAt(failover, evidence.document);
   const startAction =
     actions.find(({ t, args }) => t === startAt && args.flat().includes(from)) ??
@@ -61,7 +61,12 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
 }
 
 /** Names the instant from which the time of a failover counts. */
-function startText({ document }: Evidence, failover: RunFailover, startAt: number, action?: RunAction): string {
+function startText(
+  { document }: Evidence,
+  failover: RunFailover,
+  startAt: number,
+  action?: RunAction,
+): string {
   const isCommand = action === undefined ? failover.odownAt === null : action.do === 'command';
   if (action === undefined && document.events.some(({ t, event }) => t === startAt && isPodEvent(event)))
     return 'its pod began to terminate';

@@ -108,7 +108,9 @@ function copySteps([write]: LossGroup): Step[] {
     steps.push(step(t, last.node, `discards ${which} in ${how}`));
   }
   if (holders.length > 0)
-    steps.push(step(null, null, `${formatList(holders)} had them, and did not rejoin before the run ended`));
+    steps.push(
+      step(null, null, `${formatList(holders)} had them, and did not sync again before the run ended`),
+    );
   return steps;
 }
 

@@ -1,20 +1,5 @@
-/**
- * Predicts what happens after the end of a run if no further action is taken, by continuing the same
- * simulation.
- */
-import { applicationClientsOf, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
-import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
-import {
-  asDerived,
-  defaultDurationUs,
-  extendedRunLength,
-  hasDerivedDuration,
-} from '../../domain/scenario/timeSpans.ts';
-import { simulateLazily } from '../../simulation/run/simulate.ts';
-import { formatExactMs, formatList, formatRoughTime, formatTime } from '../../util/text/format.ts';
+import { formatList, formatTime } from '../../util/text/format.ts';
 import type { Evidence } from './evidence.ts';
 import type { RunPrediction } from './explanation.ts';
 

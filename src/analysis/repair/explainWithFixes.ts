@@ -11,11 +11,11 @@ import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/fixes/figures.t
 import { findFixes } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import { triedFixText } from '../explain/fixes/fixText.ts';
-import { type Replay, replay } from '../explain/fixes/replay.ts';
 import { outlookAfterDuration } from '../explain/fixes/outlook.ts';
+import { type Replay, replay } from '../explain/fixes/replay.ts';
 import { rankFindings } from '../explain/ranking.ts';
-import { withReplayedFix } from './replayFileFix.ts';
 import { likelyCauseOfRun } from '../verdict/likelyCause.ts';
+import { withReplayedFix } from './replayFileFix.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
 
@@ -79,9 +79,10 @@ export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Re
     ...causes,
     ...failedStartFindings(prepared),
   ];
-  // No setting helps while a defect prevents every failover, or fails the built-in test.
+  // The edit of a defect comes before any other fix.
   const hasDefect =
-    findings.some((each) => 'lasting' in each) || (prepared.isDeployment && causes.length > 0);
+    findings.some((each) => 'lasting' in each && (prepared.isDeployment || each.lasting?.isFixConfirmed)) ||
+    (prepared.isDeployment && causes.length > 0);
   const { fixes, failedTries } = hasDefect
     ? { fixes: [], failedTries: 0 }
     : findFixes(original, reload, causes.length > 0);

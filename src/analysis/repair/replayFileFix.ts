@@ -53,7 +53,7 @@ export function withReplayedFix<Problem extends PermanentProblem>(
     before.downtimeMs?.isOpen ||
     [...LOSS_FIGURES, 'failedSteps' as const].some((name) => sizeOf(before[name]) > 0);
   if (FIGURE_NAMES.some((name) => clearlyImproves(name, before, after)))
-    return withNote(`Replayed: ${effectsText(effectsOf(before, after))}`);
+    return { ...withNote(`Replayed: ${effectsText(effectsOf(before, after))}`), isFixConfirmed: true };
   // The defect may have shown in another run, such as a restart of a pod.
   return withNote(hasFailed ? 'In a replay, this alone is not enough' : 'Not simulated');
 }

@@ -9,8 +9,8 @@ import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { findFixes } from '../../analysis/explain/fixes/findFixes.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
-import { replay } from '../../analysis/explain/fixes/replay.ts';
 import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
+import { replay } from '../../analysis/explain/fixes/replay.ts';
 import { withReplayedFix } from '../../analysis/repair/replayFileFix.ts';
 import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
@@ -67,7 +67,10 @@ export function analyseRun(
   const hasBlocker = noFailover.some(({ lasting }) => lasting);
   const likelyCause = hasBlocker ? null : likelyCauseOfRun(prepared, result, podRestarts);
   const { verdict = null } = result;
-  const needsFixes = hasTimeline(prepared) && !hasBlocker && (verdict === null || !isAccepted(verdict));
+  const needsFixes =
+    hasTimeline(prepared) &&
+    !noFailover.some(({ lasting }) => lasting?.isFixConfirmed) &&
+    (verdict === null || !isAccepted(verdict));
   const own = selectApplications(requested, deployment).filter(({ isOwn }) => isOwn);
   const shown = request.verbose ? [...own, ...otherLibraries(own, deployment)] : own;
   const canCompareLibraries = findWorkingFailover(result) !== undefined;

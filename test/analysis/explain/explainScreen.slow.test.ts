@@ -69,7 +69,9 @@ it('a failover: the verdict comes first, and the screen has the fix and says how
   expect(out).toMatch(
     /^Failover of mymaster \d+\.\d s after the fault: redis-replica-\d replaced redis-master\n/,
   );
-  expect(oneLine(out)).toMatch(/Lower down-after-milliseconds from 8 s to 4 s: .*Trade-off: .*false failovers/);
+  expect(oneLine(out)).toMatch(
+    /Lower down-after-milliseconds from 8 s to 4 s: .*Trade-off: .*false failovers/,
+  );
   expect(out).toContain('sentinelsim explain --glossary S-SDOWN-5');
   expect(out).toContain('sentinelsim explore examples/redis-ha --change down-after-milliseconds=8s');
 });

@@ -31,6 +31,7 @@ export const SERVER_SCENARIOS = {
     scenario([{ at: '0s', failover: true }], { durationS: 20, redis: everywhere('min-replicas-to-write 1') }),
   'set client-output-buffer-limit replica': () =>
     withLoad([{ at: '0s', pause: 'r3', for: '10s' }], 'client-output-buffer-limit replica 8mb 0 0'),
-  'it missed more than repl-backlog-size holds': () => withLoad([{ at: '0s', isolate: 'r3', for: '20s' }], 'repl-timeout 12'),
+  'it missed more than repl-backlog-size holds': () =>
+    withLoad([{ at: '0s', isolate: 'r3', for: '20s' }], 'repl-timeout 12'),
   'r1 was OOM-killed at its memory limit': withSmallMemory,
 };

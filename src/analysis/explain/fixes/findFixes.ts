@@ -192,8 +192,10 @@ class FixSearch {
           (weakensSafety(trial) && each.aim === trial.aim && each.fix.change !== undefined),
       );
       // The last place is kept for a figure that no other fix improves.
-      const isWanted = ({ aim }: Trial) => !kept.some((each) => clearlyImproves(aim, each.before, each.after));
-      const mustYield = kept.length === MAX_FIXES - 1 && !isWanted(trial) && ordered.slice(index).some(isWanted);
+      const isWanted = ({ aim }: Trial) =>
+        !kept.some((each) => clearlyImproves(aim, each.before, each.after));
+      const mustYield =
+        kept.length === MAX_FIXES - 1 && !isWanted(trial) && ordered.slice(index).some(isWanted);
       if (kept.length < MAX_FIXES && !isRedundant && !mustYield && this.#isConfirmed(trial)) kept.push(trial);
     }
     return kept.sort(compareTrials);

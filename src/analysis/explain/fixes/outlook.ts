@@ -1,7 +1,6 @@
 /** Finds out whether a stated duration has cut a write outage short. */
 
 import { applicationClientsOf, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
@@ -12,9 +11,7 @@ import {
   hasDerivedDuration,
 } from '../../../domain/scenario/timeSpans.ts';
 import { simulateLazily } from '../../../simulation/run/simulate.ts';
-import { formatExactMs, formatList, formatRoughTime, formatTime } from '../../../util/text/format.ts';
-import type { Evidence } from '../evidence.ts';
-import type { RunPrediction } from '../explanation.ts';
+import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
 
 /** A clause for a stated duration that ends during a write outage. Null if the outage would not end anyway. */
 export function outlookAfterDuration(prepared: PreparedRun, document: RunDocument): string | null {
