@@ -95,11 +95,6 @@ test.each(INDEXES)(
     const result = await resultOf(args);
     const before = figuresOf(result);
     const [ran, explained] = [await outputOf('run', ...args), await outputOf('explain', ...args)];
-    if (process.env.SHOW)
-      require('node:fs').appendFileSync(
-        process.env.SHOW,
-        `#### ${index} ${JSON.stringify(incident)}\n${ran}\n--\n${explained}\n`,
-      );
     await expectTrueHeadline(args, ran, result);
     expect(oneLine(explained)).not.toContain('the run does not show');
     if (!explained.startsWith('Nothing to explain'))
