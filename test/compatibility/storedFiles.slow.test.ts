@@ -60,6 +60,7 @@ test.each([
   ['7a4169c9', '0.3.0'],
   ['9d72ddfb', '0.4.0'],
   ['7af41dee', '0.5.0'],
+  ['9287edf9', '0.6.0'],
 ])('the scenario in a run result of %s gives the stored events again in the lab', (release, version) => {
   const file = join(FIXTURES, release, 'run.json');
   const { prepared, seed, ask } = loadDocumentInput(file, null);
