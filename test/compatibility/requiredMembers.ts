@@ -4,6 +4,9 @@ import ts from 'typescript';
 /** Maps a type's name, or its path from a named type, to its members. */
 type Members = Record<string, string[]>;
 
+/** The types of other packages, and ours that stand for those of fast-check, whose methods create types without end. */
+const FOREIGN = /\/node_modules\/|\/fastCheckTypes\.ts$/;
+
 export function exportedMembersOf(
   entryFiles: string[],
   options: ts.CompilerOptions,
@@ -11,7 +14,7 @@ export function exportedMembersOf(
   const program = ts.createProgram(entryFiles, options);
   const checker = program.getTypeChecker();
   const isOwn = (symbol?: ts.Symbol) =>
-    symbol?.declarations?.some((node) => !node.getSourceFile().fileName.includes('/node_modules/'));
+    symbol?.declarations?.some((node) => !FOREIGN.test(node.getSourceFile().fileName));
   const isPublic = ({ name, valueDeclaration: node }: ts.Symbol) =>
     !/^(?:#|__)/.test(name) &&
     !(node && ts.getCombinedModifierFlags(node) & ts.ModifierFlags.NonPublicAccessibilityModifier);
