@@ -27,18 +27,18 @@ export type ConnectFailure = 'refused' | 'timed-out' | 'unreachable' | 'unresolv
 /** How an established connection ended: the peer closed it, or the transport gave up. */
 export type CloseReason = 'closed' | 'reset' | 'timed-out';
 
-/** Signals that a process can handle itself. SIGKILL, SIGSTOP and SIGCONT are the host's. */
+/** Signals that a process can handle itself. The engine applies SIGKILL, SIGSTOP and SIGCONT. */
 export type Signal = 'TERM' | 'INT';
 
 /**
- * `blocked`: the other end takes no data, because it does not read, is stopped, or cannot be reached. `waiting`: the
- * same, and it has not taken something that was sent.
+ * Whether the peer reads what is sent. It is `blocked` if it does not read, is paused or cannot be reached, and
+ * `waiting` if, in addition, sent data is still unread.
  */
 export type OutputFlow = 'flowing' | 'blocked' | 'waiting';
 
 /** How fast the other end takes data now. */
 export interface Throughput {
-  /** It is stopped, busy for long, or cannot be reached. */
+  /** True if the peer is paused, busy for a long time, or unreachable. */
   readonly isBlocked: boolean;
   readonly linkBytesPerSecond: number;
   readonly readBytesPerSecond: number;
@@ -59,7 +59,7 @@ export interface Host {
   resolve(hostName: string): string | null;
   /**
    * Starts to connect to a numeric address; the outcome arrives as `connected` or `failed`.
-   * Messages sent before that are kept and leave when the connection stands.
+   * Messages sent before that are buffered until the connection is established.
    * Without `transport`, the caller uses TLS exactly if the port does.
    */
   connect(address: string, port: number, keepAlive?: KeepAlive | null, transport?: Transport): ConnectionId;
@@ -89,7 +89,7 @@ export interface Host {
   readonly isLogRead: boolean;
   /** Runs Lua. Undefined unless an interpreter is loaded. */
   readonly scriptEngine?: ScriptEngine | undefined;
-  /** The process is busy for this long: its clock moves on, its output waits, its input queues. */
+  /** Blocks the process for this long, as an fsync does. Its clock advances, and its input and output wait. */
   stall(durationUs: number): void;
   /** Asks for `stallEnded` when the process is no longer busy, before any other stimulus. */
   awaitStallEnd?(): void;
@@ -113,7 +113,7 @@ export interface Behaviour<Spec, State, Disk> {
    * This matters only while the process is blocked. By default, output is sent at the end of the stimulus.
    */
   readonly writesWhenPolled?: true;
-  /** The files of a machine on which this process has never run. */
+  /** Returns the disk before the first start of the process. */
   format(spec: Spec): Disk;
   /** The process starts. It is listening as soon as this returns. */
   boot(spec: Spec, disk: Disk, host: Host): State;
@@ -134,9 +134,9 @@ export interface Behaviour<Spec, State, Disk> {
    * Timers that came due meanwhile run once, late, before that input (S-TIMER-6).
    */
   resumed(state: State, host: Host, stoppedAtUs: number): void;
-  /** Follows `awaitStallEnd`, unless the process is killed first. So the work of a stall can be interrupted. */
+  /** Called after `awaitStallEnd` unless the process is killed first, so that a kill can interrupt a SAVE. */
   stallEnded?(state: State, host: Host): void;
-  /** The machine's wall clock was set. Only a process that computes ahead when its timers act needs to know. */
+  /** The machine's wall clock has jumped. A model that skips idle ticks must then schedule its next tick again. */
   clockChanged?(state: State, host: Host): void;
   /** A signal arrived. */
   signal(state: State, host: Host, signal: Signal): void;

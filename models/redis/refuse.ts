@@ -24,7 +24,7 @@ const MISCONF_RDB = errorReply(
 );
 const MISCONF_AOF = errorReply('MISCONF Errors writing to the AOF file: No space left on device');
 
-/** The refusal of this command, or null. */
+/** Returns the error with which the server refuses this command, or null if it executes it. */
 export function refuse(
   state: RedisState,
   client: Client,
@@ -98,7 +98,7 @@ export function whyWritesRefused(state: RedisState): WriteRefusal | null {
   }
 }
 
-/** R-RDB-3, R-AOF-5. */
+/** Returns the MISCONF error if the last RDB save or AOF write has failed (R-RDB-3, R-AOF-5). */
 export function writeDenial(state: RedisState): Reply | null {
   const { config, persistence } = state;
   if (!persistence.lastSaveOk && config.stopWritesOnBgsaveError && config.save.length > 0) return MISCONF_RDB;
@@ -106,15 +106,15 @@ export function writeDenial(state: RedisState): Reply | null {
 }
 
 /**
- * R-MINREP-3, with the cached count and this node's own options (R-MINREP-9), before the write is executed
- * (R-MINREP-5).
+ * True if min-replicas-to-write refuses a write (R-MINREP-3). The check precedes the write (R-MINREP-5), and uses the
+ * last count of good replicas and this server's own options (R-MINREP-9).
  */
 function fencedNow(state: RedisState): boolean {
   const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
   return minReplicasToWrite > 0 && minReplicasMaxLagSec > 0 && state.goodReplicas < minReplicasToWrite;
 }
 
-/** R-ROLE-4. */
+/** True for a replica that has lost its master and must not serve stale data (R-ROLE-4). */
 export function staleNow(state: RedisState): boolean {
   return !state.config.replicaServeStaleData && isReplica(state) && state.link.phase !== 'connected';
 }

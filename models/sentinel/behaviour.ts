@@ -1,4 +1,7 @@
-/** The entries of a Sentinel process: one function for each stimulus. */
+/**
+ * The `Behaviour` of a Sentinel: one function for each kind of input. Each calls `begin` first, and ends with
+ * `settle`, which schedules the next tick that has something to do.
+ */
 
 import { rejectRemoteConnection } from '../acl/remoteAccess.ts';
 import type { Message, Request } from '../commands.ts';
@@ -15,7 +18,10 @@ import type { SentinelDisk, SentinelSpec, SentinelState } from './state.ts';
 import { advanceTicks, nextTickUs } from './ticks.ts';
 import { runTick } from './timer.ts';
 
-/** The ticks that came before this stimulus had nothing to do; a clock that jumped makes the next one literal. */
+/**
+ * Skips the idle ticks before this input. If the wall clock has jumped, the next tick must run, so that it can detect
+ * the jump and enter TILT mode.
+ */
 function begin(state: SentinelState, host: Host, untilUs: number): void {
   advanceTicks(state, untilUs);
   const offsetUs = wallNow(host) - host.nowUs;
@@ -25,7 +31,7 @@ function begin(state: SentinelState, host: Host, untilUs: number): void {
   state.dueStale = true;
 }
 
-/** A machine on which this Sentinel has never run. */
+/** Returns the disk before the first start, when Sentinel has not rewritten its config file yet. */
 export function format(_spec: SentinelSpec): SentinelDisk {
   return { saved: null };
 }
@@ -37,7 +43,7 @@ export function accepted(state: SentinelState, host: Host, connection: Connectio
   settle(state, host);
 }
 
-/** The connection counted as present from the start (S-LINK-6). */
+/** Changes nothing, because Sentinel treats a link as connected from the moment it starts to connect (S-LINK-6). */
 export function connected(state: SentinelState, host: Host, _connection: ConnectionId): void {
   begin(state, host, host.nowUs);
   settle(state, host);
@@ -77,7 +83,7 @@ export function receive(state: SentinelState, host: Host, connection: Connection
   settle(state, host);
 }
 
-/** SIGTERM is heeded by the timer, before Sentinel's own part of it. */
+/** Runs the tick that is due. If SIGTERM has arrived since the last one, the process exits instead, as Redis does. */
 export function wake(state: SentinelState, host: Host): void {
   begin(state, host, host.nowUs);
   state.dueTouched = true;
@@ -87,7 +93,7 @@ export function wake(state: SentinelState, host: Host): void {
   settle(state, host);
 }
 
-/** The tick that came due while the process was stopped runs late, once (S-TIMER-6). */
+/** After a pause, one late tick runs, however many were missed (S-TIMER-6). */
 export function resumed(state: SentinelState, host: Host, stoppedAtUs: number): void {
   begin(state, host, stoppedAtUs);
   state.ticks.wakeUs = -1;
@@ -95,7 +101,7 @@ export function resumed(state: SentinelState, host: Host, stoppedAtUs: number): 
   settle(state, host);
 }
 
-/** The ticks so far ran by the old clock; the next one sees the new one. */
+/** Schedules the next tick again, because its time was computed with the old wall clock. */
 export function clockChanged(state: SentinelState, host: Host): void {
   begin(state, host, host.nowUs);
   settle(state, host);
@@ -108,5 +114,5 @@ export function signal(state: SentinelState, host: Host, _signal: Signal): void 
   settle(state, host);
 }
 
-/** Every flush is synced at once (S-PERSIST-1). */
+/** Loses nothing, because Sentinel syncs its config file at every rewrite (S-PERSIST-1). */
 export function powerLoss(_spec: SentinelSpec, _disk: SentinelDisk, _nowUs: number): void {}

@@ -1,10 +1,10 @@
-/** Counting votes (S-ELECT-*). */
+/** How a candidate counts the votes and learns whether it is the leader (S-ELECT-*). */
 import type { Host } from '../process.ts';
 import { votesNeeded } from './quorum.ts';
 import type { Instance, SentinelState } from './state.ts';
 import { vote } from './voting.ts';
 
-/** Candidates in the order in which they first appear; one entry each. */
+/** The votes for each candidate, in the order in which the candidates first appear. */
 interface Tally {
   readonly candidates: string[];
   readonly votes: number[];
@@ -18,7 +18,10 @@ function addVote(tally: Tally, candidate: string): number {
   return 1;
 }
 
-/** A reported vote is matched against the current epoch, which may have moved on (S-ELECT-3, S-ELECT-7). */
+/**
+ * A peer's vote counts only if it is for the current epoch, which can be later than that of the attempt (S-ELECT-3,
+ * S-ELECT-7).
+ */
 export function reportedVoteCounts(state: SentinelState, entry: Instance): boolean {
   return entry.leader !== '' && entry.leaderEpoch === state.currentEpoch;
 }

@@ -1,4 +1,4 @@
-/** The failover state machine: one step a tick (S-FSM-*). */
+/** The failover state machine. It takes at most one step in each tick (S-FSM-*). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
@@ -22,13 +22,13 @@ import { crashIfArmed } from './simulatedFailure.ts';
 import { sendHandover, sendSlaveOf } from './slaveof.ts';
 import { type Instance, linkOf, NO_INSTANCE, type SentinelState } from './state.ts';
 
-/** Enters a state now. */
+/** Changes the state, and restarts the time by which its timeout is measured. */
 export function enterState(host: Host, master: Instance, failoverState: number): void {
   master.failoverState = failoverState;
   master.failoverStateChangeUs = wallNow(host);
 }
 
-/** Possible up to WAIT_PROMOTION; the start time and the epochs stay (S-FSM-7). */
+/** Gives up a failover before its promotion. The start time stays, and so delays the next attempt (S-FSM-7). */
 function abortFailover(state: SentinelState, host: Host, master: Instance): void {
   master.flags &= ~(FAILOVER_IN_PROGRESS | FORCE_FAILOVER | COORDINATED_FAILOVER);
   enterState(host, master, NONE);
@@ -37,7 +37,7 @@ function abortFailover(state: SentinelState, host: Host, master: Instance): void
   master.promotedSlaveId = NO_INSTANCE;
 }
 
-/** S-FSM-3. A vote for another Sentinel restarts the timeout. */
+/** Gives up after the election timeout (S-FSM-3). A vote for another Sentinel restarts that timeout. */
 function abortIfNotElected(state: SentinelState, host: Host, master: Instance): void {
   const timeoutMs = Math.min(state.periods.electionTimeoutMs, master.failoverTimeoutMs);
   if (wallNow(host) - master.failoverStartUs <= timeoutMs * 1000) return;
@@ -59,7 +59,7 @@ function waitStart(state: SentinelState, host: Host, master: Instance): void {
   announce(state, host, '+failover-state-select-slave', master);
 }
 
-/** S-FSM-4. */
+/** Selects the replica to promote, or gives up if none is eligible (S-FSM-4). */
 function chooseSlave(state: SentinelState, host: Host, master: Instance): void {
   const replica = selectSlave(state, host, master);
   if (replica === null) {
@@ -74,14 +74,14 @@ function chooseSlave(state: SentinelState, host: Host, master: Instance): void {
   announce(state, host, '+failover-state-send-slaveof-noone', replica);
 }
 
-/** WAIT_PROMOTION only waits for INFO: nothing is sent again (S-FSM-6). */
+/** Gives up after failover-timeout. Until then the leader waits for INFO, and does not repeat its command (S-FSM-6). */
 function abortIfSlaveTimedOut(state: SentinelState, host: Host, master: Instance): void {
   if (wallNow(host) - master.failoverStateChangeUs <= master.failoverTimeoutMs * 1000) return;
   announce(state, host, '-failover-abort-slave-timeout', master);
   abortFailover(state, host, master);
 }
 
-/** S-FSM-5. */
+/** Sends REPLICAOF NO ONE to the selected replica, as soon as it is connected (S-FSM-5). */
 function sendSlaveofNoOne(state: SentinelState, host: Host, master: Instance): void {
   const promoted = state.instances[master.promotedSlaveId]!;
   if (linkOf(state, promoted).disconnected) {
@@ -93,10 +93,13 @@ function sendSlaveofNoOne(state: SentinelState, host: Host, master: Instance): v
   enterState(host, master, WAIT_PROMOTION);
 }
 
-/** A handover is not requested with less of failover-timeout left. */
+/** A coordinated failover is given up if less than this is left of failover-timeout. */
 const MIN_HANDOVER_MS = 1000;
 
-/** S-COORD-3, S-COORD-5: the master gets what is left of failover-timeout. */
+/**
+ * In Valkey's coordinated failover, asks the master itself to hand over, within the rest of failover-timeout
+ * (S-COORD-3, S-COORD-5).
+ */
 function requestHandover(state: SentinelState, host: Host, master: Instance): void {
   const leftMs = master.failoverTimeoutMs - Math.floor((wallNow(host) - master.failoverStateChangeUs) / 1000);
   if (leftMs < MIN_HANDOVER_MS) {
@@ -112,8 +115,8 @@ function requestHandover(state: SentinelState, host: Host, master: Instance): vo
 }
 
 /**
- * One step (S-FSM-1), whether or not the master is still down (S-FSM-8); UPDATE_CONFIG is handled at the end of the
- * tick.
+ * Takes one step of a running failover (S-FSM-1), even if the master is up again (S-FSM-8). The last state,
+ * UPDATE_CONFIG, is handled at the end of the tick.
  */
 export function stepFailover(state: SentinelState, host: Host, master: Instance): void {
   if ((master.flags & FAILOVER_IN_PROGRESS) === 0) return;

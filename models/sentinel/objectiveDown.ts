@@ -1,4 +1,4 @@
-/** O_DOWN: a quorum agrees (S-ODOWN-*). */
+/** ODOWN: a quorum of Sentinels agrees that a master is down (S-ODOWN-*). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';

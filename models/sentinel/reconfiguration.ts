@@ -15,7 +15,7 @@ function countInProgress(state: SentinelState, master: Instance): number {
   return count;
 }
 
-/** Points a replica to the promoted one; true when the transaction was queued. */
+/** Sends REPLICAOF with the address of the promoted replica. Returns false if it could not be sent. */
 function point(
   state: SentinelState,
   host: Host,
@@ -38,7 +38,7 @@ function expireSent(state: SentinelState, host: Host, replica: Instance): void {
   replica.flags = (replica.flags & ~RECONF_SENT) | RECONF_DONE;
 }
 
-/** True if the replica now counts towards parallel-syncs (S-RECONF-3). */
+/** Reconfigures a replica that still needs it. Returns true if it now counts towards parallel-syncs (S-RECONF-3). */
 function reconfigure(state: SentinelState, host: Host, master: Instance, replica: Instance): boolean {
   if ((replica.flags & (PROMOTED | RECONF_DONE)) !== 0) return false;
   expireSent(state, host, replica);
@@ -49,7 +49,10 @@ function reconfigure(state: SentinelState, host: Host, master: Instance, replica
   return true;
 }
 
-/** One step. With all slots taken the loop is not entered, so nothing expires either (S-RECONF-3, S-RECONF-4). */
+/**
+ * Reconfigures further replicas, up to parallel-syncs at a time. While that many are in progress, their timeouts are
+ * not checked either (S-RECONF-3, S-RECONF-4).
+ */
 export function reconfigureNextSlaves(state: SentinelState, host: Host, master: Instance): void {
   let inProgress = countInProgress(state, master);
   for (const id of master.replicaIds) {

@@ -35,7 +35,7 @@ function ineligible(test: Ineligibility['test'], forMs = 0, limitMs = 0): Inelig
   return { test, forMs, limitMs };
 }
 
-/** How long its link to the master may have been down (S-SELECT-1). */
+/** How long a replica's link to the master may have been down before its data counts as too old (S-SELECT-1). */
 function linkDownLimitMs(master: Instance, nowUs: number): number {
   const downUs = (master.flags & S_DOWN) !== 0 ? nowUs - master.sDownSinceUs : 0;
   return downUs / 1000 + FIT_FOR_DOWN_AFTERS * master.downAfterMs;
@@ -60,7 +60,7 @@ export function ineligibility(state: SentinelState, replica: Instance, nowUs: nu
     : null;
 }
 
-/** The best eligible replica, or null. In a tie, the first in table order. */
+/** Returns the best eligible replica, or null. In a tie, the first of `replicaIds` wins. */
 export function selectSlave(state: SentinelState, host: Host, master: Instance): Instance | null {
   const nowUs = wallNow(host);
   let best: Instance | null = null;

@@ -7,7 +7,7 @@ import { logLine } from './logLine.ts';
 import type { Instance, SentinelState } from './state.ts';
 import { drawDesyncUs } from './voting.ts';
 
-/** S-START-3. The new epoch is saved with the vote that follows. */
+/** Begins an attempt in a new epoch (S-START-3). The epoch reaches the disk only with the vote that follows. */
 export function startFailover(state: SentinelState, host: Host, master: Instance): void {
   master.failoverState = WAIT_START;
   master.flags |= FAILOVER_IN_PROGRESS;
@@ -31,7 +31,7 @@ function logDelay(state: SentinelState, host: Host, master: Instance): void {
   logLine(state, host, 'next-failover-delay', String(nextAttemptUs(master) - state.clockOffsetUs));
 }
 
-/** S-START-1; true when a failover was started. */
+/** Starts a failover if the master is ODOWN and no recent attempt delays it (S-START-1). Returns true if it did. */
 export function startFailoverIfNeeded(state: SentinelState, host: Host, master: Instance): boolean {
   if ((master.flags & O_DOWN) === 0 || (master.flags & FAILOVER_IN_PROGRESS) !== 0) return false;
   if (wallNow(host) < nextAttemptUs(master)) {

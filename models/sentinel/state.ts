@@ -26,14 +26,14 @@ export interface SentinelSpec {
   readonly literalTicks: boolean;
 }
 
-/** What the rewritten configuration file holds; null: it was never rewritten. */
+/** The content of the config file after Sentinel has rewritten it. Null before the first rewrite. */
 export interface SentinelDisk {
   saved: SentinelConfig | null;
 }
 
 /** The parts of the latest rewrite of the configuration file, which the next one reuses. */
 export interface LastFlush {
-  /** Not `disk.saved` any more if the file has been edited since. */
+  /** What was written. It differs from `disk.saved` if the file has been edited since. */
   config: SentinelConfig | null;
   /** By master name. */
   readonly aliasLines: ReadonlyMap<string, readonly KnownReplica[]>;
@@ -45,8 +45,8 @@ export const NO_CONNECTION: ConnectionId = -1;
 export const NO_INSTANCE = -1;
 
 /**
- * The connections to one instance; sentinel entries of several masters may share one, with all that is here (S-LINK-15,
- * S-LINK-16).
+ * The connections to one instance, with their timers. If several masters have the same other Sentinel, their entries
+ * for it share one link (S-LINK-15, S-LINK-16). The field names follow sentinel.c.
  */
 export interface Link {
   readonly id: number;
@@ -54,36 +54,40 @@ export interface Link {
   /** True while a needed connection is missing (S-LINK-2). */
   disconnected: boolean;
   pendingCommands: number;
+  /** The connection for commands. */
   cc: ConnectionId;
+  /** The Pub/Sub connection, on which hello messages arrive. */
   pc: ConnectionId;
   ccConnUs: number;
   pcConnUs: number;
   pcLastActivityUs: number;
-  /** Oldest unanswered PING; 0: none. */
+  /** When the oldest unanswered PING was sent, or 0 if there is none. */
   actPingUs: number;
   lastPingUs: number;
+  /** When the last valid reply to a PING arrived. */
   lastAvailUs: number;
+  /** When the last reply to a PING arrived, even an error. */
   lastPongUs: number;
   lastReconnUs: number;
 }
 
-/** An address as stored: the text as given, and its number; an empty ip is unresolved. Never changed once made. */
+/** A hostname as it was given, and its IP address, which is empty if the name did not resolve. */
 export interface Address {
   readonly hostname: string;
   readonly ip: string;
   readonly port: number;
 }
 
-/** A master, replica or sentinel entry; all share one shape. */
+/** What this Sentinel knows about one master, replica or other Sentinel. */
 export interface Instance {
   readonly id: number;
-  /** The master record it belongs to; a master's own id. */
+  /** The id of the master that it belongs to. For a master, its own id. */
   readonly masterId: number;
   readonly name: string;
-  /** Its random position in this process's hash tables. */
+  /** Its random position in Sentinel's hash tables, which decides the order in which instances are visited. */
   readonly place: number;
   flags: number;
-  /** Empty: unknown. */
+  /** Empty until it is known. */
   runId: string;
   address: Address;
   linkId: number;
@@ -93,13 +97,13 @@ export interface Instance {
   lastPubUs: number;
   lastHelloUs: number;
   lastMasterDownReplyUs: number;
-  /** Starts of the latest down episodes, not cleared when they end (S-ROLE-9). */
+  /** When the latest SDOWN and ODOWN began. They are not cleared when the instance is up again (S-ROLE-9). */
   sDownSinceUs: number;
   oDownSinceUs: number;
   downAfterMs: number;
   masterRebootDownAfterMs: number;
   masterRebootSinceUs: number;
-  /** When the last INFO reply was parsed; 0: never. */
+  /** When the last INFO reply was parsed, or 0 if none was. */
   infoRefreshUs: number;
   info: NodeInfo | null;
   /** What INFO last said of a FAILOVER command on the server, and since when. Only Valkey 9 reads it (S-COORD-7). */
@@ -113,7 +117,7 @@ export interface Instance {
   slavePriority: number;
   replicaAnnounced: boolean;
   slaveReconfSentUs: number;
-  /** Empty: unknown. */
+  /** The master that a replica reports in INFO. Empty until it is known. */
   slaveMasterHost: string;
   slaveMasterPort: number;
   slaveMasterLinkUp: boolean;
@@ -126,7 +130,7 @@ export interface Instance {
   failoverEpoch: number;
   failoverState: number;
   failoverStateChangeUs: number;
-  /** May be up to 999 ms in the future; 0: no attempt. */
+  /** When the last failover attempt began, plus a random delay of up to 999 ms. 0 if there was none. */
   failoverStartUs: number;
   failoverTimeoutMs: number;
   failoverDelayLoggedUs: number;
@@ -135,9 +139,9 @@ export interface Instance {
   clientReconfigScript: string;
   authUser: string;
   authPass: string;
-  /** Upper-case name to the name to send; null: nothing is renamed. */
+  /** Maps a command in upper case to the name to send. Null if nothing is renamed. */
   renamedCommands: Record<string, string> | null;
-  /** Child tables in table order. */
+  /** A master's replicas and other Sentinels, ordered by `place`. */
   replicaIds: number[];
   sentinelIds: number[];
   /** The last hello about this master, reused while its content is current. */
@@ -147,7 +151,7 @@ export interface Instance {
 /** An outgoing connection. The queue has the requests without a reply, oldest at `head` (outbox.ts). */
 export interface Outgoing {
   readonly pubsub: boolean;
-  /** The client library knows that it has subscribed: SUBSCRIBE went out under its own name (S-LINK-19). */
+  /** True if SUBSCRIBE was sent without renaming, because only then does hiredis expect messages (S-LINK-19). */
   subscribed: boolean;
   readonly linkId: number;
   readonly asked: number[];
@@ -162,10 +166,10 @@ export interface Client extends Session {
   lastUs: number;
 }
 
-/** The coming ticks (ticks.ts); monotonic times, in microseconds. */
+/** The times of the next ticks, on the monotonic clock (ticks.ts). */
 export interface TickCursor {
   readonly stream: RandomStream;
-  /** A ring; the next tick is at `head`. */
+  /** A ring buffer, with the next tick at `head`. */
   readonly timesUs: number[];
   head: number;
   /** The tick for which a wake was requested; it is executed, never skipped. */
@@ -206,12 +210,12 @@ export interface SentinelState {
   tiltStartUs: number;
   /** Wall time of the last tick (S-TILT-1). */
   previousTimeUs: number;
-  /** Master records in table order. */
+  /** The monitored masters, ordered by `place`. */
   masterIds: number[];
   readonly mastersByName: Map<string, Instance>;
   /** By port, then by IP address and by hostname (masterIndex.ts). */
   readonly masterIdsByAddress: Map<number, Map<string, number[]>>;
-  /** By id; null once released. */
+  /** Indexed by id. A removed instance leaves null. */
   readonly instances: (Instance | null)[];
   readonly links: (Link | null)[];
   readonly outgoing: ConnectionTable<Outgoing>;
@@ -245,7 +249,7 @@ export function linkOf(state: SentinelState, instance: Instance): Link {
   return state.links[instance.linkId]!;
 }
 
-/** The master record of a child; a master itself. */
+/** Returns the master that a replica or Sentinel belongs to, or the master itself. */
 export function masterOf(state: SentinelState, instance: Instance): Instance {
   return state.instances[instance.masterId]!;
 }

@@ -12,7 +12,7 @@ import { type Instance, type Link, linkOf, NO_CONNECTION, type SentinelState } f
  */
 export type DownReason = 'silent' | 'says-slave' | 'rebooted';
 
-/** Since when a valid reply is missing, or 0 if none is (S-SDOWN-1). */
+/** The time since which Sentinel has waited for a valid reply, or 0 if it is not waiting (S-SDOWN-1). */
 export function silentSinceUs(link: Link): number {
   if (link.actPingUs !== 0) return link.actPingUs;
   return link.disconnected ? link.lastAvailUs : 0;
@@ -23,7 +23,7 @@ function silence(link: Link, nowUs: number): number {
   return sinceUs === 0 ? 0 : nowUs - sinceUs;
 }
 
-/** Conditions 2 and 3 of S-SDOWN-5, masters only. */
+/** A master that replies is still down if it has reported the replica role, or a reboot, for too long (S-SDOWN-5). */
 function masterDownReason(state: SentinelState, instance: Instance, nowUs: number): DownReason | null {
   if (instance.roleReported === SLAVE) {
     const waitUs = (instance.downAfterMs + 2 * state.periods.infoMs) * 1000;
@@ -55,7 +55,7 @@ export function downReason(
   return reasonAfter(state, instance, silence(link, nowUs), nowUs);
 }
 
-/** S-SDOWN-3. */
+/** True if a PING has been unanswered for half of down-after, so that Sentinel reconnects (S-SDOWN-3). */
 function commandIsHalfOpen(state: SentinelState, instance: Instance, link: Link, nowUs: number): boolean {
   if (link.cc === NO_CONNECTION || link.actPingUs === 0) return false;
   if (nowUs - link.ccConnUs <= state.periods.minLinkReconnectMs * 1000) return false;
@@ -63,21 +63,21 @@ function commandIsHalfOpen(state: SentinelState, instance: Instance, link: Link,
   return nowUs - link.actPingUs > halfUs && nowUs - link.lastPongUs > halfUs;
 }
 
-/** S-SDOWN-4. */
+/** True if no message has arrived for three hello periods, so that Sentinel subscribes again (S-SDOWN-4). */
 function pubsubIsHalfOpen(state: SentinelState, link: Link, nowUs: number): boolean {
   if (link.pc === NO_CONNECTION) return false;
   if (nowUs - link.pcConnUs <= state.periods.minLinkReconnectMs * 1000) return false;
   return nowUs - link.pcLastActivityUs > 3 * state.periods.publishMs * 1000;
 }
 
-/** S-SDOWN-6. */
+/** Marks the instance as down in the view of this Sentinel alone (S-SDOWN-6). */
 function becomeSubjectivelyDown(state: SentinelState, host: Host, instance: Instance): void {
   announce(state, host, '+sdown', instance);
   instance.sDownSinceUs = wallNow(host);
   instance.flags |= S_DOWN;
 }
 
-/** Keeps `sDownSinceUs` (S-SDOWN-7). */
+/** Ends SDOWN, but keeps the time at which it began (S-SDOWN-7). */
 function becomeSubjectivelyUp(state: SentinelState, host: Host, instance: Instance): void {
   announce(state, host, '-sdown', instance);
   instance.flags &= ~(S_DOWN | SCRIPT_KILL_SENT);

@@ -1,4 +1,4 @@
-/** One tick (S-TIMER-7..11). */
+/** One tick of Sentinel's timer: it checks every master, replica and other Sentinel that it knows (S-TIMER-7..11). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { askOtherSentinels } from './asking.ts';
@@ -16,7 +16,7 @@ import { switchToPromotedSlave } from './switching.ts';
 import { finishTick } from './ticks.ts';
 import { checkTilt, tiltHolds } from './tilt.ts';
 
-/** Step 5 of S-TIMER-9. A new failover requests votes at once (S-START-5). */
+/** Updates ODOWN, and starts or advances a failover (S-TIMER-9). A new one requests votes at once (S-START-5). */
 function actOnMaster(state: SentinelState, host: Host, master: Instance): void {
   checkObjectivelyDown(state, host, master);
   if (startFailoverIfNeeded(state, host, master)) askOtherSentinels(state, host, master, true);
@@ -24,7 +24,10 @@ function actOnMaster(state: SentinelState, host: Host, master: Instance): void {
   if (!state.exited) askOtherSentinels(state, host, master, false);
 }
 
-/** S-TIMER-9. A link that has just reconnected gets its periodic commands in the same tick (S-LINK-7). */
+/**
+ * Reconnects, sends PING, INFO and hello, and detects failures (S-TIMER-9). A link that has just reconnected gets its
+ * commands in the same tick (S-LINK-7). In TILT mode, Sentinel only collects information.
+ */
 function handleInstance(state: SentinelState, host: Host, instance: Instance): void {
   reconnectInstance(state, host, instance);
   sendPeriodicCommands(state, host, instance);
@@ -33,7 +36,7 @@ function handleInstance(state: SentinelState, host: Host, instance: Instance): v
   if ((instance.flags & MASTER) !== 0) actOnMaster(state, host, instance);
 }
 
-/** Handles the instance unless its due time proves that nothing would happen. */
+/** Skips an instance that has nothing to do before `dueUs`. With `literal`, none is skipped. */
 function handleIfDue(state: SentinelState, host: Host, instance: Instance, literal: boolean): void {
   if (!literal && !state.dueStale && instance.dueUs > wallNow(host)) return;
   handleInstance(state, host, instance);
@@ -46,7 +49,10 @@ function handleTable(state: SentinelState, host: Host, ids: readonly number[], l
   }
 }
 
-/** S-TIMER-8: at most one master is switched in a tick, the last one found. */
+/**
+ * Handles each master with its replicas and Sentinels. Of the failovers that have ended, only the last switches its
+ * master's address in this tick (S-TIMER-8).
+ */
 function handleMasters(state: SentinelState, host: Host, literal: boolean): void {
   let switching: Instance | null = null;
   for (let i = 0; i < state.masterIds.length && !state.exited; i++) {
@@ -67,7 +73,7 @@ function announceMasters(state: SentinelState, host: Host): void {
   state.started = true;
 }
 
-/** S-TIMER-7. The masters are announced before the first tick does anything (S-PERSIST-6). */
+/** Runs one tick (S-TIMER-7). The first begins with a `+monitor` event for each master (S-PERSIST-6). */
 export function runTick(state: SentinelState, host: Host): void {
   const literal = ticksAreLiteral(state);
   if (!state.started) announceMasters(state, host);

@@ -1,4 +1,4 @@
-/** The vote (S-VOTE-*). */
+/** How a Sentinel gives its one vote of an epoch (S-VOTE-*). */
 import type { Host } from '../process.ts';
 import { drawBelow } from '../random.ts';
 import { announceAs } from './announcing.ts';
@@ -7,7 +7,7 @@ import { MAX_DESYNC_MS } from './periods.ts';
 import { flushConfig } from './persistence.ts';
 import { type Instance, markUnsaved, type SentinelState } from './state.ts';
 
-/** 0 to 999 ms, in microseconds (S-VOTE-1, S-START-3). */
+/** A random delay of 0 to 999 ms, so that Sentinels do not retry at the same time (S-VOTE-1, S-START-3). */
 export function drawDesyncUs(state: SentinelState): number {
   return drawBelow(state.desync, MAX_DESYNC_MS) * 1000;
 }

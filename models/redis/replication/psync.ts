@@ -1,10 +1,10 @@
-/** Whether a replica may continue where it stopped (R-PSYNC-1), and what Redis logs when it may not (R-PSYNC-4). */
+/** Whether a replica gets a partial resync (R-PSYNC-1), and what Redis logs when it may not (R-PSYNC-4). */
 
-/** The replication state of the master that decides it. */
+/** The part of a master's replication state that decides between a partial and a full resync. */
 export interface StreamWindow {
   readonly replId: string;
   readonly replId2: string;
-  /** -1: no second id. */
+  /** The offset up to which `replId2`, the id before the last promotion, is valid. -1 if there is none. */
   readonly secondOffset: number;
   /** Null if there is no backlog. */
   readonly backlog: { readonly firstOffset: number; readonly histlen: number } | null;
@@ -12,7 +12,7 @@ export interface StreamWindow {
 
 export type PsyncVerdict = 'continue' | 'id-mismatch' | 'second-id-too-far' | 'outside-backlog';
 
-/** R-PSYNC-1. `offset` is the next byte that the replica wants. */
+/** Decides a PSYNC request (R-PSYNC-1). `offset` is the next byte that the replica wants. */
 export function decidePsync(master: StreamWindow, replId: string, offset: number): PsyncVerdict {
   const asked = replId.toLowerCase();
   if (asked !== master.replId) {

@@ -33,7 +33,7 @@ export function feedStream(state: RedisState, host: Host, items: readonly Stream
   if (backlog.histlen > state.config.replBacklogSizeBytes) trimBacklog(backlog, backlogLimitBytes(state));
 }
 
-/** R-BKLG-7: a shared buffer keeps what any replica has yet to get. */
+/** Since Redis 7, replicas share the backlog's buffer, so it also keeps what any of them still needs (R-BKLG-7). */
 function backlogLimitBytes({ config, traits, replicas }: RedisState): number {
   let bytes = config.replBacklogSizeBytes;
   if (!traits.copiesStreamPerReplica)
@@ -41,7 +41,7 @@ function backlogLimitBytes({ config, traits, replicas }: RedisState): number {
   return bytes;
 }
 
-/** The limit in force (R-OBUF-3). */
+/** The effective output buffer limit of replicas: newer servers raise it to the size of the backlog (R-OBUF-3). */
 export function replicaOutputLimit({
   config,
   traits,
@@ -55,7 +55,7 @@ export function replicaOutputLimit({
   };
 }
 
-/** R-OBUF-1. */
+/** Disconnects a replica whose output buffer is over the limit (R-OBUF-1). */
 export function enforceOutputLimit(
   state: RedisState,
   host: Host,
@@ -71,7 +71,7 @@ export function enforceOutputLimit(
   dropReplica(state, host, replica, cause);
 }
 
-/** Begins to send what was held back. */
+/** Starts to send the writes that were buffered during a replica's full resync. */
 export function releaseStream(state: RedisState, host: Host, replica: Replica): void {
   replica.heldUntilAck = false;
   flushStream(state, host, replica);
@@ -113,12 +113,15 @@ function isSaveUnneeded({ child, config, replicas }: RedisState, host: Host): bo
   return isSaving && config.save.length === 0 && replicas.every(({ phase }) => phase !== 'wait-end');
 }
 
-/** `disconnectSlaves`. */
+/** Disconnects every replica, as `disconnectSlaves` does when the replication history changes. */
 export function dropAllReplicas(state: RedisState, host: Host): void {
   while (state.replicas.length > 0) dropReplica(state, host, state.replicas[0]!, 'new-history');
 }
 
-/** R-MINREP-1, R-MINREP-2: recounts; does nothing while either option is 0. */
+/**
+ * Counts the replicas whose lag is within min-replicas-max-lag. The count is not updated while that option or min-
+ * replicas-to-write is 0 (R-MINREP-1, R-MINREP-2).
+ */
 export function refreshGoodReplicas(state: RedisState, host: Host): void {
   const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
   if (minReplicasToWrite > 0 && minReplicasMaxLagSec > 0) {

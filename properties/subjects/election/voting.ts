@@ -90,7 +90,7 @@ export const oneLeaderAnEpoch = defineProperty({
   },
 });
 
-/** The own vote counts in the epoch of the attempt, and those of peers in the current epoch (S-ELECT-3). */
+/** A candidate counts its own vote in the epoch of its attempt, and those of peers in the current epoch (S-ELECT-3). */
 export function countVotes(
   { sentinel, master }: View,
   counts: (vote: NonNullable<PeerReport['vote']>, peer: string) => boolean,

@@ -1,4 +1,4 @@
-/** Liveness while faults remain: what is left of a group restores writes, if it can. */
+/** Liveness while faults remain: if the connected majority of a group is able to restore writes, it does so in time. */
 
 import type { ClientState } from '../../../models/client/state.ts';
 import { whyWritesRefused } from '../../../models/redis/refuse.ts';
@@ -15,7 +15,7 @@ import { majoritySideOf, OBSTACLES, obstaclesOf, type Side } from './majoritySid
 
 const PROBE_INTERVAL_SEC = 2;
 
-/** The clients that must find the group's master: they ask every Sentinel, and give up a silent server. */
+/** The clients that must find the group's master: they ask the Sentinels, and time out if a server does not reply. */
 export function discoveringClientsOf({ cluster }: PropertyScope, group: MasterGroup): ClientPlan[] {
   const [first] = masterGroupsOf(cluster.scenario.deployment);
   return cluster.scenario.clients.filter(
@@ -33,7 +33,7 @@ export function lastAcknowledgedMs({ cluster, zeroUs }: PropertyScope, { name }:
   return ((state?.ackedAtUs.at(-1) ?? NEVER) - zeroUs) / 1000;
 }
 
-/** What keeps the side from serving writes. Null if nothing does. */
+/** Describes why the majority side of the network serves no writes. Null if it does. */
 function outageOf(scope: PropertyScope, side: Side): string | null {
   for (const { record, announced } of side.voters) {
     const server = side.servers.find(({ node }) => node === announced);
@@ -61,7 +61,7 @@ function outageOf(scope: PropertyScope, side: Side): string | null {
   return stalled === undefined ? null : `${stalled.name} has no write acknowledged`;
 }
 
-/** Since when nothing has delayed the side. May be in the future. */
+/** The time since which no network fault, TILT mode or resync has delayed that side. Infinite during one. */
 function undisturbedSinceMs(scope: PropertyScope, { members, voters, servers }: Side): number {
   const network = networkOf(scope);
   const isBusy =
