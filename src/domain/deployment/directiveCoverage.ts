@@ -2,25 +2,56 @@
  * The class of each directive. The question for each: can a value of it, or a difference between two nodes, stop a
  * start, a restart, replication, a failover, or the application's writes on a promoted replica?
  */
-import { type CoverageTable, coverageTable } from './coverage.ts';
 
-export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
-  simulated: {
-    'the model of replication reads it': `replicaof masterauth masteruser replica-serve-stale-data replica-read-only
+import type { ModelledName } from '../../../models/redis/config/directiveTable.ts';
+import { type CoverageTable, coverageTable } from './coverage.ts';
+import type { MasterSettingName } from './masterSettings.ts';
+
+type WordsOf<Text, Found = never> = Text extends `${infer Word} ${infer Rest}`
+  ? WordsOf<Rest, Found | (Word extends `${infer Name}\n` ? Name : Word)>
+  : Found | Text;
+
+/** Asks for each of `Names` that `Reasons` lacks as a property, so that a newly modelled directive is classified. */
+type Lists<Reasons, Names extends string> = Record<Exclude<Names, WordsOf<Reasons[keyof Reasons]>>, unknown> &
+  Reasons;
+
+/** The models read these, but some of their effects are not checked. */
+type PartlySimulated =
+  | 'maxmemory'
+  | 'maxmemory-policy'
+  | 'maxclients'
+  | 'client-output-buffer-limit'
+  | 'key-load-delay';
+
+const SIMULATED_BY_SERVERS = {
+  'the model of replication reads it': `replicaof masterauth masteruser replica-serve-stale-data replica-read-only
       replica-priority replica-announced replica-announce-ip replica-announce-port replica-lazy-flush repl-timeout
       repl-ping-replica-period repl-backlog-size repl-backlog-ttl repl-diskless-sync repl-diskless-sync-delay
       repl-diskless-sync-max-replicas repl-diskless-load repl-rdb-channel replica-full-sync-buffer-limit
       dual-channel-replication-enabled min-replicas-to-write min-replicas-max-lag rdb-version-check`,
-    'the model of persistence reads it': `save stop-writes-on-bgsave-error rdb-del-sync-files appendonly appendfsync
+  'the model of persistence reads it': `save stop-writes-on-bgsave-error rdb-del-sync-files appendonly appendfsync
       no-appendfsync-on-rewrite auto-aof-rewrite-percentage auto-aof-rewrite-min-size replica-ignore-disk-write-errors
       loading-process-events-interval-bytes shutdown-timeout shutdown-on-sigterm rdbcompression`,
-    'the model of connections reads it': `port bind protected-mode timeout requirepass aclfile acl-pubsub-default
+  'the model of connections reads it': `port bind protected-mode timeout requirepass aclfile acl-pubsub-default
       tls-port tls-replication tls-auth-clients tls-cert-file tls-key-file tls-ca-cert-file tls-ca-cert-dir`,
-    'the model of the server reads it': `hz slowlog-max-len replica-ignore-maxmemory enable-protected-configs
+  'the model of the server reads it': `hz slowlog-max-len replica-ignore-maxmemory enable-protected-configs
       enable-debug-command extended-redis-compatibility include`,
-    'it is tried in a container, and the absolute paths of a host are assumed to exist':
-      'daemonize logfile unixsocket',
-  },
+  'it is tried in a container, and the absolute paths of a host are assumed to exist':
+    'daemonize logfile unixsocket',
+} as const;
+
+const SIMULATED_BY_SENTINELS = {
+  'the model of Sentinel reads it': `monitor down-after-milliseconds failover-timeout parallel-syncs auth-pass
+      auth-user master-reboot-down-after-period config-epoch leader-epoch known-replica known-slave known-sentinel
+      announce-ip announce-port sentinel-user sentinel-pass current-epoch myid deny-scripts-reconfig resolve-hostnames
+      announce-hostnames`,
+} as const;
+
+export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
+  simulated: SIMULATED_BY_SERVERS satisfies Lists<
+    typeof SIMULATED_BY_SERVERS,
+    Exclude<ModelledName, PartlySimulated>
+  >,
   irrelevant: {
     'it only changes logs, statistics or notifications': `loglevel syslog-enabled syslog-ident syslog-facility
       always-show-logo set-proc-title crash-log-enabled crash-memcheck-enabled use-exit-on-panic ignore-warnings
@@ -97,12 +128,10 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
 
 /** The `sentinel` directives, and those of a server that have another class on a Sentinel. */
 export const SENTINEL_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
-  simulated: {
-    'the model of Sentinel reads it': `monitor down-after-milliseconds failover-timeout parallel-syncs auth-pass
-      auth-user master-reboot-down-after-period config-epoch leader-epoch known-replica known-slave known-sentinel
-      announce-ip announce-port sentinel-user sentinel-pass current-epoch myid deny-scripts-reconfig resolve-hostnames
-      announce-hostnames`,
-  },
+  simulated: SIMULATED_BY_SENTINELS satisfies Lists<
+    typeof SIMULATED_BY_SENTINELS,
+    Exclude<MasterSettingName<string>, `${string}-script`>
+  >,
   irrelevant: {
     'a Sentinel has no data and loads no modules': `loadmodule dir dbfilename appendfilename appenddirname
       aof-load-truncated repl-disable-tcp-nodelay propagation-error-behavior`,
