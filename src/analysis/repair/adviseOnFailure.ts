@@ -5,10 +5,11 @@ import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/tr
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { losesData, defectOf, fixWithoutRemark } from '../../input/lint/runRules.ts';
+import { defectOf, fixWithoutRemark, losesData } from '../../input/lint/runRules.ts';
 import type { DowntimeCause } from '../../simulation/run/downtimeCause.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
@@ -119,13 +120,8 @@ function objectionsTo(revision: Revision): FailureAdvice['objections'] {
   }));
 }
 
-/** `isDefaultTest` is false if options select the faults, clients or thresholds. */
-export async function adviseOnFailure(
-  prepared: PreparedRun,
-  before: RecordedSearch,
-  setup: TestSetup,
-  isDefaultTest: boolean,
-): Promise<FailureAdvice> {
+/** The deployment as it is. Its files are edited only for the default test of an input without `--change`. */
+function revisionOf(prepared: PreparedRun, isDefaultTest: boolean) {
   const {
     path,
     reading = {},
@@ -140,8 +136,10 @@ export async function adviseOnFailure(
     context,
     { loaded: () => (prepared.omitsFailedNodes ? null : prepared) },
   );
-  const hasFailedStart = startFailuresOf(deployment).length > 0;
-  const trials = new Trials(setup, base, hasFailedStart ? undefined : before);
+  return { base, context, isForFiles };
+}
+
+async function planRepairs(base: Revision, trials: Trials, hasFailedStart: boolean) {
   // While a node cannot start, every other failure may be a consequence.
   const { revision: started } = await findRepairs(
     base,
@@ -150,6 +148,58 @@ export async function adviseOnFailure(
   );
   const canSearch = !hasFailedStart || (started.prepared() !== null && startErrorsOf(started).length === 0);
   const planned = canSearch ? (await findPlan(base, trials)).revision : base;
+  return { planned, canSearch };
+}
+
+interface RepairSituation {
+  readonly context: LintContext;
+  readonly downtimeCause: FailureAdvice['downtimeCause'];
+  /** True if a repair without a finding only concerns what happens once another defect is repaired. */
+  readonly followsAnother: boolean;
+}
+
+/** The defect that a repair removes. Null if the repair does not apply to the files as they are written. */
+function causeBehind(
+  candidate: RepairCandidate,
+  finding: LintFinding | undefined,
+  { context, downtimeCause, followsAnother }: RepairSituation,
+): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null {
+  const plan = candidate.plan(context);
+  if (plan === null) return null;
+  // A safety setting is no cause merely because its removal hides another.
+  const hidesCause =
+    downtimeCause !== null &&
+    downtimeCause.code !== 'min-replicas' &&
+    saferAlternativeTo(plan.move) !== undefined;
+  if (finding === undefined) return followsAnother || hidesCause ? { cause: null, at: plan.at } : plan;
+  const isOwnFix = finding.isFixedByRepairs && finding.repairs.some(({ key }) => key === candidate.key);
+  return {
+    cause: defectOf(finding),
+    at: finding.at,
+    generalFix:
+      isOwnFix || saferAlternativeTo(plan.move) !== undefined ? undefined : fixWithoutRemark(finding),
+  };
+}
+
+const concernsDataLoss = (
+  repairs: readonly Repair[],
+  findings: readonly (LintFinding | undefined)[],
+): boolean => repairs.some(keepsData) || findings.some((each) => each && losesData(each));
+
+const isShownByReplay = ({ evidence }: NonNullable<FailureAdvice['suspect']>): boolean =>
+  typeof evidence === 'object' && evidence?.parts[0]?.ideal !== undefined;
+
+/** `isDefaultTest` is false if options select the faults, clients or thresholds. */
+export async function adviseOnFailure(
+  prepared: PreparedRun,
+  before: RecordedSearch,
+  setup: TestSetup,
+  isDefaultTest: boolean,
+): Promise<FailureAdvice> {
+  const { base, context, isForFiles } = revisionOf(prepared, isDefaultTest);
+  const hasFailedStart = startFailuresOf(prepared.scenario.deployment).length > 0;
+  const trials = new Trials(setup, base, hasFailedStart ? undefined : before);
+  const { planned, canSearch } = await planRepairs(base, trials, hasFailedStart);
   const revision = isForFiles && canSearch ? await withRepairsByHand(planned, trials) : planned;
   const downtimeCause = downtimeCauseIn(before);
   const repairs = setup.stop.aborted ? [] : revision.repairs;
@@ -166,25 +216,12 @@ export async function adviseOnFailure(
   const isBlocked =
     before.summary.figures.promotionMs === null &&
     findings.some((each) => each?.severity === 'error' && BLOCKER_RULES.includes(each.rule));
-  const asWritten = repairs.map(
-    ({ candidate }, index): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null => {
-      const [plan, finding] = [candidate.plan(context), findings[index]];
-      if (plan === null) return null;
-      // A safety setting is no cause merely because its removal hides another.
-      const hidesCause =
-        downtimeCause !== null &&
-        downtimeCause.code !== 'min-replicas' &&
-        saferAlternativeTo(plan.move) !== undefined;
-      if (finding === undefined)
-        return isBlocked || hasFailedStart || hidesCause ? { cause: null, at: plan.at } : plan;
-      const isOwnFix = finding.isFixedByRepairs && finding.repairs.some(({ key }) => key === candidate.key);
-      return {
-        cause: defectOf(finding),
-        at: finding.at,
-        generalFix:
-          isOwnFix || saferAlternativeTo(plan.move) !== undefined ? undefined : fixWithoutRemark(finding),
-      };
-    },
+  const asWritten = repairs.map(({ candidate }, index) =>
+    causeBehind(candidate, findings[index], {
+      context,
+      downtimeCause,
+      followsAnother: isBlocked || hasFailedStart,
+    }),
   );
   const last = result === null ? { test: before, revision: base } : { test: result, revision };
   const suspect = await remainingCauseOf(last.test, last.revision, remaining, canSearch ? trials : null);
@@ -212,9 +249,7 @@ export async function adviseOnFailure(
       : null,
     suspect,
     hasOtherCause:
-      suspect === null
-        ? result !== null && !repairs.some(keepsData) && !findings.some((each) => each && losesData(each))
-        : typeof suspect.evidence === 'object' && suspect.evidence?.parts[0]!.ideal !== undefined,
+      suspect === null ? result !== null && !concernsDataLoss(repairs, findings) : isShownByReplay(suspect),
     seeksCause: failedChecksOf(before).some((name) => before.plan.questions.includes(name)),
   };
 }

@@ -23,6 +23,7 @@ import { startProgressTable } from '../../cli/tableProgress.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
@@ -259,12 +260,28 @@ async function writeHtmlReport(
   writeReportPage(file, studyPage(answer, links, lab), request);
 }
 
+/** Returns the exit status. */
+function printGoal(
+  goalSearch: GoalAnswer,
+  goalTarget: PreparedRun,
+  request: ExploreRequest,
+  { output, interrupted }: CommandHost,
+): number {
+  const notes = request.quiet ? [] : loadNotesOf(goalTarget.scenario.deployment);
+  const warnings = printConfigWarnings(output, notes, goalTarget.path, request.verbose, request);
+  (request.json || request.csv ? printToStderr : printText)(
+    output,
+    formatGoal(goalSearch, request, output, linesLeftAfter(warnings)),
+  );
+  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, {});
+}
+
 /**
  * Runs the command and returns the exit status. `interrupted` stops the study early and prints the partial
  * result.
  */
 export async function exploreCommand(request: ExploreRequest, host: CommandHost): Promise<number> {
-  const { worker, labFolder, output, interrupted } = host;
+  const { worker, output, interrupted } = host;
   const { seed, runs, fault = [] } = request;
   const timeMs = request.time ?? request.for ?? null;
   const build = buildIdOf(worker);
@@ -282,13 +299,7 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
   const goalTarget = await interruptibly(() => goalTargetOf(question, request));
   const goalSearch = goalTarget && (await findGoalSettings(goalTarget, question, request, host));
   if (goalSearch && (interrupted.aborted || !(request.html || needsYear({ ...request, out: DEFAULT_OUT })))) {
-    const notes = request.quiet ? [] : loadNotesOf(goalTarget.scenario.deployment);
-    const warnings = printConfigWarnings(output, notes, goalTarget.path, request.verbose, request);
-    (request.json || request.csv ? printToStderr : printText)(
-      output,
-      formatGoal(goalSearch, request, output, linesLeftAfter(warnings)),
-    );
-    return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, {});
+    return printGoal(goalSearch, goalTarget, request, host);
   }
   if (!goalSearch && isFaultStudy(question, fault)) {
     const plan = () => planFaultStudy(question, { ...extent, fault, runs: request.hasOwnRuns ? runs : null });
@@ -311,6 +322,16 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
   if (request.shard !== undefined && request.shard.of > 1)
     return shardCommand(study, request.shard, request, worker, output, interrupted);
   const answer = await runStudy(study, request, worker, output, interrupted);
+  return reportAnswer(answer, warningLines, request, host);
+}
+
+/** Prints the answer of a study, writes its page, opens its worst runs, and returns the exit status. */
+async function reportAnswer(
+  answer: Answer,
+  warningLines: readonly string[],
+  request: ExploreRequest,
+  { labFolder, output, interrupted }: CommandHost,
+): Promise<number> {
   if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, labFolder);
   const print = request.csv && !request.json ? printCsv : printText;
   print(

@@ -15,26 +15,6 @@ import { pickSetting, SENTINEL_VALUES, SERVER_VALUES } from './settingValues.ts'
 const MAX_SLEEP_MS = 8000;
 const MAX_WAIT_US = 120_000_000;
 
-type CommandKind = Extract<
-  FaultKind,
-  | 'sleep'
-  | 'failover'
-  | 'shutdown'
-  | 'save'
-  | 'client-kill'
-  | 'config-set'
-  | 'replicaof'
-  | 'set'
-  | 'reset'
-  | 'remove'
-  | 'crash-after'
-  | 'client-pause'
-  | 'wait'
-  | 'handover'
-  | 'bad-auth'
-  | 'sentinel-config'
->;
-
 /** The first rows of `SERVER_VALUES` matter most to a failover, so they get half of the commands. */
 const MAIN_SERVER_VALUES = SERVER_VALUES.slice(0, 6);
 const SAVE_COMMANDS = [['BGSAVE'], ['BGREWRITEAOF'], ['SAVE'], ['CONFIG', 'REWRITE']] as const;
@@ -96,14 +76,8 @@ function wrongCredentialOf({ config }: RedisNode): [name: string, wrong: string,
     : ['masteruser', 'unknown-user', config.masteruser];
 }
 
-/** The timeline entries of one command fault. */
-export function buildCommandFault(
-  kind: CommandKind,
-  draft: FaultDraft,
-  deployment: Deployment,
-  targets: FaultTargets,
-  aim?: FaultAim,
-): TimelineEntry[] {
+/** The nodes that a fault is aimed at, and functions that make its timeline entries. */
+function contextOf(draft: FaultDraft, deployment: Deployment, targets: FaultTargets, aim?: FaultAim) {
   const server: Target = [pickAimed(targets.servers, draft.node, aim)];
   const sentinel: Target = [pickAimed(targets.sentinels, draft.node, aim)];
   const serverNode = deployment.redis.find(({ name }) => name === server[0])!;
@@ -116,104 +90,132 @@ export function buildCommandFault(
     entryAt(draft.atMs + draft.forMs, { do: 'command', target, words });
   const send = (target: Target, ...words: string[]) => entryAt(draft.atMs, { do: 'command', target, words });
   const restart = (target: Target) => entryAt(draft.atMs + draft.forMs, { do: 'start', target });
-  switch (kind) {
-    case 'sleep':
-      return [send(server, 'DEBUG', 'SLEEP', String(Math.min(draft.forMs, MAX_SLEEP_MS) / SECOND_MS))];
-    case 'failover': {
-      const isCoordinated = draft.extra % 2 === 1 && serverHas(sentinelNode!.server, 'coordinatedFailover');
-      return [send(sentinel, 'SENTINEL', 'FAILOVER', master.name, ...(isCoordinated ? ['COORDINATED'] : []))];
-    }
-    case 'handover': {
-      const forced = otherServer !== null && draft.extra % 3 === 2 ? ['TO', ...otherServer, 'FORCE'] : [];
-      return [send(aim ? server : ['@master'], 'FAILOVER', ...forced, 'TIMEOUT', String(draft.forMs))];
-    }
-    case 'shutdown': {
-      const now = isVersionAtLeast(serverNode.server, '7.0') ? ['NOW'] : [];
-      const down = send(server, 'SHUTDOWN', draft.extra % 2 === 0 ? 'NOSAVE' : 'SAVE', ...now);
-      return draft.staysDown ? [down] : [down, restart(server)];
-    }
-    case 'save':
-      return [send(server, ...pickWrapping(SAVE_COMMANDS, draft.extra))];
-    case 'client-kill':
-      if (aim && aim.node === sentinel[0]) return [send(sentinel, 'CLIENT', 'KILL', 'TYPE', 'normal')];
-      return [send(server, 'CLIENT', 'KILL', 'TYPE', pickWrapping(CLIENT_TYPES, draft.extra))];
-    case 'client-pause':
-      return [
-        send(server, 'CLIENT', 'PAUSE', String(draft.forMs), ...(draft.extra % 2 === 0 ? [] : ['WRITE'])),
-      ];
-    case 'wait': {
-      const { user, password } = operatorCredentials(serverNode);
-      const login = [
-        ...(user === null ? [] : ['--user', user]),
-        ...(password === null ? [] : ['-a', password]),
-      ];
-      const timeoutMs = draft.other % 2 === 0 ? 0 : draft.forMs;
-      const invocation = {
-        words: ['-p', String(serverNode.config.port), ...login],
-        input: `SET awaited-${draft.pick} 1\nWAIT ${1 + (draft.extra % targets.servers.length)} ${timeoutMs}\n`,
-        patienceUs: MAX_WAIT_US,
-      };
-      return [entryAt(draft.atMs, { do: 'redis-cli', target: server, ...invocation })];
-    }
-    case 'config-set': {
-      const setting = pickSetting(draft.other % 2 === 0 ? MAIN_SERVER_VALUES : SERVER_VALUES, draft.extra);
-      // With a priority of 0 everywhere, no failover could follow.
-      return [
-        send(
-          isForAll && setting[0] !== 'replica-priority' ? targets.servers : server,
-          'CONFIG',
-          'SET',
-          ...setting,
-        ),
-      ];
-    }
-    case 'bad-auth': {
-      const [name, wrong, right] = wrongCredentialOf(serverNode);
-      return [
-        send(server, 'CONFIG', 'SET', name, wrong),
-        send(server, 'CLIENT', 'KILL', 'TYPE', 'master'),
-        undo(server, 'CONFIG', 'SET', name, right),
-      ];
-    }
-    case 'replicaof':
-      return [send(server, 'REPLICAOF', ...((draft.extra % 3 > 0 && otherServer) || ['NO', 'ONE']))];
-    case 'set': {
-      const target = isForAll ? targets.sentinels : sentinel;
-      const set = ['SENTINEL', 'SET', master.name];
-      if (draft.other % 6 === 4 && master.authPass === '') return [send(target, ...set, 'auth-pass', '')];
-      if (draft.other % 6 < 5) return [send(target, ...set, ...pickSetting(SENTINEL_VALUES, draft.extra))];
-      // Every server refuses to change its role meanwhile.
-      const rename = [...set, 'rename-command', 'SLAVEOF'];
-      return [
-        send(target, ...rename, 'UNKNOWN'),
-        undo(target, ...rename, master.renamedCommands.SLAVEOF ?? 'SLAVEOF'),
-      ];
-    }
-    case 'sentinel-config': {
-      if (draft.extra % 3 === 0) return [send(sentinel, 'SENTINEL', 'FLUSHCONFIG')];
-      const { port, announcePort, announceHostnames } = sentinelNode!.config;
-      const [name, changed, original] =
-        draft.extra % 3 === 1
-          ? ['announce-port', String(port + 100), String(announcePort)]
-          : ['announce-hostnames', announceHostnames ? 'no' : 'yes', announceHostnames ? 'yes' : 'no'];
-      const set = ['SENTINEL', 'CONFIG', 'SET', name];
-      return [send(sentinel, ...set, changed), undo(sentinel, ...set, original)];
-    }
-    case 'reset':
-      return [send(sentinel, 'SENTINEL', 'RESET', master.name)];
-    case 'remove':
-      return [
-        send(sentinel, 'SENTINEL', 'REMOVE', master.name),
-        ...monitorAgain(sentinel[0]!, master, draft.atMs + draft.forMs),
-      ];
-    case 'crash-after': {
-      const armed = send(
-        sentinel,
-        'SENTINEL',
-        'SIMULATE-FAILURE',
-        pickWrapping(SIMULATED_FAILURES, draft.extra),
-      );
-      return draft.staysDown ? [armed] : [armed, restart(sentinel)];
-    }
-  }
+  return {
+    draft,
+    targets,
+    aim,
+    server,
+    sentinel,
+    serverNode,
+    sentinelNode,
+    master,
+    otherServer,
+    isForAll,
+    undo,
+    send,
+    restart,
+  };
+}
+
+type Builder = (context: ReturnType<typeof contextOf>) => TimelineEntry[];
+
+const BUILDERS = {
+  sleep: ({ draft, server, send }) => [
+    send(server, 'DEBUG', 'SLEEP', String(Math.min(draft.forMs, MAX_SLEEP_MS) / SECOND_MS)),
+  ],
+  failover({ draft, sentinel, sentinelNode, master, send }) {
+    const isCoordinated = draft.extra % 2 === 1 && serverHas(sentinelNode!.server, 'coordinatedFailover');
+    return [send(sentinel, 'SENTINEL', 'FAILOVER', master.name, ...(isCoordinated ? ['COORDINATED'] : []))];
+  },
+  handover({ draft, aim, server, otherServer, send }) {
+    const forced = otherServer !== null && draft.extra % 3 === 2 ? ['TO', ...otherServer, 'FORCE'] : [];
+    return [send(aim ? server : ['@master'], 'FAILOVER', ...forced, 'TIMEOUT', String(draft.forMs))];
+  },
+  shutdown({ draft, server, serverNode, send, restart }) {
+    const now = isVersionAtLeast(serverNode.server, '7.0') ? ['NOW'] : [];
+    const down = send(server, 'SHUTDOWN', draft.extra % 2 === 0 ? 'NOSAVE' : 'SAVE', ...now);
+    return draft.staysDown ? [down] : [down, restart(server)];
+  },
+  save: ({ draft, server, send }) => [send(server, ...pickWrapping(SAVE_COMMANDS, draft.extra))],
+  'client-kill'({ draft, aim, server, sentinel, send }) {
+    if (aim && aim.node === sentinel[0]) return [send(sentinel, 'CLIENT', 'KILL', 'TYPE', 'normal')];
+    return [send(server, 'CLIENT', 'KILL', 'TYPE', pickWrapping(CLIENT_TYPES, draft.extra))];
+  },
+  'client-pause': ({ draft, server, send }) => [
+    send(server, 'CLIENT', 'PAUSE', String(draft.forMs), ...(draft.extra % 2 === 0 ? [] : ['WRITE'])),
+  ],
+  wait({ draft, targets, server, serverNode }) {
+    const { user, password } = operatorCredentials(serverNode);
+    const login = [
+      ...(user === null ? [] : ['--user', user]),
+      ...(password === null ? [] : ['-a', password]),
+    ];
+    const timeoutMs = draft.other % 2 === 0 ? 0 : draft.forMs;
+    const invocation = {
+      words: ['-p', String(serverNode.config.port), ...login],
+      input: `SET awaited-${draft.pick} 1\nWAIT ${1 + (draft.extra % targets.servers.length)} ${timeoutMs}\n`,
+      patienceUs: MAX_WAIT_US,
+    };
+    return [entryAt(draft.atMs, { do: 'redis-cli', target: server, ...invocation })];
+  },
+  'config-set'({ draft, targets, server, isForAll, send }) {
+    const setting = pickSetting(draft.other % 2 === 0 ? MAIN_SERVER_VALUES : SERVER_VALUES, draft.extra);
+    // With a priority of 0 everywhere, no failover could follow.
+    return [
+      send(
+        isForAll && setting[0] !== 'replica-priority' ? targets.servers : server,
+        'CONFIG',
+        'SET',
+        ...setting,
+      ),
+    ];
+  },
+  'bad-auth'({ server, serverNode, undo, send }) {
+    const [name, wrong, right] = wrongCredentialOf(serverNode);
+    return [
+      send(server, 'CONFIG', 'SET', name, wrong),
+      send(server, 'CLIENT', 'KILL', 'TYPE', 'master'),
+      undo(server, 'CONFIG', 'SET', name, right),
+    ];
+  },
+  replicaof: ({ draft, server, otherServer, send }) => [
+    send(server, 'REPLICAOF', ...((draft.extra % 3 > 0 && otherServer) || ['NO', 'ONE'])),
+  ],
+  set({ draft, targets, sentinel, master, isForAll, undo, send }) {
+    const target = isForAll ? targets.sentinels : sentinel;
+    const set = ['SENTINEL', 'SET', master.name];
+    if (draft.other % 6 === 4 && master.authPass === '') return [send(target, ...set, 'auth-pass', '')];
+    if (draft.other % 6 < 5) return [send(target, ...set, ...pickSetting(SENTINEL_VALUES, draft.extra))];
+    // Every server refuses to change its role meanwhile.
+    const rename = [...set, 'rename-command', 'SLAVEOF'];
+    return [
+      send(target, ...rename, 'UNKNOWN'),
+      undo(target, ...rename, master.renamedCommands.SLAVEOF ?? 'SLAVEOF'),
+    ];
+  },
+  'sentinel-config'({ draft, sentinel, sentinelNode, undo, send }) {
+    if (draft.extra % 3 === 0) return [send(sentinel, 'SENTINEL', 'FLUSHCONFIG')];
+    const { port, announcePort, announceHostnames } = sentinelNode!.config;
+    const [name, changed, original] =
+      draft.extra % 3 === 1
+        ? ['announce-port', String(port + 100), String(announcePort)]
+        : ['announce-hostnames', announceHostnames ? 'no' : 'yes', announceHostnames ? 'yes' : 'no'];
+    const set = ['SENTINEL', 'CONFIG', 'SET', name];
+    return [send(sentinel, ...set, changed), undo(sentinel, ...set, original)];
+  },
+  reset: ({ sentinel, master, send }) => [send(sentinel, 'SENTINEL', 'RESET', master.name)],
+  remove: ({ draft, sentinel, master, send }) => [
+    send(sentinel, 'SENTINEL', 'REMOVE', master.name),
+    ...monitorAgain(sentinel[0]!, master, draft.atMs + draft.forMs),
+  ],
+  'crash-after'({ draft, sentinel, send, restart }) {
+    const armed = send(
+      sentinel,
+      'SENTINEL',
+      'SIMULATE-FAILURE',
+      pickWrapping(SIMULATED_FAILURES, draft.extra),
+    );
+    return draft.staysDown ? [armed] : [armed, restart(sentinel)];
+  },
+} satisfies Partial<Record<FaultKind, Builder>>;
+
+/** The timeline entries of one command fault. */
+export function buildCommandFault(
+  kind: keyof typeof BUILDERS,
+  draft: FaultDraft,
+  deployment: Deployment,
+  targets: FaultTargets,
+  aim?: FaultAim,
+): TimelineEntry[] {
+  return BUILDERS[kind](contextOf(draft, deployment, targets, aim));
 }

@@ -73,8 +73,8 @@ function commonAssumptions(runs: readonly PreparedRun[]): Assumptions {
   };
 }
 
-/** @throws InputError if a threshold is invalid. */
-export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise<FaultAnswer> {
+/** Searches the range of each configuration, or else judges it once, until the time is up. */
+async function judgeConfigurations(study: FaultStudy, host: TrialHost) {
   const { configurations, range, timeMs } = study;
   const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
   let [runs, isOutOfTime] = [0, false];
@@ -93,6 +93,44 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     if (range !== null) rangeSearches.push(await searchRange(configuration, range, judge));
     else listed.push(...[(await judge(configuration, 'judge')) ?? []].flat());
   }
+  return { rangeSearches, listed, runs, isOutOfTime };
+}
+
+/** The status of one target, of which `all` are the variants. */
+function statusOf(all: readonly Judged[], accepted: readonly Judged[]): CheckStatus {
+  if (accepted.some((each) => all.includes(each))) return 'passed';
+  return all.every(({ variant }) => variant.verdict === 'FAIL') ? 'failed' : 'unexercised';
+}
+
+function rangesOf(
+  { configurations, range }: FaultStudy,
+  intervals: readonly Interval<Point>[],
+  slower: readonly NonNullable<RangeSearch['atHalfSpeed']>[],
+): Pick<FaultAnswer, 'ranges' | 'atHalfSpeed'> {
+  const passingRangeOf = ({ first, last }: Interval<Point>) => ({
+    name: range!.name,
+    min: first.value,
+    max: last.value,
+    ...(configurations.length > 1 && { configuration: first.variant.configuration }),
+  });
+  return {
+    ranges: intervals.map((each) => ({
+      ...passingRangeOf(each),
+      ...failureRateOf(each),
+    })),
+    ...(slower[0] && {
+      atHalfSpeed: {
+        speeds: slower[0].speeds,
+        ranges: slower.flatMap(({ points }) => intervalsOf(points)).map(passingRangeOf),
+      },
+    }),
+  };
+}
+
+/** @throws InputError if a threshold is invalid. */
+export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise<FaultAnswer> {
+  const { configurations, range } = study;
+  const { rangeSearches, listed, runs, isOutOfTime } = await judgeConfigurations(study, host);
   const searches = rangeSearches.map(({ points }) => points);
   const slower = rangeSearches.flatMap(({ atHalfSpeed }) => atHalfSpeed ?? []);
   const judged = [...searches.flat(), ...listed];
@@ -108,11 +146,6 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
   const targets = [...groupBy(judged, ({ trial }) => trial.configuration.source).values()];
   const ofTargets = targets.map((all) => all.map(({ variant }) => variant));
-  const statusOf = (all: readonly Judged[]): CheckStatus => {
-    if (end !== 'firm') return 'unexercised';
-    if (accepted.some((each) => all.includes(each))) return 'passed';
-    return all.every(({ variant }) => variant.verdict === 'FAIL') ? 'failed' : 'unexercised';
-  };
   // The first target is only what the others are compared with.
   const asked = study.isComparison ? targets.slice(1) : [judged];
   const typical = typicalRunOf(study, configurations[0]!);
@@ -122,7 +155,10 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const scope = scopeOf(study, timelines);
   const regressions = study.isComparison ? regressionSentences(ofTargets, scope[0]) : [];
   const verdict = decideVerdict(
-    asked.map((all) => ({ status: statusOf(all), isRequested: true })),
+    asked.map((all) => ({
+      status: end === 'firm' ? statusOf(all, accepted) : 'unexercised',
+      isRequested: true,
+    })),
     knownFailures,
   );
   // Without a threshold, nothing says that a worse figure is acceptable, or that a timeline must be survived.
@@ -142,12 +178,6 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     ...confirmationSentences(intervals, !hasTimeline(typical)),
     ...slower.map(halfSpeedSentence),
   ];
-  const passingRangeOf = ({ first, last }: Interval<Point>) => ({
-    name: range!.name,
-    min: first.value,
-    max: last.value,
-    ...(configurations.length > 1 && { configuration: first.variant.configuration }),
-  });
   const unfinished = `The study ${isOutOfTime ? 'reached its time limit' : 'was interrupted'} after ${pluralize(runs, 'run')}, before it had an answer.`;
   return {
     schema: 'sentinelsim/fault-study/1',
@@ -157,17 +187,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     sentences: end === 'firm' ? conclude() : [unfinished],
     verdict: isWarning ? 'WARN' : verdict,
     knownFailures,
-    ranges: (end === 'firm' ? intervals : []).map((each) => ({
-      ...passingRangeOf(each),
-      ...failureRateOf(each),
-    })),
-    ...(end === 'firm' &&
-      slower[0] && {
-        atHalfSpeed: {
-          speeds: slower[0].speeds,
-          ranges: slower.flatMap(({ points }) => intervalsOf(points)).map(passingRangeOf),
-        },
-      }),
+    ...(end === 'firm' ? rangesOf(study, intervals, slower) : { ranges: [] }),
     searched: range && { name: range.name, min: range.min, max: range.max, unit: range.unit },
     variants,
     faults: study.fault,

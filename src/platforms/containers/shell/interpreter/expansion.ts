@@ -124,22 +124,27 @@ function entriesOf({ state }: Shell, given: string): [string, string][] {
     : entries;
 }
 
+/** Returns a function that makes one field of each value, or one of all for a quoted `*`. */
+function listerOf(shell: Shell, kind: Piece['kind']) {
+  return (values: readonly string[], sign?: string): Piece[] => {
+    const text = sign === '*' || !shell.isBash ? separatorsOf(shell).slice(0, 1) : ' ';
+    if (sign === '*' && kind === 'quoted') return [pieceOf(values.join(text), kind)];
+    return values.flatMap((value): Piece[] => [{ kind: 'break', text }, pieceOf(value, kind)]).slice(1);
+  };
+}
+
 async function expandParameter(
   shell: Shell,
   parameter: string,
   operation: Operation,
   kind: Piece['kind'],
 ): Promise<Piece[]> {
-  const { prefix, operator, word } = operation;
+  const { prefix, operator } = operation;
   let [name, index] = [
     parameter,
     operation.index ? await expandText(shell, operation.index.word) : undefined,
   ];
-  const listed = (values: readonly string[], sign?: string): Piece[] => {
-    const text = sign === '*' || !shell.isBash ? separatorsOf(shell).slice(0, 1) : ' ';
-    if (sign === '*' && kind === 'quoted') return [pieceOf(values.join(text), kind)];
-    return values.flatMap((value): Piece[] => [{ kind: 'break', text }, pieceOf(value, kind)]).slice(1);
-  };
+  const listed = listerOf(shell, kind);
   if (prefix === '!') {
     const { env, arrays } = shell.state;
     if (isList(index))
@@ -161,19 +166,49 @@ async function expandParameter(
   const value = sign ? undefined : getVariable(shell, name, index);
   const values = value === undefined ? entries.map(([, each]) => each) : [value];
   if (!sign || operator !== '' || prefix !== '') values.forEach(requireKnown);
-  if (/[-=?+]/.test(operator)) {
-    const isMissing = operator[0] === ':' ? values.join(' ') === '' : values.length === 0;
-    if (operator.endsWith(isMissing ? '-' : '+'))
-      return piecesOf(shell, word, kind === 'quoted' ? kind : 'expanded');
-    if (!isMissing || operator.endsWith('+'))
-      return listed(values.length > 0 || (sign && shell.isBash) ? values : [''], sign);
-    const text = await expandText(shell, word);
-    if (operator.endsWith('?')) throw new ShellError(`${name}: ${text || 'parameter null or not set'}`, true);
-    if (!/^[a-z_]/i.test(name)) throw new ShellError(`$${name}: cannot assign in this way`);
-    setVariable(shell, [name, index], text);
-    return listed([text]);
-  }
+  const read = { name, index, sign, entries, value, values };
+  return (/[-=?+]/.test(operator) ? expandDefault : expandValue)(shell, read, operation, kind);
+}
 
+/** A parameter with its values. `sign` is the `@` or `*` of a list, which has `entries` instead of a `value`. */
+interface ReadParameter {
+  readonly name: string;
+  readonly index: string | undefined;
+  readonly sign: string | undefined;
+  readonly entries: readonly [string, string][];
+  readonly value: string | undefined;
+  readonly values: string[];
+}
+
+/** Applies the operators `-`, `=`, `?` and `+`, which depend on whether the parameter is set. */
+async function expandDefault(
+  shell: Shell,
+  { name, index, sign, values }: ReadParameter,
+  { operator, word }: Operation,
+  kind: Piece['kind'],
+): Promise<Piece[]> {
+  const listed = listerOf(shell, kind);
+  const isMissing = operator[0] === ':' ? values.join(' ') === '' : values.length === 0;
+  if (operator.endsWith(isMissing ? '-' : '+'))
+    return piecesOf(shell, word, kind === 'quoted' ? kind : 'expanded');
+  if (!isMissing || operator.endsWith('+'))
+    return listed(values.length > 0 || (sign && shell.isBash) ? values : [''], sign);
+  const text = await expandText(shell, word);
+  if (operator.endsWith('?')) throw new ShellError(`${name}: ${text || 'parameter null or not set'}`, true);
+  if (!/^[a-z_]/i.test(name)) throw new ShellError(`$${name}: cannot assign in this way`);
+  setVariable(shell, [name, index], text);
+  return listed([text]);
+}
+
+/** Returns the value, its length, a slice of it, or an edited copy. */
+async function expandValue(
+  shell: Shell,
+  { name, index, sign, entries, value, values }: ReadParameter,
+  operation: Operation,
+  kind: Piece['kind'],
+): Promise<Piece[]> {
+  const { prefix, operator } = operation;
+  const listed = listerOf(shell, kind);
   if (isList(index) && !shell.state.arrays.has(targetOf(shell.state, name))) {
     if (operator === ':' && values.length > 0) refuse('a slice of a variable that is no array');
     if (prefix === '#' && shell.state.options.has('nounset'))

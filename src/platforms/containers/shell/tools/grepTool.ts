@@ -55,6 +55,31 @@ function shownLines(
   return output;
 }
 
+interface GrepCall {
+  /** `grep`, `egrep` or `fgrep`. */
+  readonly name: string;
+  readonly fileCount: number;
+  readonly isBusybox: boolean;
+}
+
+/** Returns one expression for each way in which the patterns can be read. Refuses options that do not combine. */
+function regexesOf(patterns: string[], values: Values, { name, fileCount, isBusybox }: GrepCall): RegExp[] {
+  const [syntax = 'basic', other] = new Set([name, ...values.keys()].flatMap((each) => SYNTAXES[each] ?? []));
+  const hasContext = ['A', 'B', 'C'].some((name) => values.has(name));
+  const isOdd = values.has('o')
+    ? hasContext || values.has('v') || (values.has('w') && isBusybox)
+    : hasContext && (fileCount > 1 || (values.has('m') && isBusybox));
+  if (other || isOdd || patterns.length === 0 || values.get('color') === 'always')
+    refuse('this combination of options of grep');
+  const around = (values.has('x') && ['^', '$']) || (values.has('w') && ['(?<!\\w)', '(?!\\w)']) || undefined;
+  // GNU's ignores a repetition of nothing, as in `+switch-master`.
+  const isLenient = syntax === 'extended' && !isBusybox;
+  const sources = isLenient
+    ? patterns.map((pattern) => pattern.replace(/(^|(?<!\\)[(|])\+(?=\w)/g, '$1'))
+    : patterns;
+  return readingsOf(sources, syntax).map((each) => posixRegex(each, syntax, values.has('i'), around));
+}
+
 export const grep: OptionTool = async (options, context, process) => {
   const { values } = options;
   let paths = [...options.rest];
@@ -63,24 +88,11 @@ export const grep: OptionTool = async (options, context, process) => {
   const patterns = given.flatMap((text) => text.split('\n'));
   for (const path of valuesOf(options, 'f'))
     patterns.push(...linesOf((await readInputs([path], context))[0][0]?.text ?? ''));
-  const [syntax = 'basic', other] = new Set(
-    [context.name, ...values.keys()].flatMap((name) => SYNTAXES[name] ?? []),
-  );
-  const hasContext = ['A', 'B', 'C'].some((name) => values.has(name));
-  const isOdd = values.has('o')
-    ? hasContext || values.has('v') || (values.has('w') && isBusybox(process, 'grep'))
-    : hasContext && (paths.length > 1 || (values.has('m') && isBusybox(process, 'grep')));
-  if (other || isOdd || patterns.length === 0 || values.get('color') === 'always')
-    refuse('this combination of options of grep');
-  const around = (values.has('x') && ['^', '$']) || (values.has('w') && ['(?<!\\w)', '(?!\\w)']) || undefined;
-  // GNU's ignores a repetition of nothing, as in `+switch-master`.
-  const isLenient = syntax === 'extended' && !isBusybox(process, 'grep');
-  const sources = isLenient
-    ? patterns.map((pattern) => pattern.replace(/(^|(?<!\\)[(|])\+(?=\w)/g, '$1'))
-    : patterns;
-  const regexes = readingsOf(sources, syntax).map((each) =>
-    posixRegex(each, syntax, values.has('i'), around),
-  );
+  const regexes = regexesOf(patterns, values, {
+    name: context.name,
+    fileCount: paths.length,
+    isBusybox: isBusybox(process, 'grep'),
+  });
   const regex = regexes[0]!;
   const named = paths;
   if (values.has('r'))
