@@ -1,12 +1,8 @@
 /** Checks one config file. Only the rules that this file settles are judged, and nothing is simulated. */
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { SERVER } from '../../domain/deployment/serverChange.ts';
-import {
-  parseServerName,
-  type ServerVersion,
-  SIMULATED_VERSION,
-} from '../../domain/deployment/serverVersion.ts';
+import { changedServerOf } from '../../domain/deployment/serverChange.ts';
+import { type ServerVersion, SIMULATED_VERSION } from '../../domain/deployment/serverVersion.ts';
 import { type ConfKind, readSingleConfFile } from '../../input/conf/singleConfFile.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import { readAllowSettings } from '../../input/lint/readAllowed.ts';
@@ -38,7 +34,7 @@ export interface SingleFileResult {
 
 export function checkSingleFile(path: string, kind: ConfKind, options: LoadOptions): SingleFileResult {
   reportIgnoredOptions(options, 'a single config file', path);
-  const server = parseServerName(options.change?.findLast(({ name }) => name === SERVER)?.value ?? '');
+  const server = changedServerOf(options.change);
   const draft = { ...readSingleConfFile(path, kind, server), allowed: readAllowSettings(options.set ?? []) };
   const changed = withChangesApplied(createLintContext(draft, new Map(), null), options);
   // The rules about a server's own settings look at the master of each group.
