@@ -9,8 +9,11 @@ inputs:
     description: "Lowest severity of check that fails the job: error, warning, note or never. Default: error, or never with baseline."
     default: ""
   baseline:
-    description: With true, a pull request fails if it is worse than its base branch in sentinelsim test.
+    description: With true, a pull request, merge queue entry or push fails if sentinelsim test finds it worse than what it changes.
     default: "false"
+  prepare:
+    description: A command that writes the target, such as helm template. It runs in the root of the repository, in both versions.
+    default: ""
   sarif:
     description: Write the findings to this SARIF file, for github/codeql-action/upload-sarif.
     default: ""
@@ -34,29 +37,41 @@ runs:
         FAIL_ON: ${{ inputs.fail-on }}
         BASELINE: ${{ inputs.baseline }}
         SARIF: ${{ inputs.sarif }}
+        PREPARE: ${{ inputs.prepare }}
+        ACTION: ${{ github.action_path }}
       run: |
         case "$BASELINE" in
-          true) FAIL_ON=${FAIL_ON:-never} ;;
-          false | '') FAIL_ON=${FAIL_ON:-error} ;;
+          true | false | '') ;;
           *) echo '::error::baseline must be true or false' && exit 2 ;;
         esac
+        # The target may not exist until prepare has run, and the checkout may be in a subfolder.
+        folder=$TARGET
+        until [ -d "$folder" ]; do folder=$(dirname "$folder"); done
+        top=$(git -C "$folder" rev-parse --show-toplevel 2>/dev/null || pwd)
+        prepare() { (cd "$1" && bash -eo pipefail -c "$PREPARE"); }
+        prepare "$top"
+        old=
+        [ "$BASELINE" != true ] || old=$(cd "$top" && bash "$ACTION/scripts/action/baselineCommit.sh")
+        [ -z "$old" ] || FAIL_ON=${FAIL_ON:-never}
+        FAIL_ON=${FAIL_ON:-error}
         [ -z "$SARIF" ] || node "$CLI" check "$TARGET" --format sarif --fail-on never >"$SARIF"
         status=0
         findings=$(node "$CLI" check "$TARGET" --verbose --fail-on "$FAIL_ON") || status=$?
         echo "$findings"
         printf '```text\n%s\n```\n' "$findings" >>"$GITHUB_STEP_SUMMARY"
-        if [ "$BASELINE" = true ] && [ -n "${GITHUB_BASE_REF:-}" ]; then
-          base=$(mktemp -d)
-          depth=$([ "$(git rev-parse --is-shallow-repository)" = false ] || echo --depth=1)
-          git fetch --quiet --no-tags $depth origin "refs/heads/$GITHUB_BASE_REF"
-          git worktree add --quiet --detach "$base" FETCH_HEAD
-          old=$base/$(node -p 'path.relative(...process.argv.slice(1))' "$(git rev-parse --show-toplevel)" "$TARGET")
-          if [ -e "$old" ]; then
-            node "$CLI" test "$TARGET" --baseline "$old" --md | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
-          else
-            echo 'The base branch lacks the target, so it is tested alone.'
-            node "$CLI" test "$TARGET" || status=$?
-          fi
-          git worktree remove --force "$base"
+        [ "$BASELINE" = true ] || exit "$status"
+        if [ -z "$old" ]; then
+          echo 'This event has no earlier commit to compare with, so the target is tested alone.'
+          node "$CLI" test "$TARGET" || status=$?
+          exit "$status"
         fi
+        if [ -n "$PREPARE" ]; then
+          tree=$(mktemp -d)/$(basename "$top")
+          git -C "$top" worktree add --quiet --detach "$tree" "$old"
+          trap 'git -C "$top" worktree remove --force "$tree"' EXIT
+          old=$tree/$(node -p 'path.relative(...process.argv.slice(1))' "$top" "$TARGET")
+          # An empty folder has no deployment, so the target is then tested alone.
+          { prepare "$tree" && [ -e "$old" ]; } || old=$(mktemp -d)
+        fi
+        node "$CLI" test "$TARGET" --baseline "$old" --md | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
         exit "$status"

@@ -87,6 +87,10 @@ export function lintDeployment(context: LintContext): LintResult {
   return lint(context, ({ isSpotCheck }, { consequence }) => consequence !== undefined && !isSpotCheck);
 }
 
+/** Simulates nothing, so it includes the findings that a run might refute. */
+export const unprovenFindingsOf = (context: LintContext): readonly LintFinding[] =>
+  runRules(context, LINT_RULES, () => true).findings;
+
 /**
  * Returns the findings with their simulated cost: downtime or lost writes. Only findings for which
  * `isReported` holds are simulated.

@@ -37,7 +37,7 @@ export interface TestRequest extends LoadOptions, FailOnOption, TestSettings, Ve
   /** Output folder for counterexamples. */
   readonly out: string;
   readonly watch?: true;
-  /** The deployment to compare with. */
+  /** The deployment or git revision to compare with. */
   readonly baseline?: string;
   readonly md?: true;
   readonly quiet?: true;
@@ -71,7 +71,7 @@ ${settingsHelp()}
 Examples:
   sentinelsim test example:basic --change sentinels=5 --change quorum=3 --change sites=2
   sentinelsim test . --require "downtime within 15s" --require "lostWrites atMost 200"
-  sentinelsim test . --baseline ../main             fail only on what has become worse
+  sentinelsim test . --baseline origin/main         fail only on what has become worse
   sentinelsim test . --client ioredis               with your client library
   sentinelsim test . --max-faults 3 --time 60s      several random faults in each run
   sentinelsim test . --property no-lost-write       the smallest scenario that loses a write
@@ -112,10 +112,10 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
       ).conflicts('lab'),
     )
     .addOption(
-      new Option('--baseline <path>', 'fail only on what is worse than in this deployment').conflicts([
-        'watch',
-        'lab',
-      ]),
+      new Option(
+        '--baseline <path>',
+        'fail only on what is worse than in this deployment or git revision',
+      ).conflicts(['watch', 'lab']),
     )
     .addOption(new Option('--md', 'with --baseline, print Markdown for a pull request').conflicts('json'))
     .option('--json', 'print the result as JSON')

@@ -74,13 +74,14 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
-  if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host);
-  if (!request.watch) {
-    const { summary, knownFailures } = await testOnce(request, host);
+  const testAlone = async (ownHost: CommandHost): Promise<number> => {
+    const { summary, knownFailures } = await testOnce(request, ownHost);
     return summary.interrupted
       ? EXIT_INTERRUPTED
       : exitStatusOf(verdictOfSearch(summary, knownFailures), request);
-  }
+  };
+  if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
+  if (!request.watch) return testAlone(host);
   let previous: Tested | undefined;
   await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
     const tested = await testOnce(request, host);

@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
 import { DEFAULT_TEST } from '../../../src/cli/testSetup.ts';
 import { repeaterOf } from '../../../src/commands/test/baseline/repeatRun.ts';
@@ -8,6 +9,7 @@ import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { soundProject } from '../../support/soundProject.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const basicWith = (...edits: [string, string][]) =>
@@ -109,6 +111,63 @@ test('a --file that only the target has is part of the change, and its passwords
   );
   expect([status, out]).toEqual([1, expect.stringContaining('requirepass: added')]);
   expect(out + err).not.toContain('hunter2');
+});
+
+describe('a git revision', () => {
+  /** A repository whose branch main has the project, checked out on a branch of its own. */
+  function repositoryOf(folder) {
+    const git = (...args) =>
+      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], { cwd: folder });
+    git('init', '-qb', 'main');
+    git('add', '.');
+    git('commit', '-qm', 'first', '--allow-empty');
+    git('checkout', '-qb', 'change');
+    return git;
+  }
+  const edit = (file, from, to) => writeFileSync(file, readFileSync(file, 'utf8').replaceAll(from, to));
+
+  test('an unchanged deployment is not simulated, although the base branch has moved on', async () => {
+    const folder = basicWith();
+    const git = repositoryOf(folder);
+    git('checkout', '-q', 'main');
+    edit(join(folder, 'sentinel-1.conf'), 'mymaster 5000', 'mymaster 1000');
+    git('commit', '-qam', 'later');
+    git('checkout', '-q', 'change');
+    edit(join(folder, 'sentinel-2.conf'), 'port', '# a comment\nport');
+    writeFileSync(join(folder, 'README.md'), 'New');
+    const { status, out } = await compared(folder, 'main');
+    expect([status, out]).toEqual([0, expect.stringMatching(/^PASS .* nothing was simulated/)]);
+  });
+
+  test('an ignored .env comes from the working tree, and a new error of check fails', async () => {
+    const folder = soundProject({
+      edit({ services }) {
+        services['redis-1'].environment = { NOTE: `\${NOTE:?}` };
+        services.web = {
+          image: 'shop:1',
+          environment: { REDIS_SENTINELS: 'sentinel-0:26379,sentinel-1:26379,sentinel-2:26379' },
+        };
+      },
+    });
+    writeFileSync(join(folder, '.gitignore'), '.env');
+    writeFileSync(join(folder, '.env'), 'NOTE=a');
+    repositoryOf(folder);
+    edit(join(folder, 'compose.yaml'), /REDIS_SENTINELS: .*/g, 'REDIS_URL: redis://redis-0:6379');
+    edit(join(folder, 'compose.yaml'), 'shop:1', 'shop:2');
+    const { status, out } = await compared(folder, 'main', '--runs', '1');
+    expect([status, out]).toEqual([1, expect.stringMatching(/^FAIL.*web.*image: shop:1 → shop:2/s)]);
+  });
+
+  test('a first deployment is tested alone', async () => {
+    const folder = writeFiles({ 'notes.txt': '' });
+    repositoryOf(folder);
+    cpSync(basicWith(QUORUM_3), folder, { recursive: true });
+    const { status, out } = await compared(folder, 'main', '--json');
+    expect([status, JSON.parse(out).baseline.notCompared]).toEqual([
+      1,
+      expect.stringContaining('tested alone'),
+    ]);
+  });
 });
 
 test('a missing baseline is bad input', async () => {

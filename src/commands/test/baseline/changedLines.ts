@@ -3,6 +3,7 @@
 import { dirname, join, relative, resolve } from 'node:path';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { settingChangesOf } from '../../../domain/deployment/nodeSettings.ts';
+import { serverName } from '../../../domain/deployment/serverVersion.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
@@ -23,6 +24,14 @@ export function counterpartOf(file: string, target: string, baseline: string): s
   return join(folderOf(baseline), relative(folderOf(target), file));
 }
 
+function versionChangesOf(
+  old: RedisNode | SentinelNode,
+  { server, at }: RedisNode | SentinelNode,
+): ReturnType<typeof settingChangesOf> {
+  const [before = null, after = null] = [old.server, server].map((each) => each && serverName(each));
+  return before === after ? [] : [{ name: 'server', before, after, at }];
+}
+
 /** Nodes pair by name, and renamed ones in their order. */
 function nodeChanges<Node extends RedisNode | SentinelNode>(
   noun: string,
@@ -32,12 +41,14 @@ function nodeChanges<Node extends RedisNode | SentinelNode>(
   const gone = olds.filter(({ name }) => nodes.every((each) => each.name !== name));
   const changes = nodes.flatMap((node) => {
     const old = olds.find(({ name }) => name === node.name) ?? gone.shift();
-    return (old ? settingChangesOf(old, node) : []).map(({ name, before, after, at }) => ({
-      text: HIDDEN.test(name)
-        ? `${name}: ${before === null ? 'added' : after === null ? 'removed' : 'changed'}`
-        : `${name}: ${before ?? 'default'} → ${after ?? 'default'}`,
-      at,
-    }));
+    return (old ? [...versionChangesOf(old, node), ...settingChangesOf(old, node)] : []).map(
+      ({ name, before, after, at }) => ({
+        text: HIDDEN.test(name)
+          ? `${name}: ${before === null ? 'added' : after === null ? 'removed' : 'changed'}`
+          : `${name}: ${before ?? 'default'} → ${after ?? 'default'}`,
+        at,
+      }),
+    );
   });
   return [
     ...(olds.length === nodes.length ? [] : [{ text: `${noun}: ${olds.length} → ${nodes.length}`, at: [] }]),
@@ -65,6 +76,31 @@ function extraLinesOf(file: string, other: string): Position[] {
   );
 }
 
+/** A line that names an image, or the version of a chart. */
+const VERSION_LINE =
+  /^(?:- )?(image|tag|digest|version|targetRevision):\s+["']?([\w./:@^~*+-]+)["']?(?:\s+#.*)?$|^(FROM)\s+([\w./:@-]+)/;
+
+function versionAt({ file, line }: Position): readonly string[] {
+  const opened = readText(file);
+  const text = 'text' in opened ? opened.text.split('\n')[line - 1]!.trim() : '';
+  return VERSION_LINE.exec(text)?.slice(1).filter(Boolean) ?? [];
+}
+
+/** Pairs each new image or version with a removed line of the same key. */
+function newVersionsOf(added: readonly Position[], removed: readonly Position[]): ChangedLines[] {
+  const olds = removed.map(versionAt);
+  const changes = added.flatMap((at) => {
+    const [key, value] = versionAt(at);
+    const index = olds.findIndex(([each]) => each === key);
+    if (key === undefined || index < 0) return [];
+    return { text: `${key}: ${olds.splice(index, 1)[0]![1]} → ${value}`, at };
+  });
+  return [...groupBy(changes, ({ text }) => text)].map(([text, alike]) => ({
+    text,
+    at: alike.map(({ at }) => at),
+  }));
+}
+
 /** `files` pairs each file that the target has read with that of the baseline. */
 export function changedLinesOf(
   before: Deployment,
@@ -80,10 +116,15 @@ export function changedLinesOf(
     const inFile = shown.filter((each) => resolve(each.file) === resolve(file));
     const added = extraLinesOf(file, old);
     if (added.length + inFile.length === 0) return { text: 'removed lines', at: extraLinesOf(old, file) };
-    return {
-      text: 'new or edited lines',
-      at: added.filter(({ line }) => inFile.every((each) => each.line !== line)),
-    };
+    const versions = newVersionsOf(added, extraLinesOf(old, file));
+    const named = [...inFile, ...versions.flatMap(({ at }) => at)];
+    return [
+      ...versions,
+      {
+        text: 'new or edited lines',
+        at: added.filter(({ line }) => named.every((each) => each.line !== line)),
+      },
+    ];
   });
   return [...settings, ...others.filter(({ at }) => at.length > 0)];
 }

@@ -1,12 +1,10 @@
 /** `sentinelsim test --baseline`: tests two deployments, and fails only on what has become worse. */
 
-import { relative, sep } from 'node:path';
-import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts.ts';
 import { recordSearch } from '../../../analysis/search/recordedSearch.ts';
 import { saveCounterexamples } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import type { CommandHost } from '../../../cli/command.ts';
-import { EXIT_INTERRUPTED, exitStatusOf } from '../../../cli/exitStatus.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
 import { clientArgs } from '../../../cli/options/deploymentOptions.ts';
 import {
@@ -23,7 +21,7 @@ import { qualifyResult, searchOptionsOf, testSetupOf, typicalScenarioOf } from '
 import { UsageError } from '../../../cli/usageError.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { loadNotesOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
-import type { Verdict } from '../../../domain/verdict/verdict.ts';
+import { isAccepted, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
@@ -36,23 +34,27 @@ import { writableRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { observeReads, pathKind } from '../../../util/parsing/readFiles.ts';
+import { resolveExample } from '../../../util/parsing/examples.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { TestRequest } from '../arguments.ts';
 import { searchJson } from '../report/ciOutputs.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
-import { changedLinesOf, counterpartOf, folderOf } from './changedLines.ts';
+import { changedLinesOf, counterpartOf } from './changedLines.ts';
 import { isCutShort, type Tested } from './compareTests.ts';
 import { type Difference, differencesOf, verdictOfDifferences } from './differences.ts';
+import { type Baseline, type LoadedTarget, loadTarget, withBaseline } from './loadBaseline.ts';
 import {
   type BaselineResult,
   baselineAnnotations,
   baselineJunit,
   baselineMarkdown,
   baselineText,
+  unchangedText,
 } from './report.ts';
+import { isUnchanged } from './unchanged.ts';
+import { type TestAlone, withoutBaseline } from './withoutBaseline.ts';
 
 async function runTest(
   request: TestRequest,
@@ -85,31 +87,6 @@ async function runTest(
   }
 }
 
-/** Also lists the files that it reads. */
-function loadTarget(request: TestRequest): { base: PreparedRun; files: string[] } {
-  const files = new Set<string>();
-  observeReads((path, access) => access === 'content' && files.add(path));
-  try {
-    return { base: prepareDespiteFailedStarts(request.target, request), files: [...files] };
-  } finally {
-    observeReads(null);
-  }
-}
-
-/** It has its own copy of each `--file`, and no thresholds but those of the target. */
-function loadBaseline(request: TestRequest, path: string): PreparedRun {
-  const file = request.file?.flatMap((each) => {
-    const own = counterpartOf(each, request.target, path);
-    if (pathKind(own) !== 'missing') return own;
-    // A file that only the target's folder has is part of the change.
-    const isOutside = relative(folderOf(request.target), each).startsWith(`..${sep}`);
-    return isOutside ? each : [];
-  });
-  const loaded = prepareDespiteFailedStarts(path, { ...request, ...(file && { file }) });
-  const { require: _, ...deployment } = loaded.scenario.deployment;
-  return { ...loaded, scenario: { ...loaded.scenario, deployment } };
-}
-
 function resultText(
   verdict: Verdict,
   differences: readonly Difference[],
@@ -130,15 +107,32 @@ function resultText(
   return `Nothing is worse than in the baseline.${shared === 0 ? '' : ` They have ${pluralize(shared, 'problem')} in common.`}`;
 }
 
+/** `testAlone` is `test` without `--baseline`. */
 export async function baselineCommand(
   request: TestRequest,
-  path: string,
+  name: string,
+  host: CommandHost,
+  testAlone: TestAlone,
+): Promise<number> {
+  const target = await interruptibly(() => loadTarget(request));
+  return withBaseline(request, name, target, (baseline) =>
+    typeof baseline === 'string'
+      ? withoutBaseline(request, name, baseline, host, testAlone)
+      : compare(request, name, target, baseline, host),
+  );
+}
+
+const UNCHANGED = 'The deployment is the same as in the baseline';
+
+async function compare(
+  request: TestRequest,
+  name: string,
+  { base, files }: LoadedTarget,
+  { old, path, note: ofBaseline, withoutTemporaryPath }: Baseline,
   host: CommandHost,
 ): Promise<number> {
   const { output, interrupted } = host;
   const { target, time, ...untimed } = request;
-  const { base, files } = await interruptibly(() => loadTarget(request));
-  const old = await interruptibly(() => loadBaseline(request, path));
   if (hasTimeline(base) !== hasTimeline(old))
     throw new UsageError(
       'error: only one of the target and --baseline has a timeline\nFix: Compare two deployments, or two scenarios.',
@@ -153,12 +147,32 @@ export async function baselineCommand(
     request.verbose,
     request,
   );
+  const edits = changedLinesOf(
+    old.scenario.deployment,
+    deployment,
+    files.map((file) => [file, counterpartOf(file, resolveExample(target), path)]),
+  );
+  const isSame = await interruptibly(() => isUnchanged(old, base, edits));
+  const changedLines = (isSame ? [] : edits).map(({ text, at }) => ({
+    text,
+    at: at.map((each) => ({ ...each, file: withoutTemporaryPath(each.file) })),
+  }));
+  // The user may have meant --change as the difference.
+  const note =
+    (changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') + ofBaseline;
+  if (isSame && !request.json && request.junit === undefined) {
+    collectRequirements(withTestClients(base), request.require);
+    const result = `${UNCHANGED}, so nothing was simulated.${note}`;
+    if (!request.quiet)
+      printText(output, unchangedText(result, request.md === true, createPaint(output.colour)));
+    return EXIT_OK;
+  }
   const plan = await interruptibly(() => buildSearchPlan(request, base));
   if (time === undefined)
     announceLongWork(
       output,
-      [old, base].map(typicalScenarioOf),
-      2 * searchOptionsOf(request, plan, host.worker).runs,
+      (isSame ? [base] : [old, base]).map(typicalScenarioOf),
+      (isSame ? 1 : 2) * searchOptionsOf(request, plan, host.worker).runs,
       request.workers,
     );
   const after = await runTest(request, base, plan, '', host);
@@ -175,9 +189,10 @@ export async function baselineCommand(
     require,
     ...(time !== undefined && { runs: after.summary.coveredRuns }),
   };
-  const before = interrupted.aborted
-    ? after
-    : await runTest(same, old, await interruptibly(() => buildSearchPlan(same, old)), 'baseline', host);
+  const before =
+    interrupted.aborted || isSame
+      ? after
+      : await runTest(same, old, await interruptibly(() => buildSearchPlan(same, old)), 'baseline', host);
   if (interrupted.aborted) {
     printToStderr(output, 'Interrupted before the comparison');
     return EXIT_INTERRUPTED;
@@ -192,20 +207,15 @@ export async function baselineCommand(
           plan,
           out,
         );
-  const changedLines = changedLinesOf(
-    old.scenario.deployment,
-    deployment,
-    files.map((file) => [file, counterpartOf(file, target, path)]),
-  );
-  // The user may have meant --change as the difference.
-  const note = changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '';
   const comparison: BaselineResult = {
     verdict,
-    result: resultText(verdict, differences, before, after) + note,
+    result:
+      (isSame && isAccepted(verdict) ? `${UNCHANGED}.` : resultText(verdict, differences, before, after)) +
+      note,
     differences,
     changedLines,
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
-    method: `${pluralize(after.summary.runs, 'run')}, and ${before.summary.runs} of the baseline, seed ${plan.seed}`,
+    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}`,
     next: saved[0]
       ? shellCommand(saved[0].explainArgs)
       : suggestedCommand('test', request, [
@@ -222,8 +232,9 @@ export async function baselineCommand(
   );
   if (request.json) {
     const baseline = {
-      path,
-      runs: before.summary.runs,
+      path: name,
+      runs: isSame ? 0 : before.summary.runs,
+      isUnchanged: isSame,
       differences: differences.map(({ finding, ...each }) => ({
         ...each,
         file: saved.find((run) => run.finding === finding)?.file ?? null,

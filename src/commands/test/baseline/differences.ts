@@ -143,18 +143,46 @@ function operationDifferences(before: Tested, { plan: { space }, operations }: T
   return firstOfEach(differences, ({ status }) => status);
 }
 
+/** 2: a node does not start. 1: an error of `check`, or an application that cannot write. 0: any other warning. */
+function gravityOf(failure: KnownFailure): number {
+  if (isStartFailure(failure)) return 2;
+  return Number(failure.source === 'library' || (failure.source === 'check' && failure.allow === undefined));
+}
+
 function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
   // The project's libraries are tried only after a pass.
   const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
   return after.knownFailures.flatMap((failure) => {
     if (isOperationFailure(failure) && failure.outcome) return operationDifferences(before, after);
-    // One rule can be a warning in the baseline, and stop a node now.
-    const isShared = before.knownFailures.some(
-      (each) => each.code === failure.code && (isStartFailure(each) || !isStartFailure(failure)),
-    );
-    const fails = isStartFailure(failure) || (failure.source === 'library' && hasTriedLibraries);
+    // One rule can be a warning in the baseline and an error now, or apply to one more application.
+    const isAlike = (each: KnownFailure) =>
+      each.code === failure.code && gravityOf(each) >= gravityOf(failure);
+    const olds = before.knownFailures.filter(isAlike);
+    const isShared =
+      gravityOf(failure) === 0
+        ? olds.length > 0
+        : olds.some(({ text }) => text === failure.text) ||
+          olds.length >= after.knownFailures.filter(isAlike).length;
+    const fails = gravityOf(failure) > 0 && (failure.source !== 'library' || hasTriedLibraries);
     return reported(failure, isShared ? 'still-fails' : fails ? 'newly-fails' : 'new-warning');
   });
+}
+
+/** Operations and libraries are tried only if the checks pass, so their absence may be no repair. */
+function repairedFailures(before: Tested, after: Tested): Difference[] {
+  const hasTriedAll =
+    verdictOfSearch(after.summary, []) === 'PASS' && !after.knownFailures.some(isStartFailure);
+  const gone = before.knownFailures.filter(
+    ({ code, source }) =>
+      (hasTriedAll || source === 'check') && after.knownFailures.every((each) => each.code !== code),
+  );
+  return firstOfEach(gone, ({ code }) => code).map(({ code }) => ({
+    label: code,
+    status: 'fixed',
+    before: 'reported',
+    after: '-',
+    text: '',
+  }));
 }
 
 /** The worst first. */
@@ -166,6 +194,7 @@ export function differencesOf(before: Tested, after: Tested): Difference[] {
     ...checks,
     ...splitVoteDifferences(before, after),
     ...known.filter((each) => !isRegression(each)),
+    ...repairedFailures(before, after),
   ].sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
 }
 

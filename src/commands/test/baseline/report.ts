@@ -82,6 +82,12 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
   return [...clampLines(body, maxLines - footer.length, LABEL_WIDTH), ...footer].join('\n');
 }
 
+export function unchangedText(result: string, isMarkdown: boolean, paint: Paint): string {
+  if (isMarkdown) return `**PASS: ${escapeMarkdown(result)}**`;
+  const { lines, rest } = headlineOf({ verdict: 'PASS', result }, paint);
+  return [...lines, ...noteLines(rest)].join('\n');
+}
+
 export function baselineMarkdown(comparison: BaselineResult): string {
   const { verdict, result, changedLines, assumptions, method, next } = comparison;
   const listOf = (texts: readonly string[]) => texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');

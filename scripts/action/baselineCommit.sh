@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# Prints the commit with which the GitHub action compares the checkout in the current folder, after fetching it.
+# Prints nothing for an event that has none.
+set -euo pipefail
+
+event() {
+  [ -z "${GITHUB_EVENT_PATH:-}" ] ||
+    node -p "const e = JSON.parse(fs.readFileSync(process.env.GITHUB_EVENT_PATH, 'utf8')); ($1) ?? ''"
+}
+is_shallow() { [ "$(git rev-parse --is-shallow-repository)" = true ]; }
+fetch() { git fetch --quiet --no-tags "$@" >&2; }
+
+# Prints a commit that is known to be an ancestor, so a shallow clone needs no history.
+ancestor() {
+  git cat-file -e "$1^{commit}" 2>/dev/null || fetch $(! is_shallow || echo --depth=1) origin "$1" || return 0
+  echo "$1"
+}
+
+merge_base_with() {
+  ! is_shallow || fetch --unshallow origin "$(git rev-parse HEAD)"
+  fetch origin "$1" && git merge-base FETCH_HEAD HEAD || true
+}
+
+base=$(event 'e.pull_request?.base.sha')
+# The object of a commit names its parents in a shallow clone too.
+read -r first second _ <<<"$(git cat-file commit HEAD | sed -n '/^$/q; s/^parent //p' | tr '\n' ' ')"
+if [ -n "$base" ]; then
+  if [ -n "$second" ] && [ "$second" = "$(event 'e.pull_request.head.sha')" ]; then ancestor "$first"; else merge_base_with "$base"; fi
+elif [ -n "$(event 'e.merge_group?.base_sha')" ]; then
+  ancestor "$(event 'e.merge_group.base_sha')"
+elif [[ $(event 'e.forced ? null : e.before') =~ [^0] ]]; then
+  ancestor "$(event 'e.before')"
+elif [ "${GITHUB_EVENT_NAME:-}" = push ]; then
+  # A new branch, or a forced push. On the default branch itself, that leaves nothing to compare with.
+  branch=refs/heads/$(event 'e.repository?.default_branch')
+  [ "$branch" = refs/heads/ ] || [ "$branch" = "$(event 'e.ref')" ] || merge_base_with "$branch"
+fi

@@ -1,0 +1,40 @@
+/** Decides without a simulation whether a change has left the deployment as it was. */
+
+import { resolve } from 'node:path';
+import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
+import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
+import { type ChangedLines, folderOf } from './changedLines.ts';
+
+/** What a test depends on, without the places in the files. Lint also reads the code of the applications. */
+function contentOf(prepared: PreparedRun): { readonly text: string; readonly files: ReadonlySet<string> } {
+  const context = lintContextOf(prepared);
+  const findings =
+    context === null ? [] : unprovenFindingsOf(context).map(({ rule, message }) => [rule.id, message]);
+  const { name: _, ...scenario } = prepared.scenario;
+  const { name: __, require: ___, ...deployment } = scenario.deployment;
+  const files = new Set<string>();
+  const withoutPositions = (_key: string, value: unknown): unknown => {
+    const { file, line } = Object(value);
+    if (typeof file !== 'string' || line === undefined) return value;
+    files.add(resolve(file));
+    return null;
+  };
+  const plain: unknown = JSON.parse(
+    stringifyWithMaps([{ ...scenario, deployment }, findings]),
+    withoutPositions,
+  );
+  return { text: JSON.stringify(plain).replaceAll(resolve(folderOf(prepared.path)), ''), files };
+}
+
+/** An edit of the nodes' own files counts even if it changes nothing that is simulated, because it is rolled out. */
+export function isUnchanged(
+  old: PreparedRun,
+  base: PreparedRun,
+  changedLines: readonly ChangedLines[],
+): boolean {
+  const [before, after] = [contentOf(old), contentOf(base)];
+  const isOwn = (file: string): boolean => before.files.has(resolve(file)) || after.files.has(resolve(file));
+  return before.text === after.text && !changedLines.some(({ at }) => at.some(({ file }) => isOwn(file)));
+}

@@ -1,0 +1,44 @@
+/** Tests the target alone, if the baseline has no deployment or does not load, and says so in the report. */
+
+import type { CommandHost } from '../../../cli/command.ts';
+import { printText } from '../../../cli/printing.ts';
+import { labelledText } from '../../../cli/screen.ts';
+import { escapeMarkdown } from '../../../util/text/escapes.ts';
+import type { TestRequest } from '../arguments.ts';
+
+export type TestAlone = (host: CommandHost) => Promise<number>;
+
+/** `reason` is a clause about the baseline. */
+export async function withoutBaseline(
+  { json, md }: TestRequest,
+  path: string,
+  reason: string,
+  host: CommandHost,
+  testAlone: TestAlone,
+): Promise<number> {
+  const { output } = host;
+  const note = `The target was tested alone. ${path} is no baseline, because ${reason}.`;
+  if (!json && !md) {
+    const status = await testAlone(host);
+    printText(output, labelledText('Baseline', note).join('\n'));
+    return status;
+  }
+  let report = '';
+  const write = (text: string): boolean => {
+    report += text;
+    return true;
+  };
+  const status = await testAlone({
+    ...host,
+    output: { ...output, colour: false, out: Object.create(output.out, { write: { value: write } }) },
+  });
+  const baseline = { path, runs: 0, notCompared: note, differences: [], changedLines: [] };
+  // An indented block keeps any text of the report from being read as Markdown.
+  printText(
+    output,
+    json
+      ? JSON.stringify({ ...JSON.parse(report), baseline })
+      : `${escapeMarkdown(note)}\n\n${report.trimEnd().replace(/^/gm, '    ')}`,
+  );
+  return status;
+}
