@@ -42,6 +42,7 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
   restart: '{ at: 0s, restart: all }',
   recreate: '{ at: 0s, recreate: all }',
   'rolling-restart': '{ at: 0s, rolling-restart: all }',
+  'rolling-reboot': '{ at: 0s, rolling-reboot: all }',
   rollout: '{ at: 0s, rollout: "@master" }',
 };
 

@@ -65,6 +65,8 @@ export interface ComposeLifecycle {
   readonly restartsAfter?: ComposeLifecycle['dependsOn'];
   /** Set if Docker repeats a failed start. */
   readonly isRestarted?: true | undefined;
+  /** Set if Docker does not start it when its host has booted. */
+  readonly needsManualStart?: true | undefined;
   /** Set if another container sends it settings, which only the first start simulates. */
   readonly isSetUpByJob?: true | undefined;
 }

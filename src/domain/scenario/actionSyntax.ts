@@ -73,6 +73,7 @@ interface ActionParameters {
   restart: { readonly target: Target };
   recreate: { readonly target: Target };
   'rolling-restart': { readonly target: Target };
+  'rolling-reboot': { readonly target: Target };
 }
 
 export type Action = { [Name in ActionName]: { readonly do: Name } & ActionParameters[Name] }[ActionName];
@@ -308,6 +309,7 @@ const SYNTAX: {
   restart: OPERATION,
   recreate: OPERATION,
   'rolling-restart': OPERATION,
+  'rolling-reboot': OPERATION,
 };
 
 export const timeFields = lazy(() => ({

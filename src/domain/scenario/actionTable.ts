@@ -54,6 +54,7 @@ const ACTIONS = {
   restart: ON_PROCESS,
   recreate: BY_OPERATOR,
   'rolling-restart': ON_PROCESS,
+  'rolling-reboot': BY_OPERATOR,
 } as const satisfies Record<string, ActionRow>;
 
 export type ActionName = keyof typeof ACTIONS;

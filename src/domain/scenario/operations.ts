@@ -1,7 +1,7 @@
 /** The routine operations: timeline actions that stop nodes and start them again, as their platform does. */
 import type { Deployment } from '../deployment/deployment.ts';
 
-export const OPERATION_NAMES = ['restart', 'recreate', 'rolling-restart'] as const;
+export const OPERATION_NAMES = ['restart', 'recreate', 'rolling-restart', 'rolling-reboot'] as const;
 export type OperationName = (typeof OPERATION_NAMES)[number];
 
 export const isOperation = (name: string): name is OperationName =>
@@ -22,9 +22,16 @@ export function platformOf({ kubernetes, containers }: Deployment): PlatformName
   return kubernetes !== undefined ? 'pods' : containers ? 'containers' : 'hosts';
 }
 
+/** What `test` tries: each operation on all nodes, and `recreate` on one kind of node. */
+export const ROUTINE_NAMES = [...OPERATION_NAMES, 'recreate-sentinels', 'recreate-servers'] as const;
+export type RoutineName = (typeof ROUTINE_NAMES)[number];
+
 /** A noun phrase. */
-export function operationText(name: OperationName, platform: PlatformName): string {
+export function operationText(name: RoutineName, platform: PlatformName): string {
   if (name === 'rolling-restart') return 'a rolling restart';
+  if (name === 'rolling-reboot') return 'a reboot of each host in turn';
+  if (!isOperation(name))
+    return `the re-creation of the ${name === 'recreate-servers' ? 'servers' : 'Sentinels'}`;
   if (platform === 'hosts') return 'a restart of all nodes';
   if (platform === 'pods')
     return name === 'restart' ? 'scaling to zero and back' : 'the deletion of all pods';

@@ -1,6 +1,7 @@
 /** The lengths of faults, waits and runs, derived from the cluster's timers, data and hooks. */
 
 import { type Deployment, maxMasterSetting } from '../deployment/deployment.ts';
+import { placementOf } from '../deployment/placement.ts';
 import { isOperation, platformOf } from './operations.ts';
 import { podRepairMs } from './podActionTime.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
@@ -148,16 +149,21 @@ export function entryEndUs({ atUs, verb }: TimelineEntry): number {
 /** A rolling restart gives each node at least this long, in which the Sentinels exchange a hello. */
 export const OPERATION_PAUSE_MS = 3000;
 
+/** From the last container's exit until Docker starts containers again. */
+export const REBOOT_MS = 60_000;
+
 /** How long the platform may work on an action: to replace pods, or to take the steps of an operation. */
 export function platformWorkMs({ verb }: TimelineEntry, scenario: Scenario): number {
   const { deployment } = scenario;
   if (!isOperation(verb.do)) return podRepairMs({ begin: [verb] }, deployment);
   if (platformOf(deployment) === 'pods') return podRepairMs({ begin: [{ do: 'rollout' }] }, deployment);
   const { redis, sentinels } = deployment;
-  const resyncsMs = verb.do === 'rolling-restart' ? redis.length * recoveryMs(scenario, 'restart') : 0;
+  const rebootsMs = verb.do === 'rolling-reboot' ? placementOf(deployment).hosts.length * REBOOT_MS : 0;
+  const resyncsMs =
+    rebootsMs > 0 || verb.do === 'rolling-restart' ? redis.length * recoveryMs(scenario, 'restart') : 0;
   return [...redis, ...sentinels].reduce(
     (sum, { stopGraceMs }) => sum + stopGraceMs + OPERATION_PAUSE_MS,
-    resyncsMs,
+    resyncsMs + rebootsMs,
   );
 }
 

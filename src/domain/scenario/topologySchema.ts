@@ -132,6 +132,7 @@ const containerSchema = () =>
           'The same for `restart`, as with `depends_on.restart`.',
         ),
         isRestarted: optionalKey(z.literal(true), 'Docker repeats a failed start.'),
+        needsManualStart: optionalKey(z.literal(true), 'It stays down after `rolling-reboot`.'),
         isSetUpByJob: optionalKey(
           z.literal(true),
           'Another container sends it settings at each start of the project.',

@@ -6,10 +6,11 @@ import { podsOf } from '../../domain/deployment/pods.ts';
 import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
 import {
   ALL_NODES,
-  OPERATION_NAMES,
-  type OperationName,
+  isOperation,
   operationText,
   platformOf,
+  ROUTINE_NAMES,
+  type RoutineName,
 } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Target } from '../../domain/scenario/scenario.ts';
@@ -25,7 +26,7 @@ import { singleFaultRun } from './singleFaults.ts';
 import { hasHadTurn, symmetryOf } from './takingTurns.ts';
 
 export interface OperationCase {
-  readonly operation: OperationName;
+  readonly operation: RoutineName;
   readonly isAfterFailover: boolean;
 }
 
@@ -60,12 +61,26 @@ const TRY_OFFSET_US = 370_000;
 export const isSetUpByJob = ({ redis, sentinels }: Deployment): boolean =>
   [...redis, ...sentinels].some(({ lifecycle }) => lifecycle?.isSetUpByJob);
 
+/** Leaves out those that the platform lacks, or that equal another one there. */
+function isRoutineOf(name: RoutineName, deployment: Deployment): boolean {
+  const { redis, sentinels } = deployment;
+  const platform = platformOf(deployment);
+  if (name === 'restart') return true;
+  if (name === 'recreate') return platform !== 'hosts';
+  if (name === 'rolling-restart') return targetsOf(name, deployment, null).length > 0;
+  if (name === 'rolling-reboot')
+    return (
+      platform === 'containers' ||
+      [...redis, ...sentinels].some(({ lifecycle }) => lifecycle?.needsManualStart)
+    );
+  const pods = podsOf(deployment);
+  const sharesPod = (node: string) =>
+    redis.some(({ name }) => pods.has(name) && pods.get(name)!.pod === pods.get(node)?.pod);
+  return platform !== 'hosts' && sentinels.length > 0 && !sentinels.some(({ name }) => sharesPod(name));
+}
+
 export function operationCasesOf(deployment: Deployment): OperationCase[] {
-  const names = OPERATION_NAMES.filter((name) =>
-    name === 'rolling-restart'
-      ? targetsOf(name, deployment, null).length > 0
-      : name === 'restart' || platformOf(deployment) !== 'hosts',
-  );
+  const names = ROUTINE_NAMES.filter((name) => isRoutineOf(name, deployment));
   const canFailOver = masterGroupsOf(deployment).some(
     (group) => promotableReplicas(deployment, group).length > 0,
   );
@@ -83,12 +98,15 @@ export function operationCaseText(
 }
 
 /** The target of each try. Neither hosts nor restarting containers keep an order. */
-function targetsOf(operation: OperationName, deployment: Deployment, promoted: string | null): Target[] {
+function targetsOf(operation: RoutineName, deployment: Deployment, promoted: string | null): Target[] {
   if (operation === 'rolling-restart') {
     const target = platformOf(deployment) === 'pods' ? rolloutTargetsOf(deployment).flat() : [ALL_NODES];
     return target.length === 0 ? [] : [target];
   }
+  if (operation === 'rolling-reboot') return [[ALL_NODES]];
   if (isSetUpByJob(deployment)) return [];
+  if (!isOperation(operation))
+    return [deployment[operation === 'recreate-servers' ? 'redis' : 'sentinels'].map(({ name }) => name)];
   const platform = platformOf(deployment);
   const isParallel = [...podsOf(deployment).values()].some(
     ({ workload }) => workload.podManagement === 'Parallel',
@@ -199,7 +217,7 @@ export function runOperations(
         if (!isOpen(result)) break;
         const entry = {
           atUs: simulation.nowUs + 1 + index * TRY_OFFSET_US,
-          verb: { do: result.operation, target },
+          verb: { do: isOperation(result.operation) ? result.operation : ('recreate' as const), target },
         };
         const outcome = judgeOperation(experiment, entry);
         result.runs++;

@@ -11,6 +11,7 @@ import type { ComposeService } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
 import { healthyStateOf } from './healthyStates.ts';
 import { healthyDependencies, restartDependencies } from './parser/healthCheck.ts';
+import { isForSwarm } from './parser/swarm.ts';
 import { dataPathOf } from './serverToNode.ts';
 import { isOverwrittenByJob } from './setupJobs.ts';
 
@@ -53,6 +54,10 @@ function dependenciesOf(
   return states;
 }
 
+/** The Docker daemon ignores `on-failure` when it starts. A swarm replaces such a container all the same. */
+const needsManualStart = ({ restart, yaml }: ComposeService): boolean =>
+  restart.name === 'no' || (restart.name === 'on-failure' && !isForSwarm(yaml));
+
 export function withLifecycle<Draft extends RedisDraft | SentinelDraft>(
   draft: Draft,
   origins: Origins,
@@ -79,6 +84,7 @@ export function withLifecycle<Draft extends RedisDraft | SentinelDraft>(
     ...(Object.keys(dependsOn).length > 0 && { dependsOn }),
     ...(Object.keys(restartsAfter).length > 0 && { restartsAfter }),
     ...(container.placement.isRestarted && { isRestarted: true }),
+    ...(needsManualStart(service) && { needsManualStart: true }),
     ...(server.sent?.isOwn === false && { isSetUpByJob: true }),
   };
   return Object.keys(lifecycle).length === 0 ? draft : { ...draft, node: { ...node, lifecycle } };

@@ -99,6 +99,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   restart: hasSteps,
   recreate: hasSteps,
   'rolling-restart': hasSteps,
+  'rolling-reboot': hasSteps,
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */

@@ -6,10 +6,11 @@
 import { type RedisDisk, redisView } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
 import { type OperationName, type PlatformName, platformOf } from '../../domain/scenario/operations.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
-import { OPERATION_PAUSE_MS, recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import { OPERATION_PAUSE_MS, REBOOT_MS, recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { NodeNames } from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
@@ -209,19 +210,48 @@ const restartInOrder: Procedure = (host, nodes, done) => {
   stopAll(host, nodes, () => inTurn(nodes, start, done));
 };
 
+function whenHealthy(host: OperationHost, next: () => void): void {
+  const { cluster } = host;
+  host.after(1000 * OPERATION_PAUSE_MS, () =>
+    waitFor(host, () => isHealthy(cluster), next, patienceUs(cluster)),
+  );
+}
+
 const restartOneByOne: Procedure = (host, nodes, done) => {
   const { cluster } = host;
   const rankOf = (node: string) => [undefined, 'replica', 'master'].indexOf(roleOf(cluster, node));
   const restart = (node: string, next: () => void) =>
     stopAll(host, [node], () => {
       host.apply({ do: 'start', target: [node] });
-      host.after(1000 * OPERATION_PAUSE_MS, () =>
-        waitFor(host, () => isHealthy(cluster), next, patienceUs(cluster)),
-      );
+      whenHealthy(host, next);
     });
   inTurn(
     nodes.toSorted((a, b) => rankOf(a) - rankOf(b)),
     restart,
+    done,
+  );
+};
+
+/** The master's host comes last. Docker starts the containers together, whatever their dependencies. */
+const rebootInTurn: Procedure = (host, nodes, done) => {
+  const { cluster } = host;
+  const { hosts } = placementOf(cluster.scenario.deployment);
+  const nodesOn = (name: string) =>
+    hosts.find((each) => each.name === name)!.nodes.filter((node) => cluster.processByName.has(node));
+  const hasMaster = (name: string) =>
+    Number(nodesOn(name).some((node) => roleOf(cluster, node) === 'master'));
+  const reboot = (name: string, next: () => void) =>
+    stopAll(host, nodesOn(name), () =>
+      host.after(1000 * REBOOT_MS, () => {
+        const target = nodesOn(name).filter((node) => !lifecycleOf(cluster, node).needsManualStart);
+        if (target.length > 0) host.apply({ do: 'start', target });
+        retryStarts(host, target, () => whenHealthy(host, next));
+      }),
+    );
+  const names = hosts.flatMap(({ name }) => (nodesOn(name).some((node) => nodes.includes(node)) ? name : []));
+  inTurn(
+    names.toSorted((a, b) => hasMaster(a) - hasMaster(b)),
+    reboot,
     done,
   );
 };
@@ -269,16 +299,23 @@ const byKubernetes =
   };
 
 const PROCEDURES: Readonly<Record<PlatformName, Record<OperationName, Procedure>>> = {
-  hosts: { restart: restartInOrder, recreate: restartInOrder, 'rolling-restart': restartOneByOne },
+  hosts: {
+    restart: restartInOrder,
+    recreate: restartInOrder,
+    'rolling-restart': restartOneByOne,
+    'rolling-reboot': rebootInTurn,
+  },
   containers: {
     restart: restartContainers,
     recreate: recreateContainers,
     'rolling-restart': restartOneByOne,
+    'rolling-reboot': rebootInTurn,
   },
   pods: {
     restart: scaleToZeroAndBack,
     recreate: byKubernetes('delete-pod'),
     'rolling-restart': byKubernetes('rollout'),
+    'rolling-reboot': rebootInTurn,
   },
 };
 

@@ -259,6 +259,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   restart: operation('restart', 'is restarted'),
   recreate: operation('recreate', 'is recreated'),
   'rolling-restart': operation('start a rolling restart of', 'gets a rolling restart'),
+  'rolling-reboot': operation('start rebooting the hosts of', 'is rebooted host by host'),
 };
 
 function conditionsText({
