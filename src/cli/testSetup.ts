@@ -10,6 +10,7 @@ import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import { DEFAULT_RUNS } from '../analysis/search/sharedRuns.ts';
 import { splitVoteFailures, splitVoteOfSearch } from '../analysis/search/splitVote.ts';
 import { unboundedFailures } from '../analysis/search/unboundedFigures.ts';
+import { applicationFailures, withApplicationFailures } from '../analysis/verdict/applicationFailures.ts';
 import { libraryFailure } from '../analysis/verdict/clientFailures.ts';
 import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
 import { operationFailures, withOperationFailures } from '../analysis/verdict/operationFailures.ts';
@@ -82,6 +83,9 @@ export function testSetupOf(
   return setup;
 }
 
+const failoversOf = ({ space }: SearchPlan) =>
+  space.kind === 'single' ? [...new Set(space.cases.flatMap(({ failover }) => failover ?? []))] : [];
+
 /** In a cluster that fails a built-in check, the operations would mostly show that defect again. */
 function operationsOf(base: PreparedRun, { plan, summary }: TestResult): OperationResults | null {
   const { space, seed, requiresRestarts } = plan;
@@ -90,10 +94,7 @@ function operationsOf(base: PreparedRun, { plan, summary }: TestResult): Operati
   );
   if (summary.interrupted || startFailuresOf(base.scenario.deployment).length > 0) return null;
   if (!requiresRestarts && !(space.kind === 'single' && isSound)) return null;
-  const cases = space.kind === 'single' ? space.cases : [];
-  return runOperations(base, seed, {
-    failovers: [...new Set(cases.flatMap(({ failover }) => failover ?? []))],
-  });
+  return runOperations(base, seed, { failovers: failoversOf(plan) });
 }
 
 interface Qualifications {
@@ -122,6 +123,14 @@ export async function qualifyResult(
   const operations = await interruptibly(() => operationsOf(base, { plan, summary }));
   const ofOperations =
     operations === null ? [] : operationFailures(operations, base.scenario.deployment, plan.requiresRestarts);
+  const ofApplications =
+    plan.space.kind === 'single' &&
+    !summary.interrupted &&
+    startFailuresOf(base.scenario.deployment).length === 0
+      ? await interruptibly(() =>
+          withFileOverrides(files, () => applicationFailures(base, failoversOf(plan), plan.seed)),
+        )
+      : [];
   const scriptAssumptions = [...summary.scriptAssumptions, ...(operations?.scriptAssumptions ?? [])];
   const failures = [
     ...ownLibraries.flatMap(({ application, failure }) =>
@@ -144,6 +153,9 @@ export async function qualifyResult(
     operations,
     ownLibraries,
     assessed,
-    knownFailures: withOperationFailures(knownFailures, ofOperations),
+    knownFailures: withApplicationFailures(
+      withOperationFailures(knownFailures, ofOperations),
+      ofApplications,
+    ),
   };
 }

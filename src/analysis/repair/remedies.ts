@@ -142,6 +142,22 @@ function dataVolumes(context: LintContext): Remedy[] {
     .map((repair) => ({ ...repair, repairs, apply }));
 }
 
+function restartPolicies(context: LintContext): Remedy[] {
+  const manual = nodeDraftsOf(context).filter(({ node }) => node.lifecycle?.needsManualStart);
+  const names = manual.map(nameOf);
+  const lacksAof = manual.some(({ node }) => node.kind === 'redis' && !node.config.appendonly);
+  return manual.slice(0, 1).map(({ node: { name, at } }) => ({
+    cause: `Docker does not start ${name} after a reboot`,
+    text: `Set restart: unless-stopped on ${formatList(names)}${lacksAof ? ', but enable the AOF first, as a master that restarts at once can empty its replicas' : ''}`,
+    at,
+    repairs: [],
+    apply: (deployment) =>
+      withNodes(deployment, names, ({ lifecycle }) => ({
+        lifecycle: { ...lifecycle, needsManualStart: undefined, isRestarted: true },
+      })),
+  }));
+}
+
 function fixedAddresses(context: LintContext, deployment: Deployment): Remedy[] {
   const dynamic = addressPoolsOf(deployment).flat(2);
   return nodeDraftsOf(context)
@@ -251,6 +267,7 @@ export function structuralRemediesOf(context: LintContext, deployment: Deploymen
           ...keptConfig(context, sentinels, 'sentinel-config-volumes'),
           ...keptConfig(context, redis, 'server-config-volumes'),
           ...fixedAddresses(context, deployment),
+          ...restartPolicies(context),
         ]
       : podRemedies(context, kubernetes)),
   ];

@@ -5,6 +5,7 @@
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
+import type { ApplicationWiring } from '../clients/applicationWiring.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
@@ -55,6 +56,8 @@ export interface DeploymentDraft
   readonly findChartValue?: (key: string) => Position | undefined;
   /** Set if the nodes are defined in a scenario. */
   readonly isTopology?: true;
+  /** Those of manifests. */
+  readonly applications?: readonly ApplicationWiring[];
   /** Set if a file was rejected as a whole, so that there are no nodes. */
   readonly isRejected?: true;
   readonly allowed?: readonly AllowedRule[];

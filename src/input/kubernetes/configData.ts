@@ -30,7 +30,7 @@ export interface ReadContext {
   readonly expectedKeys?: () => readonly string[];
 }
 
-function decodeBase64(value: YamlScalar, key: string, problems: Problems): YamlScalar {
+export function decodeBase64(value: YamlScalar, key: string, problems: Problems): YamlScalar {
   try {
     const bytes = Uint8Array.from(atob(value.text), (letter) => letter.charCodeAt(0));
     return { ...value, text: new TextDecoder().decode(bytes) };

@@ -18,10 +18,10 @@ import {
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
+import { readApplications } from './applications.ts';
 import { assembleDraft } from './assemble.ts';
 import { checkFields } from './checkFields.ts';
 import { roleOf } from './containerRoles.ts';
-import { reportDirectClients } from './directClients.ts';
 import { scalarsBelow } from './fields.ts';
 import { type SimulatedContainer, type StartedPod, startPods } from './firstStart.ts';
 import { connectedSets, findInstallations, textOf, type Workloads } from './installations.ts';
@@ -274,7 +274,7 @@ export function readManifests(
   problems.push(...fieldProblems);
   const draft = withLimits(started, fieldProblems);
   reportOtherObjects(started.pods, [...found.keys()], manifests, problems);
-  reportDirectClients(draft, manifests, problems);
+  const applications = readApplications({ ...draft, problems }, manifests);
   if (others.length > 0 && wanted === undefined && !problems.some(({ rule }) => rule === CHOICE_RULE)) {
     addNote(
       problems,
@@ -287,5 +287,5 @@ export function readManifests(
     hasErrors(draft.problems) || (draft.redis.length > 0 && draft.sentinels.length > 0),
     problems,
   );
-  return { ...draft, problems: [...problems, ...draft.problems] };
+  return { ...draft, applications, problems: [...problems, ...draft.problems] };
 }

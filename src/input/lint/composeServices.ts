@@ -23,7 +23,7 @@ export function restartPolicyPosition({ yaml, at }: ComposeService): Position {
 }
 
 /** An environment variable, command line or setting of an application, with its position. */
-interface ConfigValue {
+export interface ConfigValue {
   readonly name: string;
   readonly text: string;
   readonly at: Position;
@@ -31,7 +31,7 @@ interface ConfigValue {
   readonly isCommand: boolean;
 }
 
-function configValuesOf(service: ComposeService): readonly ConfigValue[] {
+export function configValuesOf(service: ComposeService): readonly ConfigValue[] {
   const variablePositions = new Map(
     entriesOf(child(service.yaml, 'environment')).map(([name, { keyAt }]) => [name, keyAt]),
   );
@@ -71,7 +71,7 @@ const NON_HOST_VARIABLE = /NAME$|GROUP|_SET$|PASS|PORT$|USER$/i;
 const WAIT_COMMAND = /\bwait[-_]?(?:for|4)|\bdockerize\b|\bnc\b|\bping\b/;
 
 /** Extracts the addresses from a value: `redis://:pw@a:6379/0,b` → a:6379, b. */
-function parseAddresses({
+export function parseAddresses({
   name,
   text,
 }: ConfigValue): readonly { readonly host: string; readonly port: number | null }[] {

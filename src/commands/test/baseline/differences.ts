@@ -6,6 +6,7 @@ import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/se
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
+import { isApplicationFailure } from '../../../analysis/verdict/applicationFailures.ts';
 import {
   failedOperationsOf,
   isOperationFailure,
@@ -146,7 +147,11 @@ function operationDifferences(before: Tested, { plan: { space }, operations }: T
 /** 2: a node does not start. 1: an error of `check`, or an application that cannot write. 0: any other warning. */
 function gravityOf(failure: KnownFailure): number {
   if (isStartFailure(failure)) return 2;
-  return Number(failure.source === 'library' || (failure.source === 'check' && failure.allow === undefined));
+  return Number(
+    failure.source === 'library' ||
+      isApplicationFailure(failure) ||
+      (failure.source === 'check' && failure.allow === undefined),
+  );
 }
 
 function knownFailureDifferences(before: Tested, after: Tested): Difference[] {

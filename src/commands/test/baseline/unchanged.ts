@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
 import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { applicationWiringsOf } from '../../../input/lint/applicationWirings.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { type ChangedLines, folderOf } from './changedLines.ts';
 
@@ -22,7 +23,7 @@ function contentOf(prepared: PreparedRun): { readonly text: string; readonly fil
     return null;
   };
   const plain: unknown = JSON.parse(
-    stringifyWithMaps([{ ...scenario, deployment }, findings]),
+    stringifyWithMaps([{ ...scenario, deployment }, findings, context && applicationWiringsOf(context)]),
     withoutPositions,
   );
   return { text: JSON.stringify(plain).replaceAll(resolve(folderOf(prepared.path)), ''), files };
