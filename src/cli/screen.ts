@@ -1,11 +1,17 @@
 /** The parts that all terminal reports share: the verdict, and the limit on their length. */
 
 import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
-import { isStartFailure, type KnownFailure, type Verdict } from '../domain/verdict/verdict.ts';
+import {
+  isApplicationFailure,
+  isStartFailure,
+  type KnownFailure,
+  type Verdict,
+} from '../domain/verdict/verdict.ts';
 import { capitalizeWord } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
+import { linesText } from './positionText.ts';
 
 /** Without `--verbose`, stdout and stderr of a command together have at most this many lines, besides progress. */
 export const SCREEN_LINES = 30;
@@ -62,7 +68,7 @@ export function briefLine(text: string, width: number): string {
 interface HeadlineParts {
   readonly verdict: Verdict | null;
   readonly result: string;
-  /** In a WARN, the first of these always gets the second line. A failed start or operation comes before the result. */
+  /** In a WARN, the first of these always gets the second line. A failed start, operation or application comes before the result. */
   readonly knownFailures?: readonly KnownFailure[] | undefined;
   /** Gets the second line if that is free, in brief if necessary. */
   readonly reason?: string | undefined;
@@ -93,6 +99,14 @@ export function headlineOf(
         (verdict === 'WARN' || required === (verdict === 'FAIL' ? 'failed' : 'unexercised')),
     );
   const texts = knownFailureTexts(verdict === 'WARN' ? knownFailures : []);
+  const [application] = verdict === 'WARN' ? knownFailures.slice(0, 1).filter(isApplicationFailure) : [];
+  if (application !== undefined) {
+    const placed = `${application.text.replace(/\.$/, '')} (${linesText([application.at!])}).`;
+    return headlineOf(
+      { verdict, result: placed, notes: [result, ...texts.slice(1), reason, ...notes] },
+      paint,
+    );
+  }
   const lead = (knownFailures.find(isStartFailure) ?? operation)?.text ?? result;
   // A failed operation changes places with the result.
   const [failure = '', ...more] =

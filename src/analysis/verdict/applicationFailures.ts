@@ -4,14 +4,14 @@ import {
   APPLICATION_RULE,
   type ApplicationWiring,
   type Stated,
-} from '../../domain/clients/applicationWiring.ts';
+} from '../../domain/deployment/applicationWiring.ts';
 import { sentinelClientCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
-import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import * as faults from '../../experiment/faults/catalogue.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
@@ -231,9 +231,6 @@ export function applicationFailures(
     return [];
   });
 }
-
-export const isApplicationFailure = ({ source, code }: KnownFailure): boolean =>
-  source === 'run' && code === APPLICATION_RULE;
 
 /** They lead the report, and replace what the rule of `check` says about the same applications. */
 export function withApplicationFailures(

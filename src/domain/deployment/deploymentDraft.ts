@@ -5,10 +5,10 @@
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import type { ApplicationWiring } from '../clients/applicationWiring.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
+import type { ApplicationWiring } from './applicationWiring.ts';
 import type { ConfLine } from './confFile.ts';
 import type {
   Deployment,

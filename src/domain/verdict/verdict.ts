@@ -1,6 +1,7 @@
 /** Decides the verdict of every command and of the library. Callers supply codes; no text is inspected. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { APPLICATION_RULE } from '../deployment/applicationWiring.ts';
 import type { BadOutcome } from './outcomes.ts';
 
 /**
@@ -38,6 +39,10 @@ export interface KnownFailure {
 
 /** A node that is known not to start fails the deployment, whatever was asked. */
 export const isStartFailure = ({ outcome }: KnownFailure): boolean => outcome === 'cannot-start';
+
+/** An application of the files that could not write in a run. */
+export const isApplicationFailure = ({ source, code }: KnownFailure): boolean =>
+  source === 'run' && code === APPLICATION_RULE;
 
 /** `hasHeld` is null if nothing was measured. */
 export function checkStatusOf(hasHeld: boolean | null): CheckStatus {

@@ -163,25 +163,22 @@ export function readMachineFolders(
 
 /**
  * Reads the compose file of one machine together with those in the sibling folders. Null if there are no
- * other machines.
+ * other machines. Without `alone`, the project as read by itself, only host networking counts.
  */
 export function readWithSiblingMachines(
   path: string,
   options: LoadOptions,
   collectsAllErrors: boolean,
+  alone?: ComposeDeployment,
 ): ComposeDeployment | null {
   const folder = pathKind(path) === 'folder' ? path : dirname(path);
   const defaultFile = findDefaultComposeFile(folder);
   const isStandalone =
     defaultFile === undefined || (folder !== path && resolve(defaultFile) !== resolve(path));
   if (isStandalone || (options.file ?? []).length > 0) return null;
+  // Most projects publish ports, so their siblings are read only if the project is no cluster by itself.
+  if (!(alone ? hasBridgedNodes(alone) && mayBeOneHost(alone) : usesHostNetwork(defaultFile))) return null;
   const root = dirname(resolve(folder));
-  if (!usesHostNetwork(defaultFile)) {
-    // Most projects publish ports, so their siblings are read only if this one is no cluster by itself.
-    if (!findMachineFiles(root).includes(resolve(defaultFile))) return null;
-    const alone = unlessInputError(() => emulateStartup(parseProject(defaultFile, options, {})));
-    if (alone === null || !mayBeOneHost(alone)) return null;
-  }
   const all = readMachineFolders(relative('', root) || '.', options, collectsAllErrors);
   if (all === null || !all.project.files.some((file) => resolve(file) === resolve(defaultFile))) return null;
   const text = `this file describes one of several hosts. The other hosts are read from the sibling folders`;

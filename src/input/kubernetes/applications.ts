@@ -2,15 +2,15 @@
 
 import { REDIS_PORT, SENTINEL_PORT } from '../../../models/network/ports.ts';
 import { listensOn } from '../../../models/tls.ts';
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import {
   APPLICATION_RULE,
   type ApplicationWiring,
   loginOf,
   type Variable,
-} from '../../domain/clients/applicationWiring.ts';
-import { machineOf } from '../../domain/deployment/addressResolution.ts';
+} from '../../domain/deployment/applicationWiring.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
 import { addWarning } from '../../util/parsing/problems.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { isToolName } from '../compose/serverHeuristics.ts';

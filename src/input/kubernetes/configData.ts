@@ -1,7 +1,7 @@
 /** The values of ConfigMaps and Secrets. */
 
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
 import { isPlainSetting } from '../../domain/secrets/publicWords.ts';
 import {
   addError,

@@ -7,7 +7,7 @@ import { type Accounts, logIn, needsNoAuth } from '../../../models/acl/access.ts
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { MISSING_SECRET_VALUE } from '../../domain/secrets/missingSecret.ts';
+import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
 import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import {
   addError,

@@ -1,7 +1,7 @@
 /** The applications of a deployment, as they are wired. One whose addresses are not in the files is left out. */
 
 import { SENTINEL_PORT } from '../../../models/network/ports.ts';
-import { type ApplicationWiring, loginOf } from '../../domain/clients/applicationWiring.ts';
+import { type ApplicationWiring, loginOf } from '../../domain/deployment/applicationWiring.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { mayBeClient } from './clientEvidence.ts';

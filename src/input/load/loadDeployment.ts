@@ -244,7 +244,9 @@ function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: 
   if (machines !== null) return composeSource(machines, false);
   if (!isFolder && areHelmValues([path, ...(options.file ?? [])])) return readHelm(path, options);
   if (!isFolder) rejectOtherValues(path);
-  return singleProjectSource(readCompose(path, options, collectsAllErrors), options);
+  const alone = readCompose(path, options, collectsAllErrors);
+  const published = readWithSiblingMachines(path, options, collectsAllErrors, alone);
+  return published === null ? singleProjectSource(alone, options) : composeSource(published, false);
 }
 
 /**

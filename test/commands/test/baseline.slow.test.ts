@@ -145,6 +145,7 @@ describe('a git revision', () => {
         services['redis-1'].environment = { NOTE: `\${NOTE:?}` };
         services.web = {
           image: 'shop:1',
+          networks: Object.keys(services['redis-0'].networks),
           environment: { REDIS_SENTINELS: 'sentinel-0:26379,sentinel-1:26379,sentinel-2:26379' },
         };
       },

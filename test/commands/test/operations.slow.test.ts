@@ -101,13 +101,23 @@ test('anonymous volumes lose persisted data, but a cache may come back empty', (
   const anonymous = SOUND.replace(/"\w+:\/data"/g, '/data');
   expect(failuresOf(projectOf(anonymous))).toEqual([
     'recreate: data-lost',
+    'recreate-servers: data-lost',
     'recreate after failover: data-lost',
+    'recreate-sentinels after failover: never-in-sync',
+    'recreate-servers after failover: data-lost',
   ]);
   expect(failuresOf(projectOf(anonymous.replace('appendonly yes', 'save ""')))).toEqual([]);
 });
 
 test.each([
-  ['', ['restart after failover: writes-stop', 'recreate after failover: writes-stop']],
+  [
+    '',
+    [
+      'restart after failover: writes-stop',
+      'recreate after failover: writes-stop',
+      'recreate-sentinels after failover: never-in-sync',
+    ],
+  ],
   ['[ -f /$$s/node.conf ] ||', []],
 ])('a job that writes the config of the Sentinels runs again, with the guard "%s"', (guard, failures) => {
   const job = {
@@ -122,6 +132,18 @@ test.each([
   const services = `  depends_on: { init: { condition: service_completed_successfully } }\nservices:\n  init: ${JSON.stringify(job)}\n`;
   expect(failuresOf(projectOf(SOUND.replace('services:\n', () => services)))).toEqual(failures);
 });
+
+test.each(['no', 'on-failure'])(
+  'Sentinels with the restart policy %s stay down after a reboot',
+  (restart) => {
+    const compose = parse(SOUND, { merge: true });
+    for (const name of ['s1', 's2', 's3']) compose.services[name].restart = restart;
+    expect(failuresOf(projectOf(JSON.stringify(compose)))).toEqual([
+      'rolling-reboot: writes-stop',
+      'rolling-reboot after failover: writes-stop',
+    ]);
+  },
+);
 
 test('a restart of all containers waits for a dependency with restart: true', () => {
   const stopsAfterDependency = (restart) => {

@@ -19,6 +19,7 @@ import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { buildSearchPlan } from '../../../cli/testPlan.ts';
 import { qualifyResult, searchOptionsOf, testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
+import { isRestartRequirement } from '../../../domain/scenario/operations.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { loadNotesOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { isAccepted, type Verdict } from '../../../domain/verdict/verdict.ts';
@@ -41,6 +42,7 @@ import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { TestRequest } from '../arguments.ts';
 import { searchJson } from '../report/ciOutputs.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
+import { type TestAlone, withoutBaseline } from '../report/withoutBaseline.ts';
 import { changedLinesOf, counterpartOf } from './changedLines.ts';
 import { isCutShort, type Tested } from './compareTests.ts';
 import { type Difference, differencesOf, verdictOfDifferences } from './differences.ts';
@@ -54,7 +56,6 @@ import {
   unchangedText,
 } from './report.ts';
 import { isUnchanged } from './unchanged.ts';
-import { type TestAlone, withoutBaseline } from './withoutBaseline.ts';
 
 async function runTest(
   request: TestRequest,
@@ -161,7 +162,10 @@ async function compare(
   const note =
     (changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') + ofBaseline;
   if (isSame && !request.json && request.junit === undefined) {
-    collectRequirements(withTestClients(base), request.require);
+    collectRequirements(
+      withTestClients(base),
+      request.require.filter((text) => !isRestartRequirement(text)),
+    );
     const result = `${UNCHANGED}, so nothing was simulated.${note}`;
     if (!request.quiet)
       printText(output, unchangedText(result, request.md === true, createPaint(output.colour)));

@@ -6,7 +6,6 @@ import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/se
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
-import { isApplicationFailure } from '../../../analysis/verdict/applicationFailures.ts';
 import {
   failedOperationsOf,
   isOperationFailure,
@@ -15,7 +14,12 @@ import {
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
-import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
+import {
+  isApplicationFailure,
+  isStartFailure,
+  type KnownFailure,
+  type Verdict,
+} from '../../../domain/verdict/verdict.ts';
 import { type OperationCase, runOperations } from '../../../experiment/runner/operationRuns.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';

@@ -1,7 +1,7 @@
 /** Reads the mounts of a service: volumes, tmpfs, configs and secrets. */
 
 import { posix } from 'node:path';
-import { MISSING_SECRET_VALUE } from '../../../domain/secrets/missingSecret.ts';
+import { MISSING_SECRET_VALUE } from '../../../domain/deployment/missingSecret.ts';
 import type { Mount } from '../../../platforms/containers/containerFiles.ts';
 import { addError, addLimit, addNote, addWarning, CHOICE_RULE } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
