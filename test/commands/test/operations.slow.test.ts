@@ -106,7 +106,9 @@ test('anonymous volumes lose persisted data, but a cache may come back empty', (
     'recreate-sentinels after failover: never-in-sync',
     'recreate-servers after failover: data-lost',
   ]);
-  expect(failuresOf(projectOf(anonymous.replace('appendonly yes', 'save ""')))).toEqual([]);
+  expect(failuresOf(projectOf(anonymous.replace('appendonly yes', 'save ""')))).toEqual([
+    'recreate-sentinels after failover: never-in-sync',
+  ]);
 });
 
 test.each([
