@@ -10,12 +10,12 @@ import {
   projectThresholdsOf,
 } from '../../experiment/requirements/requirements.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { fileStart, type Problems, throwIfErrors, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
-import { passwordNumbering, settingOf, standardName } from './dimensions.ts';
+import { withNumberedPasswords, withSuggestions } from './completeRequest.ts';
+import { settingOf, standardName } from './dimensions.ts';
 import type { GoalAnswer } from './goal/goalAnswer.ts';
 import { planVariants } from './planVariants.ts';
 import { faultsOf } from './selectFaults.ts';
@@ -25,7 +25,6 @@ import type { Study, Variant } from './studyDefinition.ts';
 import type { StudyRequest } from './studyFile.ts';
 import { needsTest, requirementsOf } from './studyRequirements.ts';
 import { assertStudySize } from './studySize.ts';
-import { suggestDimensions } from './suggestDimensions.ts';
 import { planTimelines } from './timelines.ts';
 
 /** The seed, the run and time limits, and the simulator build of a study. */
@@ -88,27 +87,6 @@ function withLatencyAfterSites(request: StudyRequest): StudyRequest {
     })),
     dimensions: [[{ ...latency, nameAt: at, valueAt: at }], ...dimensions],
   };
-}
-
-export function withNumberedPasswords(request: StudyRequest): StudyRequest {
-  const numbered = passwordNumbering();
-  return {
-    ...request,
-    dimensions: request.dimensions.map((settings) => settings.map(numbered)),
-    namedVariants: request.namedVariants.map((each) => ({ ...each, settings: each.settings.map(numbered) })),
-  };
-}
-
-/** Adds suggested settings to vary if the request has a single deployment and varies nothing. */
-export function withSuggestions(request: StudyRequest): {
-  readonly request: StudyRequest;
-  readonly because: readonly string[];
-} {
-  const { sources, dimensions, namedVariants } = request;
-  if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return { request, because: [] };
-  const { scenario } = sources[0]!.prepared ?? prepare(sources[0]!.path, sources[0]!.reading);
-  const suggestions = suggestDimensions(scenario.deployment);
-  return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };
 }
 
 /**

@@ -11,10 +11,10 @@ import {
 } from '../../../experiment/requirements/requirements.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
+import { withNumberedPasswords, withSuggestions } from '../completeRequest.ts';
 import type { DeploymentSource } from '../configuration.ts';
 import { type Configuration, prepareConfiguration, withClientSetting } from '../configuration.ts';
 import { isCountSetting, type RequestedSetting, settingOf, standardName } from '../dimensions.ts';
-import { withNumberedPasswords, withSuggestions } from '../planStudy.ts';
 import { deploymentNames } from '../planVariants.ts';
 import type { FaultStudy, FaultStudyExtent } from '../studyDefinition.ts';
 import type { StudyRequest } from '../studyFile.ts';
