@@ -68,3 +68,11 @@ test('links lead from the README to every page of the docs', () => {
   }
   expect(pages.filter((page) => page.startsWith('docs/') && !reached.has(page))).toEqual([]);
 });
+
+test.each(pages.filter((page) => /contributing/i.test(page)))(
+  'the source files that %s names exist',
+  (page) => {
+    const paths = proseOf(page).match(/(?<![\w/])(?:src|models|scripts|test)\/[\w/-]+\.ts\b/g) ?? [];
+    expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+  },
+);
