@@ -1,5 +1,6 @@
 /** Builds the finding for a failover, from its cause to its end. */
 
+import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { isPodEvent } from '../../../models/events.ts';
 import { failoverStartAt } from '../../domain/metrics/runMetrics.ts';
 import { isFault, isOverBeforeZero, mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
@@ -22,7 +23,7 @@ import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from 
 export function failoverFinding(evidence: Evidence, failover: RunFailover, until: number): Finding {
   const { master, from, to, promotedAt, switchAt, odownAt } = failover;
   const { actions } = evidence.document;
-  const startAt = failoverStartAt(failover, evidence.document);
+  const [startAt, endAt] = periodOf(evidence, failover);
   const startAction =
     actions.find(({ t, args }) => t === startAt && args.flat().includes(from)) ??
     actions.findLast(({ t }) => t === startAt);
@@ -35,7 +36,7 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
   return {
     kind: 'failover',
     subject: master,
-    title: `Failover of ${master} ${formatDowntime(promotedAt! - startAt)} after ${start}: ${to} replaced ${from}`,
+    title: `Failover of ${master} ${formatDowntime(endAt - startAt)} after ${start}: ${to} replaced ${from}`,
     at: startAt,
     until: switchAt,
     steps: sortSteps([
@@ -58,6 +59,13 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
     toChange: [],
     unknown: evidence.run !== null ? [] : [UNKNOWN_FROM_LOG],
   };
+}
+
+/** The period that `run` reports. In logs, the last action may be unrelated, and every Sentinel logs the switch. */
+function periodOf({ document }: Evidence, failover: RunFailover): readonly [number, number] {
+  if (document.logs === undefined) return [failoverStartAt(failover, document), failover.promotedAt!];
+  const { startAt, switchAt } = phasesOf(failover, document.events, document.actions);
+  return [startAt, switchAt ?? failover.promotedAt!];
 }
 
 /** Names the instant from which the time of a failover counts. */
