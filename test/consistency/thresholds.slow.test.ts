@@ -4,6 +4,8 @@ import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { runCli } from '../support/cli.ts';
+import { onlyFaultsArgs } from '../support/fewFaults.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const PARTITION = 'partition @master for 30s';
 
@@ -56,4 +58,17 @@ test.each([
   expect(buildSearchPlan(settings, prepare('example:basic')).requirements).toMatchObject([
     { text: text + suffix },
   ]);
+});
+
+test('a yearly study shows a threshold that only a partition breaks as missed, and fails', async () => {
+  const { status, out } = await runCli([
+    'explore',
+    'example:basic',
+    ...['--change', 'min-replicas-to-write=0', '--vary', 'appendfsync=always', '--require', 'lostWrites atMost 50'],
+    ...[...onlyFaultsArgs('crash'), '--runs', '1', '--workers', '1', '--out', temporaryFolder()],
+  ]);
+  expect(status).toBe(1);
+  expect(out).toMatch(/^FAIL +None of the 2 variants meets the requirement\./);
+  expect(out.match(/ \d{3,} ✗$/gm), out).toHaveLength(2);
+  expect(out).toContain('fails sentinelsim test');
 });

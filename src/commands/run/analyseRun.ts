@@ -130,7 +130,7 @@ function loginWarnings({ scenario }: PreparedRun, { document }: RunResult): stri
     const problem = sentinelLoginProblem(client, scenario.deployment);
     const isUnserved = document.clients.some((each) => each.name === client.name && isNeverServed(each));
     return problem !== null && isUnserved
-      ? [`${client.name} ${problem.text}. Fix (not simulated): ${problem.fix}.`]
+      ? [`${client.name} ${problem.text}. Fix: ${problem.fix} (not simulated).`]
       : [];
   });
 }

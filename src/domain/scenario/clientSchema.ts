@@ -116,7 +116,7 @@ export const clientSchema = lazy(() =>
     ),
     subscribe: optionalKey(
       z.boolean(),
-      'Reconnect when a Sentinel publishes `+switch-master`. Generic client only.',
+      'Reconnect when a Sentinel publishes `+switch-master`, unless a reply is awaited. Generic client only.',
       DEFAULT_CLIENT.subscribe,
     ),
     ...credentialFields(),

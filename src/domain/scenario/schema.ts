@@ -130,7 +130,7 @@ const commonFields = lazy(() => ({
   ),
   duration: optionalKey(
     durationSchema,
-    'How long to simulate after time zero. Default: until all actions, rolling updates and hooks have ended, plus 30 s, or more for a long down-after or while resyncs go on; at least 60 s. If a stated duration cuts the timeline short, an expectation that the rest could break is INCONCLUSIVE.',
+    'How long to simulate after time zero. Default: until all actions, rolling updates and hooks have ended, plus 30 s, or more for a long down-after or while resyncs go on; at least 60 s. An open write outage is followed through two retries of the failover. If a stated duration cuts the timeline short, an expectation that the rest could break is INCONCLUSIVE.',
   ),
   seed: optionalKey(z.int().min(0), 'The seed that `run`, `explain` and `lab` use without `--seed`.', 1),
   property: optionalKey(

@@ -63,14 +63,14 @@ export function splitViewsNote(context: EventContext): RunNote | null {
   );
   if (split.configEpoch === 0 && newPod !== undefined)
     return warning(
-      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge. Fix (not simulated): Make the start script wait for a Sentinel's answer instead of choosing a master itself.`,
+      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge. Fix: Make the start script wait for a Sentinel's answer instead of choosing a master itself (not simulated).`,
     );
   if (split.configEpoch === 0)
     return warning(
-      `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge. Fix (not simulated): Use the same address in all of them.`,
+      `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge. Fix: Use the same address in all of them (not simulated).`,
     );
   return warning(
-    `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge. Fix (not simulated): While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master.`,
+    `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge. Fix: While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master (not simulated).`,
     'S-HELLO-10',
   );
 }
@@ -187,7 +187,7 @@ export function failoverWithoutSentinelNote(context: EventContext): RunNote | nu
   );
   if (demotion === undefined || sdown === undefined) return null;
   return warning(
-    `FAILOVER made ${node} a replica at ${formatRoughTime(demotion.t)} without informing Sentinel. Sentinel marked it as down only at ${formatRoughTime(sdown.t)}, because it waits down-after plus 20 s for a master that reports role:slave. Fix (not simulated): Use SENTINEL FAILOVER.`,
+    `FAILOVER made ${node} a replica at ${formatRoughTime(demotion.t)} without informing Sentinel. Sentinel marked it as down only at ${formatRoughTime(sdown.t)}, because it waits down-after plus 20 s for a master that reports role:slave. Fix: Use SENTINEL FAILOVER (not simulated).`,
     'S-SDOWN-5',
     'R-FO-3',
   );

@@ -75,12 +75,12 @@ function coordinatedRightsNote(context: EventContext): RunNote | null {
   if (missing === null) return null;
   if (deniedRightsOf(context, attempt) !== null)
     return warning(
-      `${attempt.from} discarded the commands of the coordinated failover. Fix (not simulated): ${addRightsText(missing)}.`,
+      `${attempt.from} discarded the commands of the coordinated failover. Fix: ${addRightsText(missing)} (not simulated).`,
       'S-COORD-3',
     );
   if (attempt.promotedAt === null) return null;
   return warning(
-    `The leader lacks the rights to clean up after the handover, so clients stay connected and the new roles may not be saved. Fix (not simulated): ${addRightsText(missing)}.`,
+    `The leader lacks the rights to clean up after the handover, so clients stay connected and the new roles may not be saved. Fix: ${addRightsText(missing)} (not simulated).`,
     'S-COORD-4',
   );
 }
@@ -232,7 +232,7 @@ function formerAddressNote(context: EventContext): RunNote | null {
     const users = final.filter((view) => 'master' in view && view.master === address).map(({ node }) => node);
     if (users.length === 0) continue;
     return warning(
-      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there. Fix (not simulated): ${POD_ADDRESS_ADVICE}`,
+      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there. Fix: ${POD_ADDRESS_ADVICE} Not simulated.`,
     );
   }
   return null;
