@@ -64,7 +64,14 @@ test('a yearly study shows a threshold that only a partition breaks as missed, a
   const { status, out } = await runCli([
     'explore',
     'example:basic',
-    ...['--change', 'min-replicas-to-write=0', '--vary', 'appendfsync=always', '--require', 'lostWrites atMost 50'],
+    ...[
+      '--change',
+      'min-replicas-to-write=0',
+      '--vary',
+      'appendfsync=always',
+      '--require',
+      'lostWrites atMost 50',
+    ],
     ...[...onlyFaultsArgs('crash'), '--runs', '1', '--workers', '1', '--out', temporaryFolder()],
   ]);
   expect(status).toBe(1);

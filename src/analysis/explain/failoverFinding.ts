@@ -1,7 +1,7 @@
 /** Builds the finding for a failover, from its cause to its end. */
 
-import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { isPodEvent } from '../../../models/events.ts';
+import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { failoverStartAt } from '../../domain/metrics/runMetrics.ts';
 import { isFault, isOverBeforeZero, mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction, RunFailover } from '../../domain/runResult/runDocument.ts';
