@@ -37,6 +37,8 @@ export function operationAdviceTexts({
   remedies,
   isTried,
 }: OperationAdvice): Record<'cause' | 'fix', string> {
+  if (remedies.length === 0) return { cause: 'None was found.', fix: 'None was found.' };
+  const lead = isTried ? '' : 'None was confirmed by a replay. Likely: ';
   const moves = remedies.flatMap(({ move }) => move ?? []);
   const ideal = remedies[0]?.ideal;
   const fix = [
@@ -50,7 +52,7 @@ export function operationAdviceTexts({
         : 'Tried: it survives every operation.',
   ];
   return {
-    cause: `${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`,
+    cause: `${lead}${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`,
     fix: fix.join(' '),
   };
 }

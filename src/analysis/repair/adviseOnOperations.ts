@@ -5,13 +5,12 @@ import { searchChangesSync } from '../../experiment/changeSearch.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
-import { podOf } from '../../input/lint/podDetails.ts';
 import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
 import { defectOf, fixOutsideCheck } from '../../input/lint/runRules.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
-import { limitPartsOf, networkPartsOf } from './idealParts.ts';
+import { limitPartsOf, networkPartsOf, separatePartsOf } from './idealParts.ts';
 import { plainRemediesOf, type Remedy, revertRemediesOf } from './remedies.ts';
 
 export interface OperationAdvice {
@@ -44,6 +43,7 @@ function findRemedies(
   const singles = [
     ...(plain.length > 1 ? plain : []),
     ...limitPartsOf(deployment),
+    ...separatePartsOf(deployment),
     ...networkPartsOf(deployment),
     ...revertRemediesOf(context, deployment).slice(0, MAX_REVERTS),
   ];
@@ -59,26 +59,18 @@ function findRemedies(
   return found?.changes ?? [];
 }
 
-/** A finding of `check` with the same outcome, or else the way in which the servers start. */
-function suspectOf(context: LintContext, operations: OperationResults): Omit<Remedy, 'apply'> {
+/** A finding of `check` with the same outcome, if there is one. */
+function suspectsOf(context: LintContext, operations: OperationResults): Omit<Remedy, 'apply'>[] {
   const outcome = failedOperationsOf(operations)[0]?.failure?.outcome;
-  const finding = lintDeployment(context).findings.find(
-    (each) => outcome && outcomeOfFinding(each) === outcome,
-  );
-  if (finding !== undefined)
-    return {
+  return lintDeployment(context)
+    .findings.filter((each) => outcome && outcomeOfFinding(each) === outcome)
+    .slice(0, 1)
+    .map((finding) => ({
       cause: defectOf(finding),
       text: fixOutsideCheck(finding).replace(/\.$/, ''),
       at: finding.at,
       repairs: [],
-    };
-  const server = context.draft.redis[0]!;
-  return {
-    cause: 'probably how the nodes start while no other one runs',
-    text: 'Let each node start with the data and the master that it has saved, under an address that lasts',
-    at: (podOf(context, server)?.container ?? server.node).at,
-    repairs: [],
-  };
+    }));
 }
 
 export function adviseOnOperations(
@@ -90,5 +82,5 @@ export function adviseOnOperations(
   const remedies = findRemedies(prepared, context, operations, seed);
   return remedies.length > 0
     ? { remedies, isTried: true }
-    : { remedies: [suspectOf(context, operations)], isTried: false };
+    : { remedies: suspectsOf(context, operations), isTried: false };
 }

@@ -5,7 +5,13 @@ import { PairedComparison } from '../../domain/metrics/pairedComparison.ts';
 import { searchChanges } from '../../experiment/changeSearch.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import type { TestRun } from '../search/replayRun.ts';
-import { limitPartsOf, networkPartsOf, orderedStartOf, separatePartsOf } from './idealParts.ts';
+import {
+  limitPartsOf,
+  networkPartsOf,
+  orderedStartOf,
+  separatePartsOf,
+  workloadPartsOf,
+} from './idealParts.ts';
 import { type Remedy, structuralRemediesOf, unreadyNamesOf } from './remedies.ts';
 import type { Revision } from './revision.ts';
 import type { Trials } from './trials.ts';
@@ -34,6 +40,7 @@ function candidatesOf(revision: Revision): Remedy[][] {
     .read(() => structuralRemediesOf(context, deployment))
     .filter(({ at }) => unready.every((each) => each.at !== at));
   const singles = [
+    ...workloadPartsOf(revision.findings()),
     ...separatePartsOf(deployment),
     ...unready,
     ...networkPartsOf(deployment),

@@ -8,6 +8,7 @@ import type { Kubernetes, PodContainer } from '../../domain/deployment/kubernete
 import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/nodeSettings.ts';
 import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/serverVersion.ts';
 import { isAtLeast } from '../../domain/deployment/versions.ts';
+import { defectOf, type LintFinding } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatBytes } from '../../util/text/format.ts';
 import { proxyPartsOf } from './proxyRemedies.ts';
@@ -127,7 +128,11 @@ function links(deployment: Deployment): Remedy[] {
   const isApart = (a: Node, b: Node) =>
     networks.size > 0 && !networksOf(a).some((each) => networksOf(b).includes(each));
   const separated = nodes.flatMap((a) => nodes.flatMap((b) => (isApart(a, b) ? { a, b } : [])));
-  const common = { condition: 'if every node can reach every other', settings: /^bind$/ };
+  const common = {
+    condition: 'if every node can reach every other',
+    rules: ['replica-unusable', 'sentinels-closed'],
+    settings: /^bind$/,
+  };
   return [
     ...(deployment.kubernetes?.blockedTraffic ?? []).slice(0, 1).map(({ policy, at }) =>
       partOf('links', {
@@ -145,7 +150,6 @@ function links(deployment: Deployment): Remedy[] {
         cause: `${a.name} and ${b.name} share no network`,
         at: b.at,
         text: 'Put all servers and Sentinels on one network',
-        rules: [],
         apply: (each) => ({ ...each, wiring: { ...each.wiring, networks: new Map() } }),
       }),
     ),
@@ -158,7 +162,6 @@ function links(deployment: Deployment): Remedy[] {
           cause: `${node.name} listens only on its loopback address`,
           at: positionOf(node, 'bind'),
           text: 'Bind every node to an address that the others can reach',
-          rules: [],
           apply: (each) =>
             onNodes(each, (one) => ({ ...one, config: { ...one.config, bind: defaultRedisConfig().bind } })),
         }),
@@ -305,6 +308,30 @@ export const separatePartsOf = (deployment: Deployment): Remedy[] => [
   ...logins(deployment),
   ...probes(deployment, ['readinessProbe']),
 ];
+
+const WORKLOAD_PARTS = {
+  'load-too-high': { id: 'links', condition: 'with faster links', ideal: { bandwidth: true } },
+  'wait-too-high': { id: 'wait', condition: 'without WAIT', ideal: { withoutWait: true } },
+} as const;
+
+/** Faster links and a client without WAIT hide many other causes, so they are tried only to confirm a finding. */
+export function workloadPartsOf(findings: readonly LintFinding[]): Remedy[] {
+  return Object.entries(WORKLOAD_PARTS).flatMap(([ruleId, { id, condition, ideal }]) =>
+    findings
+      .filter(({ rule }) => rule.id === ruleId)
+      .slice(0, 1)
+      .map((finding) =>
+        partOf(id, {
+          cause: defectOf(finding),
+          at: finding.at,
+          text: finding.fix.replace(/\.$/, ''),
+          condition,
+          rules: [ruleId],
+          apply: (each) => withIdeal(each, ideal),
+        }),
+      ),
+  );
+}
 
 /** The first start is simulated while the files are read, so this part edits them. */
 export function orderedStartOf({ kubernetes }: Deployment): Remedy[] {

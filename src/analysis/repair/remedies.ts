@@ -32,7 +32,8 @@ export interface IdealWorld {
     | 'proxy'
     | 'dns'
     | 'addresses'
-    | 'start-order';
+    | 'start-order'
+    | 'wait';
   /** A phrase such as "with unlimited disk space". */
   readonly condition: string;
   /** The rules of `check` that know more about this part. */

@@ -24,6 +24,8 @@ export interface TestRun {
 /** Beyond the seeds of a default test. */
 export const REPETITION_SEED = 100_000;
 
+const IDEAL_BYTES_PER_SECOND = 10 * 2 ** 30;
+
 /** A failover that makes `master` the master of a healthy cluster. */
 export function failoverTo(base: PreparedRun, master: string, seed: number): FirstFailover | undefined {
   const { failoverTest: _, ...scenario } = base.scenario;
@@ -46,7 +48,17 @@ export function withDeployment(base: PreparedRun, deployment: Deployment): Prepa
       const { sentinelLogin: _, ...client } = each;
       return deployment.ideal?.logins ? { ...client, user: null, password: null } : each;
     });
-  return { ...base, scenario: { ...scenario, deployment, clients } };
+  const { bandwidth, withoutWait } = deployment.ideal ?? {};
+  return {
+    ...base,
+    scenario: {
+      ...scenario,
+      deployment,
+      clients,
+      ...(bandwidth && { network: { ...scenario.network, bandwidthBytesPerSecond: IDEAL_BYTES_PER_SECOND } }),
+      ...(withoutWait && { workload: { ...scenario.workload, waitReplicas: 0 } }),
+    },
+  };
 }
 
 /** Calls with the same `base` and `checks` share their start-ups. The result is valid until the next call. */

@@ -245,6 +245,9 @@ export interface Deployment {
     readonly names?: true;
     /** No node has a password, so no client sends one. */
     readonly logins?: true;
+    /** The links carry any load. */
+    readonly bandwidth?: true;
+    readonly withoutWait?: true;
   };
   /** Set if container commands run during the simulation. The nodes show the result of their first start. */
   readonly containerSetup?: ContainerSetup;
