@@ -52,7 +52,7 @@ function costText({ costs, objections }: FailureAdvice): string {
 
 /** What the replays have shown. Undefined if there were none. */
 function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
-  if (!suspect?.evidence || suspect.evidence === 'start') return undefined;
+  if (!suspect?.evidence || suspect.evidence === 'files') return undefined;
   const { parts, cured, replayed } = suspect.evidence;
   const conditions = parts.flatMap(({ ideal }) => ideal?.condition ?? []);
   const runs = `${cured} of ${replayed} failing runs pass`;
@@ -79,7 +79,10 @@ function fixText(
   const remedy = downtimeCause?.remedy ? ` Not tried: ${capitalize(downtimeCause.remedy)}.` : '';
   const evidence = evidenceText(suspect);
   // Advice on the placement is a guess, which a cause that replays have shown makes needless.
-  const texts = [...(suspect?.defects ?? []).map(({ fix }) => fix.replace(/\.?$/, '.')), evidence ? undefined : placementFix];
+  const texts = [
+    ...(suspect?.defects ?? []).map(({ fix }) => fix.replace(/\.?$/, '.')),
+    evidence ? undefined : placementFix,
+  ];
   // The advice on the placement covers servers and Sentinels, and so may repeat the fix of one finding.
   const sentences = new Set(texts.flatMap((text) => text?.split(/(?<=\.) /) ?? []));
   if (result !== null) for (const { text } of repairs) sentences.delete(`${text}.`);

@@ -4,7 +4,6 @@ import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
-import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
@@ -18,7 +17,7 @@ import { simulateCost } from '../check/simulateCost.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
-import { type RemainingCause, remainingCauseOf } from './remainingCause.ts';
+import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
 import { type RepairCost, repairCostsOf } from './repairCosts.ts';
 import { deploymentSource, Revision } from './revision.ts';
 import { RepairSelector } from './selection.ts';
@@ -213,9 +212,7 @@ export async function adviseOnFailure(
 
   const findings = repairs.map(({ candidate }) => findingBehind(candidate, base, revision));
   // If a defect has blocked every failover, the repairs without a finding are for what follows its repair.
-  const isBlocked =
-    before.summary.figures.promotionMs === null &&
-    findings.some((each) => each?.severity === 'error' && BLOCKER_RULES.includes(each.rule));
+  const isBlocked = findings.some((each) => each && blocksEveryFailover(each, before.summary));
   const asWritten = repairs.map(({ candidate }, index) =>
     causeBehind(candidate, findings[index], {
       context,

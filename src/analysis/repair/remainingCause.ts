@@ -2,6 +2,7 @@
 
 import { podsOf } from '../../domain/deployment/pods.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
+import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import { allServicesOf } from '../../input/lint/lintContext.ts';
 import { defectOf, fixOutsideCheck, type LintFinding } from '../../input/lint/runRules.ts';
@@ -26,8 +27,8 @@ export interface Defect {
 export interface RemainingCause {
   /** Several only if the failure needs all their fixes. */
   readonly defects: readonly Defect[];
-  /** The replays that show it, or `start` for a node that exits. Null for a finding that merely fits the symptoms. */
-  readonly evidence: FoundCause | 'start' | null;
+  /** The replays that show it, or `files` if those rule out a start or any failover. Null if it merely fits the symptoms. */
+  readonly evidence: FoundCause | 'files' | null;
 }
 
 const defectOfFinding = (finding: LintFinding): Defect => ({
@@ -35,6 +36,11 @@ const defectOfFinding = (finding: LintFinding): Defect => ({
   at: finding.at,
   fix: fixOutsideCheck(finding),
 });
+
+export const blocksEveryFailover = (
+  { severity, rule }: LintFinding,
+  { figures }: TestResult['summary'],
+): boolean => figures.promotionMs === null && severity === 'error' && BLOCKER_RULES.includes(rule);
 
 function interruptedLoadIn({ prepared, seed }: Counterexample): Defect | null {
   const { deployment } = prepared.scenario;
@@ -67,7 +73,7 @@ export async function remainingCauseOf(
   );
   const fitting = (symptoms: readonly RunSymptom[]) => findingFor(symptoms, ofNodes, context)?.finding;
   const startError = fitting([{ outcome: 'cannot-start', defects: ['no-sentinel'] }]);
-  if (startError) return { defects: [defectOfFinding(startError)], evidence: 'start' };
+  if (startError) return { defects: [defectOfFinding(startError)], evidence: 'files' };
   const failed = summary.findings.flatMap(({ verdict, check, counterexample: run }) =>
     verdict === 'falsified' && run !== null ? { check, run } : [],
   );
@@ -78,6 +84,8 @@ export async function remainingCauseOf(
   }
   const [first] = failed;
   const suspect = first && fitting(symptomsOfCounterexample(first.check, first.run));
+  if (suspect && blocksEveryFailover(suspect, summary))
+    return { defects: [defectOfFinding(suspect)], evidence: 'files' };
   const defect = (first && interruptedLoadIn(first.run)) ?? (suspect && defectOfFinding(suspect));
   return defect ? { defects: [defect], evidence: null } : null;
 }

@@ -54,7 +54,7 @@ function unsurvivedLines(unsurvived: FixOutcome['unsurvived']): string[] {
   return [
     ...labelledText('Remains', unsurvived.text),
     ...labelledText('Cause', cause),
-    ...labelledText('Fix', `Not written: ${fix}`),
+    ...(unsurvived.remedies.length === 0 ? [] : labelledText('Fix', `Not written: ${fix}`)),
   ];
 }
 
