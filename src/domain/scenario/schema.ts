@@ -26,6 +26,7 @@ import {
   wholeNumberSchema,
   workloadField,
 } from './valueSchemas.ts';
+import { WORKLOAD_KEYS } from './workloadSettings.ts';
 
 const overrideSchema = lazy(() => z.strictObject({ between: groupPairSchema, ...conditionFields }));
 
@@ -114,15 +115,10 @@ const commonFields = lazy(() => ({
   network: optionalKey(networkSchema(), 'Latency, jitter, packet loss and bandwidth.'),
   kubernetes: optionalKey(kubernetesSchema(), 'What no Kubernetes manifest states. Only for pods.'),
   dataset: optionalKey(datasetSchema(), 'The initial data. Default: no keys.'),
-  data: workloadField('data'),
-  load: workloadField('load'),
-  wait: workloadField('wait'),
-  valueSize: workloadField('valueSize'),
-  keyMemory: workloadField('keyMemory'),
-  keysExpire: workloadField('keysExpire'),
-  compression: workloadField('compression'),
-  savingSpeed: workloadField('savingSpeed'),
-  loadingSpeed: workloadField('loadingSpeed'),
+  // A scenario states the bandwidth under `network`.
+  ...Object.fromEntries(
+    WORKLOAD_KEYS.flatMap((key) => (key === 'bandwidth' ? [] : [[key, workloadField(key)]])),
+  ),
   settle: optionalKey(
     durationRangeSchema,
     'How long the Sentinels run before time zero. The seed picks a value from a range. With `0s`, the servers are in their first start too, and may lack files.',
