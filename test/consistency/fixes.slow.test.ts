@@ -79,9 +79,9 @@ async function expectTrueHeadline(args: readonly string[], screen: string, resul
     // All keys of time zero are gone, or the client's first write is.
     expect(masters[0].keys <= result.clients.reduce((sum, { acked }) => sum + acked, 0), headline).toBe(true);
     expect(loss.first, headline).toBeLessThan(0);
-  } else expect(/Writes do not resume/.test(headline), headline).toBe(isOpen);
+  } else expect(/Writes (do not resume|have not resumed)/.test(headline), headline).toBe(isOpen);
   if (/are masters/.test(headline)) expect(masters.length, headline).toBeGreaterThan(1);
-  if (!isOpen) return;
+  if (!/Writes do not resume/.test(headline)) return;
   // A command that changes nothing makes the run ten minutes long.
   const longer = await resultOf([...args, '--fault', 'at: 10m, command: [sentinel-1, PING]']);
   expect(figuresOf(longer).isOpen, headline).toBe(true);

@@ -84,7 +84,7 @@ function timelineKeyOf(word: string): string {
 }
 
 /** The timeline entry of one option, as a scenario file would write it. */
-function entryValueOf(text: string, deployment: Deployment, isOnlyFault: boolean): unknown {
+function entryValueOf(text: string, deployment: Deployment, firstActionUs: number): unknown {
   if (text.includes(': ')) {
     const problems: Problems = [];
     const root = readYaml(text.trim().startsWith('{') ? text : `{ ${text} }`, '--fault', problems);
@@ -98,7 +98,7 @@ function entryValueOf(text: string, deployment: Deployment, isOnlyFault: boolean
   const kind = timelineKeyOf(faultWord);
   const [atUs = 0, forUs] = [takeTime(words, 'at'), takeTime(words, 'for')];
   const at = durationText(atUs);
-  const mayRolesHaveMoved = atUs > 0 && !isOnlyFault;
+  const mayRolesHaveMoved = atUs > Math.max(0, firstActionUs);
   const times = { at, ...(forUs !== undefined && { for: durationText(forUs) }) };
   if (kind === 'failover')
     return words.every((word) => word === '@master')
@@ -133,6 +133,9 @@ function entryValueOf(text: string, deployment: Deployment, isOnlyFault: boolean
   return { ...times, [kind]: target };
 }
 
+/** An invalid time is reported when the fault is read. */
+const startUsOf = (text: string): number => parseDuration(/\bat:? +([^\s,}]+)/.exec(text)?.[1] ?? '') ?? 0;
+
 /** The restart gets an entry of its own, which the lab can move. */
 function withSeparateStart({ atUs, verb }: TimelineEntry): TimelineEntry[] {
   if (!isEndedByStart(verb.do) || !('target' in verb && 'forUs' in verb)) return [{ atUs, verb }];
@@ -143,10 +146,10 @@ function withSeparateStart({ atUs, verb }: TimelineEntry): TimelineEntry[] {
   ];
 }
 
-function readFault(text: string, { deployment, clients }: Scenario, isOnlyFault: boolean): TimelineEntry[] {
+function readFault(text: string, { deployment, clients }: Scenario, firstActionUs: number): TimelineEntry[] {
   const names = { deployment, clients: clients.map(({ name }) => name) };
   try {
-    const entry = readInjectedEntry(entryValueOf(text, deployment, isOnlyFault), names, '--fault');
+    const entry = readInjectedEntry(entryValueOf(text, deployment, firstActionUs), names, '--fault');
     return text.includes(': ') ? [entry] : withSeparateStart(entry);
   } catch (error) {
     if (!isInputError(error)) throw error;
@@ -175,9 +178,11 @@ function readFault(text: string, { deployment, clients }: Scenario, isOnlyFault:
  */
 export function withFaults(scenario: Scenario, faults: readonly string[]): Scenario {
   if (faults.length === 0) return scenario;
-  const added = faults.flatMap((text) =>
-    readFault(text, scenario, faults.length + scenario.timeline.length === 1),
+  const firstActionUs = Math.min(
+    ...faults.map(startUsOf),
+    ...scenario.timeline.slice(0, 1).map(({ atUs }) => atUs),
   );
+  const added = faults.flatMap((text) => readFault(text, scenario, firstActionUs));
   const names = { deployment: scenario.deployment, clients: scenario.clients.map(({ name }) => name) };
   const length = extendedRunLength(scenario, (each) =>
     defaultDurationUs({ ...each, timeline: added }, 'failoverAndRepair'),

@@ -135,7 +135,7 @@ test('an outage that nothing can end does not lengthen the run', async () => {
 test.each([
   ['surprises/sentinels-start-late', /^run REPLICAOF NO ONE on r[23] /],
   ['surprises/ring-of-replicas', /^run SENTINEL FAILOVER mymaster on s1 /],
-  ['causes/priority-zero', /^start r1, the last master, /],
+  ['causes/priority-zero', /^run CONFIG SET replica-priority 100 on r[23] /],
 ])('examples/%s gets a fix', async (name, fix) => {
   expect(textsOf(await explained(`examples/${name}.yaml`))).toContainEqual(expect.stringMatching(fix));
 });
@@ -149,4 +149,15 @@ test('the edit of a defective file is replayed', async () => {
   expect(await screenOf('run', 'examples/causes/too-few-sentinels.yaml')).toMatch(
     /Replayed: .*write downtime over /,
   );
+});
+
+test('the options of a fix can be added to a fault that names a role', async () => {
+  const args = basic(['replicas=1'], 'crash @master at 5s for 90s');
+  const { options } = (await explained(...args)).fixes.find(({ options }) => options[0] === '--fault');
+  expect(await runCli(['run', ...args, ...options, '--json'])).toMatchObject({ status: 0 });
+});
+
+test('a client that hangs beyond the end of the run is not said to be down for good', async () => {
+  const screen = await screenOf('run', ...basic([], 'down host-1'), '--client', 'ioredis');
+  expect(screen).toMatch(/^Writes have not resumed when the run ends: app is still waiting/);
 });

@@ -56,9 +56,9 @@ interface Trial {
 function* candidatesOf(run: Replay): Generator<Fix> {
   const figures = figuresOf(run);
   const canEdit = hasTimeline(run.prepared);
-  const hasLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
-  if (hasLoss && canEdit) yield* [...startOrderFixes(run), ...plannedFailoverFixes(run)];
-  if (hasLoss) yield* lossFixes(run);
+  const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
+  if (hasAnyLoss && canEdit) yield* [...startOrderFixes(run), ...plannedFailoverFixes(run)];
+  if (hasAnyLoss) yield* lossFixes(run);
   yield* clientFixes(run);
   if (canEdit) yield* outageFixes(run);
   yield* downtimeFixes(run);
@@ -79,6 +79,13 @@ function endsWorse(original: Replay, fixed: Replay): boolean {
   return statesOf(fixed).some((isBad, index) => isBad && !before[index]);
 }
 
+const hasLoss = (figures: Figures): boolean =>
+  LOSS_FIGURES.some((name) => sizeOf(figures[name]) > MINOR_LOSS_WRITES);
+
+/** True for more downtime than an ordinary failover costs. */
+const hasLongOutage = (figures: Figures, { prepared }: Replay): boolean =>
+  sizeOf(figures.downtimeMs) > promptFailoverMs(prepared.scenario.deployment);
+
 function compareTrials(a: Trial, b: Trial): number {
   const [first, second] = [figuresOf(a.run), figuresOf(b.run)];
   const isMinor = [first, second].every(({ lostWrites }) => sizeOf(lostWrites) <= MINOR_LOSS_WRITES);
@@ -88,16 +95,19 @@ function compareTrials(a: Trial, b: Trial): number {
   return difference === undefined ? 0 : difference === 'worse' ? -1 : 1;
 }
 
-/** True if the fix does not aim at the loss, and adds to it or leaves it where the other one does its job without. */
-function losesMoreThan({ aim, before, after }: Trial, other: Trial): boolean {
-  const hasSameUse = clearlyImproves(aim, other.before, other.after);
+/**
+ * True if the fix does not aim at the loss, and loses data that the other one keeps. A loss that it merely leaves as it
+ * is does not count if only this fix shortens a long outage.
+ */
+function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolean {
+  const isNeeded = hasLongOutage(before, run) && !clearlyImproves(aim, other.before, other.after);
   return (
     !LOSS_FIGURES.includes(aim) &&
     LOSS_FIGURES.some(
       (name) =>
         sizeOf(after[name]) > MINOR_LOSS_WRITES &&
         clearlyImproves(name, after, other.after) &&
-        (hasSameUse || clearlyImproves(name, after, before)),
+        (!isNeeded || clearlyImproves(name, after, before)),
     )
   );
 }
@@ -183,7 +193,10 @@ class FixSearch {
     const trials = ranked.map(({ outcome }) => outcome!);
     const weakensSafety = ({ fix }: Trial) => saferAlternativeTo(fix.move) !== undefined;
     const kept: Trial[] = [];
-    const ordered = [...trials.filter((each) => !weakensSafety(each)), ...trials.filter(weakensSafety)];
+    const ordered = [
+      ...trials.filter((each) => !weakensSafety(each)),
+      ...trials.filter((each) => weakensSafety(each) && !hasLoss(each.after)),
+    ];
     for (const [index, trial] of ordered.entries()) {
       const isRedundant = kept.some(
         (each) =>
@@ -202,15 +215,6 @@ class FixSearch {
   }
 }
 
-/** False for no more than an ordinary failover costs. */
-function isSerious(run: Replay): boolean {
-  const figures = figuresOf(run);
-  return (
-    LOSS_FIGURES.some((name) => sizeOf(figures[name]) > MINOR_LOSS_WRITES) ||
-    sizeOf(figures.downtimeMs) > promptFailoverMs(run.prepared.scenario.deployment)
-  );
-}
-
 /** `original` is the replay of the incident as it is. `hasRestartFix`: an edit of the files already keeps the data. */
 export function findFixes(original: Replay, reload: Reload, hasRestartFix = false): FoundFixes {
   const search = new FixSearch(original, reload);
@@ -218,6 +222,8 @@ export function findFixes(original: Replay, reload: Reload, hasRestartFix = fals
     ({ group, change }) => !(hasRestartFix && group === 'appendonly' && change?.length === 1),
   );
   const fixes = search.find(candidates).map(triedFixOf);
-  const hasFailed = fixes.length === 0 && !hasRestartFix && isSerious(original);
+  const figures = figuresOf(original);
+  const hasFailed =
+    fixes.length === 0 && !hasRestartFix && (hasLoss(figures) || hasLongOutage(figures, original));
   return { fixes, failedTries: hasFailed ? search.triedCount : 0 };
 }

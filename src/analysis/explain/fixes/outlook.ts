@@ -1,7 +1,7 @@
-/** Finds out whether a stated duration has cut a write outage short. */
+/** Finds out whether the end of a run has cut a write outage short. */
 
 import { applicationClientsOf, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import {
@@ -13,11 +13,25 @@ import {
 import { simulateLazily } from '../../../simulation/run/simulate.ts';
 import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
 
-/** A clause for a stated duration that ends during a write outage. Null if the outage would not end anyway. */
+/** A client without an error for this long is waiting, not retrying. */
+const WAITING_AFTER_MS = 5000;
+
+/** A wait for a reply can end after the run, as when TCP gives up after about 15 minutes. */
+function waitingClientText(document: RunDocument): string | null {
+  const isWaiting = ({ refusedAt, lost }: RunClient) =>
+    lost !== null &&
+    Object.values(refusedAt).every(([, last]) => last < document.durationMs - WAITING_AFTER_MS);
+  const clients = applicationClientsOf(document).filter(({ hasOpenOutage }) => hasOpenOutage);
+  return clients.every(isWaiting)
+    ? `writes have not resumed when the run ends: ${clients[0]!.name} is still waiting, although there is a master`
+    : null;
+}
+
+/** A clause for a write outage that the run does not see to its end. Null if it would not end anyway. */
 export function outlookAfterDuration(prepared: PreparedRun, document: RunDocument): string | null {
   const { scenario } = prepared;
-  if (!hasTimeline(prepared) || hasDerivedDuration(scenario) || !writeDowntimeOf(document)?.isOpen)
-    return null;
+  if (!hasTimeline(prepared) || !writeDowntimeOf(document)?.isOpen) return null;
+  if (hasDerivedDuration(scenario)) return waitingClientText(document);
   const longer = asDerived({ ...scenario, ...extendedRunLength(scenario, defaultDurationUs) });
   if (exceededLimitOf(longer) !== null) return null;
   const later = simulateLazily({ ...prepared, scenario: longer }, document.seed).document;

@@ -40,6 +40,8 @@ export function staleReplicasNote(context: EventContext): RunNote | null {
     findFinalReplicationCycle(context.document) !== null
   )
     return null;
+  if (context.document.failovers.some(({ promotedAt }) => (promotedAt ?? -Infinity) > attempt.tryAt))
+    return null;
   const fault = findLastStop(context, attempt.from, attempt.tryAt);
   const disconnectedMs = attempt.tryAt - (fault?.t ?? attempt.tryAt);
   if (disconnectedMs <= FIT_FOR_DOWN_AFTERS * downAfterMs) return null;
