@@ -38,8 +38,8 @@ export function slowDnsWarning(deployment: Deployment): string | null {
   const lookupMs = minBlockingLookupMs(deployment);
   if (lookupMs === null) return null;
   if (deployment.kubernetes !== undefined)
-    return `The name of a pod that is gone does not resolve. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: ${POD_ADDRESS_ADVICE}`;
-  return `Docker DNS drops a stopped container’s hostname. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: ${CONTAINER_ADDRESS_ADVICE}`;
+    return `The name of a pod that is gone does not resolve. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: ${POD_ADDRESS_ADVICE} Not simulated.`;
+  return `Docker DNS drops a stopped container’s hostname. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: ${CONTAINER_ADDRESS_ADVICE} Not simulated.`;
 }
 
 /**

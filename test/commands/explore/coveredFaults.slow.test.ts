@@ -93,11 +93,11 @@ test('a variant that test fails gives way to one that it passes', async () => {
   ]);
 });
 
-test('a threshold that holds only after a master crash gives WARN, with the fault that breaks it', async () => {
+test('a threshold that holds only after a master crash is missed, with the fault that breaks it', async () => {
   const answer = await overYear('example:basic', '--vary', 'quorum=2', '--require', 'lostWrites atMost 5');
-  expect(answer).toMatchObject({ verdict: 'WARN', status: 0, recommended: null, advice: [] });
-  expect(answer.sentences[0]).toContain('after a master crash');
-  expect(answer.knownFailures[0].text).toMatch(/is not met when .*(partitioned|FAILOVER)/);
+  expect(answer).toMatchObject({ verdict: 'FAIL', status: 1, recommended: null, advice: [] });
+  expect(answer.variants[0].requirements[0].verdict).toBe('missed');
+  expect(answer.sentences.join(' ')).toMatch(/is not met when .*(partitioned|FAILOVER)/);
 });
 
 test('studyOf plans the timeline too, or says why it cannot run', () => {
