@@ -8,7 +8,7 @@ import { closeAllConnections, terminateProcess } from './processExit.ts';
 import { interruptWait } from './processInbox.ts';
 import type { WorldAccess } from './worldHost.ts';
 import type { Program } from './worldPlan.ts';
-import type { Process } from './worldState.ts';
+import { type Process, specOf } from './worldState.ts';
 
 /**
  * Processes that start together compete for CPU cores, so they take longer to boot. On the two cores where
@@ -53,7 +53,7 @@ export class ProcessLifecycle {
     const program = this.programs[process]!;
     target.status = 'running';
     this.loops.begin(process, target);
-    target.state = program.behaviour.boot(program.spec, target.disk, this.loops.host);
+    target.state = program.behaviour.boot(specOf(program, target), target.disk, this.loops.host);
     this.loops.end(process, target);
     if (target.stopAtBoot) {
       target.stopAtBoot = false;
@@ -86,7 +86,7 @@ export class ProcessLifecycle {
       terminateProcess(target, nowUs);
       this.world.processEnded(process, null);
     }
-    program.behaviour.powerLoss(program.spec, target.disk, nowUs, target.stoppedAtUs);
+    program.behaviour.powerLoss(specOf(program, target), target.disk, nowUs, target.stoppedAtUs);
   }
 
   /** SIGSTOP: the process stops, but its kernel keeps accepting data and connections (R-NET-1). */

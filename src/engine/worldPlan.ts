@@ -17,6 +17,8 @@ export interface Program {
   // biome-ignore lint/suspicious/noExplicitAny: a world holds behaviours of every kind side by side
   readonly behaviour: Behaviour<any, any, any>;
   readonly spec: unknown;
+  /** Takes the place of `spec` once the process `isReplaced`. */
+  readonly nextSpec?: unknown;
   readonly bootUs: Range;
   readonly killTeardownUs: Range;
   /** Set for a process without a port that runs as long as its container, whose hostname then resolves. */

@@ -9,7 +9,7 @@ import type { TlsSettings } from '../../models/tls.ts';
 import { createQueue, type EventQueue } from './eventQueue.ts';
 import { mapPacked } from './mapPacked.ts';
 import { createPodNetworkState, type PodNetworkState } from './pods/podNetworkPlan.ts';
-import type { WorldPlan } from './worldPlan.ts';
+import type { Program, WorldPlan } from './worldPlan.ts';
 
 /**
  * `booting`: started but not yet listening. `stopped`: paused by SIGSTOP; the kernel still accepts data and
@@ -24,6 +24,8 @@ export interface Process {
   readonly port: number;
   readonly tls?: TlsSettings | undefined;
   status: ProcessStatus;
+  /** Set once a rollout has reached it. */
+  isReplaced?: true;
   /** The number of starts so far. A pending event of an older incarnation is stale. */
   incarnation: number;
   /** The time of the last start. */
@@ -57,6 +59,9 @@ export interface Process {
   /** The time of the process's earliest wake-up in the event queue. */
   wakeQueuedUs: number;
 }
+
+export const specOf = ({ spec, nextSpec }: Program, { isReplaced }: Process): unknown =>
+  (isReplaced && nextSpec) || spec;
 
 export interface PendingWrite {
   readonly end: End;

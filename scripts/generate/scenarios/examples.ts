@@ -43,6 +43,7 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
   recreate: '{ at: 0s, recreate: all }',
   'rolling-restart': '{ at: 0s, rolling-restart: all }',
   'rolling-reboot': '{ at: 0s, rolling-reboot: all }',
+  deploy: '{ at: 0s, deploy: all }',
   rollout: '{ at: 0s, rollout: "@master" }',
 };
 

@@ -1,7 +1,7 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
 import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
-import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
+import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import type { FindingFault } from '../../input/lint/findingFault.ts';
@@ -29,7 +29,7 @@ const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
  */
 function validateExtension(context: LintContext): void {
   const problems: Problems = [];
-  const ids = [...LINT_RULES.map(({ id }) => id), SURVIVES_RESTARTS];
+  const ids = [...LINT_RULES.map(({ id }) => id), SURVIVES_RESTARTS, SURVIVES_ROLLOUT];
   for (const { id, at } of context.draft.allowed ?? []) {
     if (ids.includes(id) || id.startsWith(notCheckedId(''))) continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: typoSuggestion(id, ids) };

@@ -39,6 +39,8 @@ export const ACTION_SUMMARIES: Readonly<Record<ActionName, string>> = {
     'Replace the containers of the targets, or `all`, as `docker compose down` and `up` do, or delete their pods at once. Only named volumes, bind mounts and claims stay.',
   'rolling-restart':
     'Restart the targets, or `all` nodes, one at a time, the master last. Each waits for the cluster to be healthy. For pods, this is `rollout`.',
+  deploy:
+    'Replace the targets, or `all` nodes, with their version of `nextTopology`, or else with the same version: by `docker compose up -d`, by a rolling update, or one at a time on hosts.',
   'rolling-reboot':
     'Reboot the hosts of the targets, or of `all` nodes, one at a time. Docker then starts only the containers with the restart policy `always` or `unless-stopped`.',
 };

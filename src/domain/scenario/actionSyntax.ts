@@ -74,6 +74,7 @@ interface ActionParameters {
   recreate: { readonly target: Target };
   'rolling-restart': { readonly target: Target };
   'rolling-reboot': { readonly target: Target };
+  deploy: { readonly target: Target };
 }
 
 export type Action = { [Name in ActionName]: { readonly do: Name } & ActionParameters[Name] }[ActionName];
@@ -310,6 +311,7 @@ const SYNTAX: {
   recreate: OPERATION,
   'rolling-restart': OPERATION,
   'rolling-reboot': OPERATION,
+  deploy: OPERATION,
 };
 
 export const timeFields = lazy(() => ({

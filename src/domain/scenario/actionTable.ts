@@ -55,6 +55,7 @@ const ACTIONS = {
   recreate: BY_OPERATOR,
   'rolling-restart': ON_PROCESS,
   'rolling-reboot': BY_OPERATOR,
+  deploy: BY_OPERATOR,
 } as const satisfies Record<string, ActionRow>;
 
 export type ActionName = keyof typeof ACTIONS;

@@ -1,7 +1,8 @@
 /** The routine operations: timeline actions that stop nodes and start them again, as their platform does. */
 import type { Deployment } from '../deployment/deployment.ts';
 
-export const OPERATION_NAMES = ['restart', 'recreate', 'rolling-restart', 'rolling-reboot'] as const;
+const RESTART_NAMES = ['restart', 'recreate', 'rolling-restart', 'rolling-reboot'] as const;
+export const OPERATION_NAMES = [...RESTART_NAMES, 'deploy'] as const;
 export type OperationName = (typeof OPERATION_NAMES)[number];
 
 export const isOperation = (name: string): name is OperationName =>
@@ -13,6 +14,9 @@ export const ALL_NODES = '@all';
 /** The code of a failed operation among the known failures, and the id that allows it. */
 export const SURVIVES_RESTARTS = 'survives-restarts';
 
+/** The same for the rollout of a change. */
+export const SURVIVES_ROLLOUT = 'survives-rollout';
+
 export const isRestartRequirement = (text: string): boolean =>
   /^survives?[\s-]+restarts?$/i.test(text.trim());
 
@@ -22,14 +26,15 @@ export function platformOf({ kubernetes, containers }: Deployment): PlatformName
   return kubernetes !== undefined ? 'pods' : containers ? 'containers' : 'hosts';
 }
 
-/** What `test` tries: each operation on all nodes, and `recreate` on one kind of node. */
-export const ROUTINE_NAMES = [...OPERATION_NAMES, 'recreate-sentinels', 'recreate-servers'] as const;
-export type RoutineName = (typeof ROUTINE_NAMES)[number];
+/** What `test` tries: each kind of restart on all nodes, and `recreate` on one kind of node. */
+export const ROUTINE_NAMES = [...RESTART_NAMES, 'recreate-sentinels', 'recreate-servers'] as const;
+export type RoutineName = (typeof ROUTINE_NAMES)[number] | OperationName;
 
 /** A noun phrase. */
 export function operationText(name: RoutineName, platform: PlatformName): string {
   if (name === 'rolling-restart') return 'a rolling restart';
   if (name === 'rolling-reboot') return 'a reboot of each host in turn';
+  if (name === 'deploy') return 'the rollout of the change';
   if (!isOperation(name))
     return `the re-creation of the ${name === 'recreate-servers' ? 'servers' : 'Sentinels'}`;
   if (platform === 'hosts') return 'a restart of all nodes';

@@ -11,6 +11,7 @@ import type { Action } from './actionSyntax.ts';
 import { isEndedByStart } from './actionTable.ts';
 import type { CheckName } from './checkNames.ts';
 import type { NetworkPlan } from './networkConditions.ts';
+import type { NextVersion } from './nextVersion.ts';
 import { isOperation } from './operations.ts';
 import type { THRESHOLDS, ThresholdName } from './thresholdTable.ts';
 
@@ -156,6 +157,8 @@ export interface Scenario {
   readonly name: string;
   readonly about: string;
   readonly deployment: Deployment;
+  /** What `deploy` replaces it with. */
+  readonly next?: NextVersion;
   /** Also runs and checks the built-in failover test, as for a deployment without a scenario. */
   readonly failoverTest?: true;
   readonly network: NetworkPlan;

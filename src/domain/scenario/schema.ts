@@ -68,6 +68,15 @@ export const deploymentSchema = lazy(() =>
   }),
 );
 
+const replacementSchema = () =>
+  z.strictObject({
+    keepsContainer: optionalKey(z.literal(true), 'It is restarted, and not re-created.'),
+    keptFolders: optionalKey(z.array(z.string()), 'The anonymous volumes of its image.'),
+    newPaths: optionalKey(z.array(z.string()), 'Its edited files and new mounts, by path in the container.'),
+    losesConfig: optionalKey(z.literal(true), 'Without a start script: its saved config is lost.'),
+    losesData: optionalKey(z.literal(true), 'Without a start script: its data files are lost.'),
+  });
+
 const datasetSchema = () =>
   z.strictObject({
     keys: wholeNumberSchema.max(LIMITS.datasetKeys).describe('The number of keys.'),
@@ -107,6 +116,14 @@ const commonFields = lazy(() => ({
     'The path of a deployment, relative to this file. A scenario needs either this key or `topology`.',
   ),
   topology: optionalKey(topologySchema(), 'The nodes and their configuration, written inline.'),
+  nextTopology: optionalKey(
+    topologySchema(),
+    'The version that `deploy` puts in place, with the same nodes. `test --baseline` writes it.',
+  ),
+  replacements: optionalKey(
+    z.record(z.string(), replacementSchema()),
+    'What `deploy` does to the files of each node. Default: it keeps its volumes, data and saved config.',
+  ),
   failoverTest: optionalKey(
     z.boolean(),
     'Also write the test data of the built-in failover test and evaluate its eight steps. This adds no timeline entries.',

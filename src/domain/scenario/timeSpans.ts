@@ -160,7 +160,7 @@ export function platformWorkMs({ verb }: TimelineEntry, scenario: Scenario): num
   const { redis, sentinels } = deployment;
   const rebootsMs = verb.do === 'rolling-reboot' ? placementOf(deployment).hosts.length * REBOOT_MS : 0;
   const resyncsMs =
-    rebootsMs > 0 || verb.do === 'rolling-restart' ? redis.length * recoveryMs(scenario, 'restart') : 0;
+    verb.do === 'restart' || verb.do === 'recreate' ? 0 : redis.length * recoveryMs(scenario, 'restart');
   return [...redis, ...sentinels].reduce(
     (sum, { stopGraceMs }) => sum + stopGraceMs + OPERATION_PAUSE_MS,
     resyncsMs + rebootsMs,

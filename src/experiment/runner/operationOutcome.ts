@@ -79,7 +79,10 @@ function runUntilBack(experiment: Experiment, entry: TimelineEntry): void {
 /** A cache may come back empty. So may the containers of a user who has accepted that they have no volumes. */
 function mustKeepData(client: ClientPlan, scenario: Scenario, { verb }: TimelineEntry): boolean {
   const { deployment } = scenario;
-  const replaces = verb.do === 'recreate' || (verb.do === 'restart' && platformOf(deployment) === 'pods');
+  const replaces =
+    verb.do === 'recreate' ||
+    verb.do === 'deploy' ||
+    (verb.do === 'restart' && platformOf(deployment) === 'pods');
   if (allowsDataLoss(deployment) || (replaces && deployment.allow?.includes('no-data-volume'))) return false;
   const roots = replicationRootsOf(deployment);
   return deployment.redis.some(

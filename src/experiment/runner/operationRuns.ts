@@ -51,6 +51,11 @@ interface OperationOptions {
   readonly stopsAtFirstFailure?: boolean;
   /** Also operates on a cluster that takes writes without being healthy, and tries on after it comes back so. */
   readonly acceptsUnhealthy?: boolean;
+  /** The nodes of `deploy`. */
+  readonly deployed?: Target;
+  /** Called before each operation, and at the end of each that came back. */
+  readonly prepare?: (experiment: Experiment) => void;
+  readonly inspect?: (experiment: Experiment, operation: OperationCase) => void;
 }
 
 /** How often an operation is tried if its containers race for their addresses, or its pods for their start. */
@@ -98,7 +103,12 @@ export function operationCaseText(
 }
 
 /** The target of each try. Neither hosts nor restarting containers keep an order. */
-function targetsOf(operation: RoutineName, deployment: Deployment, promoted: string | null): Target[] {
+function targetsOf(
+  operation: RoutineName,
+  deployment: Deployment,
+  promoted: string | null,
+  deployed: Target = [ALL_NODES],
+): Target[] {
   if (operation === 'rolling-restart') {
     const target = platformOf(deployment) === 'pods' ? rolloutTargetsOf(deployment).flat() : [ALL_NODES];
     return target.length === 0 ? [] : [target];
@@ -112,8 +122,8 @@ function targetsOf(operation: RoutineName, deployment: Deployment, promoted: str
     ({ workload }) => workload.podManagement === 'Parallel',
   );
   const isRace = addressPoolsOf(deployment).length > 0 || (operation === 'recreate' && isParallel);
-  const together = Array.from({ length: isRace ? RACE_TRIES : 1 }, () => [ALL_NODES]);
-  if (operation === 'recreate' || platform === 'pods') return together;
+  const together = Array.from({ length: isRace ? RACE_TRIES : 1 }, () => deployed);
+  if (operation !== 'restart' || platform === 'pods') return together;
   const orders = startOrdersOf(deployment, promoted);
   return platform === 'hosts' ? orders : [...together, ...orders.slice(1)];
 }
@@ -213,8 +223,10 @@ export function runOperations(
         result.operation,
         deployment,
         failover?.promoted ?? null,
+        options.deployed,
       ).entries()) {
         if (!isOpen(result)) break;
+        options.prepare?.(experiment);
         const entry = {
           atUs: simulation.nowUs + 1 + index * TRY_OFFSET_US,
           verb: { do: isOperation(result.operation) ? result.operation : ('recreate' as const), target },
@@ -223,6 +235,7 @@ export function runOperations(
         result.runs++;
         if ('downtimeMs' in outcome) result.downtimeMs = Math.max(result.downtimeMs, outcome.downtimeMs);
         else result.failure = outcome;
+        if ('downtimeMs' in outcome) options.inspect?.(experiment, result);
         for (const text of scriptAssumptionsOf(simulation.cluster.world)) assumptions.add(text);
         rewind();
       }

@@ -10,8 +10,10 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
 import { readDurationUs, readNetwork } from '../../domain/scenario/networkConditions.ts';
+import type { NextVersion } from '../../domain/scenario/nextVersion.ts';
 import { readClientNames, readClients } from '../../domain/scenario/readClients.ts';
 import { readExpectations } from '../../domain/scenario/readExpectations.ts';
+import { rolloutObstacleOf } from '../../domain/scenario/rolloutObstacle.ts';
 import { bareScenarioOf, withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
@@ -123,6 +125,24 @@ function readDeployment(root: YamlNode, name: string, problems: Problems): Deplo
   return null;
 }
 
+function readNextVersion(root: YamlNode, old: Deployment, problems: Problems): Pick<Scenario, 'next'> {
+  const node = child(root, 'nextTopology');
+  const deployment = node && readTopology(node, old.name, problems);
+  if (!deployment) return {};
+  const obstacle = rolloutObstacleOf(old, deployment);
+  if (obstacle !== null)
+    addError(problems, node.at, `nextTopology cannot be deployed, because ${obstacle}`, {
+      expected: 'the same nodes, ports, addresses and passwords as in the deployment',
+    });
+  const replacements = child(root, 'replacements');
+  return {
+    next: {
+      deployment,
+      replacements: replacements ? (toPlain(replacements) as NextVersion['replacements']) : {},
+    },
+  };
+}
+
 /** What a scenario states replaces what its deployment's `x-sentinelsim` does. */
 function withOwnWorkload(deployment: Deployment, root: YamlNode, problems: Problems): Deployment {
   const [data, dataset] = [child(root, 'data'), child(root, 'dataset')];
@@ -173,6 +193,7 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
     name,
     about: childText(root, 'about') ?? '',
     deployment,
+    ...readNextVersion(root, deployment, problems),
     ...(childText(root, 'failoverTest') === 'true' ? { failoverTest: true as const } : {}),
     network: readNetwork(child(root, 'network'), names),
     dataset: readDataset(root),

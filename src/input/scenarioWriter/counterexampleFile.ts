@@ -190,13 +190,13 @@ function rebaseDeployment(document: Document, from: string, folder: string): voi
   if (files instanceof YAMLSeq) document.setIn(['deployment', 'file'], files.toJSON().map(rebase));
 }
 
-function setTopology(document: Document, scenario: Scenario): void {
-  const { containers, ...topology } = topologyValue(withoutUnusedAliases(scenario));
-  document.set('topology', document.createNode(topology, { anchorPrefix: 'lines' }));
+function setTopology(document: Document, key: 'topology' | 'nextTopology', deployment: Deployment): void {
+  const { containers, ...topology } = topologyValue(deployment);
+  document.set(key, document.createNode(topology, { anchorPrefix: key === 'topology' ? 'lines' : 'next' }));
   if (containers === undefined) return;
   // A lifecycle is too long for one line.
   const items = containers.map((each) => document.createNode(each, { flow: !('lifecycle' in Object(each)) }));
-  document.setIn(['topology', 'containers'], document.createNode(items));
+  document.setIn([key, 'containers'], document.createNode(items));
 }
 
 function maskComments(document: Document): void {
@@ -210,7 +210,7 @@ function maskComments(document: Document): void {
 
 /** Whether the file can start from its origin, which must be on disk, without copying a secret. */
 function isReferable(scenario: Scenario, origin: CounterexampleOrigin): boolean {
-  if (origin.kind === 'arbitrary') return false;
+  if (origin.kind === 'arbitrary' || scenario.next !== undefined) return false;
   if (origin.kind === 'deployment')
     return (
       secretsOf(origin.reading).length === 0 && ![origin.path, ...(origin.reading?.file ?? [])].some(isStream)
@@ -252,7 +252,11 @@ function baseDocument(scenario: Scenario, origin: CounterexampleOrigin, folder: 
   document.set('about', '');
   if (origin.kind === 'deployment')
     document.set('deployment', document.createNode(deploymentValue(folder, origin.path, origin.reading)));
-  else setTopology(document, scenario);
+  else setTopology(document, 'topology', withoutUnusedAliases(scenario));
+  if (scenario.next !== undefined) {
+    setTopology(document, 'nextTopology', withoutUnusedAliases(scenario, scenario.next.deployment));
+    document.set('replacements', document.createNode(scenario.next.replacements));
+  }
   const network = networkValue(scenario.network);
   if (Object.keys(network).length > 0) document.set('network', document.createNode(network, { flow: true }));
   if (scenario.dataset.keys > 0)

@@ -62,10 +62,13 @@ export function topologyValue(deployment: Deployment): TopologyValue {
  * The scenario's deployment without the hostname aliases that no configuration, client or action uses. Docker
  * gives each container several.
  */
-export function withoutUnusedAliases({ deployment, clients, timeline }: Scenario): Deployment {
+export function withoutUnusedAliases(scenario: Scenario, deployment = scenario.deployment): Deployment {
+  const { clients, timeline, next } = scenario;
   const { redis, sentinels, aliases } = deployment;
   const nodes = new Set([...redis, ...sentinels].map(({ name }) => name));
-  const configs = [...redis, ...sentinels].map(({ config }) => config);
+  const configs = [scenario.deployment, next?.deployment ?? deployment].flatMap((each) =>
+    [...each.redis, ...each.sentinels].map(({ config }) => config),
+  );
   const tokens = new Set(
     stringifyWithMaps([configs, clients, timeline, deployment.proxies]).match(/[\w.-]+/g),
   );

@@ -5,9 +5,9 @@ import { addDocker } from './docker.ts';
 
 export const dockerPlatform: Platform = {
   planOf: (deployment, machines) => ({ programs: containerPrograms(deployment, machines) }),
-  attach({ world, scenario }, deployment) {
-    addRuntime(world, deployment);
-    addDocker(world, deployment);
+  attach({ world, scenario }, current) {
+    addRuntime(world, current);
+    addDocker(world, current(world));
     // A container that only a `SimulationMode` adds is not started or stopped with its node.
     world.addController(SUPERVISOR, (own) => containerSupervisor(own, scenario.deployment));
   },

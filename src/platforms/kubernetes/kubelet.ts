@@ -6,6 +6,8 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
+import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
+import { memoize } from '../../util/memoize.ts';
 import { type ContainerNotice, KUBELET } from '../runtime/containerRuntime.ts';
 import {
   adoptContainer,
@@ -34,8 +36,8 @@ export interface Deletion {
 export class Kubelet implements Controller {
   readonly #context: KubernetesContext;
 
-  constructor(world: World, plan: KubernetesPlan) {
-    this.#context = new KubernetesContext(world, plan);
+  constructor(world: World, planOf: (world: World) => KubernetesPlan) {
+    this.#context = new KubernetesContext(world, planOf);
   }
 
   /** Takes over the containers of the first start, and begins to probe them. */
@@ -176,9 +178,9 @@ export class Kubelet implements Controller {
   }
 }
 
-export function addKubelet(world: World, deployment: Deployment, processes: NodeProcesses): void {
-  const plan = kubernetesPlanOf(deployment, world.plan, processes);
-  world.addController(KUBELET, (own) => new Kubelet(own, plan));
+export function addKubelet(world: World, current: CurrentDeployment, processes: NodeProcesses): void {
+  const planOf = memoize((deployment: Deployment) => kubernetesPlanOf(deployment, world.plan, processes));
+  world.addController(KUBELET, (own) => new Kubelet(own, (each) => planOf(current(each))));
 }
 
 /** Undefined unless the world has pods. */

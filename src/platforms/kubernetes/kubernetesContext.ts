@@ -16,12 +16,17 @@ import {
 
 export class KubernetesContext {
   readonly world: World;
-  readonly plan: KubernetesPlan;
+  readonly #planOf: (world: World) => KubernetesPlan;
   readonly #createState = () => createKubernetesState(this.plan);
 
-  constructor(world: World, plan: KubernetesPlan) {
+  constructor(world: World, planOf: (world: World) => KubernetesPlan) {
     this.world = world;
-    this.plan = plan;
+    this.#planOf = planOf;
+  }
+
+  /** It changes as a rollout replaces pods. */
+  get plan(): KubernetesPlan {
+    return this.#planOf(this.world);
   }
 
   get state(): KubernetesState {

@@ -23,10 +23,10 @@ export const kubernetesPlatform: Platform = {
     programs: containerPrograms(deployment, machines),
     podNetwork: podNetworkPlanOf(deployment, machines, seed),
   }),
-  attach(cluster, deployment) {
+  attach(cluster, current) {
     const { world, scenario } = cluster;
-    addRuntime(world, deployment);
-    addKubelet(world, scenario.deployment, cluster);
+    addRuntime(world, current);
+    addKubelet(world, current, cluster);
     world.addController(SUPERVISOR, (own) => podSupervisor(own, scenario.deployment));
   },
 };

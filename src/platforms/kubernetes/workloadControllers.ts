@@ -45,6 +45,11 @@ function create(context: KubernetesContext, pod: PodPlan): void {
   state.createdUs = overlaps && state.deletedUs !== null ? state.deletedUs : context.nowUs;
   state.phase = 'pending';
   state.deletedUs = null;
+  if (state.isOutdated && context.world.plan.programs[pod.process]!.nextSpec !== undefined)
+    context.runtime.replace(
+      pod.containers.map(({ container }) => container),
+      {},
+    );
   state.isOutdated = false;
   state.waitsFor = '';
   context.announce(pod, 'pod-created');

@@ -2,7 +2,9 @@
 import { posix } from 'node:path';
 import type { ContainerDefinition, Volume } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { World } from '../../engine/world.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
+import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
 import { memoize } from '../../util/memoize.ts';
 import { agentNameOf } from './containerRuntime.ts';
 
@@ -60,7 +62,7 @@ const helpersOf = memoize((deployment: Deployment): ReadonlyMap<string, boolean>
   ]);
 });
 
-export function indexContainers(deployment: Deployment, { programs }: WorldPlan): ContainerIndex {
+function indexContainers(deployment: Deployment, { programs }: WorldPlan): ContainerIndex {
   const processes = new Map(programs.map(({ name }, index) => [name, index]));
   const servers = new Map([...deployment.redis, ...deployment.sentinels].map((node) => [node.name, node]));
   const containers = new Map<string, PlacedContainer>();
@@ -97,5 +99,26 @@ export function indexContainers(deployment: Deployment, { programs }: WorldPlan)
     containers,
     nodes: [...containers.values()].flatMap(({ nodes }) => nodes),
     containerByProcess,
+  };
+}
+
+/** An index that follows a rollout. */
+export function currentIndexOf(world: World, current: CurrentDeployment): ContainerIndex {
+  let index = indexContainers(current(world), world.plan);
+  const updated = (): ContainerIndex => {
+    if (index.deployment !== current(world)) index = indexContainers(current(world), world.plan);
+    return index;
+  };
+  return {
+    get deployment() {
+      return current(world);
+    },
+    get containers() {
+      return updated().containers;
+    },
+    get nodes() {
+      return updated().nodes;
+    },
+    containerByProcess: index.containerByProcess,
   };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { ContainerDefinition, VolumeMount } from '../../domain/deployment/containerSetup.ts';
+import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import type { World } from '../../engine/world.ts';
 import type { ContainerFiles } from '../containers/containerFiles.ts';
 import type { Attachment, CommandOutput, ScriptAnswer, ScriptRequest } from '../containers/scriptSteps.ts';
@@ -103,6 +104,8 @@ export interface ContainerRuntime {
   syncFiles(): void;
   /** Undoes the rewrites of a container's configuration files. */
   revertConfig(container: string): void;
+  /** Gives containers that do not run, such as those of one pod, their next version. */
+  replace(containers: readonly string[], replacement: Replacement): void;
   /** When a container started last, and the indexes in `World.logs` at which that start and the one before begin. */
   startsOf(container: string): {
     readonly startedUs: number;

@@ -35,6 +35,10 @@ export function containerSupervisor(world: World, deployment: Deployment): Super
         if (anonymousVolumes.includes(target)) runtime.clearVolume(volume);
       return true;
     },
+    replace(node, replacement) {
+      if (isScripted(node)) runtime.replace([node], replacement);
+      return isScripted(node);
+    },
     revertConfig(node) {
       if (!isScripted(node)) return false;
       runtime.syncFiles();

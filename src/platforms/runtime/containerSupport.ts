@@ -2,6 +2,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { World } from '../../engine/world.ts';
 import type { Program, WorldPlan } from '../../engine/worldPlan.ts';
+import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
 import { agentBehaviour } from './agent.ts';
 import { agentNameOf, RUNTIME } from './containerRuntime.ts';
 import { Runtime } from './runtime.ts';
@@ -32,6 +33,6 @@ export function containerPrograms(
   });
 }
 
-export function addRuntime(world: World, deployment: Deployment): void {
-  world.addController(RUNTIME, (each) => new Runtime(each, deployment));
+export function addRuntime(world: World, current: CurrentDeployment): void {
+  world.addController(RUNTIME, (each) => new Runtime(each, current));
 }

@@ -2,13 +2,14 @@
 
 import { below, bitsOf } from '../../../models/random.ts';
 import type { VolumeMount } from '../../domain/deployment/containerSetup.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
+import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
 import { scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
 import type { ContainerFiles } from '../containers/containerFiles.ts';
 import { findMainScript } from './adoptedScript.ts';
-import { type ContainerIndex, indexContainers, type PlacedContainer } from './containerIndex.ts';
+import { type ContainerIndex, currentIndexOf, type PlacedContainer } from './containerIndex.ts';
 import {
   type AnyContainer,
   type AttachedCommand,
@@ -22,6 +23,7 @@ import {
 import { ExecCommands } from './execCommands.ts';
 import { FileStores, layerStore, volumeStore } from './fileStores.ts';
 import { LiveFiles } from './liveFiles.ts';
+import { replaceContainers } from './replaceContainers.ts';
 import {
   type ContainerState,
   containerStateOf,
@@ -45,9 +47,9 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
   readonly #runner: ScriptRunner;
   readonly #commands: ExecCommands;
 
-  constructor(world: World, deployment: Deployment) {
+  constructor(world: World, current: CurrentDeployment) {
     this.#world = world;
-    this.#index = indexContainers(deployment, world.plan);
+    this.#index = currentIndexOf(world, current);
     this.#context = { world, index: this.#index, files: new LiveFiles(world, this.#index) };
     this.#runner = new ScriptRunner(this.#context, this);
     this.#commands = new ExecCommands(this.#context, this.#runner, (notice) => this.#notify(notice));
@@ -125,6 +127,10 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
 
   revertConfig(container: string): void {
     for (const node of this.#index.containers.get(container)!.nodes) this.#context.files.revertConfig(node);
+  }
+
+  replace(containers: readonly string[], replacement: Replacement): void {
+    replaceContainers(this.#context, containers, replacement);
   }
 
   startsOf(container: string): ContainerState {
@@ -265,7 +271,11 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     if (!state.isAdopted) return this.#mainOf(name);
     state.isAdopted = false;
     if (this.#index.containers.get(name)!.definition.firstStart?.calls[0]?.isAlone) return undefined;
-    const found = findMainScript(this.#world, name, (copy) => new Runtime(copy, this.#index.deployment));
+    const found = findMainScript(
+      this.#world,
+      name,
+      (copy) => new Runtime(copy, () => this.#index.deployment),
+    );
     if (found === null) return undefined;
     const runtime = runtimeStateOf(this.#world);
     const script = { ...found, id: ++runtime.lastId };

@@ -5,6 +5,7 @@ import type { SentinelSpec } from '../../../models/sentinel/index.ts';
 import { applyConfigChanges, withSettingsOf } from '../../domain/deployment/configChanges.ts';
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
 import type { World } from '../../engine/world.ts';
+import { specOf } from '../../engine/worldState.ts';
 import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';
 import { firstConfigOf, type LiveFiles } from './liveFiles.ts';
 import type { Script } from './runtimeState.ts';
@@ -48,14 +49,16 @@ function configFor(
   first: StartConfig,
   now: StartConfig,
 ): StartConfig['config'] | null {
-  const { spec, machine } = world.plan.programs[node.process]!;
-  const { config: planned } = spec as RedisSpec | SentinelSpec;
+  const program = world.plan.programs[node.process]!;
+  const { config: planned } = specOf(program, world.state.processes[node.process]!) as
+    | RedisSpec
+    | SentinelSpec;
   // What commands set at the first start lasts only if the file has it, or if they are sent again.
   const { sent = [] } = node.container.firstStart!.calls.find((call) => call.node === node.name)!;
   const lost = 'told' in node.server! ? [...sent, 'replicaof'] : sent;
   const config = withSettingsOf(applyConfigChanges(planned, first.config, now.config), now.config, lost);
   return 'masters' in config && now.kind === 'sentinel' && resolvesHostnamesOnce(node.server!.server)
-    ? withAddresses(world, machine, config, now.config)
+    ? withAddresses(world, program.machine, config, now.config)
     : config;
 }
 

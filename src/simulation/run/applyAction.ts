@@ -100,6 +100,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   recreate: hasSteps,
   'rolling-restart': hasSteps,
   'rolling-reboot': hasSteps,
+  deploy: hasSteps,
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */

@@ -31,6 +31,7 @@ import {
   serverCredentialsOf,
 } from '../../domain/scenario/clientCredentials.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
+import { mixVersions } from '../../domain/scenario/nextVersion.ts';
 import { initialKeysOf } from '../../domain/scenario/runConditions.ts';
 import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { serverMachineOf, storedValueBytesOf } from '../../domain/scenario/snapshotCosts.ts';
@@ -38,6 +39,7 @@ import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
+import { followVersions } from './currentDeployment.ts';
 import { addressPlanOf } from './dynamicAddresses.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { platformFor } from './platform.ts';
@@ -120,6 +122,23 @@ function sentinelProgram(
 ): Program {
   const spec: SentinelSpec = { ...sentinelSpecsOf(scenario).get(node.name)!, literalTicks };
   return nodeProgram(node, machine, sentinelBehaviour, spec);
+}
+
+function nodePrograms(scenario: Scenario, mode: SimulationMode): Program[] {
+  const { next, ...rest } = scenario;
+  const { machineOf } = machineLayoutOf(scenario);
+  const { redis, sentinels } = scenario.deployment;
+  const programs = [
+    ...redis.map((node) => redisProgram(node, machineOf.get(node.name)!, scenario, mode)),
+    ...sentinels.map((node) => sentinelProgram(node, machineOf.get(node.name)!, scenario, mode)),
+  ];
+  if (next === undefined) return programs;
+  const names = programs.map(({ name }) => name);
+  const updated = nodePrograms(
+    { ...rest, deployment: mixVersions(rest.deployment, next.deployment, names) },
+    mode,
+  );
+  return programs.map((each, index) => ({ ...each, nextSpec: updated[index]!.spec }));
 }
 
 function nodeProgram(
@@ -278,13 +297,10 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
   const deployment = mode.containerSetup
     ? { ...scenario.deployment, containerSetup: mode.containerSetup }
     : scenario.deployment;
-  const { redis, sentinels, proxies } = deployment;
+  const { proxies } = deployment;
   const platform = platformFor(deployment);
   const platformPlan = platform?.planOf(deployment, machines, seed);
-  const programs: Program[] = [
-    ...redis.map((node) => redisProgram(node, machineOf.get(node.name)!, scenario, mode)),
-    ...sentinels.map((node) => sentinelProgram(node, machineOf.get(node.name)!, scenario, mode)),
-  ];
+  const programs = nodePrograms(scenario, mode);
   for (const client of scenario.clients) {
     for (const name of clientProcessNames(client)) {
       const spec = clientSpec(client, name, scenario, layout, seed);
@@ -323,7 +339,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     operators,
     nameByAddress: new Map(machines.map((machine) => [machine.address, machine.name])),
   };
-  platform?.attach(cluster, deployment);
+  platform?.attach(cluster, followVersions(deployment, scenario.next));
   applyOverrides(cluster);
   return cluster;
 }

@@ -3,8 +3,7 @@
  * is in the arguments of scheduled calls and never in a variable, so that a simulation can be rewound.
  */
 
-import { type RedisDisk, redisView } from '../../../models/redis/index.ts';
-import type { SentinelDisk } from '../../../models/sentinel/index.ts';
+import { redisView } from '../../../models/redis/index.ts';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
@@ -15,6 +14,7 @@ import { SECOND_US } from '../../util/time.ts';
 import type { NodeNames } from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
 import { isHealthy } from './clusterHealth.ts';
+import { lifecycleIn, removeContainer, replaceNode, revertConfig } from './nodeFiles.ts';
 import { processOf, runningRedis } from './nodeRoles.ts';
 import { supervisorOf } from './platform.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
@@ -45,8 +45,9 @@ function inTurn(nodes: NodeNames, step: (node: string, next: () => void) => void
 
 const patienceUs = ({ scenario }: Cluster): number => 1000 * recoveryMs(scenario, 'failoverAndRepair');
 
-function lifecycleOf({ scenario: { deployment } }: Cluster, node: string): ComposeLifecycle {
-  return [...deployment.redis, ...deployment.sentinels].find(({ name }) => name === node)?.lifecycle ?? {};
+function lifecycleOf(cluster: Cluster, node: string): ComposeLifecycle {
+  const { deployment, next } = cluster.scenario;
+  return lifecycleIn((processOf(cluster, node).isReplaced && next?.deployment) || deployment, node);
 }
 
 function hasExited(cluster: Cluster, node: string): boolean {
@@ -127,11 +128,6 @@ function areMet(
   });
 }
 
-function revertConfig(cluster: Cluster, node: string): void {
-  const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
-  Object.assign(disk, 'saved' in disk ? { saved: null } : { config: null });
-}
-
 /**
  * `docker compose restart` follows only the dependencies with `restart: true`, and gives up on a container whose
  * dependency stays unhealthy. It also runs the one-off services again.
@@ -167,17 +163,6 @@ const restartContainers: Procedure = (host, nodes, done) => {
   restartNext(nodes);
 };
 
-function removeContainer(cluster: Cluster, node: string): void {
-  const { world, scenario } = cluster;
-  if (![...scenario.deployment.redis, ...scenario.deployment.sentinels].some(({ name }) => name === node))
-    return;
-  const { losesConfig, losesData } = lifecycleOf(cluster, node);
-  const disk = processOf(cluster, node).disk as RedisDisk | SentinelDisk;
-  const data = 'rdb' in disk && (losesData ? { rdb: null, aof: null } : { rdb: disk.rdb, aof: disk.aof });
-  if (!supervisorOf(world)?.remove(node) && losesConfig) revertConfig(cluster, node);
-  Object.assign(disk, data);
-}
-
 /** `down` stops a container after those that depend on it, and `up` starts it before them. */
 const recreateContainers: Procedure = (host, nodes, done) => {
   const { cluster } = host;
@@ -194,7 +179,7 @@ const recreateContainers: Procedure = (host, nodes, done) => {
       running.filter((node) => !later.includes(node)),
       () => {
         if (later.length > 0) return stopNext(later);
-        for (const node of nodes) removeContainer(cluster, node);
+        for (const node of nodes) removeContainer(cluster, node, lifecycleOf(cluster, node));
         startWhen(host, nodes, { mayStart, limitUs: patienceUs(cluster) }, done);
       },
     );
@@ -217,11 +202,17 @@ function whenHealthy(host: OperationHost, next: () => void): void {
   );
 }
 
-const restartOneByOne: Procedure = (host, nodes, done) => {
+function restartOneByOne(
+  host: OperationHost,
+  nodes: NodeNames,
+  done: () => void,
+  whileDown?: (node: string) => void,
+): void {
   const { cluster } = host;
   const rankOf = (node: string) => [undefined, 'replica', 'master'].indexOf(roleOf(cluster, node));
   const restart = (node: string, next: () => void) =>
     stopAll(host, [node], () => {
+      whileDown?.(node);
       host.apply({ do: 'start', target: [node] });
       whenHealthy(host, next);
     });
@@ -230,6 +221,37 @@ const restartOneByOne: Procedure = (host, nodes, done) => {
     restart,
     done,
   );
+}
+
+const replaceOneByOne: Procedure = (host, nodes, done) =>
+  restartOneByOne(host, nodes, done, (node) => replaceNode(host.cluster, node));
+
+/**
+ * `docker compose up -d` stops and replaces all changed containers, each after those that it depends on, before it
+ * starts any. It leaves alone those of which only mounted files were edited, so they are restarted afterwards.
+ */
+const deployContainers: Procedure = (host, nodes, done) => {
+  const { cluster } = host;
+  const { next, deployment } = cluster.scenario;
+  const restarted = nodes.filter((node) => next?.replacements[node]?.keepsContainer);
+  const recreated = nodes.filter((node) => !restarted.includes(node));
+  const needsOf = (node: string) => lifecycleIn(next?.deployment ?? deployment, node).dependsOn;
+  const mayStart = (node: string, pending: NodeNames) => areMet(cluster, needsOf(node), recreated, pending);
+  const restartOthers = () =>
+    restarted.length === 0 ? done() : whenHealthy(host, () => replaceOneByOne(host, restarted, done));
+  const stopNext = (running: NodeNames): void => {
+    const waiting = running.filter((node) => running.some((other) => needsOf(node)?.[other]));
+    // A topology can state a cycle.
+    const later = waiting.length < running.length ? waiting : [];
+    const target = running.filter((node) => !later.includes(node));
+    stopAll(host, target, () => {
+      for (const node of target) replaceNode(cluster, node);
+      if (later.length > 0) stopNext(later);
+      else startWhen(host, recreated, { mayStart, limitUs: patienceUs(cluster) }, restartOthers);
+    });
+  };
+  if (recreated.length === 0) replaceOneByOne(host, restarted, done);
+  else stopNext(recreated);
 };
 
 /** The master's host comes last. Docker starts the containers together, whatever their dependencies. */
@@ -303,18 +325,21 @@ const PROCEDURES: Readonly<Record<PlatformName, Record<OperationName, Procedure>
     restart: restartInOrder,
     recreate: restartInOrder,
     'rolling-restart': restartOneByOne,
+    deploy: replaceOneByOne,
     'rolling-reboot': rebootInTurn,
   },
   containers: {
     restart: restartContainers,
     recreate: recreateContainers,
     'rolling-restart': restartOneByOne,
+    deploy: deployContainers,
     'rolling-reboot': rebootInTurn,
   },
   pods: {
     restart: scaleToZeroAndBack,
     recreate: byKubernetes('delete-pod'),
     'rolling-restart': byKubernetes('rollout'),
+    deploy: byKubernetes('rollout'),
     'rolling-reboot': rebootInTurn,
   },
 };

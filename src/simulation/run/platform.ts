@@ -6,11 +6,13 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { Action } from '../../domain/scenario/actionSyntax.ts';
+import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Target } from '../../domain/scenario/targets.ts';
 import type { Controller } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
 import type { Program, WorldPlan } from '../../engine/worldPlan.ts';
+import type { CurrentDeployment } from './currentDeployment.ts';
 
 /** What a platform needs of a `Cluster`. */
 interface NewCluster {
@@ -28,7 +30,7 @@ export interface Platform {
     seed: number,
   ): Pick<WorldPlan, 'podNetwork'> & { readonly programs: readonly Program[] };
   /** Adds the platform's controllers to a new world, among them its `SUPERVISOR`. */
-  attach(cluster: NewCluster, deployment: Deployment): void;
+  attach(cluster: NewCluster, current: CurrentDeployment): void;
 }
 
 /** Starts and ends the nodes that run in a container or pod. The simulator does so for the other nodes. */
@@ -43,6 +45,8 @@ export interface Supervisor extends Controller {
   control(node: string, command: 'start' | 'stop' | 'kill'): boolean;
   /** Discards the files that do not outlive a node's container. Returns false if the simulator must. */
   remove(node: string): boolean;
+  /** Gives a node that is down its next version. Returns false if the simulator must. */
+  replace(node: string, replacement: Replacement): boolean;
   /** Restores the config file that a node first had. Returns false if the simulator must. */
   revertConfig(node: string): boolean;
   /** Undefined if the node's process decides. A container can outlive it. */

@@ -217,6 +217,8 @@ class FixSearch {
 
 /** `original` is the replay of the incident as it is. `hasRestartFix`: an edit of the files already keeps the data. */
 export function findFixes(original: Replay, reload: Reload, hasRestartFix = false): FoundFixes {
+  // A setting would change the old version, and so undo the change that is deployed.
+  if (original.prepared.scenario.next !== undefined) return { fixes: [], failedTries: 0 };
   const search = new FixSearch(original, reload);
   const candidates = [...candidatesOf(original)].filter(
     ({ group, change }) => !(hasRestartFix && group === 'appendonly' && change?.length === 1),

@@ -55,6 +55,7 @@ import {
   baselineText,
   unchangedText,
 } from './report.ts';
+import { checkRollout } from './rollout/checkRollout.ts';
 import { isUnchanged } from './unchanged.ts';
 
 async function runTest(
@@ -201,7 +202,10 @@ async function compare(
     printToStderr(output, 'Interrupted before the comparison');
     return EXIT_INTERRUPTED;
   }
-  const differences = await interruptibly(() => differencesOf(before, after));
+  const { difference, ...rollout } = await interruptibly(() =>
+    checkRollout(old, base, { seed: plan.seed, failovers: before.operations?.failovers }, out),
+  );
+  const differences = await interruptibly(() => differencesOf(before, after, difference));
   const verdict = verdictOfDifferences(differences, before, after);
   const saved =
     out === null
@@ -218,14 +222,16 @@ async function compare(
       note,
     differences,
     changedLines,
+    rollout: rollout.notes,
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
     method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}`,
-    next: saved[0]
-      ? shellCommand(saved[0].explainArgs)
-      : suggestedCommand('test', request, [
-          ...clientArgs(request),
-          ...request.require.flatMap((text) => ['--require', text]),
-        ]),
+    next:
+      (saved[0] && shellCommand(saved[0].explainArgs)) ??
+      (difference && rollout.replay) ??
+      suggestedCommand('test', request, [
+        ...clientArgs(request),
+        ...request.require.flatMap((text) => ['--require', text]),
+      ]),
   };
   if (request.junit !== undefined)
     writeFile(request.junit, baselineJunit(comparison, target, request.failOn === 'warning'), '--junit');
@@ -244,6 +250,7 @@ async function compare(
         file: saved.find((run) => run.finding === finding)?.file ?? null,
       })),
       changedLines,
+      rollout,
     };
     const own = JSON.parse(
       searchJson(

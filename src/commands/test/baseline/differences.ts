@@ -195,12 +195,13 @@ function repairedFailures(before: Tested, after: Tested): Difference[] {
 }
 
 /** The worst first. */
-export function differencesOf(before: Tested, after: Tested): Difference[] {
+export function differencesOf(before: Tested, after: Tested, ofRollout?: Difference): Difference[] {
   const known = knownFailureDifferences(before, after);
   const checks = compareChecks(before, after, evaluateProperties).map((each) => differenceOf(each, after));
   return [
     ...known.filter(isRegression),
     ...checks,
+    ...(ofRollout ? [ofRollout] : []),
     ...splitVoteDifferences(before, after),
     ...known.filter((each) => !isRegression(each)),
     ...repairedFailures(before, after),

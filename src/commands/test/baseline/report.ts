@@ -20,6 +20,8 @@ export interface BaselineResult {
   readonly result: string;
   readonly differences: readonly Difference[];
   readonly changedLines: readonly ChangedLines[];
+  /** Sentences about the deployment of the change. */
+  readonly rollout: readonly string[];
   readonly assumptions: Assumptions;
   readonly method: string;
   /** The command that shows the first regression, or else the whole test. */
@@ -60,7 +62,7 @@ const detailsOf = ({ differences, result }: BaselineResult): string[] => [
 ];
 
 export function baselineText(comparison: BaselineResult, paint: Paint, maxLines: number): string {
-  const { verdict, result, changedLines, assumptions, method, next } = comparison;
+  const { verdict, result, changedLines, rollout, assumptions, method, next } = comparison;
   const [reason, ...notes] = detailsOf(comparison);
   const { lines, rest } = headlineOf({ verdict, result, reason, notes }, paint);
   const changed = changedLines.flatMap((each, index) =>
@@ -74,6 +76,7 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
     ...(changed.length === 0
       ? []
       : [...clampLines(changed, maxLines === Infinity ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH), '']),
+    ...(rollout.length === 0 ? [] : [...labelledText('Deploy', rollout.join(' ')), '']),
     paint.dim(head!),
     ...rows,
     '',
@@ -89,13 +92,14 @@ export function unchangedText(result: string, isMarkdown: boolean, paint: Paint)
 }
 
 export function baselineMarkdown(comparison: BaselineResult): string {
-  const { verdict, result, changedLines, assumptions, method, next } = comparison;
+  const { verdict, result, changedLines, rollout, assumptions, method, next } = comparison;
   const listOf = (texts: readonly string[]) => texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
   const [head, ...rows] = tableOf(comparison).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
   return [
     `**${verdict}: ${escapeMarkdown(result)}**`,
     listOf(detailsOf(comparison)),
     ...(changedLines.length === 0 ? [] : ['Changed:', listOf(changedLines.map(changedText))]),
+    ...(rollout.length === 0 ? [] : ['Deploy:', listOf(rollout)]),
     [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     `Assumes: ${escapeMarkdown([...assumptionItems(assumptions), method].join(' · '))}`,
     `Next: ${markdownCode(next)}`,

@@ -260,6 +260,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   recreate: operation('recreate', 'is recreated'),
   'rolling-restart': operation('start a rolling restart of', 'gets a rolling restart'),
   'rolling-reboot': operation('start rebooting the hosts of', 'is rebooted host by host'),
+  deploy: operation('start deploying', 'is deployed again'),
 };
 
 function conditionsText({

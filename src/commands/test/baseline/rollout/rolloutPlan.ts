@@ -1,0 +1,145 @@
+/** Decides which nodes the rollout of a change replaces, and how. */
+
+import { posix } from 'node:path';
+import { lintContextOf } from '../../../../analysis/check/loadLintContext.ts';
+import type { Deployment } from '../../../../domain/deployment/deployment.ts';
+import type { Workload } from '../../../../domain/deployment/kubernetes.ts';
+import { podsOf } from '../../../../domain/deployment/pods.ts';
+import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
+import { platformOf } from '../../../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
+import { contentJson, rolloutObstacleOf } from '../../../../domain/scenario/rolloutObstacle.ts';
+import { isSetUpByJob } from '../../../../experiment/runner/operationRuns.ts';
+import { field } from '../../../../input/kubernetes/fields.ts';
+import { findManifests, isKustomization } from '../../../../input/kubernetes/manifestFiles.ts';
+import { parseManifests } from '../../../../input/kubernetes/objects.ts';
+import { toPlain } from '../../../../util/parsing/yamlTree.ts';
+import { folderOf } from '../changedLines.ts';
+import { type ComposeNode, composeReplacementOf, replacementOf } from './composeReplacement.ts';
+
+export interface RolloutPlan {
+  /** Has each node that is replaced. */
+  readonly replacements: Readonly<Record<string, Replacement>>;
+  /** The same steps with the baseline's own files, where they differ from the default. */
+  readonly withoutChange?: RolloutPlan['replacements'];
+  /** The changed nodes that the platform leaves running. Their restart is simulated all the same. */
+  readonly waiting: readonly string[];
+}
+
+const nodesOf = ({ redis, sentinels }: Deployment) => [...redis, ...sentinels];
+
+function changedNodesOf(old: Deployment, next: Deployment): string[] {
+  const settingsOf = (deployment: Deployment, node: string): string => {
+    const { config, server } = nodesOf(deployment).find(({ name }) => name === node)!;
+    return contentJson([config, server]);
+  };
+  return nodesOf(next).flatMap(({ name }) => (settingsOf(old, name) === settingsOf(next, name) ? [] : name));
+}
+
+function storedPathsOf({ containerSetup }: Deployment, node: string): string[] {
+  const mounts = containerSetup?.containers.find(({ name }) => name === node)?.mounts ?? [];
+  return mounts.flatMap(({ volume, target, subPath }) =>
+    subPath === ''
+      ? Object.keys(containerSetup!.volumes.find(({ name }) => name === volume)!.files).map((path) =>
+          posix.join(target, path),
+        )
+      : target,
+  );
+}
+
+function composeNodesOf(prepared: PreparedRun): Map<string, ComposeNode> {
+  const origins = lintContextOf(prepared)?.compose?.origins;
+  return new Map(
+    nodesOf(prepared.scenario.deployment).flatMap((node) => {
+      const origin = origins?.get(node.name);
+      return origin === undefined ? [] : [[node.name, { node, origin, folder: folderOf(prepared.path) }]];
+    }),
+  );
+}
+
+function composePlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan {
+  const [before, after] = [composeNodesOf(old), composeNodesOf(next)];
+  const { deployment } = next.scenario;
+  const changed = changedNodesOf(old.scenario.deployment, deployment);
+  const entries = nodesOf(deployment).flatMap(({ name }): [string, Replacement][] => {
+    const own =
+      before.has(name) && after.has(name)
+        ? composeReplacementOf(before.get(name)!, after.get(name)!, storedPathsOf(deployment, name))
+        : null;
+    // A topology has no Compose file, and a job can write the config of a container that stays as it is.
+    return own !== null || changed.includes(name)
+      ? [[name, own ?? (after.has(name) ? { keepsContainer: true } : {})]]
+      : [];
+  });
+  return {
+    replacements: Object.fromEntries(entries),
+    withoutChange: Object.fromEntries(
+      entries.flatMap(([name, { keepsContainer }]) => {
+        const node = before.get(name);
+        return node === undefined ? [] : [[name, replacementOf(node, node, !keepsContainer)]];
+      }),
+    ),
+    waiting: entries.flatMap(([name, { keepsContainer }]) => (keepsContainer ? name : [])),
+  };
+}
+
+/** Null if the files do not have it as it is applied. A chart ties it to its ConfigMaps by checksums. */
+function templateOf({ path }: PreparedRun, { kind, name }: Workload): string | null {
+  const files = findManifests(path);
+  if (files.some(({ file }) => isKustomization(file))) return null;
+  const { objects } = parseManifests(files, undefined, []);
+  const template = field(
+    objects.find((each) => each.kind === kind && each.name === name)?.root,
+    'spec',
+    'template',
+  );
+  return template === undefined ? null : JSON.stringify(toPlain(template));
+}
+
+function podsJsonOf({ containerSetup, kubernetes }: Deployment, workload: string): string {
+  const { pods, terminationGraceMs } = kubernetes!.workloads.find(({ name }) => name === workload)!;
+  const containers = containerSetup!.containers.filter(({ machine }) =>
+    pods.some(({ name }) => name === machine),
+  );
+  const mounted = containers.flatMap(({ mounts }) => mounts.map(({ volume }) => volume));
+  const volumes = containerSetup!.volumes.filter(({ name }) => mounted.includes(name));
+  return contentJson([pods.map((pod) => pod.containers), terminationGraceMs, containers, volumes]);
+}
+
+function podPlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
+  const { deployment } = next.scenario;
+  const replaced: string[] = [];
+  const waiting: string[] = [];
+  for (const workload of deployment.kubernetes!.workloads) {
+    const { name, updateStrategy, partition = 0 } = workload;
+    const [before, after] = [templateOf(old, workload), templateOf(next, workload)];
+    if (before === after && podsJsonOf(old.scenario.deployment, name) === podsJsonOf(deployment, name))
+      continue;
+    if (updateStrategy === 'OnDelete' || partition > 0)
+      return `the update strategy of ${name} leaves pods as they are until somebody deletes them`;
+    const nodes = [...podsOf(deployment).values()].flatMap((pod) =>
+      pod.workload === workload ? pod.nodes : [],
+    );
+    replaced.push(...nodes);
+    if (before !== null && before === after) waiting.push(...nodes);
+  }
+  return { replacements: Object.fromEntries(replaced.map((node) => [node, {}])), waiting };
+}
+
+/** Returns a clause that says why, if the rollout cannot be simulated. */
+export function rolloutPlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
+  const [before, after] = [old.scenario.deployment, next.scenario.deployment];
+  if (old.omitsFailedNodes || next.omitsFailedNodes) return 'a node does not start';
+  const obstacle = rolloutObstacleOf(before, after);
+  if (obstacle !== null) return obstacle;
+  const platform = platformOf(after);
+  if (platform === 'pods') return podPlanOf(old, next);
+  if (platform === 'hosts')
+    return {
+      replacements: Object.fromEntries(changedNodesOf(before, after).map((node) => [node, {}])),
+      waiting: [],
+    };
+  const plan = composePlanOf(old, next);
+  const hasWork = Object.keys(plan.replacements).length > 0;
+  return hasWork && [before, after].some(isSetUpByJob) ? 'a job would send its settings again' : plan;
+}

@@ -1,0 +1,71 @@
+/** The version of a deployment that the action `deploy` puts in place, node by node. */
+
+import type { Deployment } from '../deployment/deployment.ts';
+import type { Kubernetes } from '../deployment/kubernetes.ts';
+
+/** What happens to a node's files. By default it is re-created, and keeps its volumes, data and saved config. */
+export interface Replacement {
+  /** Set if only mounted files were edited, so that the container is restarted instead. */
+  readonly keepsContainer?: true | undefined;
+  /** The folders of the container that are anonymous volumes of its image. */
+  readonly keptFolders?: readonly string[] | undefined;
+  /** The edited files and the new mounts, by their paths in the container. */
+  readonly newPaths?: readonly string[] | undefined;
+  /** For a node without a start script, whose files are not simulated. */
+  readonly losesConfig?: true | undefined;
+  readonly losesData?: true | undefined;
+}
+
+export interface NextVersion {
+  /** It has the same nodes, ports and addresses. */
+  readonly deployment: Deployment;
+  readonly replacements: Readonly<Record<string, Replacement>>;
+}
+
+function mixPods(old: Kubernetes, next: Kubernetes, machines: ReadonlySet<string>): Kubernetes {
+  const workloads = old.workloads.map((workload) => {
+    const updated = next.workloads.find(({ name }) => name === workload.name) ?? workload;
+    const pods = workload.pods.map(
+      (pod) => updated.pods.find(({ name }) => name === pod.name && machines.has(name)) ?? pod,
+    );
+    // The controller follows the new strategy at once, but a pod keeps its grace period.
+    const { terminationGraceMs } = pods.every(({ name }) => machines.has(name)) ? updated : workload;
+    return { ...updated, terminationGraceMs, pods };
+  });
+  return { ...old, workloads };
+}
+
+/** The deployment during a rollout, when the nodes `replaced` and their containers or pods are new. */
+export function mixVersions(old: Deployment, next: Deployment, replaced: readonly string[]): Deployment {
+  const mix = <Item extends { readonly name: string }>(
+    olds: readonly Item[],
+    nexts: readonly Item[],
+    isNew: (item: Item) => boolean = ({ name }) => replaced.includes(name),
+  ): Item[] => olds.map((item) => (isNew(item) && nexts.find(({ name }) => name === item.name)) || item);
+  const nodes = { redis: mix(old.redis, next.redis), sentinels: mix(old.sentinels, next.sentinels) };
+  const [before, after] = [old.containerSetup, next.containerSetup];
+  if (before === undefined || after === undefined) return { ...old, ...nodes };
+  const direct = before.containers.filter((each) => each.nodes.some((node) => replaced.includes(node)));
+  const machines = new Set(old.kubernetes === undefined ? [] : direct.map(({ machine }) => machine));
+  const containers = mix(
+    before.containers,
+    after.containers,
+    (each) => direct.includes(each) || machines.has(each.machine),
+  );
+  const mounted = new Set(
+    containers
+      .flatMap((each) => (after.containers.includes(each) ? each.mounts : []))
+      .map(({ volume }) => volume),
+  );
+  const volumes = [
+    ...before.volumes.filter(({ name }) => !mounted.has(name)),
+    ...after.volumes.filter(({ name }) => mounted.has(name)),
+  ];
+  return {
+    ...old,
+    ...nodes,
+    containerSetup: { containers, volumes },
+    ...(old.kubernetes &&
+      next.kubernetes && { kubernetes: mixPods(old.kubernetes, next.kubernetes, machines) }),
+  };
+}
