@@ -14,7 +14,7 @@ const WAITING_EVENTS: ReadonlySet<string> = new Set(['pod-waiting', 'container-b
 function describeMissingNode(missing: string, events: RunDocument['events'], deployment: Deployment): string {
   const refusal = events.findLast(({ node, event }) => node === missing && event === 'fatal-config');
   if (refusal !== undefined)
-    return `${missing} is not running (it rejects its config file: ${refusal.message.replace(/\.$/, '')})`;
+    return `${missing} is not running (it refuses to start: ${refusal.message.replace(/\.$/, '')})`;
   const nodes = podOfNode(deployment, missing)?.nodes ?? [];
   const reason = events.findLast(({ node, event }) => nodes.includes(node) && WAITING_EVENTS.has(event));
   return `${missing} is not running${reason === undefined ? '' : ` (${podEventText(reason)})`}`;

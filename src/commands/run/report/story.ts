@@ -182,7 +182,7 @@ function resyncText({ document }: EventContext, node: string, at: number): strin
 const OBSTACLES: readonly { event: string; text: string; endedBy?: readonly string[] }[] = [
   { event: '+tilt', text: 'enters TILT mode and starts no failover for at least 30 s' },
   { event: 'simulated-crash', text: 'crashes (SENTINEL SIMULATE-FAILURE)' },
-  { event: 'fatal-config', text: 'rejects its configuration and exits' },
+  { event: 'fatal-config', text: 'refuses to start' },
   { event: 'disk-error', text: 'fails to save to disk' },
   { event: 'loading', text: 'loads its data and replies -LOADING', endedBy: ['loaded'] },
   {

@@ -192,7 +192,7 @@ export const REDIS_FORMATTERS: Partial<Record<EventName, EventFormatter>> = {
     text: `pauses writes for up to ${formatExactMs(Number(message))} (CLIENT PAUSE)`,
   }),
   'writes-accepted': textWithMessage('accepts', 'good', 'accepts writes again'),
-  'fatal-config': textWithMessage('refuses', 'bad', 'rejects its configuration', 600_000, 'ends'),
+  'fatal-config': textWithMessage('refuses', 'bad', 'refuses to start', 600_000, 'ends'),
   exited: (context, event) => (isKillShown(context, event) ? null : formatExit(context, event)),
   loading: textWithMessage('loading', 'warn', 'loads its data and replies -LOADING'),
   loaded: textWithMessage('loaded', 'good', 'has loaded its data'),

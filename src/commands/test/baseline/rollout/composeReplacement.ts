@@ -121,8 +121,8 @@ export function composeReplacementOf(
   storedPaths: readonly string[],
 ): Replacement | null {
   const isRecreated = definitionOf(old) !== definitionOf(next);
-  const edited = [...new Set([...mountedFilesOf(old), ...mountedFilesOf(next), ...storedPaths])].filter(
-    (path) => mountedTextOf(old, path) !== mountedTextOf(next, path),
-  );
-  return isRecreated || edited.length > 0 ? replacementOf(old, next, isRecreated, edited) : null;
+  const isEdited = (path: string): boolean => mountedTextOf(old, path) !== mountedTextOf(next, path);
+  const read = [...mountedFilesOf(old), ...mountedFilesOf(next)];
+  if (!isRecreated && !read.some(isEdited)) return null;
+  return replacementOf(old, next, isRecreated, [...new Set([...read, ...storedPaths])].filter(isEdited));
 }
