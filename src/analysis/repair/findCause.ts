@@ -12,7 +12,7 @@ import {
   separatePartsOf,
   workloadPartsOf,
 } from './idealParts.ts';
-import { type Remedy, structuralRemediesOf, unreadyNamesOf } from './remedies.ts';
+import { announcedNamesOf, type Remedy, structuralRemediesOf, unreadyNamesOf } from './remedies.ts';
 import type { Revision } from './revision.ts';
 import type { Trials } from './trials.ts';
 
@@ -43,6 +43,7 @@ function candidatesOf(revision: Revision): Remedy[][] {
     ...workloadPartsOf(revision.findings()),
     ...separatePartsOf(deployment),
     ...unready,
+    ...announcedNamesOf(deployment),
     ...networkPartsOf(deployment),
     ...structural,
     ...orderedStartOf(deployment),

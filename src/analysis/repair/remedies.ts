@@ -2,7 +2,9 @@
 
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
+import { withNodeSettings } from '../../domain/deployment/nodeSettings.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
 import { configPersistenceOf } from '../../input/lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import { podConfigFile, podDataFolder } from '../../input/lint/podDetails.ts';
@@ -213,6 +215,27 @@ export function unreadyNamesOf({ draft }: LintContext): Remedy[] {
         hidden.includes(each) ? { ...each, publishNotReadyAddresses: true } : each,
       ),
     }),
+  }));
+}
+
+/** A server that announces no hostname is known by its IP address, and after a failover by both. */
+export function announcedNamesOf(deployment: Deployment): Remedy[] {
+  const podNameOf = ({ name }: Node) => podOfNode(deployment, name)?.pod.name;
+  const host = deployment.sentinels[0]?.config.masters[0]?.host ?? '';
+  const first = deployment.redis.map(podNameOf).find((pod) => pod && host.startsWith(`${pod}.`));
+  const unnamed = deployment.redis.filter((node) => podNameOf(node) && !node.config.replicaAnnounceIp);
+  if (first === undefined) return [];
+  const settings = unnamed.map((node) => ({
+    node: node.name,
+    name: 'replica-announce-ip',
+    value: podNameOf(node) + host.slice(first.length),
+  }));
+  return unnamed.slice(0, 1).map(({ at }) => ({
+    cause: "the Sentinels know the master by its hostname, but the replicas by their pods' IP addresses",
+    text: `Set replica-announce-ip to the hostname of its pod on every server, such as ${settings[0]!.value}`,
+    at,
+    repairs: [],
+    apply: (each) => ({ ...each, redis: each.redis.map((node) => withNodeSettings(node, settings)) }),
   }));
 }
 
