@@ -1,24 +1,25 @@
 /** Names that earlier releases exported from `study.ts`. */
-export type {
-  /** @deprecated Use `ExploreOptions`. */
-  ExploreOptions as Exploring,
-} from './commands/explore/explore.ts';
+
 export type {
   /** @deprecated Use `JobExecutor`. */
   JobExecutor as Player,
-} from './commands/explore/jobs.ts';
+} from './commands/explore/jobs/jobs.ts';
 export {
   /** @deprecated Use `createLocalExecutor`. */
   createLocalExecutor as onCores,
-} from './commands/explore/localExecutor.ts';
+} from './commands/explore/jobs/localExecutor.ts';
 export {
   /** @deprecated Use `runJob`. */
   runJob as playJob,
-} from './commands/explore/runJob.ts';
+} from './commands/explore/jobs/runJob.ts';
 export type {
   /** @deprecated Use `YearFigureDescription`. */
   YearFigureDescription as YearFigureWords,
-} from './commands/explore/studyResult.ts';
+} from './commands/explore/shared/studyResult.ts';
+export type {
+  /** @deprecated Use `ExploreOptions`. */
+  ExploreOptions as Exploring,
+} from './commands/explore/yearly/explore.ts';
 export type {
   /** @deprecated Use `DurationDistribution`. */
   DurationDistribution as Length,

@@ -4,23 +4,22 @@
  */
 
 export { type FaultStudyOptions, type StudyOptions, studyOf } from './commands/explore/defineStudy.ts';
-export { type ExploreOptions, explore } from './commands/explore/explore.ts';
+export type { Job, JobExecutor, JobResult } from './commands/explore/jobs/jobs.ts';
+export { createLocalExecutor } from './commands/explore/jobs/localExecutor.ts';
+export { runJob } from './commands/explore/jobs/runJob.ts';
 export type {
   FaultAnswer,
   FaultVariant,
   JudgedThreshold,
   PassingRange,
   WorstFigure,
-} from './commands/explore/faults/faultAnswer.ts';
-export type { Job, JobExecutor, JobResult } from './commands/explore/jobs.ts';
-export { createLocalExecutor } from './commands/explore/localExecutor.ts';
-export { runJob } from './commands/explore/runJob.ts';
+} from './commands/explore/shared/faultAnswer.ts';
 export type {
   FaultStudy,
   Study,
   StudyRequirement as RequiredOfStudy,
   Variant,
-} from './commands/explore/studyDefinition.ts';
+} from './commands/explore/shared/studyDefinition.ts';
 export type {
   Advice,
   Answer,
@@ -41,8 +40,9 @@ export type {
   WorstRun,
   YearFigureDescription,
   YearFigures,
-} from './commands/explore/studyResult.ts';
-export type { StudySetting } from './commands/explore/studySetting.ts';
+} from './commands/explore/shared/studyResult.ts';
+export type { StudySetting } from './commands/explore/shared/studySetting.ts';
+export { type ExploreOptions, explore } from './commands/explore/yearly/explore.ts';
 export {
   type Exploring,
   type Fault,

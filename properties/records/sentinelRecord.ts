@@ -13,7 +13,7 @@ import {
 } from '../../models/sentinel/config.ts';
 import type { ServerTraits } from '../../models/serverTraits.ts';
 import type { SentinelNode } from '../../src/domain/deployment/deployment.ts';
-import { traitsOf } from '../../src/domain/deployment/versions.ts';
+import { traitsOf } from '../../src/domain/deployment/versions/versions.ts';
 import { parseInstance, parseSwitch, parseVote } from '../../src/domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import type { ClusterEvent } from '../../src/library/clusterEvents.ts';

@@ -1,7 +1,7 @@
 /** Runs one simulation with property checkers attached and collects their verdicts. */
 
 import type { EventName } from '../../models/events.ts';
-import { knownViolationOf } from '../../src/domain/deployment/versions.ts';
+import { knownViolationOf } from '../../src/domain/deployment/versions/versions.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { Experiment } from '../../src/experiment/runner/experiment.ts';

@@ -7,7 +7,7 @@ import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../../src/anal
 import { createSearchTaskHandler } from '../../src/analysis/search/searchTasks.ts';
 import { SUBJECT_PROPERTIES } from '../../src/analysis/search/subjectFigures.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
-import { knownViolationOf } from '../../src/domain/deployment/versions.ts';
+import { knownViolationOf } from '../../src/domain/deployment/versions/versions.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
 import { CheckerSet } from './checkRun.ts';

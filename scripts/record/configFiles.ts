@@ -5,10 +5,10 @@
 import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config/config.ts';
 import { canonicalDirective, getDirectives } from '../../models/redis/config/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
-import { outputLimitLines } from '../../src/domain/deployment/formatConf.ts';
-import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
-import { supportsName } from '../../src/domain/deployment/versionSupport.ts';
-import { applyVersionDefaults } from '../../src/domain/deployment/versions.ts';
+import { outputLimitLines } from '../../src/domain/deployment/config/formatConf.ts';
+import type { ServerVersion } from '../../src/domain/deployment/versions/serverVersion.ts';
+import { supportsName } from '../../src/domain/deployment/versions/versionSupport.ts';
+import { applyVersionDefaults } from '../../src/domain/deployment/versions/versions.ts';
 
 /** Returns the real address for a hostname. An unknown hostname is returned unchanged. */
 export type ResolveHost = (host: string) => string;

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { UsageError } from '../../src/cli/usageError.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
-import { formatVersion, type ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
+import { formatVersion, type ServerVersion } from '../../src/domain/deployment/versions/serverVersion.ts';
 
 export interface RedisBinaries {
   readonly server: string;

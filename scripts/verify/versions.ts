@@ -1,7 +1,7 @@
 /**
  * Queries real servers for their directives and commands, and lists those that the config parser rejects for
  * that version: `tsx scripts/verify/versions.ts <redis-server or valkey-server>...`. Exits with 1 if there are any;
- * add them to src/domain/deployment/versionSupport.ts.
+ * add them to src/domain/deployment/versions/versionSupport.ts.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -9,10 +9,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { defaultRedisConfig } from '../../models/redis/config/config.ts';
-import { parseLines } from '../../src/domain/deployment/confFile.ts';
-import { applyRedisLines } from '../../src/domain/deployment/redisConf.ts';
-import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
-import { isVersionAtLeast } from '../../src/domain/deployment/versions.ts';
+import { parseLines } from '../../src/domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../src/domain/deployment/config/redisConf.ts';
+import type { ServerVersion } from '../../src/domain/deployment/versions/serverVersion.ts';
+import { isVersionAtLeast } from '../../src/domain/deployment/versions/versions.ts';
 import { hasErrors, type Problems } from '../../src/util/parsing/problems.ts';
 import { toServerVersion, versionOf } from '../record/redisBinaries.ts';
 

@@ -5,7 +5,7 @@ import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
-import { briefTradeOff, describeTradeOff } from '../domain/deployment/tradeOffs.ts';
+import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { asLowerBound, capitalize, formatList, pluralize } from '../util/text/format.ts';

@@ -1,10 +1,10 @@
 /** The rows that end every report: the placement, what was assumed, and what to run next. */
 
 import type { Range } from '../../models/random.ts';
-import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/serverVersion.ts';
-import { SETTINGS } from '../domain/deployment/settingTable.ts';
-import type { TimingDependence } from '../domain/deployment/timingCorners.ts';
-import { seriesOf } from '../domain/deployment/versions.ts';
+import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
+import type { TimingDependence } from '../domain/deployment/changes/timingCorners.ts';
+import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/versions/serverVersion.ts';
+import { seriesOf } from '../domain/deployment/versions/versions.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
 import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';

@@ -1,8 +1,8 @@
 /** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
+import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { briefTradeOff } from '../domain/deployment/tradeOffs.ts';
 import { operationText, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';

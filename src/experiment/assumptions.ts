@@ -3,9 +3,9 @@
 import { tlsOf } from '../../models/tls.ts';
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import type { KubernetesTiming } from '../domain/deployment/kubernetes.ts';
 import { placementOf } from '../domain/deployment/placement.ts';
-import type { ServerVersion } from '../domain/deployment/serverVersion.ts';
+import type { KubernetesTiming } from '../domain/deployment/platforms/kubernetes.ts';
+import type { ServerVersion } from '../domain/deployment/versions/serverVersion.ts';
 import { assumedPasswordsOf } from '../domain/scenario/clientCredentials.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../domain/scenario/scenario.ts';

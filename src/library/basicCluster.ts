@@ -1,8 +1,11 @@
 /** Builds `example:basic` from its six config files. It needs no reader, lint rule or platform. */
 import { join } from 'node:path';
 import { defaultRedisConfig } from '../../models/redis/config/config.ts';
-import type { Change } from '../domain/deployment/changes.ts';
-import { parseLines } from '../domain/deployment/confFile.ts';
+import type { Change } from '../domain/deployment/changes/changes.ts';
+import { draftWithServer } from '../domain/deployment/changes/serverChange.ts';
+import { parseLines } from '../domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../domain/deployment/config/sentinelConf.ts';
 import { type Deployment, FLAT_NETWORK, RUN_BY_SYSTEMD } from '../domain/deployment/deployment.ts';
 import {
   type DeploymentDraft,
@@ -10,10 +13,7 @@ import {
   type RedisDraft,
   type SentinelDraft,
 } from '../domain/deployment/deploymentDraft.ts';
-import { applyRedisLines } from '../domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../domain/deployment/sentinelConf.ts';
-import { draftWithServer } from '../domain/deployment/serverChange.ts';
-import { addVersionNotes } from '../domain/deployment/versionNote.ts';
+import { addVersionNotes } from '../domain/deployment/versions/versionNote.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { asLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { rememberDeployment } from '../domain/secrets/rememberDeployment.ts';

@@ -1,16 +1,16 @@
 /** A cluster that is defined in code. */
 
 import { lookUp } from '../../models/lookUp.ts';
-import type { Change } from '../domain/deployment/changes.ts';
+import type { Change } from '../domain/deployment/changes/changes.ts';
 import {
   applyNodeChange,
   inOrderOfApplication,
   isChangeable,
   settingSuggestion,
-} from '../domain/deployment/changes.ts';
+} from '../domain/deployment/changes/changes.ts';
+import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
-import { SETTINGS } from '../domain/deployment/settingTable.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { inConfigUnits } from '../domain/scenario/configUnits.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';

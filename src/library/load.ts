@@ -1,5 +1,5 @@
 /** The loaders as the library exports them: they take options in the form of flags or of scenario files. */
-import type { Change } from '../domain/deployment/changes.ts';
+import type { Change } from '../domain/deployment/changes/changes.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import type { Hosts, LoadOptions, Setting } from '../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';

@@ -3,7 +3,7 @@
 import { LOOPBACK } from '../../models/network/address.ts';
 import { applicationCredentials, sentinelClientCredentials } from '../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../domain/deployment/deployment.ts';
-import { inClusterEndpoint } from '../domain/deployment/pods.ts';
+import { inClusterEndpoint } from '../domain/deployment/platforms/pods.ts';
 import type { ExternalHost } from '../simulation/external/externalHost.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
 import { firstMaster, masterGroupsOf } from '../simulation/run/masterGroups.ts';

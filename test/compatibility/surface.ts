@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import manifest from '../../package.json' with { type: 'json' };
 import { catalogue } from '../../properties/index.ts';
 import { LINT_RULES } from '../../src/analysis/check/checkRules.ts';
-import { SETTINGS } from '../../src/domain/deployment/settingTable.ts';
+import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { FAULT_BY_WORD } from '../../src/domain/scenario/faultTable.ts';
 import { ALL_KINDS } from '../../src/experiment/arbitraries/faultKinds.ts';
 import { COMMANDS } from '../../src/main.ts';

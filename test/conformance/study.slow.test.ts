@@ -1,7 +1,7 @@
 /** Compares the failover times that a study simulates for a master crash with recordings of real clusters. */
 import { describe, expect, test } from 'vitest';
-import { PERMANENT_CRASH } from '../../src/commands/explore/faultCases.ts';
-import { sampleRun } from '../../src/commands/explore/runJob.ts';
+import { sampleRun } from '../../src/commands/explore/jobs/runJob.ts';
+import { PERMANENT_CRASH } from '../../src/commands/explore/yearly/faultCases.ts';
 import { maxMasterSetting } from '../../src/domain/deployment/deployment.ts';
 import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/runMetrics.ts';
 import { failoversOf } from '../../src/domain/runResult/failovers.ts';

@@ -1,9 +1,13 @@
 /** Checks docs/reference/versions.md against the table of versions. `UPDATE_GOLDEN=1` rewrites its table. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { formatVersion } from '../../src/domain/deployment/serverVersion.ts';
-import { seriesOf } from '../../src/domain/deployment/versions.ts';
-import { FEATURES, type Feature, FIRST_VALKEY_VERSION } from '../../src/domain/deployment/versionTable.ts';
+import { formatVersion } from '../../src/domain/deployment/versions/serverVersion.ts';
+import { seriesOf } from '../../src/domain/deployment/versions/versions.ts';
+import {
+  FEATURES,
+  type Feature,
+  FIRST_VALKEY_VERSION,
+} from '../../src/domain/deployment/versions/versionTable.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
 const FILE = new URL('../../docs/reference/versions.md', import.meta.url);

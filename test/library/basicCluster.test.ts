@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SETTINGS } from '../../src/domain/deployment/settingTable.ts';
+import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { basicCluster } from '../../src/library/basicCluster.ts';
 

@@ -2,7 +2,7 @@
 
 import type { RedisDisk } from '../../../models/redis/spec.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
-import { traitsOf } from '../../../src/domain/deployment/versions.ts';
+import { traitsOf } from '../../../src/domain/deployment/versions/versions.ts';
 import type { SimulationEvent } from '../../../src/engine/world.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { runningServers } from '../../world/clusterQueries.ts';

@@ -1,6 +1,6 @@
 /** Compares the limits that `explore` finds with a plain sweep: whole runs of each value, with none of its search. */
 import { judgeRun } from '../../../src/analysis/search/judgeRun.ts';
-import { argumentOf } from '../../../src/commands/explore/faults/valueRange.ts';
+import { argumentOf } from '../../../src/commands/explore/shared/valueRange.ts';
 import { situationsOf } from '../../../src/domain/metrics/situations.ts';
 import { collectRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';

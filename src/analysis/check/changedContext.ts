@@ -1,7 +1,7 @@
 /** Applies `--change` to a lint context, so that `check` lints the deployment as if its files had those values. */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
-import type { Change } from '../../domain/deployment/changes.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import type { Change } from '../../domain/deployment/changes/changes.ts';
+import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';

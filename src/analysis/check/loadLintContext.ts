@@ -1,9 +1,9 @@
 /** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
 
-import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { rateWarningsOf, warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';

@@ -1,5 +1,5 @@
 /** Lint rule: the cluster fails over, but a client behind its HAProxy cannot write. */
-import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { PROXY_RULE } from '../../domain/haproxy/readFrontends.ts';
 import { hitsFromDiagnostics } from '../../input/lint/hits.ts';
 import type { StaticRule } from '../../input/lint/rule.ts';

@@ -3,14 +3,14 @@
  * own settings.
  */
 
-import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   type Corner,
   cornersOf,
   inCorner,
   type TimingDependence,
   timingDependenceOf,
-} from '../../domain/deployment/timingCorners.ts';
+} from '../../domain/deployment/changes/timingCorners.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';

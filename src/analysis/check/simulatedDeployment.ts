@@ -3,9 +3,9 @@
  * a restart would lose are not kept.
  */
 
+import { podsWithNodes } from '../../domain/deployment/changes/podChanges.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
 import { scriptedContainersOf } from '../../input/compose/scriptedContainers.ts';
 import {
   configPersistenceOf,

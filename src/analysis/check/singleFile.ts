@@ -1,8 +1,8 @@
 /** Checks one config file. Only the rules that this file settles are judged, and nothing is simulated. */
 
+import { changedServerOf } from '../../domain/deployment/changes/serverChange.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { changedServerOf } from '../../domain/deployment/serverChange.ts';
-import { type ServerVersion, SIMULATED_VERSION } from '../../domain/deployment/serverVersion.ts';
+import { type ServerVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
 import { type ConfKind, readSingleConfFile } from '../../input/conf/singleConfFile.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import { readAllowSettings } from '../../input/lint/readAllowed.ts';

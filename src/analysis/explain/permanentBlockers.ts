@@ -27,9 +27,9 @@ import {
   wrongMasterAddress,
 } from '../../domain/causes/sentinelCauses.ts';
 import { resolveNode } from '../../domain/deployment/addressResolution.ts';
+import { suggestMonitorLine } from '../../domain/deployment/config/monitorLine.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { suggestMonitorLine } from '../../domain/deployment/monitorLine.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';

@@ -1,6 +1,6 @@
 /** Builds one finding for each pod that Kubernetes restarted or replaced, or that ends the run unready. */
 import { isPodEvent } from '../../../models/events.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { podEventText } from '../../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import { formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';

@@ -1,6 +1,11 @@
 /** Repeats the built-in failover test of a deployment of pods in the fastest and the slowest cluster. */
 
-import { type Corner, cornerChangesOf, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
+import {
+  type Corner,
+  cornerChangesOf,
+  cornersOf,
+  inCorner,
+} from '../../domain/deployment/changes/timingCorners.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';

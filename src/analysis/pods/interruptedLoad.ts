@@ -1,7 +1,7 @@
 /** Finds a probe that keeps stopping a server before it has loaded its data. No rule can tell that from the files. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { PROBE_NAMES } from '../../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';

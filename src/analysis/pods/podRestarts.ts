@@ -4,7 +4,7 @@
  */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
-import { type Corner, cornersOf } from '../../domain/deployment/timingCorners.ts';
+import { type Corner, cornersOf } from '../../domain/deployment/changes/timingCorners.ts';
 import { hasLostEarlierWrites } from '../../domain/metrics/earlierWrites.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';

@@ -1,6 +1,6 @@
 /** The sets of repairs to try against failing runs, the likeliest first. */
 
-import { saferAlternativeTo } from '../../domain/deployment/tradeOffs.ts';
+import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { type FoundCause, findingsAbout } from './findCause.ts';
 import type { Revision } from './revision.ts';

@@ -1,7 +1,7 @@
 /** The cause and the fix with which a failed `test` ends. */
 
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
-import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/tradeOffs.ts';
+import { type SettingMove, saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';

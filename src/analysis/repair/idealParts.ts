@@ -3,11 +3,11 @@
 import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
+import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode, SizeLimit } from '../../domain/deployment/deployment.ts';
-import type { Kubernetes, PodContainer } from '../../domain/deployment/kubernetes.ts';
-import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/nodeSettings.ts';
-import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/serverVersion.ts';
-import { isAtLeast } from '../../domain/deployment/versions.ts';
+import type { Kubernetes, PodContainer } from '../../domain/deployment/platforms/kubernetes.ts';
+import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
+import { isAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { defectOf, type LintFinding } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatBytes } from '../../util/text/format.ts';

@@ -3,7 +3,7 @@
 import type { BackendConfig, CheckStep, ServerConfig } from '../../../models/haproxy/config.ts';
 import { isNumeric } from '../../../models/network/address.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { checksForMaster, frontendsForWrites } from '../../domain/deployment/proxy.ts';
+import { checksForMaster, frontendsForWrites } from '../../domain/deployment/platforms/proxy.ts';
 import type { Remedy } from './remedies.ts';
 
 const ROLE_CHECK: readonly CheckStep[] = [

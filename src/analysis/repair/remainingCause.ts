@@ -1,6 +1,6 @@
 /** The cause of a failure that no repair has removed. */
 
-import { podsOf } from '../../domain/deployment/pods.ts';
+import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';

@@ -1,10 +1,10 @@
 /** Changes that may cure a failed run or operation. They act in memory, so they can be tried on any kind of input. */
 
+import { withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
-import { withNodeSettings } from '../../domain/deployment/nodeSettings.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { configPersistenceOf } from '../../input/lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import { podConfigFile, podDataFolder } from '../../input/lint/podDetails.ts';

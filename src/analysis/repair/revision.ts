@@ -1,9 +1,9 @@
 /** A deployment with some repairs applied. Edited files exist only in memory. */
 
 import { resolve } from 'node:path';
+import { settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { changesOtherServices } from '../../input/edit/otherServices.ts';
 import { waysToWrite } from '../../input/edit/writeOperation.ts';

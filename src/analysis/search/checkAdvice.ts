@@ -4,7 +4,7 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../domain/deployment/placementAdvice.ts';
-import { findCrowdedHost } from '../../domain/deployment/pods.ts';
+import { findCrowdedHost } from '../../domain/deployment/platforms/pods.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';

@@ -4,7 +4,7 @@ import {
   type Corner,
   type TimingDependence,
   timingDependenceOf,
-} from '../../domain/deployment/timingCorners.ts';
+} from '../../domain/deployment/changes/timingCorners.ts';
 import { isNamedFaultRun } from './namedFaultRuns.ts';
 import { checksOf, type SearchPlan, titleOf } from './searchPlan.ts';
 import type { RunOutcome } from './tally.ts';

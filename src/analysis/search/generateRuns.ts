@@ -3,7 +3,7 @@
  */
 
 import fc from 'fast-check';
-import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
+import { type Corner, cornersOf, inCorner } from '../../domain/deployment/changes/timingCorners.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { defaultDurationUs, RANDOM_WINDOW_MS, randomFaultScale } from '../../domain/scenario/timeSpans.ts';
 import { clusterOf } from '../../experiment/arbitraries/clusters.ts';

@@ -1,7 +1,7 @@
 /** Repeats one run of a test on a changed deployment, or with another seed. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { type FirstFailover, findFirstFailovers } from '../../experiment/runner/firstFailovers.ts';

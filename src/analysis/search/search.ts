@@ -3,7 +3,7 @@
  * runs.
  */
 
-import type { TimingDependence } from '../../domain/deployment/timingCorners.ts';
+import type { TimingDependence } from '../../domain/deployment/changes/timingCorners.ts';
 import type { SituationCounts } from '../../domain/metrics/situations.ts';
 import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';

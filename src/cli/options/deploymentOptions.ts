@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
-import type { Change } from '../../domain/deployment/changes.ts';
+import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type Application, originIn, parseApplication } from '../../experiment/runner/applications.ts';

@@ -1,5 +1,5 @@
 /** Sections that the help of several commands shares. */
-import { SETTINGS } from '../../domain/deployment/settingTable.ts';
+import { SETTINGS } from '../../domain/deployment/changes/settingTable.ts';
 import { FAULT_NAMES, FAULTS } from '../../domain/scenario/faultTable.ts';
 import { EXAMPLE_DEPLOYMENTS } from '../../util/parsing/examples.ts';
 import { groupBy } from '../../util/sorted.ts';

@@ -1,8 +1,8 @@
 /** Finds the flags that have no effect whatever the target, mostly because of other flags. */
 
 import type { Command } from 'commander';
-import type { Change } from '../../domain/deployment/changes.ts';
-import { SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/directiveCoverage.ts';
+import type { Change } from '../../domain/deployment/changes/changes.ts';
+import { SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 
 /** With `flag`, the flags of `ignores` have no effect, or all but those of `keeps`. */

@@ -3,7 +3,7 @@
  * still evaluated, as Prometheus would: without the series.
  */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { serverHas } from '../../domain/deployment/versions.ts';
+import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { EXPORTED_METRICS } from './exporter/queries.ts';

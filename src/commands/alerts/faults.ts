@@ -4,7 +4,7 @@
  */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { isPodAction } from '../../domain/scenario/actionTable.ts';
 import { FAULT_BY_WORD } from '../../domain/scenario/faultTable.ts';
 import { podRepairMs } from '../../domain/scenario/podActionTime.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { ACTION_NAMES, isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import type { TargetScrape } from './targetScrape.ts';

@@ -23,7 +23,7 @@ import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { parseQueueAddress, type QueueAddress } from './queue/address.ts';
-import type { Shard } from './shards.ts';
+import type { Shard } from './yearly/shards.ts';
 
 export const DEFAULT_OUT = 'found';
 

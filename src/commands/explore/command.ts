@@ -35,27 +35,27 @@ import { maskPasswords } from '../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { DEFAULT_OUT, type ExploreRequest } from './arguments.ts';
-import { CLIENT, parseDimension } from './dimensions.ts';
-import { explore, maxRunsOf } from './explore.ts';
 import { faultStudyCommand } from './faults/command.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
 import { faultStudyMarkdown, faultStudyText } from './faults/report/text.ts';
 import { findGoalSettings, goalTargetOf } from './goal/command.ts';
-import type { GoalAnswer } from './goal/goalAnswer.ts';
 import { yearRequestOf } from './goal/goalYear.ts';
 import { goalMarkdown, goalReportText } from './goal/report.ts';
-import { planStudy, type StudyRunOptions } from './planStudy.ts';
-import type { RequestedFaults } from './readFaults.ts';
-import { studyCsv } from './report/csv.ts';
-import { studyMarkdown } from './report/markdown.ts';
-import { interimTableLines, studyText } from './report/text.ts';
 import { shardCommand } from './shard/command.ts';
-import type { Study } from './studyDefinition.ts';
+import { CLIENT, parseDimension } from './shared/dimensions.ts';
+import type { GoalAnswer } from './shared/goalAnswer.ts';
+import type { RequestedFaults } from './shared/readFaults.ts';
+import type { Study } from './shared/studyDefinition.ts';
+import { readFaultFile, readStudyFile, type StudyRequest } from './shared/studyFile.ts';
+import type { Answer } from './shared/studyResult.ts';
+import { assertStudySize, variantCountOf } from './shared/studySize.ts';
+import { unitWarningsOf } from './shared/unitWarnings.ts';
 import { openExecutor } from './studyExecutor.ts';
-import { readFaultFile, readStudyFile, type StudyRequest } from './studyFile.ts';
-import type { Answer } from './studyResult.ts';
-import { assertStudySize, variantCountOf } from './studySize.ts';
-import { unitWarningsOf } from './unitWarnings.ts';
+import { explore, maxRunsOf } from './yearly/explore.ts';
+import { planStudy, type StudyRunOptions } from './yearly/planStudy.ts';
+import { studyCsv } from './yearly/report/csv.ts';
+import { studyMarkdown } from './yearly/report/markdown.ts';
+import { interimTableLines, studyText } from './yearly/report/text.ts';
 
 /** Adds the load options of the command line to those that a study file gives for a deployment. */
 function withLoadOptions(
@@ -252,9 +252,9 @@ async function writeHtmlReport(
   labFolder: URL,
 ): Promise<void> {
   const labUrl = request.labSite;
-  const { studyPage } = await import('./report/studyPage.ts');
+  const { studyPage } = await import('./yearly/report/studyPage.ts');
   const { hostedLabLinks, embeddedLabLinks } = await import('../lab/report/labLinks.ts');
-  const inputs = (await import('./labInputs.ts')).worstRunInputs(answer);
+  const inputs = (await import('./yearly/labInputs.ts')).worstRunInputs(answer);
   const { links, lab } =
     labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
   writeReportPage(file, studyPage(answer, links, lab), request);
@@ -345,7 +345,7 @@ async function reportAnswer(
   );
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
-    const { worstRunInputs } = await import('./labInputs.ts');
+    const { worstRunInputs } = await import('./yearly/labInputs.ts');
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
   }

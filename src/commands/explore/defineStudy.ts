@@ -13,12 +13,12 @@ import {
   withLenientOptions,
 } from '../../util/parsing/options.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
-import type { DeploymentSource } from './configuration.ts';
-import { parseDimension } from './dimensions.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
-import { planStudy } from './planStudy.ts';
-import type { FaultStudy, Study } from './studyDefinition.ts';
-import { readStudyFile } from './studyFile.ts';
+import type { DeploymentSource } from './shared/configuration.ts';
+import { parseDimension } from './shared/dimensions.ts';
+import type { FaultStudy, Study } from './shared/studyDefinition.ts';
+import { readStudyFile } from './shared/studyFile.ts';
+import { planStudy } from './yearly/planStudy.ts';
 
 export interface StudyOptions {
   /** Maps a setting name to the values to try, in config file syntax. */

@@ -10,7 +10,7 @@ export const EXPLORE: Command<ExploreRequest> = {
   takesUrl: true,
   stopsGracefully: () => true,
   scenarioFolder: ({ out }) => ({ path: out, option: '--out' }),
-  workerTask: async () => (await import('./localExecutor.ts')).createStudyTaskHandler,
+  workerTask: async () => (await import('./jobs/localExecutor.ts')).createStudyTaskHandler,
   flagOverrides: [
     { flag: '--json', ignores: ['--csv', '--md'] },
     { flag: '--csv', ignores: ['--md'] },

@@ -12,14 +12,14 @@ import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { ExploreRequest } from './arguments.ts';
-import { minRunsOf } from './explore.ts';
-import type { JobExecutor } from './jobs.ts';
-import { createLocalExecutor } from './localExecutor.ts';
+import type { JobExecutor } from './jobs/jobs.ts';
+import { createLocalExecutor } from './jobs/localExecutor.ts';
+import { type CachedResults, readResults } from './jobs/readResults.ts';
+import { describeOtherBuilds, withResultCache } from './jobs/resultCache.ts';
 import { createQueueExecutor } from './queue/queueExecutor.ts';
-import { type CachedResults, readResults } from './readResults.ts';
-import { describeOtherBuilds, withResultCache } from './resultCache.ts';
-import { countRuns, findMissingJobs, fixedJobsOf } from './shards.ts';
-import type { Study } from './studyDefinition.ts';
+import type { Study } from './shared/studyDefinition.ts';
+import { minRunsOf } from './yearly/explore.ts';
+import { countRuns, findMissingJobs, fixedJobsOf } from './yearly/shards.ts';
 
 /**
  * Reads shard result files, and warns about runs of this study that none of them contains.

@@ -3,7 +3,7 @@
 import type { Trace } from '../../analysis/trace/recordTrace.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
-import { podsOf } from '../../domain/deployment/pods.ts';
+import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf, isPowerLoss } from '../../domain/scenario/actionTable.ts';

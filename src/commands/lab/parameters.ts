@@ -1,8 +1,9 @@
 /**
  * The scenario parameters that a user can change in the lab. Each applies to all nodes that have the setting.
  */
+
+import { changeCount } from '../../domain/deployment/changes/nodeChanges.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
-import { changeCount } from '../../domain/deployment/nodeChanges.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { formatBytes, formatExactMs, pluralize } from '../../util/text/format.ts';
 

@@ -1,7 +1,7 @@
 /** The times during which Kubernetes pods were not ready, for the lab's timeline. */
 import type { PodEventName } from '../../../models/events.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podsOf } from '../../domain/deployment/pods.ts';
+import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 
 export type PodPhase = 'terminating' | 'absent' | 'starting' | 'not ready';

@@ -1,5 +1,5 @@
 /** What-if changes to a scenario: a different parameter value, extra timeline entries, or a removed node. */
-import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
+import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';

@@ -1,8 +1,8 @@
 /** Single changes to a cluster that may let it survive more failures. */
 
-import { applyChange, type Change } from '../../domain/deployment/changes.ts';
+import { applyChange, type Change } from '../../domain/deployment/changes/changes.ts';
+import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { SettingMove } from '../../domain/deployment/tradeOffs.ts';
 import { assignMachines, machineWith } from '../../experiment/faults/machines.ts';
 import type { RepairId } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, withRepair } from '../../input/lint/repairs/repair.ts';

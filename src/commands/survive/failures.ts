@@ -3,10 +3,10 @@
  * whole sites.
  */
 
+import { withOnlyNodes } from '../../domain/deployment/changes/nodeChanges.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { withOnlyNodes } from '../../domain/deployment/nodeChanges.ts';
 import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { rollingUpdate } from '../../experiment/faults/catalogue.ts';
 import { assignMachines, type Machine, machinesOf } from '../../experiment/faults/machines.ts';
 import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';

@@ -5,7 +5,7 @@
 
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import type { Component, Failure, FailureMode } from './failures.ts';

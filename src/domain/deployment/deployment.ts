@@ -7,10 +7,10 @@ import type { RedisConfig } from '../../../models/redis/config/config.ts';
 import type { ServerLimits, Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import type { ContainerSetup } from './containerSetup.ts';
-import type { Kubernetes } from './kubernetes.ts';
-import type { ProxyFrontend } from './proxy.ts';
-import type { ServerVersion } from './serverVersion.ts';
+import type { ContainerSetup } from './platforms/containerSetup.ts';
+import type { Kubernetes } from './platforms/kubernetes.ts';
+import type { ProxyFrontend } from './platforms/proxy.ts';
+import type { ServerVersion } from './versions/serverVersion.ts';
 
 /** Whether and how a process can rewrite its own configuration file. */
 export type FileMount =

@@ -9,7 +9,9 @@ import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
 import type { ApplicationWiring } from './applicationWiring.ts';
-import type { ConfLine } from './confFile.ts';
+import type { ConfLine } from './config/confFile.ts';
+import type { DirectiveLines } from './config/redisConf.ts';
+import type { SentinelDirectiveLines } from './config/sentinelConf.ts';
 import type {
   Deployment,
   DirectivePositions,
@@ -18,9 +20,7 @@ import type {
   SentinelNode,
   Wiring,
 } from './deployment.ts';
-import type { ProxyFrontend } from './proxy.ts';
-import type { DirectiveLines } from './redisConf.ts';
-import type { SentinelDirectiveLines } from './sentinelConf.ts';
+import type { ProxyFrontend } from './platforms/proxy.ts';
 
 export interface RedisDraft {
   readonly node: RedisNode;

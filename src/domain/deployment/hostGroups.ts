@@ -6,7 +6,7 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, itemsOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { describeInvalidDuration, durationText, parseDuration } from '../../util/text/durations.ts';
 import { formatList } from '../../util/text/format.ts';
-import type { ChangeRefusal } from './changeResult.ts';
+import type { ChangeRefusal } from './changes/changeResult.ts';
 import type { Deployment, NodeGroups } from './deployment.ts';
 import type { DeploymentDraft } from './deploymentDraft.ts';
 

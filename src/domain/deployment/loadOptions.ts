@@ -2,7 +2,7 @@
  * Options for loading a deployment. They come from the command line, or from the keys next to `path` in a
  * scenario's `deployment`.
  */
-import type { Change } from './changes.ts';
+import type { Change } from './changes/changes.ts';
 
 /** One `--set` option: `--set run.cache=off` has the key `run.cache` and the value `off`. */
 export interface Setting {

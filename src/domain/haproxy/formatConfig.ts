@@ -7,7 +7,7 @@ import type {
   HaproxyConfig,
   ServerConfig,
 } from '../../../models/haproxy/config.ts';
-import type { ProxyFrontend } from '../deployment/proxy.ts';
+import type { ProxyFrontend } from '../deployment/platforms/proxy.ts';
 import { encodeRequest } from '../resp/encode.ts';
 
 const time = (us: number) => `${us / 1000}ms`;

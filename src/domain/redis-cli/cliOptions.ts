@@ -3,9 +3,9 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import { percentDecoded } from '../../util/text/passwordSyntax.ts';
-import type { ServerVersion } from '../deployment/serverVersion.ts';
-import { serverHas } from '../deployment/versions.ts';
-import type { FeatureName } from '../deployment/versionTable.ts';
+import type { ServerVersion } from '../deployment/versions/serverVersion.ts';
+import { serverHas } from '../deployment/versions/versions.ts';
+import type { FeatureName } from '../deployment/versions/versionTable.ts';
 
 export type CliFormat = 'standard' | 'raw' | 'csv' | 'json';
 

@@ -5,7 +5,7 @@
 
 import type { CliCall, CliEnd } from '../../../models/client/redisCli.ts';
 import type { Reply } from '../../../models/commands.ts';
-import type { ServerVersion } from '../deployment/serverVersion.ts';
+import type { ServerVersion } from '../deployment/versions/serverVersion.ts';
 import { replyAsText } from '../resp/byteStrings.ts';
 import { type CliLine, parseCliInput } from './cliInvocation.ts';
 import { type CliOptions, parseCli } from './cliOptions.ts';

@@ -2,18 +2,18 @@ import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsi
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
-import type { ChangeResult } from '../deployment/changeResult.ts';
+import type { ChangeResult } from '../deployment/changes/changeResult.ts';
 import {
   applyChange,
   type Change,
   inOrderOfApplication,
   isChangeable,
   settingSuggestion,
-} from '../deployment/changes.ts';
+} from '../deployment/changes/changes.ts';
+import { EXPECTED_SETTINGS } from '../deployment/changes/settingTable.ts';
+import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
-import { EXPECTED_SETTINGS } from '../deployment/settingTable.ts';
-import { unmetChanges } from '../deployment/unmetChanges.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';

@@ -7,10 +7,10 @@ import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/prob
 import { readYaml, toPlain, type YamlEntry } from '../../util/parsing/yamlTree.ts';
 import { parseDuration } from '../../util/text/durations.ts';
 import type { NameOrigin } from '../clients/libraryChoice.ts';
-import type { ChangeRefusal } from '../deployment/changeResult.ts';
-import type { Change, ChangeableName } from '../deployment/changes.ts';
+import type { ChangeRefusal } from '../deployment/changes/changeResult.ts';
+import type { Change, ChangeableName } from '../deployment/changes/changes.ts';
+import type { SettingName } from '../deployment/changes/settingTable.ts';
 import type { RunConditions } from '../deployment/deployment.ts';
-import type { SettingName } from '../deployment/settingTable.ts';
 import { readLibrary } from './clientLibrary.ts';
 import { lossPerMillion } from './networkConditions.ts';
 import type { LibraryPlan } from './scenario.ts';

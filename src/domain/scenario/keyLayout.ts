@@ -1,9 +1,9 @@
 /** What a key of the initial data costs on a server: as measured, or else as its version stores it. */
 import { type KeyLayout, populatedKeyMemory } from '../../../models/redis/memory/keyMemory.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
-import { SIMULATED_VERSION } from '../deployment/serverVersion.ts';
-import { hasFeature } from '../deployment/versions.ts';
-import { KEY_LAYOUTS } from '../deployment/versionTable.ts';
+import { SIMULATED_VERSION } from '../deployment/versions/serverVersion.ts';
+import { hasFeature } from '../deployment/versions/versions.ts';
+import { KEY_LAYOUTS } from '../deployment/versions/versionTable.ts';
 import { DEFAULT_VALUE_BYTES } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 /** The version of a deployment that the action `deploy` puts in place, node by node. */
 
 import type { Deployment } from '../deployment/deployment.ts';
-import type { Kubernetes } from '../deployment/kubernetes.ts';
+import type { Kubernetes } from '../deployment/platforms/kubernetes.ts';
 
 /** What happens to a node's files. By default it is re-created, and keeps its volumes, data and saved config. */
 export interface Replacement {

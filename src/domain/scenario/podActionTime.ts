@@ -1,6 +1,6 @@
 import type { Deployment } from '../deployment/deployment.ts';
-import type { Kubernetes } from '../deployment/kubernetes.ts';
-import { replacementMs, rolloutMs, terminationMs } from '../deployment/podTimes.ts';
+import type { Kubernetes } from '../deployment/platforms/kubernetes.ts';
+import { replacementMs, rolloutMs, terminationMs } from '../deployment/platforms/podTimes.ts';
 import { actionRowOf, isAbruptEnd } from './actionTable.ts';
 
 /** How long Kubernetes may take to replace pods after a timeline action. */

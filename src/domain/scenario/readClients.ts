@@ -4,7 +4,7 @@ import { addError } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { groupsOf } from '../deployment/placement.ts';
-import { proxyInstancesOf, proxyNamed } from '../deployment/proxy.ts';
+import { proxyInstancesOf, proxyNamed } from '../deployment/platforms/proxy.ts';
 import { readLibrary } from './clientLibrary.ts';
 import { readTask } from './clientTasks.ts';
 import { DEFAULT_CLIENT } from './defaults.ts';

@@ -15,7 +15,7 @@ import { replicaOutputLimit } from '../../../models/redis/replication/replicas.t
 import { SECOND_US } from '../../util/time.ts';
 import type { RedisNode } from '../deployment/deployment.ts';
 import { replicationRootsOf } from '../deployment/replicationRoots.ts';
-import { serverTraitsOf } from '../deployment/versions.ts';
+import { serverTraitsOf } from '../deployment/versions/versions.ts';
 import { keyLayoutOf, keyMemoryOf } from './keyLayout.ts';
 import type { Scenario } from './scenario.ts';
 import { fullSyncPhasesOf, initialSnapshotOf, serverMachineOf } from './snapshotCosts.ts';

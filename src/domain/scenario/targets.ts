@@ -5,7 +5,7 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { groupsOf, placementOf } from '../deployment/placement.ts';
-import { proxyInstancesOf } from '../deployment/proxy.ts';
+import { proxyInstancesOf } from '../deployment/platforms/proxy.ts';
 
 /**
  * Names of nodes, host groups or clients, and roles such as `@master`. Roles are resolved when the action is

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { DEFAULT_STOP_GRACE_MS, FLAT_NETWORK } from '../deployment/deployment.ts';
-import { EXPECTED_SERVER, SERVER_NAME } from '../deployment/serverVersion.ts';
+import { EXPECTED_SERVER, SERVER_NAME } from '../deployment/versions/serverVersion.ts';
 import { parseSize } from './byteRates.ts';
 import { durationSchema, nameSchema, optionalKey } from './valueSchemas.ts';
 

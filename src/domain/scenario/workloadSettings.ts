@@ -3,8 +3,8 @@
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { SettingName } from '../deployment/changes/settingTable.ts';
 import type { DataWorkload, RunConditions } from '../deployment/deployment.ts';
-import type { SettingName } from '../deployment/settingTable.ts';
 import { EXPECTED_SPEED, parseRate, parseSize, parseSpeed, rateText } from './byteRates.ts';
 
 interface WorkloadSetting {

@@ -1,6 +1,7 @@
 /** The texts of a deployment's containers: their commands, variables and files. */
-import type { StoredFiles } from '../deployment/containerSetup.ts';
+
 import type { Deployment } from '../deployment/deployment.ts';
+import type { StoredFiles } from '../deployment/platforms/containerSetup.ts';
 
 export type Containers = Required<Pick<Deployment, 'containerSetup'>> & Pick<Deployment, 'kubernetes'>;
 

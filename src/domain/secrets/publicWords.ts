@@ -5,7 +5,7 @@ import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelle
 import { COMMAND_SPEC_TABLE } from '../../../models/redis/syntax/commandSpecTable.ts';
 import { lazy } from '../../util/memoize.ts';
 import { looksRandom, wordsOf } from '../../util/text/randomTokens.ts';
-import { POD_ADDRESS } from '../deployment/containerSetup.ts';
+import { POD_ADDRESS } from '../deployment/platforms/containerSetup.ts';
 import { isSecretName } from './redactCommands.ts';
 
 /** Words of Sentinel, replies, images and the shell that the tables of directives and commands lack. */

@@ -3,7 +3,12 @@
  * or through other such variables and files, and those that an image reads by itself. This is decided from the
  * texts, because a restart may take a branch that the first start did not.
  */
-import type { ContainerDefinition, StoredFile, StoredFiles, Volume } from '../deployment/containerSetup.ts';
+import type {
+  ContainerDefinition,
+  StoredFile,
+  StoredFiles,
+  Volume,
+} from '../deployment/platforms/containerSetup.ts';
 import {
   ASSIGNMENT,
   type Containers,

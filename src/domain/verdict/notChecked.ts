@@ -4,9 +4,9 @@ import { memoize } from '../../util/memoize.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
+import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
 import { SCRIPT_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import { uncheckedDirectivesOf } from '../deployment/uncheckedDirectives.ts';
 import { isStartFailure, type KnownFailure } from './verdict.ts';
 
 export const UNSIMULATED_SCRIPT = 'script-not-simulated';

@@ -4,7 +4,7 @@ import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { servicePortOf } from '../../../models/tls.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
-import { isVersionAtLeast, serverHas } from '../../domain/deployment/versions.ts';
+import { isVersionAtLeast, serverHas } from '../../domain/deployment/versions/versions.ts';
 import type { Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
 import type { FaultDraft } from './faultDrafts.ts';

@@ -1,9 +1,9 @@
 /** What sets a random cluster apart from a common one. Each run has a random subset of these variations. */
 
 import fc from 'fast-check';
-import { applyChange, applyNodeChange } from '../../domain/deployment/changes.ts';
+import { applyChange, applyNodeChange } from '../../domain/deployment/changes/changes.ts';
 import type { Deployment, RunConditions } from '../../domain/deployment/deployment.ts';
-import { supportsName } from '../../domain/deployment/versionSupport.ts';
+import { supportsName } from '../../domain/deployment/versions/versionSupport.ts';
 import { faultTargetsOf, pickWrapping } from './faultTargets.ts';
 import { pickSetting, SENTINEL_VALUES, SERVER_FILE_VALUES, SERVER_VALUES } from './settingValues.ts';
 import { commonDeploymentOf, type TopologyConstraints } from './topologies.ts';

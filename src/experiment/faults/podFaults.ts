@@ -1,9 +1,9 @@
 /** Selects the faults that can happen to a deployment on Kubernetes. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
-import { podOfNode, podsOf } from '../../domain/deployment/pods.ts';
-import { probeFailureMs, terminationMs } from '../../domain/deployment/podTimes.ts';
+import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts';
+import { podOfNode, podsOf } from '../../domain/deployment/platforms/pods.ts';
+import { probeFailureMs, terminationMs } from '../../domain/deployment/platforms/podTimes.ts';
 import { actionRowOf, isPodAction } from '../../domain/scenario/actionTable.ts';
 import { podActionMs, podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { Action, Scenario, Target } from '../../domain/scenario/scenario.ts';

@@ -1,6 +1,6 @@
 /** The clients whose writes `sentinelsim test` measures. */
 
-import { serverBehind } from '../../domain/deployment/proxy.ts';
+import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';

@@ -4,7 +4,7 @@
  */
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { createRefiner, type Relation } from './colourRefinement.ts';
 
 /** What a fault does to some nodes. A double fault has two parts. */

@@ -2,8 +2,8 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
-import { podsOf } from '../../domain/deployment/pods.ts';
-import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
+import { podsOf } from '../../domain/deployment/platforms/pods.ts';
+import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
 import {
   ALL_NODES,
   isOperation,

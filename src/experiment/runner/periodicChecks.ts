@@ -3,8 +3,8 @@
 import { isPodEvent } from '../../../models/events.ts';
 import { longestCheckCycleUs, maxHealth } from '../../../models/haproxy/healthChecks.ts';
 import { type HaproxyState, isUp } from '../../../models/haproxy/state.ts';
-import { probeCycleMs } from '../../domain/deployment/podTimes.ts';
-import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
+import { probeCycleMs } from '../../domain/deployment/platforms/podTimes.ts';
+import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
 import type { World } from '../../engine/world.ts';
 import { kubeletOf } from '../../platforms/kubernetes/kubelet.ts';
 import { runtimeStateOf } from '../../platforms/runtime/runtimeState.ts';

@@ -1,6 +1,6 @@
 /** Simulates one full resync under the stated load, to find a loop and an output buffer limit that ends it. */
 
-import { withNodeSettings } from '../../domain/deployment/nodeSettings.ts';
+import { withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';

@@ -1,7 +1,7 @@
 /** The default runs of `sentinelsim test`: the single faults, with each promotable server as the master. */
 
+import { type Corner, cornersOf, inCorner } from '../../domain/deployment/changes/timingCorners.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
-import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
 import {
   type DetectionLengths,
   detectionLengthsMs,

@@ -3,9 +3,9 @@
  * written for a physical host.
  */
 import { isLoopback } from '../../../models/network/address.ts';
-import { requiredBindAddresses } from '../../domain/deployment/bindDirective.ts';
+import { requiredBindAddresses } from '../../domain/deployment/config/bindDirective.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import type { ComposeProject } from './composeProject.ts';
 import { isInSubnet } from './parser/subnets.ts';

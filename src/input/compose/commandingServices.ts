@@ -1,7 +1,7 @@
 /** Names the services that send commands to the cluster, which no run simulates. */
 
 import { posix } from 'node:path';
-import { changedSettings } from '../../domain/deployment/configChanges.ts';
+import { changedSettings } from '../../domain/deployment/config/configChanges.ts';
 import { addNotChecked, SCRIPT_ITEM } from '../../domain/deployment/coverage.ts';
 import type { Container } from '../../platforms/containers/container.ts';
 import { listNames, unlessFileError } from '../../platforms/containers/containerFiles.ts';

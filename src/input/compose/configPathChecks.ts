@@ -5,7 +5,7 @@
 
 import { posix } from 'node:path';
 import { lookUp } from '../../../models/lookUp.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { StartedServer } from '../../platforms/containers/container.ts';
 import {

@@ -1,7 +1,7 @@
 /** Finds the HAProxy services of a Compose project. */
 
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
+import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { FileError, readFile } from '../../platforms/containers/containerFiles.ts';
 import { copiedLayer } from '../../platforms/containers/images/imageLayer.ts';
 import { readProxies, runsHaproxy } from '../haproxy/readProxies.ts';

@@ -3,9 +3,9 @@
  */
 
 import { dirname, relative, resolve } from 'node:path';
-import { hasUnfixableErrors } from '../../domain/deployment/assumedFixes.ts';
-import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { hasUnfixableErrors } from '../../domain/deployment/validation/assumedFixes.ts';
+import { assertAtMost } from '../../domain/deployment/validation/deploymentLimits.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { memoizeText } from '../../util/memoize.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';

@@ -4,8 +4,8 @@
  */
 
 import { tlsOf } from '../../../models/tls.ts';
-import { withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { withBlockedStarts } from '../../domain/deployment/validation/blockedStarts.ts';
 import type { StartedServer, StartResult } from '../../platforms/containers/container.ts';
 import { startContainers } from '../../platforms/containers/start.ts';
 import { addLimit, addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';

@@ -1,13 +1,13 @@
 /** Stores the containers that have a start script, so that a simulation can run it again at each restart. */
 import { posix } from 'node:path';
 import { machineOf } from '../../domain/deployment/addressResolution.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type {
   ContainerDefinition,
   ContainerSetup,
   Volume,
   VolumeMount,
-} from '../../domain/deployment/containerSetup.ts';
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+} from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Container, StartedServer } from '../../platforms/containers/container.ts';
 import {
   type ContainerFiles,

@@ -1,6 +1,6 @@
 /** Reports the commands of a start script whose effect a simulation does not have. */
 
-import { changedSettings } from '../../domain/deployment/configChanges.ts';
+import { changedSettings } from '../../domain/deployment/config/configChanges.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { StartResult } from '../../platforms/containers/container.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';

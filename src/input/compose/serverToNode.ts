@@ -5,15 +5,15 @@
 
 import { posix } from 'node:path';
 import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
-import { BUNDLED } from '../../domain/deployment/addedModules.ts';
-import type { ConfLine, FileView } from '../../domain/deployment/confFile.ts';
-import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
-import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/configChanges.ts';
+import type { ConfLine, FileView } from '../../domain/deployment/config/confFile.ts';
+import { expandIncludes, readConfLines } from '../../domain/deployment/config/confFile.ts';
+import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
 import type { FileMount, RedisNode, ServerResources } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import { BUNDLED } from '../../domain/deployment/versions/addedModules.ts';
+import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import type { StartedServer } from '../../platforms/containers/container.ts';
 import { entryOf, mountOf } from '../../platforms/containers/containerFiles.ts';
 import type { Image } from '../../platforms/containers/images/image.ts';

@@ -1,7 +1,7 @@
 /** Finds the nodes that Compose never starts, by running the health checks and jobs that they wait for. */
 
-import type { BlockedStart } from '../../domain/deployment/blockedStarts.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { BlockedStart } from '../../domain/deployment/validation/blockedStarts.ts';
 import type { Container, StartResult } from '../../platforms/containers/container.ts';
 import { healthCheckOf } from '../../platforms/containers/images/healthCheck.ts';
 import type { Problems } from '../../util/parsing/problems.ts';

@@ -5,7 +5,7 @@
 
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { tlsOf } from '../../../models/tls.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';

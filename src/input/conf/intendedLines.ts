@@ -3,7 +3,7 @@
  * wrong with a deployment.
  */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
-import type { ConfLine, ConfWord } from '../../domain/deployment/confFile.ts';
+import type { ConfLine, ConfWord } from '../../domain/deployment/config/confFile.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 
 function startsDirective({ text }: ConfWord, before: readonly ConfWord[]): boolean {

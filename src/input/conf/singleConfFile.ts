@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { pathKind, readTextBytes } from '../../util/parsing/readFiles.ts';

@@ -1,9 +1,9 @@
 /** Changes the addresses, volumes and services of a Compose file. */
 
 import { posix } from 'node:path';
-import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
-import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
+import { entryPointOf } from '../../domain/deployment/versions/entryPointTable.ts';
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import { mountOf } from '../../platforms/containers/containerFiles.ts';
 import { bitnamiVariableFor } from '../../platforms/containers/images/bitnami/directiveVariables.ts';
 import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';

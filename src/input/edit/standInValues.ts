@@ -2,8 +2,8 @@
 
 import { resolve } from 'node:path';
 import { isNumeric } from '../../../models/network/address.ts';
+import { settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
 import { MISSING_SECRET_VALUE } from '../../domain/deployment/missingSecret.ts';
-import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
 import { memoize } from '../../util/memoize.ts';
 import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
 import { readForEditing } from '../../util/parsing/readFiles.ts';

@@ -1,8 +1,8 @@
 /** One writer for each place where a setting lives. */
 
-import type { NodeSetting } from '../../domain/deployment/nodeSettings.ts';
-import { placeKeyOf, settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
-import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
+import type { NodeSetting } from '../../domain/deployment/config/nodeSettings.ts';
+import { placeKeyOf, settingsOfNode } from '../../domain/deployment/config/nodeSettings.ts';
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { configPathOf } from '../compose/lifecycles.ts';
 import { chartValueFor } from '../helm/chartConfig.ts';

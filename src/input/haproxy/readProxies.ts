@@ -2,7 +2,7 @@
 
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
-import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
+import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { type HaproxyProgram, type NodeFinder, readFrontends } from '../../domain/haproxy/readFrontends.ts';
 import { splitCfgLines } from '../../domain/haproxy/sections.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';

@@ -1,7 +1,7 @@
 /** The configuration lines that a Bitnami chart gives its servers and Sentinels, positioned at their values. */
 
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
+import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/config/confFile.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { LineOrigins, sourceLinesOf } from '../../platforms/containers/lineOrigins.ts';
 import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';

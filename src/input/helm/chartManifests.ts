@@ -1,7 +1,7 @@
 /** Builds Kubernetes objects that behave like a rendered Bitnami chart. Their positions are those of the values. */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { Manifests } from '../kubernetes/objects.ts';

@@ -1,10 +1,10 @@
 /** Reads the values of a Bitnami chart as a deployment of pods, each with a Redis server and a Sentinel. */
 
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';

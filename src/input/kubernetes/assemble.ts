@@ -1,10 +1,10 @@
 /** Builds the deployment from the started pods: its nodes, names and addresses, containers and Kubernetes objects. */
 
 import { listensOn } from '../../../models/tls.ts';
-import type { ContainerSetup, Volume } from '../../domain/deployment/containerSetup.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/kubernetes.ts';
+import type { ContainerSetup, Volume } from '../../domain/deployment/platforms/containerSetup.ts';
+import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Layer } from '../../platforms/containers/containerFiles.ts';
 import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { firstStartOf, storedFilesOf } from '../../platforms/containers/storedFiles.ts';

@@ -1,6 +1,6 @@
 /** Builds the `Container` from which the first start of a pod's container is emulated. */
 import { posix } from 'node:path';
-import { POD_ADDRESS, type StoredFile } from '../../domain/deployment/containerSetup.ts';
+import { POD_ADDRESS, type StoredFile } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Container, ServiceDependency } from '../../platforms/containers/container.ts';
 import type { ContainerFiles, FileEntry, Layer, Mount } from '../../platforms/containers/containerFiles.ts';
 import { buildImage } from '../../platforms/containers/images/imageLayer.ts';

@@ -1,6 +1,6 @@
 /** The environment variables of a pod's container, and the expansion of `$(NAME)`. */
-import { POD_ADDRESS } from '../../domain/deployment/containerSetup.ts';
-import type { Service } from '../../domain/deployment/kubernetes.ts';
+import { POD_ADDRESS } from '../../domain/deployment/platforms/containerSetup.ts';
+import type { Service } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { rememberValue } from '../../util/text/knownPasswords.ts';
 import { type ReadContext, referencedData } from './configData.ts';

@@ -1,9 +1,12 @@
 /** Finds the workloads that run HAProxy in front of Redis, with the files that their init containers wrote. */
 
-import type { ContainerDefinition, ContainerSetup } from '../../domain/deployment/containerSetup.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { Kubernetes, Workload } from '../../domain/deployment/kubernetes.ts';
-import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
+import type {
+  ContainerDefinition,
+  ContainerSetup,
+} from '../../domain/deployment/platforms/containerSetup.ts';
+import type { Kubernetes, Workload } from '../../domain/deployment/platforms/kubernetes.ts';
+import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { FileError, readFile } from '../../platforms/containers/containerFiles.ts';
 import { FileStores } from '../../platforms/runtime/fileStores.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';

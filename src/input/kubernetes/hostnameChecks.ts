@@ -1,6 +1,6 @@
 /** Checks where the hosts in `replicaof` and `sentinel monitor` lines lead in the cluster. */
 import { leadsBack } from '../../../models/network/address.ts';
-import type { Service } from '../../domain/deployment/kubernetes.ts';
+import type { Service } from '../../domain/deployment/platforms/kubernetes.ts';
 import { hostsIn, type PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { ownHostsOf } from './emulatedContainer.ts';

@@ -1,7 +1,7 @@
 /** Works out which traffic of the simulated pods the NetworkPolicies drop. Policies are assumed to be enforced. */
 import { portsOf, servicePortOf } from '../../../models/tls.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
-import type { BlockedTraffic, Service } from '../../domain/deployment/kubernetes.ts';
+import type { BlockedTraffic, Service } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import {

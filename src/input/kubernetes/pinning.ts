@@ -1,6 +1,6 @@
 /** Reads the fields that keep pods on certain Kubernetes nodes. Other node labels are assumed to fit enough nodes. */
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
-import type { Workload } from '../../domain/deployment/kubernetes.ts';
+import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { type Field, field, listAt, matchesSelector, scalarsAt, textAt } from './fields.ts';
 import type { PlannedPod } from './pods.ts';

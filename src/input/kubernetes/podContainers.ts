@@ -1,7 +1,7 @@
 /** Reads the containers of a pod. */
 import { posix } from 'node:path';
-import type { ContainerDefinition, StoredFiles } from '../../domain/deployment/containerSetup.ts';
-import type { PodContainer, Service } from '../../domain/deployment/kubernetes.ts';
+import type { ContainerDefinition, StoredFiles } from '../../domain/deployment/platforms/containerSetup.ts';
+import type { PodContainer, Service } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Image } from '../../platforms/containers/images/image.ts';
 import { imageFromName } from '../../platforms/containers/images/knownImages.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';

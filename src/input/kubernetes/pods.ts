@@ -1,8 +1,8 @@
 /** The pods that StatefulSets and Deployments create: their names, labels, addresses and Kubernetes nodes. */
 
-import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
-import type { Workload } from '../../domain/deployment/kubernetes.ts';
-import { kubernetesNodeName, letters } from '../../domain/deployment/podChanges.ts';
+import { kubernetesNodeName, letters } from '../../domain/deployment/changes/podChanges.ts';
+import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
+import { assertAtMost } from '../../domain/deployment/validation/deploymentLimits.ts';
 import type { PodAddress } from '../../platforms/containers/podNetwork.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { Problems } from '../../util/parsing/problems.ts';

@@ -1,5 +1,5 @@
 /** Reads the probes and lifecycle hooks of a container. */
-import type { Handler, Hook, PodContainer, Probe } from '../../domain/deployment/kubernetes.ts';
+import type { Handler, Hook, PodContainer, Probe } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { expandVariables } from './environment.ts';

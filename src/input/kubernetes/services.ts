@@ -1,5 +1,5 @@
 /** Reads the Services and PodDisruptionBudgets that select the simulated pods. */
-import type { DisruptionBudget, Service } from '../../domain/deployment/kubernetes.ts';
+import type { DisruptionBudget, Service } from '../../domain/deployment/platforms/kubernetes.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { countAt, field, hasLabels, isTrueAt, labelsAt, listAt, matchesSelector, textAt } from './fields.ts';

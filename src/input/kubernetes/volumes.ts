@@ -1,6 +1,6 @@
 /** The volumes of a pod, and where its containers mount them. */
 import { posix } from 'node:path';
-import type { Volume, VolumeMount } from '../../domain/deployment/containerSetup.ts';
+import type { Volume, VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import type { YamlNode, YamlScalar } from '../../util/parsing/yamlTree.ts';

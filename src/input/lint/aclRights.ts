@@ -9,7 +9,7 @@ import { FAILOVER_ABORT } from '../../../models/sentinel/slaveof.ts';
 import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { serverHas, traitsOf } from '../../domain/deployment/versions.ts';
+import { serverHas, traitsOf } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel, peerCredentials } from './logins.ts';

@@ -4,6 +4,7 @@
  */
 
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
+import { podsWithNodes } from '../../domain/deployment/changes/podChanges.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   type DeploymentDraft,
@@ -13,12 +14,11 @@ import {
   type SentinelDraft,
 } from '../../domain/deployment/deploymentDraft.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
-import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
 import {
   findReplicaofCycle,
   type MasterByReplica,
   unmonitoredGroups,
-} from '../../domain/deployment/replicationGroups.ts';
+} from '../../domain/deployment/validation/replicationGroups.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';

@@ -3,9 +3,9 @@
  * in `check`.
  */
 
+import { describeTradeOff } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { describeTradeOff } from '../../domain/deployment/tradeOffs.ts';
 import { addError, addWarning } from '../../util/parsing/problems.ts';
 import { type ComposeContext, createLintContext } from './lintContext.ts';
 import type { LintRule } from './rule.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isNumeric } from '../../../models/network/address.ts';
-import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import { type LintContext, type Monitor, nameOf, type ReplicationGroup } from './lintContext.ts';
 
 export function monitorsListingMasterTwice(

@@ -2,9 +2,13 @@
 
 import { posix } from 'node:path';
 import { listensOn } from '../../../models/tls.ts';
-import type { ContainerDefinition, Volume, VolumeMount } from '../../domain/deployment/containerSetup.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { Pod, PodContainer, Workload } from '../../domain/deployment/kubernetes.ts';
+import type {
+  ContainerDefinition,
+  Volume,
+  VolumeMount,
+} from '../../domain/deployment/platforms/containerSetup.ts';
+import type { Pod, PodContainer, Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import type { LintContext } from './lintContext.ts';
 

@@ -1,8 +1,8 @@
 /** Finds the servers that would load a module twice. */
 
 import { findRepeatedModule, modulesOf } from '../../../models/redis/config/modules.ts';
-import { moduleSpecOf } from '../../domain/deployment/addedModules.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { moduleSpecOf } from '../../domain/deployment/versions/addedModules.ts';
 import type { LintContext } from './lintContext.ts';
 
 /** When the server's file has a module of its command line. Null if it never does. */

@@ -5,7 +5,7 @@
 
 import type { CauseNames } from '../../domain/causes/cause.ts';
 import { type Cause, withNames } from '../../domain/causes/cause.ts';
-import type { SettingMove } from '../../domain/deployment/tradeOffs.ts';
+import type { SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault } from './findingFault.ts';

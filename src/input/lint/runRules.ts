@@ -1,7 +1,7 @@
 /** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
-import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';

@@ -2,9 +2,9 @@
 
 import { basename } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
-import { readConfLines } from '../../domain/deployment/confFile.ts';
-import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import { readConfLines } from '../../domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
 import { isPlainSetting } from '../../domain/secrets/publicWords.ts';
 import { isSentinelCommand } from '../../platforms/containers/serverCommandLine.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';

@@ -1,9 +1,9 @@
 /** Decides which deployment a folder stands for: its own, or else the only one with Sentinels below it. */
 
 import { basename, dirname, join, resolve } from 'node:path';
-import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import {
   addError,

@@ -3,7 +3,7 @@
 import { needsNoAuth } from '../../../models/acl/access.ts';
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { serverBehind } from '../../domain/deployment/proxy.ts';
+import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 

@@ -1,4 +1,4 @@
-import type { Change } from '../../domain/deployment/changes.ts';
+import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
 /** Adds `--change` options, which take the place of earlier ones for the same setting. */

@@ -6,20 +6,23 @@
 import '../../platforms/install.ts';
 import { basename, dirname, resolve } from 'node:path';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
-import { removeFixableProblems, withResolveHostnames } from '../../domain/deployment/assumedFixes.ts';
-import { withNodesDown } from '../../domain/deployment/blockedStarts.ts';
-import { checkStructure } from '../../domain/deployment/checkStructure.ts';
+import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
+import { podsWithNodes } from '../../domain/deployment/changes/podChanges.ts';
+import { changedServerOf, draftWithServer } from '../../domain/deployment/changes/serverChange.ts';
 import type { Deployment, UsedLibrary } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { directivePositionsOf, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
-import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
-import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
-import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
-import { changedServerOf, draftWithServer } from '../../domain/deployment/serverChange.ts';
-import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
+import {
+  removeFixableProblems,
+  withResolveHostnames,
+} from '../../domain/deployment/validation/assumedFixes.ts';
+import { withNodesDown } from '../../domain/deployment/validation/blockedStarts.ts';
+import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
+import { checkFixedAddresses } from '../../domain/deployment/validation/fixedAddresses.ts';
+import { withOriginalMasters } from '../../domain/deployment/validation/outdatedRoles.ts';
+import { addVersionNotes } from '../../domain/deployment/versions/versionNote.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';

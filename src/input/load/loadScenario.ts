@@ -4,8 +4,8 @@
  */
 
 import { basename, dirname } from 'node:path';
+import { withKubernetesTiming } from '../../domain/deployment/changes/kubernetesTiming.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { withKubernetesTiming } from '../../domain/deployment/kubernetesTiming.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';

@@ -3,18 +3,23 @@
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { type TlsSettings, tlsOf } from '../../../models/tls.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
-import { checkStructure } from '../../domain/deployment/checkStructure.ts';
-import { type ConfLine, expandIncludes, type FileView, parseLine } from '../../domain/deployment/confFile.ts';
+import {
+  type ConfLine,
+  expandIncludes,
+  type FileView,
+  parseLine,
+} from '../../domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { readPlacement, reportDuplicateName } from '../../domain/deployment/hostGroups.ts';
 import { proxiesWithTls, sentinelWithTls } from '../../domain/deployment/legacyTls.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
-import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
-import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
+import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
+import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
+import { checkFixedAddresses } from '../../domain/deployment/validation/fixedAddresses.ts';
+import { addVersionNotes } from '../../domain/deployment/versions/versionNote.ts';
 import { readFrontends } from '../../domain/haproxy/readFrontends.ts';
 import { splitAddress, splitCfgLines } from '../../domain/haproxy/sections.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';

@@ -3,9 +3,9 @@
 import { dirname, join, posix } from 'node:path';
 import { isTlsPort, listensOn, tlsOf } from '../../../models/tls.ts';
 import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
-import { type BlockedStart, withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { type BlockedStart, withBlockedStarts } from '../../domain/deployment/validation/blockedStarts.ts';
 import { entryOf, mountOf, readFile, unlessFileError } from '../../platforms/containers/containerFiles.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';

@@ -10,7 +10,11 @@ import {
   type SentinelNode,
 } from '../../domain/deployment/deployment.ts';
 import { readNodeNames } from '../../domain/deployment/hostGroups.ts';
-import { parseServerName, type ServerVersion, serverName } from '../../domain/deployment/serverVersion.ts';
+import {
+  parseServerName,
+  type ServerVersion,
+  serverName,
+} from '../../domain/deployment/versions/serverVersion.ts';
 import { parseSize } from '../../domain/scenario/byteRates.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';

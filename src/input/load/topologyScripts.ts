@@ -3,9 +3,9 @@
  * containers and pods without the files that it came from.
  */
 import * as z from 'zod';
-import type { ContainerSetup } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
+import type { ContainerSetup } from '../../domain/deployment/platforms/containerSetup.ts';
+import type { Kubernetes } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { validateYaml } from '../../util/parsing/validateYaml.ts';

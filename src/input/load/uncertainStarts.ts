@@ -7,7 +7,7 @@ import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { isVersionAtLeast, serverHas } from '../../domain/deployment/versions.ts';
+import { isVersionAtLeast, serverHas } from '../../domain/deployment/versions/versions.ts';
 
 interface Line {
   /** Without the word `sentinel`. */

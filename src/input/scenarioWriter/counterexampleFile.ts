@@ -2,9 +2,9 @@
 
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type Document, type Node, parseDocument, visit, YAMLSeq } from 'yaml';
-import { isChangeable } from '../../domain/deployment/changes.ts';
+import { isChangeable } from '../../domain/deployment/changes/changes.ts';
+import { timingSectionOf } from '../../domain/deployment/changes/kubernetesTiming.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { timingSectionOf } from '../../domain/deployment/kubernetesTiming.ts';
 import {
   type LoadOptions,
   loadOptionsToArgs,

@@ -1,8 +1,8 @@
 /** Converts a deployment to the `topology:` section of a scenario file. */
 
 import { isIP } from 'node:net';
+import { formatRedisConf, formatSentinelConf } from '../../domain/deployment/config/formatConf.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { formatRedisConf, formatSentinelConf } from '../../domain/deployment/formatConf.ts';
 import { type PlacementValue, placementValue } from '../../domain/deployment/hostGroups.ts';
 import { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';

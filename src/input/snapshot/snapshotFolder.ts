@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isNumeric } from '../../../models/network/address.ts';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { setDirective } from '../../../models/redis/config/directives.ts';
-import { formatLine } from '../../domain/deployment/formatConf.ts';
+import { formatLine } from '../../domain/deployment/config/formatConf.ts';
 import {
   type Fields,
   isAtLeast,

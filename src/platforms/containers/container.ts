@@ -1,8 +1,8 @@
 /** Types for emulating a container's startup: the container, its command, and the result. */
 
-import type { ServerConfig } from '../../domain/deployment/configChanges.ts';
-import type { VolumeMount } from '../../domain/deployment/containerSetup.ts';
-import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import type { VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
+import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import type { ContainerFiles, Layer } from './containerFiles.ts';
 import type { BuildStep } from './images/image.ts';
 import type { PodNetwork } from './podNetwork.ts';

@@ -1,6 +1,6 @@
 /** Turns the stored files of a container's definition back into layers. */
 import { posix } from 'node:path';
-import type { ContainerDefinition, StoredFiles } from '../../domain/deployment/containerSetup.ts';
+import type { ContainerDefinition, StoredFiles } from '../../domain/deployment/platforms/containerSetup.ts';
 import { memoize } from '../../util/memoize.ts';
 import { type FileEntry, isInside, type Layer, type Mount } from './containerFiles.ts';
 import { buildImage } from './images/imageLayer.ts';

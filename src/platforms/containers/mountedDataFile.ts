@@ -1,8 +1,8 @@
 /** Finds a snapshot or AOF that is itself a mount, in a Compose container or a pod. */
 import { posix } from 'node:path';
-import type { VolumeMount } from '../../domain/deployment/containerSetup.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
+import type { VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 
 /** Redis replaces these files by a rename, which the kernel refuses for a mount point. */

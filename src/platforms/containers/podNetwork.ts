@@ -1,5 +1,5 @@
 /** The DNS records of a Kubernetes cluster while its pods start for the first time. */
-import type { Service } from '../../domain/deployment/kubernetes.ts';
+import type { Service } from '../../domain/deployment/platforms/kubernetes.ts';
 
 export interface PodAddress {
   readonly address: string;

@@ -5,8 +5,8 @@
 
 import { posix } from 'node:path';
 import { productName } from '../../../models/serverTraits.ts';
-import { SIMULATED_VERSION } from '../../domain/deployment/serverVersion.ts';
-import { traitsOf } from '../../domain/deployment/versions.ts';
+import { SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
+import { traitsOf } from '../../domain/deployment/versions/versions.ts';
 import type { ParsedOptions } from '../../util/parsing/commandOptions.ts';
 import { scriptCommand } from '../../util/text/shellCommand.ts';
 import type { Container, Invocation, StartFailure } from './container.ts';

@@ -6,7 +6,7 @@
 
 import type { Reply } from '../../../models/commands.ts';
 import type { Transport } from '../../../models/process.ts';
-import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
+import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { FileEntry } from './containerFiles.ts';
 
 /** A command to run in a container: its main command, a hook or a probe. `POD_ADDRESS` is already replaced. */

@@ -3,9 +3,9 @@
  * options add (R-CONF-5).
  */
 import { posix } from 'node:path';
-import { type ConfLine, splitWords } from '../../domain/deployment/confFile.ts';
-import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { type ConfLine, splitWords } from '../../domain/deployment/config/confFile.ts';
+import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 
 export interface ServerCommandLine {

@@ -3,10 +3,10 @@
  * determines whether it can rewrite them.
  */
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
-import type { FileView } from '../../domain/deployment/confFile.ts';
+import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
-import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { serverHas } from '../../domain/deployment/versions.ts';
+import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
+import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import type { StartedServer } from './container.ts';

@@ -2,8 +2,8 @@
  * Starts a container again to find out whether a server's rewritten configuration survives a restart, and
  * which variables have no effect.
  */
-import { type ConfLine, parseLines } from '../../domain/deployment/confFile.ts';
-import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
+import { type ConfLine, parseLines } from '../../domain/deployment/config/confFile.ts';
+import { entryPointOf } from '../../domain/deployment/versions/entryPointTable.ts';
 import type { Container, StartedServer, StartResult, TrialResults } from './container.ts';
 import { FileError, writeFile } from './containerFiles.ts';
 import { startedConfigOf } from './startedConfig.ts';

@@ -1,6 +1,10 @@
 /** Converts what the first start of a container left into the JSON from which a simulation restarts it. */
-import { changedSettings } from '../../domain/deployment/configChanges.ts';
-import type { ContainerDefinition, StoredFile, StoredFiles } from '../../domain/deployment/containerSetup.ts';
+import { changedSettings } from '../../domain/deployment/config/configChanges.ts';
+import type {
+  ContainerDefinition,
+  StoredFile,
+  StoredFiles,
+} from '../../domain/deployment/platforms/containerSetup.ts';
 import type { StartedServer } from './container.ts';
 import type { FileEntry } from './containerFiles.ts';
 

@@ -1,6 +1,6 @@
 /** Draws the times of one run from the ranges that are assumed for the cluster. */
 import { below, bitsOf, within } from '../../../models/random.ts';
-import type { KubernetesTiming } from '../../domain/deployment/kubernetes.ts';
+import type { KubernetesTiming } from '../../domain/deployment/platforms/kubernetes.ts';
 
 const SCALE = 1000;
 /** How far a pod's place in the range differs from its cluster's, out of `SCALE`. */

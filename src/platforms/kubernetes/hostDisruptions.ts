@@ -1,5 +1,5 @@
 /** What happens to the pods of a Kubernetes node, here called a host, that is lost or drained. */
-import type { Workload } from '../../domain/deployment/kubernetes.ts';
+import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import { releaseAddress } from '../../engine/addressTable.ts';
 import { discardContainer } from './containerLifecycle.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';

@@ -1,9 +1,19 @@
 /** Connects the Kubernetes objects of a deployment with the machines and processes of a world. */
 import { below, bitsOf } from '../../../models/random.ts';
-import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { Kubernetes, PodContainer, Probe, Workload } from '../../domain/deployment/kubernetes.ts';
-import { type PlacedPod, podFullName, podsOf, serviceFullName } from '../../domain/deployment/pods.ts';
+import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
+import type {
+  Kubernetes,
+  PodContainer,
+  Probe,
+  Workload,
+} from '../../domain/deployment/platforms/kubernetes.ts';
+import {
+  type PlacedPod,
+  podFullName,
+  podsOf,
+  serviceFullName,
+} from '../../domain/deployment/platforms/pods.ts';
 import type { PodNetworkPlan } from '../../engine/pods/podNetworkPlan.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
 import { drawDnsCacheMs } from './drawTiming.ts';

@@ -1,7 +1,7 @@
 /** Applies timeline actions to Kubernetes pods. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { Action } from '../../domain/scenario/actionSyntax.ts';
 import { actionRowOf, isKubeletAction, type KubeletActionName } from '../../domain/scenario/actionTable.ts';

@@ -1,5 +1,5 @@
 /** Runs the startup, liveness and readiness probes of a container, and counts their results. */
-import type { Handler } from '../../domain/deployment/kubernetes.ts';
+import type { Handler } from '../../domain/deployment/platforms/kubernetes.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import { type ContainerPlan, PROBE_KINDS, type ProbeKind } from './kubernetesPlan.ts';
 import type { Check } from './kubernetesState.ts';

@@ -1,5 +1,5 @@
 /** The StatefulSet and Deployment controllers, and the scheduler: they replace and update pods. */
-import type { Workload } from '../../domain/deployment/kubernetes.ts';
+import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import { drawPodStartMs } from './drawTiming.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import type { PodPlan } from './kubernetesPlan.ts';

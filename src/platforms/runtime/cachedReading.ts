@@ -1,5 +1,5 @@
 /** Remembers what was computed from files, because the restarts of all runs read nearly the same ones. */
-import type { FileView } from '../../domain/deployment/confFile.ts';
+import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import { memoizeText } from '../../util/memoize.ts';
 
 interface Lookup {

@@ -1,7 +1,7 @@
 /** Connects the containers of a deployment with the machines and processes of a world. */
 import { posix } from 'node:path';
-import type { ContainerDefinition, Volume } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { ContainerDefinition, Volume } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { World } from '../../engine/world.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
 import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';

@@ -3,7 +3,7 @@
  * `ContainerSetup`.
  */
 
-import type { ContainerDefinition, VolumeMount } from '../../domain/deployment/containerSetup.ts';
+import type { ContainerDefinition, VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import type { World } from '../../engine/world.ts';
 import type { ContainerFiles } from '../containers/containerFiles.ts';

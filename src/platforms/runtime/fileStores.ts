@@ -1,7 +1,7 @@
 /** The files of volumes and of containers' writable layers during a run. Each of them is a store. */
 import { posix } from 'node:path';
-import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import { memoize } from '../../util/memoize.ts';
 import type { ContainerFiles, FileEntry } from '../containers/containerFiles.ts';
 import { layerOf, visibleImageOf } from '../containers/definitionFiles.ts';

@@ -5,9 +5,9 @@
 import { posix } from 'node:path';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
-import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
+import { rewrittenConf } from '../../domain/deployment/config/rewrittenConf.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import { rewrittenConf } from '../../domain/deployment/rewrittenConf.ts';
+import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { World } from '../../engine/world.ts';
 import { memoize } from '../../util/memoize.ts';
 import {

@@ -1,7 +1,7 @@
 /** The container runtime: starts and ends containers, and follows their main commands. */
 
 import { below, bitsOf } from '../../../models/random.ts';
-import type { VolumeMount } from '../../domain/deployment/containerSetup.ts';
+import type { VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';

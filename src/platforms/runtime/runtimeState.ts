@@ -1,6 +1,6 @@
 /** The state of the container runtime, as plain data inside the world's state. */
 
-import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
+import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { World } from '../../engine/world.ts';
 import type { ContainerFiles, FileEntry } from '../containers/containerFiles.ts';
 import type { ScriptAnswer, ScriptStep } from '../containers/scriptSteps.ts';

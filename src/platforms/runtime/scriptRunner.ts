@@ -1,7 +1,7 @@
 /** Advances the scripts of containers, and serves their requests. */
 
 import { below, bitsOf } from '../../../models/random.ts';
-import { type ContainerDefinition, POD_ADDRESS } from '../../domain/deployment/containerSetup.ts';
+import { type ContainerDefinition, POD_ADDRESS } from '../../domain/deployment/platforms/containerSetup.ts';
 import { KILLED_STATUS } from '../../engine/controller.ts';
 import { scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize, memoizeText } from '../../util/memoize.ts';

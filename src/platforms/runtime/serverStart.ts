@@ -2,8 +2,8 @@
 import type { RedisSpec } from '../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../models/sentinel/index.ts';
-import { applyConfigChanges, withSettingsOf } from '../../domain/deployment/configChanges.ts';
-import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
+import { applyConfigChanges, withSettingsOf } from '../../domain/deployment/config/configChanges.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { World } from '../../engine/world.ts';
 import { specOf } from '../../engine/worldState.ts';
 import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';

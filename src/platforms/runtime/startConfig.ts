@@ -3,12 +3,12 @@
 import { posix } from 'node:path';
 import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
-import { expandIncludes, type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
-import type { FirstCall } from '../../domain/deployment/containerSetup.ts';
-import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { expandIncludes, type FileView, readConfLines } from '../../domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.ts';
+import type { FirstCall } from '../../domain/deployment/platforms/containerSetup.ts';
+import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import {
   type ContainerFiles,

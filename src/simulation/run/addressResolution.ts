@@ -4,7 +4,7 @@ import type { Forwarding } from '../../../models/haproxy/state.ts';
 import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import { listensOn } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
-import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { containerAt } from '../../engine/addressTable.ts';
 import { NO_ROUTE, type Route } from '../../engine/routes.ts';
 import type { World } from '../../engine/world.ts';

@@ -2,7 +2,7 @@
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { hasLostEarlierWrites, STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { countElections } from '../../domain/metrics/elections.ts';

@@ -15,15 +15,15 @@ import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
 import { tlsOf } from '../../../models/tls.ts';
-import { moduleSpecOf } from '../../domain/deployment/addedModules.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
-import type { ContainerSetup } from '../../domain/deployment/containerSetup.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
-import { inClusterEndpoint } from '../../domain/deployment/pods.ts';
-import { proxyNamed } from '../../domain/deployment/proxy.ts';
-import { serverTraitsOf, traitsOf } from '../../domain/deployment/versions.ts';
+import type { ContainerSetup } from '../../domain/deployment/platforms/containerSetup.ts';
+import { inClusterEndpoint } from '../../domain/deployment/platforms/pods.ts';
+import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
+import { moduleSpecOf } from '../../domain/deployment/versions/addedModules.ts';
+import { serverTraitsOf, traitsOf } from '../../domain/deployment/versions/versions.ts';
 import { textAsBytes } from '../../domain/resp/byteStrings.ts';
 import {
   sentinelCredentialsOf,

@@ -2,7 +2,7 @@
 
 import { bitsOf, type Range, within } from '../../../models/random.ts';
 import { redisView } from '../../../models/redis/index.ts';
-import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
+import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
 import type { Cluster } from './cluster.ts';
 import { runningRedis } from './nodeRoles.ts';
 import { supervisorOf } from './platform.ts';

@@ -1,7 +1,7 @@
 /** Splits a write outage by what kept the client from writing, and names the largest part. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { ROLE_MISMATCH_DELAY_MS } from '../../domain/deployment/outdatedRoles.ts';
+import { ROLE_MISMATCH_DELAY_MS } from '../../domain/deployment/validation/outdatedRoles.ts';
 import type { Gap } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { masterGroupsOf } from './masterGroups.ts';

@@ -5,7 +5,7 @@ import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
-import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { World } from '../../engine/world.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
 import { sentinelConfig } from './sentinelConfig.ts';

@@ -2,7 +2,7 @@
 
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { frontendsForWrites } from '../../domain/deployment/proxy.ts';
+import { frontendsForWrites } from '../../domain/deployment/platforms/proxy.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';

@@ -1,7 +1,7 @@
 /** Derives the schedule of the built-in failover test from the deployment's own settings. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { replacementMs } from '../../domain/deployment/podTimes.ts';
+import { replacementMs } from '../../domain/deployment/platforms/podTimes.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { bareScenarioOf } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';

@@ -1,7 +1,7 @@
 /** Describes what is wrong with a cluster at the end of a run. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { podEventText } from '../../domain/runResult/podEvents.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';

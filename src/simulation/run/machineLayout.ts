@@ -12,7 +12,7 @@ import {
   networksOf,
 } from '../../domain/deployment/addressResolution.ts';
 import { type Deployment, FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
-import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
+import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Routes } from '../../engine/routes.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';

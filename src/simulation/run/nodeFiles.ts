@@ -2,7 +2,7 @@
 
 import type { RedisDisk, RedisSpec } from '../../../models/redis/index.ts';
 import type { SentinelDisk, SentinelSpec } from '../../../models/sentinel/index.ts';
-import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/configChanges.ts';
+import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/config/configChanges.ts';
 import type { ComposeLifecycle, Deployment } from '../../domain/deployment/deployment.ts';
 import type { Cluster } from './cluster.ts';
 import { markReplaced } from './currentDeployment.ts';

@@ -3,7 +3,7 @@
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
 import { groupsOf } from '../../domain/deployment/placement.ts';
-import { proxyInstancesOf, serverBehind } from '../../domain/deployment/proxy.ts';
+import { proxyInstancesOf, serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { ALL_NODES } from '../../domain/scenario/operations.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';

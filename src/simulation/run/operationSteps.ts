@@ -6,7 +6,7 @@
 import { redisView } from '../../../models/redis/index.ts';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { type OperationName, type PlatformName, platformOf } from '../../domain/scenario/operations.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
 import { OPERATION_PAUSE_MS, REBOOT_MS, recoveryMs } from '../../domain/scenario/timeSpans.ts';

@@ -1,5 +1,5 @@
-import { podsOf } from '../../domain/deployment/pods.ts';
-import { rolloutStepMs } from '../../domain/deployment/podTimes.ts';
+import { podsOf } from '../../domain/deployment/platforms/pods.ts';
+import { rolloutStepMs } from '../../domain/deployment/platforms/podTimes.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 

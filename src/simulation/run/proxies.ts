@@ -2,7 +2,7 @@
 import type { Reply } from '../../../models/commands.ts';
 import { createHaproxyBehaviour } from '../../../models/haproxy/index.ts';
 import { DEFAULT_MACHINE } from '../../../models/machine.ts';
-import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
+import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
 import { encodeReply } from '../../domain/resp/encode.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 

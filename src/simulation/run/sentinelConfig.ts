@@ -1,7 +1,7 @@
 /** Replaces the hostnames in a Sentinel's configuration with their addresses. */
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { SentinelNode } from '../../domain/deployment/deployment.ts';
-import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 
 function withAddresses(config: SentinelConfig, addressOf: ReadonlyMap<string, string>): SentinelConfig {
   const lookUp = <T extends { readonly host: string }>(named: T): T => ({

@@ -2,10 +2,14 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { getDirectives } from '../../../models/redis/config/directives.ts';
 import type { ModelledName } from '../../../models/redis/config/directiveTable.ts';
-import { TIMING_NAMES, type TimingName, timingValuesOf } from '../../domain/deployment/kubernetesTiming.ts';
-import { type MasterSettingName, masterFieldOf } from '../../domain/deployment/masterSettings.ts';
-import { SIMULATED_VERSION, serverName } from '../../domain/deployment/serverVersion.ts';
-import { SETTINGS, type SettingName } from '../../domain/deployment/settingTable.ts';
+import {
+  TIMING_NAMES,
+  type TimingName,
+  timingValuesOf,
+} from '../../domain/deployment/changes/kubernetesTiming.ts';
+import { SETTINGS, type SettingName } from '../../domain/deployment/changes/settingTable.ts';
+import { type MasterSettingName, masterFieldOf } from '../../domain/deployment/config/masterSettings.ts';
+import { SIMULATED_VERSION, serverName } from '../../domain/deployment/versions/serverVersion.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { effectiveWorkloadOf } from '../../domain/scenario/snapshotCosts.ts';

@@ -1,7 +1,7 @@
 /** Applies the actions of a scenario's timeline to the cluster and records them. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { podOfNode } from '../../domain/deployment/pods.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf } from '../../domain/scenario/actionTable.ts';

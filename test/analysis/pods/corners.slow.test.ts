@@ -8,7 +8,7 @@ import { generateRun } from '../../../src/analysis/search/generateRuns.ts';
 import { judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
 import { originOfTarget } from '../../../src/analysis/search/saveCounterexamples.ts';
 import { footerLines } from '../../../src/cli/footer.ts';
-import { cornerChangesOf, cornersOf } from '../../../src/domain/deployment/timingCorners.ts';
+import { cornerChangesOf, cornersOf } from '../../../src/domain/deployment/changes/timingCorners.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';

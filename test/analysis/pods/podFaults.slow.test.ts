@@ -6,7 +6,7 @@ import { assumptionItems } from '../../../src/cli/footer.ts';
 import { listAlertFaults, withFault } from '../../../src/commands/alerts/faults.ts';
 import { simulateMonitoredRun, withExporters } from '../../../src/commands/alerts/monitoredRun.ts';
 import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
-import { readFaults } from '../../../src/commands/explore/readFaults.ts';
+import { readFaults } from '../../../src/commands/explore/shared/readFaults.ts';
 import {
   enumerateFailures,
   failureInjectionOf,
@@ -15,7 +15,7 @@ import {
 import { survivalScenarioOf } from '../../../src/commands/survive/failureTask.ts';
 import { namePodFailures } from '../../../src/commands/survive/podFailureNames.ts';
 import { isRunSurvived } from '../../../src/commands/survive/survivalSummary.ts';
-import { applyChange } from '../../../src/domain/deployment/changes.ts';
+import { applyChange } from '../../../src/domain/deployment/changes/changes.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { FAULT_KINDS, faultKindsFor } from '../../../src/experiment/arbitraries/faultKinds.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';

@@ -4,7 +4,7 @@ import {
   estimateSum,
   studentQuantile,
   unobservedEventBound,
-} from '../../../src/commands/explore/confidenceIntervals.ts';
+} from '../../../src/commands/explore/yearly/confidenceIntervals.ts';
 import { quantileBounds } from '../../../src/domain/metrics/quantile.ts';
 import {
   durationQuantileMs,

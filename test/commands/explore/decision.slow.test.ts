@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { AdaptiveSampler } from '../../../src/commands/explore/adaptiveSampler.ts';
-import { buildStudyResult } from '../../../src/commands/explore/buildStudyResult.ts';
-import { studyText } from '../../../src/commands/explore/report/text.ts';
-import { measureSingleFaults } from '../../../src/commands/explore/singleFaultFigures.ts';
-import type { Answer } from '../../../src/commands/explore/studyResult.ts';
+import type { Answer } from '../../../src/commands/explore/shared/studyResult.ts';
+import { AdaptiveSampler } from '../../../src/commands/explore/yearly/adaptiveSampler.ts';
+import { buildStudyResult } from '../../../src/commands/explore/yearly/buildStudyResult.ts';
+import { studyText } from '../../../src/commands/explore/yearly/report/text.ts';
+import { measureSingleFaults } from '../../../src/commands/explore/yearly/singleFaultFigures.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import type { Outcome } from '../../../src/experiment/runner/outcome.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';

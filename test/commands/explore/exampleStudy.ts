@@ -1,8 +1,8 @@
 /** Builds studies of the example deployment, as the command line would. */
-import { parseDimension } from '../../../src/commands/explore/dimensions.ts';
-import { planStudy } from '../../../src/commands/explore/planStudy.ts';
-import type { Study } from '../../../src/commands/explore/studyDefinition.ts';
-import type { StudyRequest } from '../../../src/commands/explore/studyFile.ts';
+import { parseDimension } from '../../../src/commands/explore/shared/dimensions.ts';
+import type { Study } from '../../../src/commands/explore/shared/studyDefinition.ts';
+import type { StudyRequest } from '../../../src/commands/explore/shared/studyFile.ts';
+import { planStudy } from '../../../src/commands/explore/yearly/planStudy.ts';
 
 export const EXAMPLE = 'examples/redis-ha';
 

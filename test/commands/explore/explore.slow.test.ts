@@ -1,12 +1,12 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { explore } from '../../../src/commands/explore/explore.ts';
-import type { JobExecutor } from '../../../src/commands/explore/jobs.ts';
-import { withResultCache } from '../../../src/commands/explore/resultCache.ts';
-import { runJob } from '../../../src/commands/explore/runJob.ts';
-import type { Study } from '../../../src/commands/explore/studyDefinition.ts';
-import type { Answer } from '../../../src/commands/explore/studyResult.ts';
+import type { JobExecutor } from '../../../src/commands/explore/jobs/jobs.ts';
+import { withResultCache } from '../../../src/commands/explore/jobs/resultCache.ts';
+import { runJob } from '../../../src/commands/explore/jobs/runJob.ts';
+import type { Study } from '../../../src/commands/explore/shared/studyDefinition.ts';
+import type { Answer } from '../../../src/commands/explore/shared/studyResult.ts';
+import { explore } from '../../../src/commands/explore/yearly/explore.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { exampleStudy } from './exampleStudy.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseDimension } from '../../../src/commands/explore/dimensions.ts';
 import { gridOf, intervalsOf, nextProbe } from '../../../src/commands/explore/faults/findLimits.ts';
-import { argumentOf, isRange, parseRange } from '../../../src/commands/explore/faults/valueRange.ts';
+import { parseDimension } from '../../../src/commands/explore/shared/dimensions.ts';
+import { argumentOf, isRange, parseRange } from '../../../src/commands/explore/shared/valueRange.ts';
 import { runCli } from '../../support/cli.ts';
 
 const settingOf = (text) => parseDimension(text, [])[0];

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { adviceOf, cellOf } from '../../../src/commands/explore/settingValues.ts';
+import { adviceOf, cellOf } from '../../../src/commands/explore/shared/settingValues.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { studyOf } from '../../../src/study.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';

@@ -1,15 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readResults } from '../../../src/commands/explore/readResults.ts';
-import { withResultCache } from '../../../src/commands/explore/resultCache.ts';
+import { readResults } from '../../../src/commands/explore/jobs/readResults.ts';
+import { withResultCache } from '../../../src/commands/explore/jobs/resultCache.ts';
 import {
   countRuns,
   findMissingJobs,
   fixedJobsOf,
   jobsOfShard,
   runShard,
-} from '../../../src/commands/explore/shards.ts';
+} from '../../../src/commands/explore/yearly/shards.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { studyOf } from '../../../src/commands/explore/defineStudy.ts';
-import { measureSingleFaults } from '../../../src/commands/explore/singleFaultFigures.ts';
+import { measureSingleFaults } from '../../../src/commands/explore/yearly/singleFaultFigures.ts';
 import { possibleTargetsOf } from '../../../src/experiment/faults/studyInjections.ts';
 
 const figuresWith = (name: string, value: string | number) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
-import { type FileView, readConfLines } from '../../../src/domain/deployment/confFile.ts';
-import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
+import { type FileView, readConfLines } from '../../../src/domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
 import { fileStart } from '../../../src/util/parsing/problems.ts';
 
 function loadConfig(files: Readonly<Record<string, string>>) {

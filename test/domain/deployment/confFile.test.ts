@@ -5,9 +5,9 @@ import {
   parseLines,
   readConfLines,
   splitWords,
-} from '../../../src/domain/deployment/confFile.ts';
-import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
+} from '../../../src/domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
 import { fileStart, type Problems } from '../../../src/util/parsing/problems.ts';
 
 function fileViewOf(files: Readonly<Record<string, string>>): FileView {

@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import { canonicalDirective, directiveNames } from '../../../models/redis/config/directives.ts';
-import { coverageTable, whyNotChecked } from '../../../src/domain/deployment/coverage.ts';
 import {
   SENTINEL_DIRECTIVE_COVERAGE,
   SERVER_DIRECTIVE_COVERAGE,
-} from '../../../src/domain/deployment/directiveCoverage.ts';
-import { SENTINEL_DIRECTIVES } from '../../../src/domain/deployment/sentinelGlobals.ts';
-import { toRedisDirectiveName, VERSIONED_DIRECTIVES } from '../../../src/domain/deployment/versionSupport.ts';
+} from '../../../src/domain/deployment/config/directiveCoverage.ts';
+import { SENTINEL_DIRECTIVES } from '../../../src/domain/deployment/config/sentinelGlobals.ts';
+import { coverageTable, whyNotChecked } from '../../../src/domain/deployment/coverage.ts';
+import {
+  toRedisDirectiveName,
+  VERSIONED_DIRECTIVES,
+} from '../../../src/domain/deployment/versions/versionSupport.ts';
 import { COMPOSE_COVERAGE } from '../../../src/input/compose/composeCoverage.ts';
 import { SECTION_SCHEMAS } from '../../../src/input/compose/parser/composeSchema.ts';
 import { VARIABLE_COVERAGE } from '../../../src/platforms/containers/images/variableCoverage.ts';

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
 import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
 import { defaultMonitoredMaster, defaultSentinelConfig } from '../../../models/sentinel/config.ts';
-import { parseLines } from '../../../src/domain/deployment/confFile.ts';
-import { formatRedisConf, formatSentinelConf } from '../../../src/domain/deployment/formatConf.ts';
-import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
-import { parseServerName } from '../../../src/domain/deployment/serverVersion.ts';
+import { parseLines } from '../../../src/domain/deployment/config/confFile.ts';
+import { formatRedisConf, formatSentinelConf } from '../../../src/domain/deployment/config/formatConf.ts';
+import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
+import { parseServerName } from '../../../src/domain/deployment/versions/serverVersion.ts';
 
 /** Values for the fields in which not every number or text is valid. */
 const OTHER_VALUES = {

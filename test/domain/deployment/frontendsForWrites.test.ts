@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { frontendsForWrites } from '../../../src/domain/deployment/proxy.ts';
+import { frontendsForWrites } from '../../../src/domain/deployment/platforms/proxy.ts';
 
 const frontend = (name, text, serverCount = 3) => ({
   name,

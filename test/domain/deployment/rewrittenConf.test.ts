@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
-import { parseLines } from '../../../src/domain/deployment/confFile.ts';
+import { parseLines } from '../../../src/domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
+import { rewrittenConf } from '../../../src/domain/deployment/config/rewrittenConf.ts';
 import type { RedisNode } from '../../../src/domain/deployment/deployment.ts';
-import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
-import { rewrittenConf } from '../../../src/domain/deployment/rewrittenConf.ts';
 import { fileStart, hasErrors, type Problems } from '../../../src/util/parsing/problems.ts';
 
 function nodeOf(text: string): RedisNode {

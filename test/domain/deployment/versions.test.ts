@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
-import { parseLines } from '../../../src/domain/deployment/confFile.ts';
+import { parseLines } from '../../../src/domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
 import { FLAT_NETWORK } from '../../../src/domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../../src/domain/deployment/deploymentDraft.ts';
-import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
-import type { ServerVersion } from '../../../src/domain/deployment/serverVersion.ts';
-import { addVersionNotes } from '../../../src/domain/deployment/versionNote.ts';
+import type { ServerVersion } from '../../../src/domain/deployment/versions/serverVersion.ts';
+import { addVersionNotes } from '../../../src/domain/deployment/versions/versionNote.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { fileStart } from '../../../src/util/parsing/problems.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { POD_ADDRESS } from '../../../src/domain/deployment/containerSetup.ts';
+import { POD_ADDRESS } from '../../../src/domain/deployment/platforms/containerSetup.ts';
 import { mapValues } from '../../../src/domain/secrets/containerTexts.ts';
 import { quotedLine } from '../../../src/domain/secrets/quotedLine.ts';
 import { SIMULATED_COMMANDS } from '../../../src/domain/secrets/unsimulatedArguments.ts';

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { copiedBytesAfter } from '../../../models/redis/copyOnWrite.ts';
 import { createKeyspace, populate, takeSnapshot } from '../../../models/redis/keyspace.ts';
 import { dataMemory } from '../../../models/redis/memory/keyMemory.ts';
-import { parseServerName } from '../../../src/domain/deployment/serverVersion.ts';
-import { traitsOf } from '../../../src/domain/deployment/versions.ts';
+import { parseServerName } from '../../../src/domain/deployment/versions/serverVersion.ts';
+import { traitsOf } from '../../../src/domain/deployment/versions/versions.ts';
 import { keyLayoutOf } from '../../../src/domain/scenario/keyLayout.ts';
 import { chargedEstimate, usedEstimate } from '../../../src/domain/scenario/memoryError.ts';
 

@@ -1,7 +1,7 @@
 /** rename-command at servers and Sentinels; every outcome is that of redis-server 7.0.15 with one Sentinel. */
 import { describe, expect, test } from 'vitest';
-import { parseLine } from '../../../src/domain/deployment/confFile.ts';
-import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
+import { parseLine } from '../../../src/domain/deployment/config/confFile.ts';
+import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';

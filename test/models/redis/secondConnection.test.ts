@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseServerName } from '../../../src/domain/deployment/serverVersion.ts';
-import { traitsOf } from '../../../src/domain/deployment/versions.ts';
+import { parseServerName } from '../../../src/domain/deployment/versions/serverVersion.ts';
+import { traitsOf } from '../../../src/domain/deployment/versions/versions.ts';
 import { RedisLab } from '../../support/redisLab.ts';
 
 const [REDIS_7, REDIS_8, VALKEY_8, VALKEY_9] = ['redis:7.0', 'redis:8.8', 'valkey:8.1', 'valkey:9.1'];

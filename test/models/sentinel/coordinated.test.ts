@@ -6,7 +6,7 @@ import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { createEventContext } from '../../../src/analysis/explain/eventContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { runNotesOf } from '../../../src/commands/run/report/runNotes.ts';
-import { knownViolationOf } from '../../../src/domain/deployment/versions.ts';
+import { knownViolationOf } from '../../../src/domain/deployment/versions/versions.ts';
 import {
   eventsNamed,
   finalViewOf,

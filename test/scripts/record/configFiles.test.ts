@@ -6,9 +6,9 @@ import {
   sentinelConfLines,
 } from '../../../scripts/record/configFiles.ts';
 import { toServerVersion } from '../../../scripts/record/redisBinaries.ts';
-import { type ConfLine, parseLine } from '../../../src/domain/deployment/confFile.ts';
-import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
-import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
+import { type ConfLine, parseLine } from '../../../src/domain/deployment/config/confFile.ts';
+import { applyRedisLines } from '../../../src/domain/deployment/config/redisConf.ts';
+import { readSentinelLines } from '../../../src/domain/deployment/config/sentinelConf.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 

@@ -1,8 +1,8 @@
 /** Outages of Kubernetes pods. Their runs show what the pods' own scripts and hooks do. */
 
+import { withOldAddress } from '../../../domain/deployment/changes/timingCorners.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { probeFailureMs } from '../../../domain/deployment/podTimes.ts';
-import { withOldAddress } from '../../../domain/deployment/timingCorners.ts';
+import { probeFailureMs } from '../../../domain/deployment/platforms/podTimes.ts';
 import { hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';

@@ -1,6 +1,6 @@
 /** Replays an incident with each fix that may suit it, and keeps those that clearly help. */
 
-import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/tradeOffs.ts';
+import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';

@@ -2,9 +2,9 @@
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
+import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { placementOf } from '../../../domain/deployment/placement.ts';
-import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
 import { lostLoadOf, resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, sumByName } from '../../../domain/metrics/runMetrics.ts';
 import { longestOutageMs, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';

@@ -1,6 +1,6 @@
 /** Maps the INFO fields that a simulation can fill to Redis exporter metrics, by INFO section. */
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
-import { serverHas } from '../../../domain/deployment/versions.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
+import { serverHas } from '../../../domain/deployment/versions/versions.ts';
 
 export interface InfoField {
   /** Metric name without the `redis_` prefix. */

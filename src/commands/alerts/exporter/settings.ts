@@ -1,5 +1,5 @@
 /** The version and flags of a Redis exporter, and which metrics they leave out. */
-import { isAtLeast } from '../../../domain/deployment/versions.ts';
+import { isAtLeast } from '../../../domain/deployment/versions/versions.ts';
 
 /** The releases whose source the simulated exporter follows. */
 const OLDEST_VERSION = '1.45';

@@ -4,7 +4,7 @@ import { relative, sep } from 'node:path';
 import { LINT_RULES } from '../../../analysis/check/checkRules.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
-import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
+import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { SimulatedCost } from '../../../input/lint/findingFault.ts';
 import { defaultFixOf } from '../../../input/lint/rule.ts';

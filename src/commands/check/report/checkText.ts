@@ -6,10 +6,10 @@ import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/foote
 import { positionText } from '../../../cli/positionText.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
-import type { Change } from '../../../domain/deployment/changes.ts';
-import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
-import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
-import { effectsOf } from '../../../domain/deployment/tradeOffs.ts';
+import type { Change } from '../../../domain/deployment/changes/changes.ts';
+import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
+import { effectsOf } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { LintFinding, LintResult } from '../../../input/lint/runRules.ts';

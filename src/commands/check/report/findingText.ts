@@ -2,7 +2,7 @@
 
 import { dirname, relative } from 'node:path';
 import { positionText } from '../../../cli/positionText.ts';
-import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/tradeOffs.ts';
+import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';

@@ -10,7 +10,7 @@ import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '.
 import { LABEL_WIDTH } from '../../../cli/footer.ts';
 import { operationAdviceTexts } from '../../../cli/operationText.ts';
 import { labelledText } from '../../../cli/screen.ts';
-import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/tradeOffs.ts';
+import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { Repair } from '../../../input/lint/repairs/repair.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';

@@ -1,5 +1,5 @@
 /** Names the trade-off of a finding's fix, and the `explore` command that measures it. */
-import { describeTradeOff } from '../../../domain/deployment/tradeOffs.ts';
+import { describeTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 

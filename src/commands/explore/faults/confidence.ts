@@ -4,7 +4,7 @@ import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { effectiveWorkloadOf, hasDataOrLoad } from '../../../domain/scenario/snapshotCosts.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
-import type { RequestedSetting } from '../dimensions.ts';
+import type { RequestedSetting } from '../shared/dimensions.ts';
 import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
 import { type Point, spansText } from './sentences.ts';
 

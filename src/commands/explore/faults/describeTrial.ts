@@ -7,10 +7,10 @@ import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { THRESHOLDS, type ThresholdRow, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { pluralize } from '../../../util/text/format.ts';
-import { faultsIn } from '../configuration.ts';
-import { settingOf } from '../dimensions.ts';
-import type { FaultStudy } from '../studyDefinition.ts';
-import type { FaultVariant, JudgedThreshold, WorstFigure } from './faultAnswer.ts';
+import { faultsIn } from '../shared/configuration.ts';
+import { settingOf } from '../shared/dimensions.ts';
+import type { FaultVariant, JudgedThreshold, WorstFigure } from '../shared/faultAnswer.ts';
+import type { FaultStudy } from '../shared/studyDefinition.ts';
 import type { Trial } from './trial.ts';
 
 type Metric = Pick<ThresholdRow, 'label' | 'noun'>;

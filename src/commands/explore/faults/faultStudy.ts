@@ -11,17 +11,23 @@ import {
 } from '../../../experiment/requirements/requirements.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
-import { withNumberedPasswords, withSuggestions } from '../completeRequest.ts';
-import type { DeploymentSource } from '../configuration.ts';
-import { type Configuration, prepareConfiguration, withClientSetting } from '../configuration.ts';
-import { isCountSetting, type RequestedSetting, settingOf, standardName } from '../dimensions.ts';
-import { deploymentNames } from '../planVariants.ts';
-import type { FaultStudy, FaultStudyExtent } from '../studyDefinition.ts';
-import type { StudyRequest } from '../studyFile.ts';
-import { needsTest } from '../studyRequirements.ts';
-import { assertStudySize } from '../studySize.ts';
-import { combinations } from '../variants.ts';
-import { isRange, parseFaultRanges, parseRange, textWithValue, type ValueRange } from './valueRange.ts';
+import { withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
+import type { DeploymentSource } from '../shared/configuration.ts';
+import { type Configuration, prepareConfiguration, withClientSetting } from '../shared/configuration.ts';
+import { isCountSetting, type RequestedSetting, settingOf, standardName } from '../shared/dimensions.ts';
+import { deploymentNames } from '../shared/planVariants.ts';
+import type { FaultStudy, FaultStudyExtent } from '../shared/studyDefinition.ts';
+import type { StudyRequest } from '../shared/studyFile.ts';
+import { needsTest } from '../shared/studyRequirements.ts';
+import { assertStudySize } from '../shared/studySize.ts';
+import {
+  isRange,
+  parseFaultRanges,
+  parseRange,
+  textWithValue,
+  type ValueRange,
+} from '../shared/valueRange.ts';
+import { combinations } from '../shared/variants.ts';
 
 export const isFaultStudy = (
   { dimensions, require, faults }: StudyRequest,

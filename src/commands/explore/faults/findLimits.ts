@@ -1,5 +1,5 @@
 /** Finds where the values of a range stop meeting the thresholds: a grid, then bisection, then more seeds. */
-import { roundValue, type ValueRange } from './valueRange.ts';
+import { roundValue, type ValueRange } from '../shared/valueRange.ts';
 
 export interface Probe {
   readonly value: number;

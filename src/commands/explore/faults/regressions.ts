@@ -2,7 +2,7 @@
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
-import type { FaultVariant, WorstFigure } from './faultAnswer.ts';
+import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
 import { figureText } from './sentences.ts';
 
 function isWorse(figure: WorstFigure, before: WorstFigure): boolean {

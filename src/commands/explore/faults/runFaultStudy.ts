@@ -1,6 +1,6 @@
 /** Runs a study with named faults or a range. */
 
-import { SIMULATED_VERSION } from '../../../domain/deployment/serverVersion.ts';
+import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
@@ -10,11 +10,11 @@ import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
-import { type Configuration, prepareConfiguration } from '../configuration.ts';
-import type { FaultStudy } from '../studyDefinition.ts';
+import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
+import type { FaultAnswer } from '../shared/faultAnswer.ts';
+import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
-import type { FaultAnswer } from './faultAnswer.ts';
 import { withValue } from './faultStudy.ts';
 import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
 import { regressionSentences } from './regressions.ts';

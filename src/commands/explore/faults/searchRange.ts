@@ -1,15 +1,15 @@
 /** Searches a range for one configuration, confirms its limits, and repeats the search at half the assumed speeds. */
 
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { type Configuration, prepareConfiguration } from '../configuration.ts';
-import { valuesOf } from '../settingValues.ts';
+import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
+import type { FaultVariant } from '../shared/faultAnswer.ts';
+import { valuesOf } from '../shared/settingValues.ts';
+import { type ValueRange, valueTextOf } from '../shared/valueRange.ts';
 import { type HalfSpeedSearch, halvedSpeedsOf } from './confidence.ts';
-import type { FaultVariant } from './faultAnswer.ts';
 import { withValue } from './faultStudy.ts';
 import { gridOf, intervalsOf, nextProbe, type Probe } from './findLimits.ts';
 import { type Point, spansText } from './sentences.ts';
 import type { Purpose, Trial } from './trial.ts';
-import { type ValueRange, valueTextOf } from './valueRange.ts';
 
 const BEHAVIOURS = ['failover', 'full-resync', 'two-masters'] as const;
 

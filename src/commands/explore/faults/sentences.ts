@@ -3,10 +3,10 @@
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { fittingWording } from '../../../cli/screen.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
-import type { FaultStudy } from '../studyDefinition.ts';
-import type { FaultVariant, WorstFigure } from './faultAnswer.ts';
+import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';
+import type { FaultStudy } from '../shared/studyDefinition.ts';
+import type { ValueRange } from '../shared/valueRange.ts';
 import { type Interval, intervalsOf, type Probed } from './findLimits.ts';
-import type { ValueRange } from './valueRange.ts';
 
 export type Point = Probed & { readonly variant: FaultVariant; readonly faultSeeds: number | undefined };
 

@@ -13,8 +13,8 @@ import { parseRequirement } from '../../../experiment/requirements/parseRequirem
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { capitalize } from '../../../util/text/format.ts';
-import { type Configuration, prepareConfiguration } from '../configuration.ts';
-import type { FaultStudy } from '../studyDefinition.ts';
+import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
+import type { FaultStudy } from '../shared/studyDefinition.ts';
 
 export interface TrialHost {
   readonly worker: URL;

@@ -7,15 +7,15 @@ import { printToStderr, startProgress } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
-import type { Change } from '../../../domain/deployment/changes.ts';
+import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requirements/requirements.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments.ts';
-import type { StudyRequest } from '../studyFile.ts';
+import type { GoalAnswer } from '../shared/goalAnswer.ts';
+import type { StudyRequest } from '../shared/studyFile.ts';
 import { describeGoal } from './describeGoal.ts';
-import type { GoalAnswer } from './goalAnswer.ts';
 import { isMet, searchGoal } from './searchGoal.ts';
 
 /** From then on, each candidate is printed, because a log shows no progress bar. */

@@ -2,11 +2,11 @@
 
 import { isAccepted } from '../../../domain/verdict/verdict.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
-import { adviceOf } from '../settingValues.ts';
-import type { Study } from '../studyDefinition.ts';
-import type { StudyRequest } from '../studyFile.ts';
-import type { Answer } from '../studyResult.ts';
-import type { GoalAnswer } from './goalAnswer.ts';
+import type { GoalAnswer } from '../shared/goalAnswer.ts';
+import { adviceOf } from '../shared/settingValues.ts';
+import type { Study } from '../shared/studyDefinition.ts';
+import type { StudyRequest } from '../shared/studyFile.ts';
+import type { Answer } from '../shared/studyResult.ts';
 
 /** Compares the settings that were found with the current ones. */
 export function yearRequestOf(request: StudyRequest, changes: GoalAnswer['changes']): StudyRequest {

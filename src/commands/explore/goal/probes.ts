@@ -14,7 +14,7 @@ import {
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded, unboundedFiguresOf } from '../../../analysis/search/unboundedFigures.ts';
-import type { Change } from '../../../domain/deployment/changes.ts';
+import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';

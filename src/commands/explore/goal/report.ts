@@ -7,7 +7,7 @@ import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
-import type { GoalAnswer, GoalEdit } from './goalAnswer.ts';
+import type { GoalAnswer, GoalEdit } from '../shared/goalAnswer.ts';
 
 const editText = ({ text, at }: GoalEdit): string =>
   at.length === 0 ? `${text}.` : `${text} (${linesText(at)}).`;

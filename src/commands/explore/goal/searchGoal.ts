@@ -12,7 +12,7 @@ import { type RecordedSearch, recordSearch } from '../../../analysis/search/reco
 import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { qualifyResult } from '../../../cli/testSetup.ts';
-import type { Change } from '../../../domain/deployment/changes.ts';
+import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { contextOfDeployment } from '../../../input/lint/repairs/repair.ts';

@@ -2,10 +2,10 @@
 
 import type { Options } from '../../../domain/clients/libraryProfile.ts';
 import { adviceFor, recommendedFirst } from '../../../domain/clients/optionFixes.ts';
-import type { Change } from '../../../domain/deployment/changes.ts';
+import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { isRecord } from '../../../util/parsing/options.ts';
-import { valuesOf } from '../settingValues.ts';
+import { valuesOf } from '../shared/settingValues.ts';
 
 export interface Tunable {
   readonly name: string;

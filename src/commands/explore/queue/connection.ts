@@ -6,7 +6,7 @@
 import type * as BullMq from 'bullmq';
 import { InterruptedError } from '../../../util/environmentError.ts';
 import { VERSION } from '../../../util/version.ts';
-import type { Job, JobResult } from '../jobs.ts';
+import type { Job, JobResult } from '../jobs/jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { importQueueLibraries } from './libraries.ts';
 import { QueueError } from './queueError.ts';

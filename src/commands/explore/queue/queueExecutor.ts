@@ -7,8 +7,8 @@
 import { EventEmitter, on } from 'node:events';
 import type { QueueEvents } from 'bullmq';
 import { EnvironmentError } from '../../../util/environmentError.ts';
-import type { Job, JobExecutor, JobResult } from '../jobs.ts';
-import { withoutPasswords } from '../runJob.ts';
+import type { Job, JobExecutor, JobResult } from '../jobs/jobs.ts';
+import { withoutPasswords } from '../jobs/runJob.ts';
 import type { QueueAddress } from './address.ts';
 import {
   connectToQueue,

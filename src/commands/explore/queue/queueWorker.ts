@@ -2,7 +2,7 @@
 
 import { ProcessPool } from '../../../experiment/pool/processPool.ts';
 import { EnvironmentError } from '../../../util/environmentError.ts';
-import type { Job, JobResult } from '../jobs.ts';
+import type { Job, JobResult } from '../jobs/jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { connectToQueue, type JobReply, waitAtMost } from './connection.ts';
 import { isRefusal, withFix } from './requirements.ts';

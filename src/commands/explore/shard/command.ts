@@ -8,9 +8,9 @@ import { EXIT_INTERRUPTED, EXIT_OK } from '../../../cli/exitStatus.ts';
 import { createWarnOnce, type Output, printText, startProgress } from '../../../cli/printing.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments.ts';
-import { countRuns, fixedJobsOf, jobsOfShard, runShard, type Shard } from '../shards.ts';
-import type { Study } from '../studyDefinition.ts';
+import type { Study } from '../shared/studyDefinition.ts';
 import { openExecutor } from '../studyExecutor.ts';
+import { countRuns, fixedJobsOf, jobsOfShard, runShard, type Shard } from '../yearly/shards.ts';
 
 export async function shardCommand(
   study: Study,

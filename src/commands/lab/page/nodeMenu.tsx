@@ -2,7 +2,7 @@
  * The menus of nodes, pods, hosts and sites, which inject faults or commands at the current playback time.
  */
 import type { ComponentChildren, JSX } from 'preact';
-import { podOfNode } from '../../../domain/deployment/pods.ts';
+import { podOfNode } from '../../../domain/deployment/platforms/pods.ts';
 import type { Action } from '../../../domain/scenario/scenario.ts';
 import { formatExactMs, formatList, formatTime } from '../../../util/text/format.ts';
 import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomains.ts';

@@ -1,8 +1,8 @@
 /** What a user can ask of Docker and the runtime in a running simulation. Each operation advances its time. */
 import { posix } from 'node:path';
 import type { RedisDisk, RedisState } from '../../../../models/redis/index.ts';
-import type { ContainerDefinition } from '../../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
+import type { ContainerDefinition } from '../../../domain/deployment/platforms/containerSetup.ts';
 import type { Action } from '../../../domain/scenario/actionSyntax.ts';
 import { KILLED_STATUS } from '../../../engine/controller.ts';
 import type { Attachment } from '../../../engine/worldState.ts';

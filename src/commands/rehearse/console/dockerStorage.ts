@@ -1,6 +1,6 @@
 /** The bind mounts and named volumes of the Docker host. They are among its files, which the runtime shares. */
 import { posix } from 'node:path';
-import type { ContainerDefinition } from '../../../domain/deployment/containerSetup.ts';
+import type { ContainerDefinition } from '../../../domain/deployment/platforms/containerSetup.ts';
 import {
   type ContainerFiles,
   entryOf,

@@ -2,7 +2,7 @@
 
 import type { CliCall } from '../../../../models/client/redisCli.ts';
 import { HOST_NETWORK } from '../../../../models/network/membership.ts';
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import { cliOptionsToArgs } from '../../../domain/redis-cli/cliInvocation.ts';
 import {
   type CliConnection,

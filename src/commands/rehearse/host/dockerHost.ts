@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { plainPortOf, tlsOf } from '../../../../models/tls.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import { parseCli } from '../../../domain/redis-cli/cliOptions.ts';
 import type { ComposeService } from '../../../input/compose/composeProject.ts';
 import { type ContainerFiles, writeFile } from '../../../platforms/containers/containerFiles.ts';

@@ -2,8 +2,11 @@
 
 import { hasFailed } from '../../../analysis/pods/podRestarts.ts';
 import { podFaultText, podRestartFailures } from '../../../analysis/verdict/podFailures.ts';
+import {
+  type TimingDependence,
+  timingDependenceOf,
+} from '../../../domain/deployment/changes/timingCorners.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { type TimingDependence, timingDependenceOf } from '../../../domain/deployment/timingCorners.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { ReportContext } from './reportContext.ts';
 

@@ -5,7 +5,7 @@ import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
 import { podRestartDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { footerLines } from '../../../cli/footer.ts';
-import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
+import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
   type MetricName,

@@ -8,7 +8,7 @@ import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import { headlineOf } from '../../../cli/screen.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
-import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
+import type { ProxyFrontend } from '../../../domain/deployment/platforms/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { gapsEndingAfter, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';

@@ -1,9 +1,9 @@
 /** What differs between the files of two deployments. */
 
 import { dirname, join, relative, resolve } from 'node:path';
+import { settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
-import { settingChangesOf } from '../../../domain/deployment/nodeSettings.ts';
-import { serverName } from '../../../domain/deployment/serverVersion.ts';
+import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';

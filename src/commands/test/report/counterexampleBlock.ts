@@ -16,7 +16,7 @@ import {
   withoutPreparation,
 } from '../../../cli/faultSummary.ts';
 import { percentileText } from '../../../cli/measuredValues.ts';
-import { knownViolationOf } from '../../../domain/deployment/versions.ts';
+import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';

@@ -8,7 +8,7 @@ import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { knownViolationOf } from '../../../domain/deployment/versions.ts';
+import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { fullResyncText, lostLoadText, resyncCountText } from '../../../domain/metrics/resyncs.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';

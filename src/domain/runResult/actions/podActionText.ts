@@ -2,7 +2,7 @@
 
 import { formatList } from '../../../util/text/format.ts';
 import type { Deployment } from '../../deployment/deployment.ts';
-import { podOfNode } from '../../deployment/pods.ts';
+import { podOfNode } from '../../deployment/platforms/pods.ts';
 import { isKubeletAction, isPowerLoss, type KubeletActionName } from '../../scenario/actionTable.ts';
 
 const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([

@@ -1,7 +1,7 @@
 /** Chooses fixed addresses for the containers of a group, and the settings that use them. */
 
-import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
-import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
+import type { NodeSetting } from '../../../domain/deployment/config/nodeSettings.ts';
+import { settingsOfNode } from '../../../domain/deployment/config/nodeSettings.ts';
 import { readForEditing } from '../../../util/parsing/readFiles.ts';
 import { ipToNumber, isInSubnet, numberToIp, subnetSizeOf } from '../../compose/parser/subnets.ts';
 import { allServicesOf, type LintContext } from '../lintContext.ts';

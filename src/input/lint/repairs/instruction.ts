@@ -1,6 +1,6 @@
 /** Words a change of settings in the notation of the deployment. */
 
-import { type NodeSetting, placeKeyOf } from '../../../domain/deployment/nodeSettings.ts';
+import { type NodeSetting, placeKeyOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import { bitnamiVariableFor } from '../../../platforms/containers/images/bitnami/directiveVariables.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';

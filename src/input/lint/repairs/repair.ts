@@ -1,13 +1,17 @@
 /** What a repair is, and what it does to a deployment in memory. `src/input/edit` writes it to files. */
 
-import { applyChange } from '../../../domain/deployment/changes.ts';
+import { applyChange } from '../../../domain/deployment/changes/changes.ts';
+import { moveBetween } from '../../../domain/deployment/changes/settingMoves.ts';
+import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
+import type { NodeSetting } from '../../../domain/deployment/config/nodeSettings.ts';
+import {
+  hasNodeSetting,
+  placeKeyOf,
+  withNodeSettings,
+} from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
-import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
-import { hasNodeSetting, placeKeyOf, withNodeSettings } from '../../../domain/deployment/nodeSettings.ts';
-import { moveBetween } from '../../../domain/deployment/settingMoves.ts';
-import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
-import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
+import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { ReplicationGroup } from '../lintContext.ts';

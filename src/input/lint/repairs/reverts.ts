@@ -2,9 +2,9 @@
 
 import { isLoopback } from '../../../../models/network/address.ts';
 import { isReachableAsAnnounced } from '../../../domain/deployment/addressResolution.ts';
+import type { NodeSetting } from '../../../domain/deployment/config/nodeSettings.ts';
+import { settingsOfNode, withNodeSettings } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { RedisNode } from '../../../domain/deployment/deployment.ts';
-import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
-import { settingsOfNode, withNodeSettings } from '../../../domain/deployment/nodeSettings.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import type { NodeDraft, RepairCandidate } from './repair.ts';

@@ -2,11 +2,11 @@
 
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import { isPlaceholder } from '../../../domain/deployment/hostPlaceholders.ts';
-import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
+import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { isPlaceholder } from '../../../domain/deployment/config/hostPlaceholders.ts';
+import { settingsOfNode } from '../../../domain/deployment/config/nodeSettings.ts';
 import { MIN_SENTINELS } from '../../../domain/deployment/placementAdvice.ts';
-import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
-import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions/versions.ts';
 import { formatList, pluralize, spellCount } from '../../../util/text/format.ts';
 import { configPersistenceOf, sharedSentinelIds } from '../configPersistence.ts';
 import { lacksDataVolume, serversSharingData } from '../dataFolders.ts';

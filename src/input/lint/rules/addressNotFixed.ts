@@ -1,6 +1,6 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { findRedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
-import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions/versions.ts';
 import { appearsInFiles, attachFault, hitsFromDiagnostics } from '../hits.ts';
 import { directivePosition, groupOfServer, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';

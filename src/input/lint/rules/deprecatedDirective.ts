@@ -1,4 +1,4 @@
-import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions/versions.ts';
 import type { StaticRule } from '../rule.ts';
 
 const DEPRECATED_NAME = /^slaveof$|slave/;

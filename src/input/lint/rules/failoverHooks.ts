@@ -1,4 +1,4 @@
-import type { PodContainer } from '../../../domain/deployment/kubernetes.ts';
+import type { PodContainer } from '../../../domain/deployment/platforms/kubernetes.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import { podOf } from '../podDetails.ts';
 import type { SimulatedRule } from '../rule.ts';

@@ -1,8 +1,8 @@
 import { isNumeric } from '../../../../models/network/address.ts';
 import { hostnameAtStart } from '../../../domain/causes/processCauses.ts';
 import { CONTAINER_ADDRESS_ADVICE, HOSTNAME_CAVEAT } from '../../../domain/deployment/addressAdvice.ts';
-import { isPlaceholder, PLACEHOLDER_HINT } from '../../../domain/deployment/hostPlaceholders.ts';
-import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { isPlaceholder, PLACEHOLDER_HINT } from '../../../domain/deployment/config/hostPlaceholders.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions/versions.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';

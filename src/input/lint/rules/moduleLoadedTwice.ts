@@ -1,4 +1,4 @@
-import { BUNDLED } from '../../../domain/deployment/addedModules.ts';
+import { BUNDLED } from '../../../domain/deployment/versions/addedModules.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { configPersistenceOf } from '../configPersistence.ts';
 import {

@@ -1,7 +1,7 @@
 import { isNumeric } from '../../../../models/network/address.ts';
 import { masterNamedDifferently } from '../../../domain/causes/sentinelCauses.ts';
 import { CONTAINER_ADDRESS_ADVICE } from '../../../domain/deployment/addressAdvice.ts';
-import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions/versions.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import { directivePosition, type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import { isReplicaRefused } from '../logins.ts';

@@ -1,7 +1,7 @@
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
 import { servicePortOf } from '../../../../models/tls.ts';
 import { machineOf } from '../../../domain/deployment/addressResolution.ts';
-import type { BlockedTraffic } from '../../../domain/deployment/kubernetes.ts';
+import type { BlockedTraffic } from '../../../domain/deployment/platforms/kubernetes.ts';
 import { oncePerLine } from '../hits.ts';
 import { type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import { effectOf, linksOf, type NodeLink, outcomeOf } from '../nodeLinks.ts';

@@ -1,5 +1,5 @@
 import { oldMasterKeptRunning } from '../../../domain/causes/lossCauses.ts';
-import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
+import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions/versions.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseWriteFence, writeFenceConditions } from '../advice.ts';
 import type { FindingFault } from '../findingFault.ts';

@@ -1,7 +1,7 @@
 import { NOT_CHECKED_RULE, notCheckedId } from '../../../domain/deployment/allowedRules.ts';
+import { uncheckedDirectivesOf } from '../../../domain/deployment/config/uncheckedDirectives.ts';
 import { directivePositionsOf } from '../../../domain/deployment/deploymentDraft.ts';
-import { uncheckedDirectivesOf } from '../../../domain/deployment/uncheckedDirectives.ts';
-import { addVersionNotes } from '../../../domain/deployment/versionNote.ts';
+import { addVersionNotes } from '../../../domain/deployment/versions/versionNote.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { uniqueDiagnostics } from '../../../util/parsing/problems.ts';
 import { deploymentOf, type LintContext } from '../lintContext.ts';

@@ -1,5 +1,5 @@
-import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
-import { seriesOf, serverHas } from '../../../domain/deployment/versions.ts';
+import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
+import { seriesOf, serverHas } from '../../../domain/deployment/versions/versions.ts';
 import type { StaticRule } from '../rule.ts';
 
 export const oldReportsCount: StaticRule = {

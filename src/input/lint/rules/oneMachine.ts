@@ -1,5 +1,5 @@
 import { placementOf } from '../../../domain/deployment/placement.ts';
-import { findCrowdedHost } from '../../../domain/deployment/pods.ts';
+import { findCrowdedHost } from '../../../domain/deployment/platforms/pods.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { isForSwarm } from '../../compose/parser/swarm.ts';
 import type { ServiceInstance } from '../../compose/serviceInstances.ts';

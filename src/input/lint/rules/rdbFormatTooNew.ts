@@ -1,8 +1,8 @@
 import { canLoadRdb } from '../../../../models/serverTraits.ts';
 import { rdbVersion } from '../../../domain/causes/replicationCauses.ts';
 import type { RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
-import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
-import { rdbSupportOf, seriesOf } from '../../../domain/deployment/versions.ts';
+import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
+import { rdbSupportOf, seriesOf } from '../../../domain/deployment/versions/versions.ts';
 import { effectOf, linksOf, type NodeLink, outcomeOf } from '../nodeLinks.ts';
 import type { SimulatedRule } from '../rule.ts';
 

@@ -1,5 +1,5 @@
-import { ENTRY_POINT_CAVEAT } from '../../../domain/deployment/addedModules.ts';
-import { entryPointOf } from '../../../domain/deployment/entryPointTable.ts';
+import { ENTRY_POINT_CAVEAT } from '../../../domain/deployment/versions/addedModules.ts';
+import { entryPointOf } from '../../../domain/deployment/versions/entryPointTable.ts';
 import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
 import { nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';

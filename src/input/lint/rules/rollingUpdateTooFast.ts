@@ -1,4 +1,4 @@
-import type { Workload } from '../../../domain/deployment/kubernetes.ts';
+import type { Workload } from '../../../domain/deployment/platforms/kubernetes.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import { nameOf } from '../lintContext.ts';
 import { podOf } from '../podDetails.ts';

@@ -1,7 +1,7 @@
 import { savedAddressesOutdated } from '../../../domain/causes/sentinelCauses.ts';
 import { HOSTNAME_CAVEAT, POD_ADDRESS_ADVICE } from '../../../domain/deployment/addressAdvice.ts';
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
-import type { Workload } from '../../../domain/deployment/kubernetes.ts';
+import type { Workload } from '../../../domain/deployment/platforms/kubernetes.ts';
 import { directivePosition, type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import { podConfigFile, podOf } from '../podDetails.ts';
 import type { Hit, StaticRule } from '../rule.ts';

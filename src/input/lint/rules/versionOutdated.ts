@@ -1,5 +1,5 @@
-import { ENTRY_POINT_CAVEAT } from '../../../domain/deployment/addedModules.ts';
-import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
+import { ENTRY_POINT_CAVEAT } from '../../../domain/deployment/versions/addedModules.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions/versions.ts';
 import type { StaticRule } from '../rule.ts';
 import { serverImagesOf } from '../serverImages.ts';
 

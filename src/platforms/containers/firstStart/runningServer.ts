@@ -2,12 +2,12 @@
 import { posix } from 'node:path';
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config/config.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
-import { expandIncludes, readConfLines } from '../../../domain/deployment/confFile.ts';
-import type { ServerConfig } from '../../../domain/deployment/configChanges.ts';
+import { expandIncludes, readConfLines } from '../../../domain/deployment/config/confFile.ts';
+import type { ServerConfig } from '../../../domain/deployment/config/configChanges.ts';
+import { applyRedisLines } from '../../../domain/deployment/config/redisConf.ts';
+import { rewrittenConf } from '../../../domain/deployment/config/rewrittenConf.ts';
+import { readSentinelLines } from '../../../domain/deployment/config/sentinelConf.ts';
 import type { FileMount, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
-import { applyRedisLines } from '../../../domain/deployment/redisConf.ts';
-import { rewrittenConf } from '../../../domain/deployment/rewrittenConf.ts';
-import { readSentinelLines } from '../../../domain/deployment/sentinelConf.ts';
 import { fileStart, hasErrors, type Problems } from '../../../util/parsing/problems.ts';
 import type { Container, StartedServer } from '../container.ts';
 import { type ContainerFiles, readFile, unlessFileError, writeFile } from '../containerFiles.ts';

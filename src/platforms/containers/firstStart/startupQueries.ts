@@ -3,7 +3,7 @@
 import { PONG, type Reply } from '../../../../models/commands.ts';
 import { notSimulated, unsimulatedIn } from '../../../../models/connection/notSimulated.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
-import { applyConfigChanges } from '../../../domain/deployment/configChanges.ts';
+import { applyConfigChanges } from '../../../domain/deployment/config/configChanges.ts';
 import { outcomeOfCall } from '../../../domain/redis-cli/redisCli.ts';
 import { formatCliReply } from '../../../domain/redis-cli/replyText.ts';
 import type { Container, SkippedCall } from '../container.ts';

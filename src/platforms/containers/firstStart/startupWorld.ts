@@ -17,8 +17,8 @@ import {
 } from '../../../../models/sentinel/index.ts';
 import { savedConfig } from '../../../../models/sentinel/persistence.ts';
 import { tlsOf } from '../../../../models/tls.ts';
-import type { ServerConfig } from '../../../domain/deployment/configChanges.ts';
-import { resolvesHostnamesOnce, traitsOf } from '../../../domain/deployment/versions.ts';
+import type { ServerConfig } from '../../../domain/deployment/config/configChanges.ts';
+import { resolvesHostnamesOnce, traitsOf } from '../../../domain/deployment/versions/versions.ts';
 import { commandAsBytes } from '../../../domain/resp/byteStrings.ts';
 import { DEFAULT_CONDITIONS } from '../../../domain/scenario/defaults.ts';
 import { NO_ROUTE } from '../../../engine/routes.ts';

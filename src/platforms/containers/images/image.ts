@@ -1,5 +1,5 @@
 /** A Docker image: the state that its containers start with, before mounts and command overrides. */
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import type { HealthCheckSettings } from './healthCheck.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Detects the server version that a Dockerfile installs, from a release archive or a distribution package.
  */
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 
 const RELEASE_ARCHIVE = /\b(redis|valkey)-?(\d+(?:\.\d+)+)(?:\.tar|\.tgz|\.zip)/;
 

@@ -1,6 +1,6 @@
 /** Known registry images by name, with the properties that decide how Redis runs in them. */
 
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import { bitnamiImage } from './bitnami/bitnamiImage.ts';
 import type { Image, ImageVendor } from './image.ts';
 

@@ -1,6 +1,6 @@
 /** Emulates `docker-entrypoint.sh` of the official images, as `entryPointTable.ts` describes it. */
 import { posix } from 'node:path';
-import { entryPointOf } from '../../../domain/deployment/entryPointTable.ts';
+import { entryPointOf } from '../../../domain/deployment/versions/entryPointTable.ts';
 import type { Container, Invocation } from '../container.ts';
 import { listNames, unlessFileError } from '../containerFiles.ts';
 import { isSentinelCommand } from '../serverCommandLine.ts';

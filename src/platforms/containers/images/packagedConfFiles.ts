@@ -3,8 +3,8 @@
  * lines that users enable with sed.
  */
 import { posix } from 'node:path';
-import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
-import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
+import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions/versions.ts';
 import type { FileEntry } from '../containerFiles.ts';
 import { installsPackage } from './installedServer.ts';
 

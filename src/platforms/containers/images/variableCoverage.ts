@@ -3,10 +3,10 @@
  * known images read no other variables.
  */
 
+import { BUILT_IN_LOCALE } from '../../../domain/deployment/config/uncheckedDirectives.ts';
 import type { CoverageTable } from '../../../domain/deployment/coverage.ts';
 import { addNotChecked, coverageTable, whyNotChecked } from '../../../domain/deployment/coverage.ts';
-import { BUILT_IN_LOCALE } from '../../../domain/deployment/uncheckedDirectives.ts';
-import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../../util/parsing/problems.ts';
 import { isBitnamiVariable } from './bitnami/bitnamiImage.ts';

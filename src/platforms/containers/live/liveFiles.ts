@@ -3,7 +3,7 @@
  * entry from the simulation is aborted, and repeated when the entry has arrived.
  */
 import { posix } from 'node:path';
-import type { ContainerDefinition } from '../../../domain/deployment/containerSetup.ts';
+import type { ContainerDefinition } from '../../../domain/deployment/platforms/containerSetup.ts';
 import { type ContainerFiles, type FileEntry, isInside, KERNEL_PATH } from '../containerFiles.ts';
 import { mountsOf, visibleImageOf } from '../definitionFiles.ts';
 import { PROGRAM_NAMES } from '../programs.ts';

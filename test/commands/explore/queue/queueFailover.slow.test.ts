@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { afterEach, describe, expect, test } from 'vitest';
-import { explore } from '../../../../src/commands/explore/explore.ts';
-import type { JobExecutor } from '../../../../src/commands/explore/jobs.ts';
-import { createLocalExecutor } from '../../../../src/commands/explore/localExecutor.ts';
+import type { JobExecutor } from '../../../../src/commands/explore/jobs/jobs.ts';
+import { createLocalExecutor } from '../../../../src/commands/explore/jobs/localExecutor.ts';
 import { parseQueueAddress } from '../../../../src/commands/explore/queue/address.ts';
 import { createQueueExecutor } from '../../../../src/commands/explore/queue/queueExecutor.ts';
-import type { Study } from '../../../../src/commands/explore/studyDefinition.ts';
-import type { Answer } from '../../../../src/commands/explore/studyResult.ts';
+import type { Study } from '../../../../src/commands/explore/shared/studyDefinition.ts';
+import type { Answer } from '../../../../src/commands/explore/shared/studyResult.ts';
+import { explore } from '../../../../src/commands/explore/yearly/explore.ts';
 import { PRESETS } from '../../../../src/experiment/faults/yearlyRates.ts';
 import { exampleStudy } from '../exampleStudy.ts';
 import { build, ignoreLog, startWorker, stop, WORKER } from './builtWorker.ts';

@@ -2,7 +2,7 @@
 
 import { firstOfEach } from '../../../../util/sorted.ts';
 import { formatNumber, pluralize } from '../../../../util/text/format.ts';
-import type { FaultAnswer, FaultVariant, JudgedThreshold, WorstFigure } from '../faultAnswer.ts';
+import type { FaultAnswer, FaultVariant, JudgedThreshold, WorstFigure } from '../../shared/faultAnswer.ts';
 import { figureText } from '../sentences.ts';
 
 export const MARKS = { PASS: '✓', FAIL: '✗', INCONCLUSIVE: '?' } as const;

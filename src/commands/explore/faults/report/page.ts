@@ -15,7 +15,7 @@ import { renderReportPage, renderSection } from '../../../../util/html/reportPag
 import { renderTable } from '../../../../util/html/table.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { pluralize } from '../../../../util/text/format.ts';
-import type { FaultAnswer, FaultVariant } from '../faultAnswer.ts';
+import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
 import { figureText } from '../sentences.ts';
 import {
   bordersLimit,

@@ -5,7 +5,7 @@ import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
-import type { FaultAnswer, FaultVariant } from '../faultAnswer.ts';
+import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
 import { bordersLimit, extentItems, figureColumnsOf, legendOf, MARKS, tableOf } from './columns.ts';
 
 const BAR_WIDTH = 20;

@@ -5,7 +5,7 @@
 
 import { isLoopback, isNumeric } from '../../../../../models/network/address.ts';
 import { listensOn, portsOf } from '../../../../../models/tls.ts';
-import type { ProxyFrontend } from '../../../../domain/deployment/proxy.ts';
+import type { ProxyFrontend } from '../../../../domain/deployment/platforms/proxy.ts';
 import { type CliOptions, parseCli } from '../../../../domain/redis-cli/cliOptions.ts';
 import { redisCli } from '../../../../domain/redis-cli/redisCli.ts';
 import { processOf } from '../../../../simulation/run/nodeRoles.ts';

@@ -2,8 +2,11 @@
 
 import { resolve } from 'node:path';
 import { machineOf } from '../../../../domain/deployment/addressResolution.ts';
-import type { ContainerDefinition, ContainerSetup } from '../../../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
+import type {
+  ContainerDefinition,
+  ContainerSetup,
+} from '../../../../domain/deployment/platforms/containerSetup.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import type { ComposeProject, ComposeService } from '../../../../input/compose/composeProject.ts';
 import { readHealthCheck } from '../../../../input/compose/parser/healthCheck.ts';

@@ -5,7 +5,7 @@
 import type { RedisSpec } from '../../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../../../models/sentinel/index.ts';
-import { applyConfigChanges } from '../../../../domain/deployment/configChanges.ts';
+import { applyConfigChanges } from '../../../../domain/deployment/config/configChanges.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import type { Program } from '../../../../engine/worldPlan.ts';
 import type { ContainerFiles } from '../../../../platforms/containers/containerFiles.ts';

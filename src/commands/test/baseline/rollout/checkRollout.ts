@@ -4,7 +4,7 @@ import { canLoadRdb, savedRdbFormat } from '../../../../../models/serverTraits.t
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
 import { durationCell } from '../../../../cli/measuredValues.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
-import { serverTraitsOf } from '../../../../domain/deployment/versions.ts';
+import { serverTraitsOf } from '../../../../domain/deployment/versions/versions.ts';
 import { type PlatformName, platformOf, SURVIVES_ROLLOUT } from '../../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import { WAITS_MS } from '../../../../domain/scenario/timeSpans.ts';

@@ -3,8 +3,8 @@
 import { posix } from 'node:path';
 import { lintContextOf } from '../../../../analysis/check/loadLintContext.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
-import type { Workload } from '../../../../domain/deployment/kubernetes.ts';
-import { podsOf } from '../../../../domain/deployment/pods.ts';
+import type { Workload } from '../../../../domain/deployment/platforms/kubernetes.ts';
+import { podsOf } from '../../../../domain/deployment/platforms/pods.ts';
 import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';

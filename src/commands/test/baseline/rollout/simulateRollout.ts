@@ -1,8 +1,8 @@
 /** Simulates the step from the baseline to the change, before and after a failover. */
 
 import { failedOperationsOf } from '../../../../analysis/verdict/operationFailures.ts';
+import { settingChangesOf } from '../../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
-import { settingChangesOf } from '../../../../domain/deployment/nodeSettings.ts';
 import type { NextVersion } from '../../../../domain/scenario/nextVersion.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import type { Experiment } from '../../../../experiment/runner/experiment.ts';

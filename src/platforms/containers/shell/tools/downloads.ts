@@ -3,7 +3,7 @@
  * other URLs are ignored.
  */
 import { posix } from 'node:path';
-import type { ServerVersion } from '../../../../domain/deployment/serverVersion.ts';
+import type { ServerVersion } from '../../../../domain/deployment/versions/serverVersion.ts';
 import type { ContainerFiles } from '../../containerFiles.ts';
 import { writeFile } from '../../containerFiles.ts';
 import { upstreamConfFile } from '../../images/packagedConfFiles.ts';

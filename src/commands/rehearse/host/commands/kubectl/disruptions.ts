@@ -1,6 +1,6 @@
 /** `kubectl delete pod`, `rollout`, `drain` and `uncordon`, as timeline actions, and `kubectl wait`. */
-import type { Workload } from '../../../../../domain/deployment/kubernetes.ts';
-import { podsOf } from '../../../../../domain/deployment/pods.ts';
+import type { Workload } from '../../../../../domain/deployment/platforms/kubernetes.ts';
+import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
 import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
 import { hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import {

@@ -1,5 +1,5 @@
 /** A `kubectl` call, and how it ends early. */
-import type { Kubernetes } from '../../../../../domain/deployment/kubernetes.ts';
+import type { Kubernetes } from '../../../../../domain/deployment/platforms/kubernetes.ts';
 import { parseGoDurationMs } from '../../../../../util/parsing/goDuration.ts';
 import type { DockerHost } from '../../dockerHost.ts';
 import {

@@ -2,8 +2,8 @@
  * Finds the objects that a `kubectl` call names. The simulation has only the workloads of Redis, so a name is
  * reported as missing only if it looks like one of them; any other call is skipped.
  */
-import type { Pod, Workload } from '../../../../../domain/deployment/kubernetes.ts';
-import { podsOf } from '../../../../../domain/deployment/pods.ts';
+import type { Pod, Workload } from '../../../../../domain/deployment/platforms/kubernetes.ts';
+import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
 import { kubeletOf } from '../../../../../platforms/kubernetes/kubelet.ts';
 import type { PodStatus } from '../../../../../platforms/kubernetes/podStatus.ts';
 import { hasOption, optionOf } from '../../shell/hostCommand.ts';

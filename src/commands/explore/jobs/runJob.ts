@@ -1,0 +1,91 @@
+/** Creates and runs the jobs of a study. A job's result is a pure function of the job. */
+
+import { createHash } from 'node:crypto';
+import { bitsOf } from '../../../../models/random.ts';
+import type { Scenario } from '../../../domain/scenario/scenario.ts';
+import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
+import { sampleDurationMs } from '../../../experiment/faults/durationDistributions.ts';
+import {
+  type FaultInjection,
+  type FaultTarget,
+  injectionsOf,
+  possibleTargetsOf,
+  type TargetGroup,
+} from '../../../experiment/faults/studyInjections.ts';
+import type { YearlyFault } from '../../../experiment/faults/yearlyRates.ts';
+import { deserializeCached } from '../../../experiment/pool/serializeCluster.ts';
+import { measureFault } from '../../../experiment/runner/measureFault.ts';
+import type { Outcome } from '../../../experiment/runner/outcome.ts';
+import { memoize } from '../../../util/memoize.ts';
+import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
+import { VERSION } from '../../../util/version.ts';
+import type { Job, JobResult } from './jobs.ts';
+
+/** A fault restricted to the master or to the other nodes. It has no rate: rates weight the results later. */
+export interface FaultCase
+  extends Pick<YearlyFault, 'name' | 'mishap' | 'per' | 'length' | 'timeline' | 'hitsSite'> {
+  readonly part: TargetGroup;
+}
+
+export function serializeFaultCase({
+  name,
+  mishap,
+  per,
+  length,
+  part,
+  timeline,
+  hitsSite,
+}: FaultCase): string {
+  return stringifyWithMaps({ name, mishap, per, length, part, timeline, hitsSite });
+}
+
+export function createJob(fields: Omit<Job, 'key'>, build: string): Job {
+  const { cluster, fault, seed, first, count } = fields;
+  const hash = createHash('sha256').update([VERSION, build, cluster, fault, seed, first, count].join('\n'));
+  return { key: hash.digest('hex').slice(0, 32), ...fields };
+}
+
+const storedTextsOf = memoize((scenario: Scenario) =>
+  memoize((faultCase: FaultCase) => withoutSecrets([scenario, faultCase]).map(stringifyWithMaps)),
+);
+
+/** The job for other machines, with stand-ins for its secrets. Its key and its result stay the same. */
+export function withoutPasswords(job: Job): Job {
+  const [cluster, fault] = storedTextsOf(deserializeCached(job.cluster))(deserializeCached(job.fault));
+  return { ...job, cluster: cluster!, fault: fault! };
+}
+
+/** The random choices of one run. A given run number has the same seed in every variant. */
+export interface SampledRun {
+  readonly seed: number;
+  readonly forMs: number;
+  readonly target: FaultTarget;
+  readonly injections: readonly FaultInjection[];
+}
+
+export function sampleRun(scenario: Scenario, faultCase: FaultCase, seed: number, run: number): SampledRun {
+  const runSeed = bitsOf(seed, `${faultCase.name}/${faultCase.part}/${run}`) >>> 0;
+  const forMs = sampleDurationMs(
+    faultCase.length,
+    run,
+    ((bitsOf(runSeed, 'length') >>> 0) + 0.5) / 0x100000000,
+  );
+  const targets = possibleTargetsOf(faultCase, faultCase.part, scenario.deployment);
+  const target = targets[(bitsOf(runSeed, 'victim') >>> 0) % targets.length]!;
+  return {
+    seed: runSeed,
+    forMs,
+    target,
+    injections: injectionsOf(faultCase, target, forMs, scenario.deployment),
+  };
+}
+
+export function runJob({ key, cluster, fault, seed, first, count }: Job): JobResult {
+  const scenario = deserializeCached<Scenario>(cluster);
+  const faultCase = deserializeCached<FaultCase>(fault);
+  const outcomes = Array.from({ length: count }, (_, index): Outcome => {
+    const run = sampleRun(scenario, faultCase, seed, first + index);
+    return measureFault(scenario, run.injections, run.seed);
+  });
+  return { key, outcomes };
+}

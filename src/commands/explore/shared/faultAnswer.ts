@@ -1,0 +1,82 @@
+/** The result of a study with named faults or a range. Every report is built from this JSON alone. */
+import type { KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+import type { Assumptions } from '../../../experiment/assumptions.ts';
+import type { StudySetting } from './studySetting.ts';
+import type { RangeUnit } from './valueRange.ts';
+
+/** Values that meet the thresholds, both ends included. */
+export interface PassingRange {
+  readonly name: string;
+  readonly min: number;
+  readonly max: number;
+  /** Set if the range is searched for several deployments, or for the values of another setting. */
+  readonly configuration?: string;
+  /** Under named faults: with 95 % confidence, at most this share of runs fails at a limit. */
+  readonly failureRateBound?: number;
+}
+
+export interface WorstFigure {
+  /** Such as `Write downtime`. */
+  readonly label: string;
+  readonly unit: 'ms' | 'count';
+  /** The worst of the runs, or the percentile of a threshold. Null if nothing was measured. */
+  readonly value: number | null;
+  /** True if the outage had not ended, or the runs ended at the first failure. */
+  readonly isLowerBound: boolean;
+}
+
+export interface JudgedThreshold extends WorstFigure {
+  readonly text: string;
+  readonly limit: number | null;
+  readonly percentile?: number;
+  readonly verdict: 'met' | 'missed' | 'open';
+}
+
+export interface FaultVariant {
+  /** In a range, the value as text. */
+  readonly name: string;
+  readonly configuration: string;
+  readonly settings: readonly StudySetting[];
+  /** The value in the range. Null without a range. */
+  readonly value: number | null;
+  readonly isCurrent: boolean;
+  readonly verdict: Exclude<Verdict, 'WARN'>;
+  /** What breaks, or is not measured. Null for a PASS. */
+  readonly failure: string | null;
+  /** The command that shows the failure, or else a run. */
+  readonly command: string;
+  readonly seeds: number;
+  readonly runs: number;
+  readonly runsWithFailover: number;
+  readonly figures: readonly WorstFigure[];
+  readonly requirements: readonly JudgedThreshold[];
+}
+
+export interface FaultAnswer {
+  readonly schema: 'sentinelsim/fault-study/1';
+  readonly source: string;
+  readonly question: string;
+  readonly deployment: string;
+  /** The answer first. */
+  readonly sentences: readonly string[];
+  /** Whether any value or variant meets the thresholds. */
+  readonly verdict: Verdict;
+  /** What else fails, or is not checked, with the values or variants that pass. */
+  readonly knownFailures: readonly KnownFailure[];
+  /** Ascending. Empty without a range, and unless `end` is `firm`. */
+  readonly ranges: readonly PassingRange[];
+  /** What `ranges` becomes if these assumed speeds are halved. Not confirmed with more seeds. */
+  readonly atHalfSpeed?: { readonly speeds: readonly string[]; readonly ranges: readonly PassingRange[] };
+  readonly searched: (PassingRange & { readonly unit: RangeUnit }) | null;
+  /** In a range, each value that was tried, ascending. */
+  readonly variants: readonly FaultVariant[];
+  readonly faults: readonly string[];
+  /** Set if the runs follow a scenario's own timeline. */
+  readonly hasTimeline?: true;
+  /** `budget`: the time limit was reached. `stopped`: interrupted. */
+  readonly end: 'firm' | 'budget' | 'stopped';
+  readonly setup: Assumptions;
+  readonly runs: number;
+  readonly seed: number;
+  readonly command: string;
+}

@@ -1,0 +1,55 @@
+/** The verdict of a yearly study: whether some variant meets the requirements, and each compared target does. */
+
+import {
+  type CheckStatus,
+  decideVerdict,
+  isStartFailure,
+  type KnownFailure,
+  type Verdict,
+} from '../../../domain/verdict/verdict.ts';
+import { capitalize } from '../../../util/text/format.ts';
+import { titleOf } from '../shared/settingValues.ts';
+import type { Answer } from '../shared/studyResult.ts';
+import { comparedVariantsOf } from './comparedTargets.ts';
+import type { SampledVariant, StudyStatistics } from './statistics.ts';
+
+function statusOf(stats: StudyStatistics, end: Answer['end']): CheckStatus {
+  const isMissed = (candidate: SampledVariant) =>
+    stats.requirementResults(candidate).some(({ verdict }) => verdict === 'missed');
+  if (end === 'stopped') return 'unexercised';
+  if (stats.candidates.every(isMissed) || comparedVariantsOf(stats).some(isMissed)) return 'failed';
+  // More runs cannot help if `test` fails all variants that are left.
+  return end === 'firm' || (stats.hasRunAllFaults && stats.best === null) ? 'passed' : 'unexercised';
+}
+
+/** Null without requirements, unless a failure is known. */
+export function studyVerdictOf(
+  stats: StudyStatistics,
+  end: Answer['end'],
+  knownFailures: readonly KnownFailure[],
+): Verdict | null {
+  if (stats.study.requirements.length === 0)
+    return knownFailures.length === 0 ? null : decideVerdict([{ status: 'passed' }], knownFailures);
+  return decideVerdict([{ status: statusOf(stats, end) }], knownFailures);
+}
+
+/** Judges the leading variants rather than the files, because a variant may repair an error, or cause one. */
+export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<KnownFailure[]> {
+  const leading = new Set([...comparedVariantsOf(stats), stats.best ?? stats.bestOf(stats.candidates)]);
+  const text = stats.study.timelineError;
+  const failures: KnownFailure[] = text ? [{ source: 'run', code: 'timeline-not-run', text }] : [];
+  for (const candidate of leading) {
+    if (candidate?.test === undefined) continue;
+    const { failure, knownFailures } = candidate.test;
+    const own = [...(await knownFailures())];
+    // The fault that breaks a threshold comes first. Without one, an error of `check` is the likely cause.
+    const place = stats.study.requirements.every(({ isYearly }) => isYearly)
+      ? own.findLastIndex(({ source }) => source === 'check') + 1
+      : 0;
+    if (failure !== null && !own.some(isStartFailure))
+      own.splice(place, 0, { source: 'run', code: 'test-fails', text: `${capitalize(failure)}.` });
+    const lead = stats.study.isComparison ? `“${titleOf(candidate.variant, stats.study.varied)}”: ` : '';
+    failures.push(...own.map((each) => ({ ...each, text: lead + each.text })));
+  }
+  return failures;
+}

@@ -1,0 +1,358 @@
+/** The conclusion of a study: its decision, and the sentences that state it. */
+
+import { isTimeThreshold } from '../../../domain/scenario/thresholdTable.ts';
+import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { formatYearlyCount, formatYearlyDuration } from '../../../util/text/formatEstimates.ts';
+import { standardName } from '../shared/dimensions.ts';
+import { adviceOf, cellOf, titleOf, valuesOf } from '../shared/settingValues.ts';
+import { goalText } from '../shared/studyRequirements.ts';
+import type { Answer, Decision, Estimate } from '../shared/studyResult.ts';
+import { changesText, downtimeText, lossesOf, scopeOf, worseFiguresText } from './changeTexts.ts';
+import { comparedVariantsOf, regressionTexts } from './comparedTargets.ts';
+import { quantileEstimate } from './evaluateRequirement.ts';
+import { sensitivityText } from './sensitivity.ts';
+import { runCountOf, type SampledVariant, type StudyStatistics } from './statistics.ts';
+
+type Summary = Pick<Answer, 'sentences' | 'decision' | 'advice' | 'goal' | 'decides' | 'turns'>;
+
+function nameOf({ study }: StudyStatistics, { variant }: SampledVariant): string {
+  return variant.isCurrent ? 'the current configuration' : `“${titleOf(variant, study.varied)}”`;
+}
+
+const tradeOffsOf = (stats: StudyStatistics) =>
+  stats.candidates.filter((candidate) => stats.comparison(candidate)?.standing === 'trade-off');
+
+function decisionOf(stats: StudyStatistics, best: SampledVariant): Decision {
+  if (stats.study.requirements.length > 0) return 'requirement';
+  if (!best.variant.isCurrent) return 'change';
+  return tradeOffsOf(stats).length > 0 ? 'trade-off' : 'keep';
+}
+
+/** What to do, e.g. `set quorum to 2`. Settings that already have the variant's value are left out. */
+function actionText(stats: StudyStatistics, best: SampledVariant): string {
+  const { variant } = best;
+  const current = stats.current?.variant;
+  if (variant.isCurrent) return 'keep the current configuration';
+  const changes = variant.settings.flatMap((setting) => {
+    const name = standardName(setting.name);
+    if (current !== undefined && cellOf(current, name) === cellOf(variant, name)) return [];
+    const isMixed = current !== undefined && valuesOf(current.scenario, name).length > 1;
+    return [`${name} to ${cellOf(variant, name)}${isMixed ? ' on all nodes' : ''}`];
+  });
+  const hasOwnName = variant.label !== null || changes.length === 0;
+  return hasOwnName ? `switch to ${nameOf(stats, best)}` : `set ${formatList(changes)}`;
+}
+
+/** Names the fault that contributes most to the difference in combined cost. */
+function mainCauseText(stats: StudyStatistics, candidate: SampledVariant, current: SampledVariant): string[] {
+  const [largest] = stats.study.faults
+    .filter(({ isApart }) => !isApart)
+    .map((fault) => {
+      const { value } = stats.difference(
+        candidate,
+        current,
+        'price',
+        undefined,
+        ({ name }) => name === fault.name,
+      );
+      return { fault, ms: Math.abs(value) };
+    })
+    .sort((a, b) => b.ms - a.ms);
+  if (largest === undefined || largest.ms === 0) return [];
+  const { name, label = name, about } = largest.fault;
+  return [`The largest difference comes from the fault “${label}”${about === name ? '' : ` (${about})`}.`];
+}
+
+const RELATIONS = {
+  better: 'is better than',
+  worse: 'is worse than',
+  'trade-off': 'is a trade-off against',
+} as const;
+
+/** Compares the only alternative with the current configuration, or with the first deployment. */
+function pairText(stats: StudyStatistics, candidate: SampledVariant): string[] {
+  const { standing, changes } = stats.comparison(candidate)!;
+  const name = nameOf(stats, candidate);
+  const firstName = stats.study.isComparison
+    ? `“${stats.current!.variant.name}”`
+    : nameOf(stats, stats.current!);
+  if (standing === 'similar') return [`${name} is not measurably better or worse than ${firstName}.`];
+  return [
+    // A comparison of targets has led with these changes.
+    ...(stats.study.isComparison && lossesOf(changes).length > 0
+      ? []
+      : [`${name} ${RELATIONS[standing]} ${firstName}: ${changesText(changes)}.`]),
+    ...mainCauseText(stats, candidate, stats.current!),
+  ];
+}
+
+function thresholdsText({ study: { requirements } }: StudyStatistics): string {
+  return requirements.length === 1 ? `“${requirements[0]!.text}”` : `all ${requirements.length} requirements`;
+}
+
+function meetsText(stats: StudyStatistics, candidate: SampledVariant): string {
+  const isMet = stats.requirementResults(candidate).every(({ verdict }) => verdict === 'met');
+  return `${isMet ? 'meets' : 'may meet'} ${thresholdsText(stats)}`;
+}
+
+function requirementText(stats: StudyStatistics, best: SampledVariant): string[] {
+  const scope = scopeOf(stats.study.requirements);
+  const tested = scope !== '' && best.test !== undefined ? ' and under the faults of test' : '';
+  const choice = `${actionText(stats, best)}: it ${meetsText(stats, best)}${scope}${tested}.`;
+  const { changes = [] } = stats.comparison(best) ?? {};
+  if (changes.length === 0) return [choice];
+  const worse = worseFiguresText(changes);
+  return [
+    choice,
+    ...(worse === '' ? [] : [`The cost is more ${worse} than today.`]),
+    `Compared with the current configuration, expect ${changesText(changes)}.`,
+  ];
+}
+
+/** The first sentence starts in lower case, so that it can follow "So far". */
+function decisionText(stats: StudyStatistics, best: SampledVariant, decision: Decision): string[] {
+  const { study, candidates, current } = stats;
+  const others = candidates.filter(({ variant }) => !variant.isCurrent);
+  if (decision === 'requirement') return requirementText(stats, best);
+  if (current === null) return [`${actionText(stats, best)}, which has the lowest combined cost.`];
+  if (others.length === 0) return [];
+  if (others.length === 1 && (study.isComparison || decision === 'trade-off'))
+    return pairText(stats, others[0]!);
+  if (decision === 'change') {
+    // The user cannot choose the workload, so it is compared and not recommended.
+    if (study.varied.some((name) => name === 'data' || name === 'load') && study.varied.length === 1)
+      return pairText(stats, best);
+    const gains = changesText(stats.comparison(best)!.changes);
+    return [`${actionText(stats, best)}.`, `The change gives ${gains}.`];
+  }
+  if (decision === 'trade-off') {
+    const count = tradeOffsOf(stats).length;
+    return [
+      `no variant beats the current configuration in every respect; ${count} of ${others.length} ${count === 1 ? 'is a trade-off' : 'are trade-offs'}.`,
+    ];
+  }
+  if (others.some(({ test }) => test?.failure))
+    return ['keep the current configuration: no better alternative passes sentinelsim test.'];
+  if (others.length > 0 && others.every((each) => stats.comparison(each)?.standing === 'worse'))
+    return [
+      `keep the current configuration: ${others.length === 1 ? 'the alternative is' : `${others.length === 2 ? 'both' : `all ${others.length}`} alternatives are`} worse over a year, in ${worseFiguresText(others.flatMap((each) => stats.comparison(each)!.changes))}.`,
+    ];
+  const subject =
+    others.length === 1 ? 'the alternative is not' : `none of the ${others.length} alternatives is`;
+  return [`keep the current configuration: ${subject} measurably better.`];
+}
+
+/** The pause and partition figures come from few runs, so only a difference of this factor counts. */
+const CLEAR_FACTOR = 1.25;
+
+/** One clause for each figure of a single fault in which `chosen` does worse than `other`. Yearly figures hide these. */
+function drawbacksOf(stats: StudyStatistics, chosen: SampledVariant, other: SampledVariant): string[] {
+  const clauses: string[] = [];
+  const [crash, otherCrash] = [chosen, other].map((candidate) =>
+    quantileEstimate(stats.crashSample(candidate)?.downtimes ?? [], 50),
+  );
+  if (crash && otherCrash && otherCrash.high !== null && crash.low > otherCrash.high)
+    clauses.push(
+      `a master crash stops writes for ${downtimeText(crash.value)} instead of ${downtimeText(otherCrash.value)}`,
+    );
+  if (chosen.singleFaults === undefined || other.singleFaults === undefined) return clauses;
+  const { longestPauseMs: pauseMs, partitionLostWrites: lost } = chosen.singleFaults;
+  const { longestPauseMs: otherPauseMs, partitionLostWrites: otherLost } = other.singleFaults;
+  if (pauseMs !== null && otherPauseMs !== null && otherPauseMs > CLEAR_FACTOR * pauseMs)
+    clauses.push(
+      `a pause starts a failover after ${downtimeText(pauseMs)} instead of ${downtimeText(otherPauseMs)}`,
+    );
+  if (lost > CLEAR_FACTOR * otherLost + 1)
+    clauses.push(`a partition loses ${formatNumber(lost)} writes instead of ${formatNumber(otherLost)}`);
+  return clauses;
+}
+
+/** What a change makes worse, or what keeping the current configuration gives up. */
+function drawbackText(stats: StudyStatistics, best: SampledVariant, decision: Decision): string[] {
+  const { current, candidates } = stats;
+  if (current === null) return [];
+  if (!best.variant.isCurrent) {
+    const clauses = drawbacksOf(stats, best, current);
+    if (clauses.length > 0) return [`What gets worse: ${formatList(clauses)}.`];
+    return decision === 'change' && best.singleFaults !== undefined
+      ? ['None of the measured figures gets clearly worse.']
+      : [];
+  }
+  const other = candidates.find((candidate) => drawbacksOf(stats, best, candidate).length > 0);
+  if (other === undefined || decision !== 'keep') return [];
+  return [
+    `The cost of not choosing ${nameOf(stats, other)}: ${formatList(drawbacksOf(stats, best, other))}.`,
+  ];
+}
+
+function yearlyCountText({ value, high }: Estimate, what: string): string {
+  if (value > 0) return `${formatYearlyCount(value)} ${what}`;
+  return high === null || high <= 0 ? `no ${what}` : `fewer than ${formatYearlyCount(high)} ${what}`;
+}
+
+function costText(stats: StudyStatistics, best: SampledVariant): string {
+  const emptied = stats.yearly(best, 'emptied');
+  const readDowntime = formatYearlyDuration(stats.yearly(best, 'withoutReplicas').value);
+  return `${nameOf(stats, best)} has ${formatList([
+    `${formatYearlyDuration(stats.yearly(best, 'withoutWrites').value)} of write downtime`,
+    ...(stats.study.isRead ? [`${readDowntime} of read downtime`] : []),
+    yearlyCountText(stats.yearly(best, 'lost'), 'lost writes'),
+    yearlyCountText(stats.yearly(best, 'needless'), 'false failovers'),
+    ...(emptied.value > 0 ? [yearlyCountText(emptied, 'total data losses')] : []),
+  ])} per year.`;
+}
+
+/** Says why the study ended before its result was certain, and what to try. */
+function inconclusiveText(stats: StudyStatistics, end: Answer['end']): string {
+  const { study, candidates, runs } = stats;
+  const head = `Inconclusive after ${pluralize(runs, 'run')}`;
+  if (end === 'stopped') return `${head}: the study was interrupted. Repeat the command to resume it.`;
+  const runsPerVariant = Math.max(...candidates.map(runCountOf));
+  if (study.timeMs !== null && runsPerVariant < study.runs) return `${head}; try a longer --time.`;
+  return `${head}; try --runs ${Math.max(4 * study.runs, 1000 * Math.ceil(runsPerVariant / 500))} (per variant).`;
+}
+
+/** By how much a variant misses its requirements. `factor` is the largest ratio of value to limit. */
+function shortfallOf(stats: StudyStatistics, candidate: SampledVariant) {
+  const missed = stats.requirementResults(candidate).flatMap(({ verdict, observed }, index) => {
+    const { text, expectation } = stats.study.requirements[index]!;
+    return verdict === 'missed'
+      ? [{ text, kind: expectation.kind, limit: limitOf(expectation)!, value: observed!.value }]
+      : [];
+  });
+  const texts = missed.map(({ text, kind, limit, value }) => {
+    if (value === Number.MAX_VALUE) return `“${text}” because the cluster does not recover by itself`;
+    const isCount = !isTimeThreshold(kind);
+    return `“${text}” by ${(isCount ? formatYearlyCount : formatYearlyDuration)(value - limit)}`;
+  });
+  const factor = Math.max(...missed.map(({ limit, value }) => value / Math.max(1, limit)));
+  return { candidate, texts, factor };
+}
+
+function unmetRequirementsText(stats: StudyStatistics): string[] {
+  const shortfalls = stats.candidates.map((candidate) => shortfallOf(stats, candidate));
+  const { candidate, texts } = shortfalls.reduce((a, b) =>
+    b.factor < a.factor || (b.factor === a.factor && b.candidate.variant.isCurrent) ? b : a,
+  );
+  const name = capitalize(nameOf(stats, candidate));
+  const failures = candidate.test?.missed ? rejectionText(stats, candidate) : [];
+  const scope = stats.candidates.some(({ test }) => test?.missed) ? '' : scopeOf(stats.study.requirements);
+  if (shortfalls.length === 1) return [`${name} misses ${formatList(texts)}${scope}.`, ...failures];
+  const what = stats.study.requirements.length === 1 ? 'the requirement' : 'all requirements';
+  return [
+    `None of the ${shortfalls.length} variants meets ${what}${scope}.`,
+    `${name} comes closest: it misses ${formatList(texts)}.`,
+    ...failures,
+  ];
+}
+
+/** The requirement that rules out a cheaper variant. Null if there is none. */
+function decidingRequirement(stats: StudyStatistics, best: SampledVariant): string | null {
+  const price = stats.yearly(best, 'price').value;
+  const cheaper = stats.candidates.filter((candidate) => stats.yearly(candidate, 'price').value < price);
+  for (const candidate of cheaper) {
+    const index = stats.requirementResults(candidate).findIndex(({ verdict }) => verdict === 'missed');
+    if (index >= 0) return stats.study.requirements[index]!.text;
+  }
+  return null;
+}
+
+/**
+ * A limit on a figure that the trade-offs change, preferably one that they make worse. The variant with the
+ * lowest value meets it.
+ */
+function goalOf(stats: StudyStatistics, current: SampledVariant): string {
+  const tradeOffs = tradeOffsOf(stats);
+  const changes = tradeOffs.flatMap((candidate) => stats.comparison(candidate)!.changes);
+  const figures = ['lost', 'needless', 'withoutWrites'] as const;
+  const figure =
+    figures.find((each) => changes.some((change) => change.figure === each && change.verdict === 'worse')) ??
+    figures.find((each) => changes.some((change) => change.figure === each)) ??
+    'withoutWrites';
+  const bounds = [current, ...tradeOffs].map((candidate) => stats.yearly(candidate, figure).high!);
+  // The margin keeps the limit reachable when more runs move the estimate.
+  return goalText(figure, 1.1 * Math.min(...bounds));
+}
+
+/** `leader` would be recommended, if `test` did not fail it. */
+function noRecommendationText(stats: StudyStatistics, leader: SampledVariant): string[] {
+  const name = nameOf(stats, leader);
+  const scope = scopeOf(stats.study.requirements);
+  if (stats.study.requirements.length > 0)
+    return [
+      `No variant is recommended: those that meet the goal${scope} fail sentinelsim test.`,
+      `${capitalize(name)} ${meetsText(stats, leader)}${scope}, but fails sentinelsim test.`,
+    ];
+  const [other = leader] = comparedVariantsOf(stats);
+  const refusal = `No variant is recommended, because ${name} fails sentinelsim test.`;
+  if (stats.comparison(other) !== null) return [...pairText(stats, other), refusal];
+  const decision = decisionOf(stats, leader);
+  if (decision === 'trade-off') return [...decisionText(stats, leader, decision), refusal];
+  const hasAlternatives = decision === 'keep' && stats.candidates.length > 1;
+  return [
+    hasAlternatives ? `No alternative is measurably better than ${name}.` : costText(stats, leader),
+    refusal,
+  ];
+}
+
+/** Why the variant with the best yearly figures is not the recommended one. */
+function rejectionText(stats: StudyStatistics, leader: SampledVariant): string[] {
+  const rejected = leader.test?.failure ? leader : stats.candidates.find(({ test }) => test?.missed);
+  return rejected === undefined
+    ? []
+    : [`${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${rejected.test!.failure}.`];
+}
+
+export function summarizeStudy(
+  stats: StudyStatistics,
+  best: SampledVariant | null,
+  end: Answer['end'],
+): Summary {
+  const undecided = { decision: 'none', advice: [], goal: null, decides: null, turns: null } as const;
+  if (!stats.hasRunAllFaults)
+    return {
+      ...undecided,
+      sentences: ['Inconclusive: the study ended before every variant had run every fault.'],
+    };
+  const leader = stats.bestOf(stats.candidates);
+  const regressions = regressionTexts(stats);
+  const withRegressions = (texts: readonly string[]) => [...regressions, ...texts];
+  if (leader === null) return { ...undecided, sentences: withRegressions(unmetRequirementsText(stats)) };
+  if (best === null) {
+    const texts = withRegressions(noRecommendationText(stats, leader)).map(capitalize);
+    return {
+      ...undecided,
+      sentences:
+        end === 'stopped'
+          ? [inconclusiveText(stats, end), ...texts]
+          : [...texts, ...(end === 'budget' ? [inconclusiveText(stats, end)] : [])],
+      ...(decisionOf(stats, leader) === 'trade-off' && {
+        decision: 'trade-off',
+        goal: goalOf(stats, leader),
+      }),
+    };
+  }
+  const decision = decisionOf(stats, best);
+  const conclusion = withRegressions(decisionText(stats, best, decision));
+  const [first, ...others] = [
+    ...conclusion,
+    ...rejectionText(stats, leader),
+    ...drawbackText(stats, best, decision),
+    capitalize(costText(stats, best)),
+  ];
+  const isInconclusive = conclusion.length > 0 && (end === 'budget' || end === 'stopped');
+  const opening = isInconclusive
+    ? regressions.length > 0
+      ? [first!, inconclusiveText(stats, end)]
+      : [inconclusiveText(stats, end), `Result so far: ${first}`]
+    : [capitalize(first!)];
+  return {
+    sentences: [...opening, ...others.map(capitalize)],
+    decision,
+    advice: stats.current === null ? [] : adviceOf(best.variant, stats.current.variant),
+    goal: decision === 'trade-off' ? goalOf(stats, best) : null,
+    decides: decidingRequirement(stats, best),
+    turns: end === 'underway' ? null : sensitivityText(stats, best, (candidate) => nameOf(stats, candidate)),
+  };
+}

@@ -1,0 +1,85 @@
+/** Runs `test` on a variant of a yearly study, which by itself applies a threshold only to a master crash. */
+
+import { search } from '../../../analysis/search/search.ts';
+import { failureText } from '../../../cli/faultSummary.ts';
+import { qualifyResult, testSetupOf } from '../../../cli/testSetup.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { distFile } from '../../../util/distFile.ts';
+import { interruptibly } from '../../../util/interruptibly.ts';
+import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import { prepareConfiguration } from '../shared/configuration.ts';
+import type { Study, Variant } from '../shared/studyDefinition.ts';
+
+export interface VariantTest {
+  /** What fails under which fault, without a capital or a full stop. */
+  readonly failure: string | null;
+  /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
+  readonly missed?: { readonly text: string; readonly value: number } | undefined;
+  /** What else fails, or is not checked. Takes further runs. */
+  knownFailures(): Promise<readonly KnownFailure[]>;
+}
+
+/** Ends at the first failure. */
+export async function testVariant(
+  { origin, scenario, path, reading }: Variant,
+  { requirements, seed, timelines, testThresholds = [] }: Study,
+  stop: AbortSignal,
+): Promise<VariantTest> {
+  const require = timelines?.require ?? [
+    ...requirements.flatMap(({ text, isYearly }) => (isYearly ? [] : text)),
+    ...testThresholds,
+  ];
+  const setup = testSetupOf(
+    { property: [], require, seed, workers: 1 },
+    distFile('worker.js'),
+    () => {},
+    stop,
+  );
+  const planned = (prepared: PreparedRun) => ({ prepared, plan: setup.planOf(prepared) });
+  // A study accepts some input that `test` does not, such as `of app` for a client with another name.
+  const { prepared, plan } = await interruptibly(
+    () =>
+      (origin && unlessInputError(() => planned(prepareConfiguration(origin, [])))) ??
+      planned({ scenario, path, reading, isDeployment: false }),
+  );
+  const startFailures = startFailuresOf(prepared.scenario.deployment);
+  if (startFailures.length > 0)
+    return { failure: 'a node cannot start', knownFailures: async () => startFailures };
+  const options = {
+    ...setup.optionsOf(plan),
+    stopsAtFirstFailure: true,
+    skipsShrinking: true,
+    omitsWorstRuns: true,
+  };
+  const summary = await search(plan, options, stop);
+  const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
+  const unmeasured = summary.findings.flatMap(({ check, verdict }): KnownFailure[] =>
+    failed === undefined && check.requirement !== null && verdict === 'not tested'
+      ? [
+          {
+            source: 'run',
+            code: 'test-inconclusive',
+            text: `sentinelsim test cannot measure "${check.name}".`,
+          },
+        ]
+      : [],
+  );
+  const missed = summary.findings.find(
+    ({ verdict, check, atPercentile }) =>
+      verdict === 'falsified' && check.requirement !== null && atPercentile === null,
+  );
+  const worst = missed?.worst;
+  return {
+    missed: missed && {
+      text: missed.check.requirement!.text,
+      value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
+    },
+    failure: failed?.counterexample ? failureText(failed, plan) : null,
+    knownFailures: async () => [
+      ...unmeasured,
+      ...(await qualifyResult(prepared, { plan, summary }, setup)).knownFailures,
+    ],
+  };
+}

@@ -1,0 +1,182 @@
+/**
+ * Applies overrides (`--change`, `--vary`) to a deployment: any directive, the server version, or a number of nodes.
+ */
+
+import { lookUp } from '../../../../models/lookUp.ts';
+import { cloneRedisConfig } from '../../../../models/redis/config/config.ts';
+import {
+  canonicalDirective,
+  describeDirective,
+  directiveNames,
+  setDirective,
+} from '../../../../models/redis/config/directives.ts';
+import type { ModelledName } from '../../../../models/redis/config/directiveTable.ts';
+import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
+import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
+import { splitWords } from '../config/confFile.ts';
+import type { MasterSettingName } from '../config/masterSettings.ts';
+import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from '../config/sentinelMasters.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
+import { type ChangeResult, refuseChange } from './changeResult.ts';
+import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
+import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
+import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
+import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
+import { SETTINGS } from './settingTable.ts';
+
+/** One override, such as name `down-after-milliseconds` and value `2000`. */
+export interface Change {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** Converts `2s` to `2000` milliseconds, where Sentinel would read 2. Null if the value is not a duration. */
+function inUnit(value: string, unit: 'milliseconds' | 'seconds'): string | null {
+  if (/^-?\d+$/.test(value)) return String(Number(value));
+  const ms = parseGoDurationMs(value);
+  if (unit === 'seconds') return ms === null ? value : String(ms / 1000);
+  return ms === null ? null : String(ms);
+}
+
+/** Sets a per-master directive for every master of every Sentinel. */
+function withMasterDirective(deployment: Deployment, { name, value }: Change): ChangeResult {
+  const sentinels: SentinelNode[] = [];
+  for (const node of deployment.sentinels) {
+    const masters = node.config.masters.map((master) => ({ ...master }));
+    const draft: DraftSentinel = { ...node.config, masters };
+    for (const master of masters) {
+      const refusal = setForMaster(draft, [name, master.name, ...value.split(' ')]);
+      if (refusal !== null)
+        return refuseChange(`Sentinel refuses the value: '${refusal.error}'`, refusal.expected ?? '');
+    }
+    sentinels.push({ ...node, config: draft });
+  }
+  return { deployment: { ...deployment, sentinels } };
+}
+
+function withQuorum(deployment: Deployment, value: string): ChangeResult {
+  if (!/^[-+]?\d+$/.test(value)) return refuseChange('the quorum is not a whole number', '1 or more');
+  const quorum = atoi(value);
+  if (quorum <= 0)
+    return refuseChange("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');
+  const sentinels = deployment.sentinels.map((node) => ({
+    ...node,
+    config: { ...node.config, masters: node.config.masters.map((master) => ({ ...master, quorum })) },
+  }));
+  return { deployment: { ...deployment, sentinels } };
+}
+
+/** Sets a redis.conf directive on every Redis server. */
+function withDirective(deployment: Deployment, { name, value }: Change): ChangeResult {
+  const words = splitWords(value)?.map(({ text }) => text) ?? null;
+  const redis: RedisNode[] = [];
+  for (const node of deployment.redis) {
+    const refusal = refuseUnknownDirective(node.server, name);
+    if (refusal !== null) return refusal;
+    const config = cloneRedisConfig(node.config);
+    const error = words === null ? 'Unbalanced quotes' : setDirective(config, name, words);
+    if (error !== null) return refuseChange(`Redis refuses the value: '${error}'`, describeDirective(name));
+    redis.push({ ...node, config });
+  }
+  return { deployment: { ...deployment, redis } };
+}
+
+/** The settings that {@link applyChange} applies to nodes and their placement. */
+export type ChangeableName =
+  | CountName
+  | typeof SITE_LATENCY
+  | typeof SERVER
+  | 'quorum'
+  | MasterSettingName<string>
+  | TimingName
+  | ModelledName;
+
+/**
+ * Names to suggest for a mistyped override. Directives of redis.conf can be changed too, but are not listed.
+ */
+export const CHANGEABLE_NAMES: readonly string[] = [
+  ...COUNT_NAMES,
+  SITE_LATENCY,
+  SERVER,
+  'quorum',
+  ...MASTER_DIRECTIVES,
+  ...TIMING_NAMES,
+];
+
+/**
+ * The version and the client library come first, because they decide which settings exist, and so does
+ * `value-size`, which discards an earlier `key-memory`. Nodes are counted
+ * before they are spread over hosts, and hosts before they are spread over sites.
+ */
+export function inOrderOfApplication<Setting extends { readonly name: string }>(
+  settings: readonly Setting[],
+): Setting[] {
+  const rankOf = ({ name }: Setting) =>
+    name === SERVER || name === 'client' || name === 'value-size'
+      ? -1
+      : 1 + ['hosts', 'machines', 'sites', SITE_LATENCY].indexOf(name);
+  return settings.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** A hint for an unknown setting. Reports shorten some names, such as `down-after`, so a part of a name matches too. */
+export function settingSuggestion(
+  name: string,
+  known: readonly string[] = [...CHANGEABLE_NAMES, ...Object.keys(SETTINGS), ...directiveNames()],
+): string {
+  const longer = known.find((each) => each.startsWith(`${name}-`) || each.endsWith(`-${name}`));
+  return longer === undefined ? typoSuggestion(name, known) : `did you mean ${longer}?`;
+}
+
+export function isChangeable(name: string): boolean {
+  return CHANGEABLE_NAMES.includes(name) || canonicalDirective(name) !== null;
+}
+
+/** Applies an override to every node that has the directive. The name must satisfy {@link isChangeable}. */
+export function applyChange(deployment: Deployment, requested: Change): ChangeResult {
+  rememberPasswordsIn(`${requested.name}=${requested.value}`);
+  const unit = lookUp(SETTINGS, requested.name)?.unit;
+  const value = unit === undefined ? requested.value : inUnit(requested.value, unit);
+  if (value === null)
+    return refuseChange('the value is not a duration', 'milliseconds, or a duration such as 2s');
+  const normalized = { ...requested, value };
+  const countName = COUNT_NAMES.find((name) => name === normalized.name);
+  if (countName !== undefined)
+    return changeCount(
+      deployment,
+      countName,
+      /^\d+$/.test(normalized.value) ? Number(normalized.value) : Number.NaN,
+    );
+  if (normalized.name === SITE_LATENCY) return withSiteLatency(deployment, normalized.value);
+  if (normalized.name === SERVER) return withServer(deployment, normalized.value);
+  if (TIMING_NAMES.includes(normalized.name))
+    return withTiming(deployment, normalized.name, normalized.value);
+  if (normalized.name === 'quorum') return withQuorum(deployment, normalized.value);
+  return MASTER_DIRECTIVES.includes(normalized.name)
+    ? withMasterDirective(deployment, normalized)
+    : withDirective(deployment, normalized);
+}
+
+/** Applies a directive, or the version, to one node. */
+export function applyNodeChange(deployment: Deployment, node: string, change: Change): ChangeResult {
+  const isMeant = ({ name }: RedisNode | SentinelNode) => name === node;
+  const [redis, sentinels] = [deployment.redis.filter(isMeant), deployment.sentinels.filter(isMeant)];
+  const ofSentinels = ['quorum', ...MASTER_DIRECTIVES];
+  const isServer = redis.length > 0;
+  const isOwn = isServer ? canonicalDirective(change.name) !== null : ofSentinels.includes(change.name);
+  if (!isOwn && change.name !== SERVER)
+    return refuseChange(
+      `not a setting of one ${isServer ? 'server' : 'Sentinel'}`,
+      `${SERVER} or ${isServer ? 'a directive of redis.conf' : `one of ${ofSentinels.join(', ')}`}`,
+    );
+  const result = applyChange({ ...deployment, redis, sentinels }, change);
+  if ('refusal' in result) return result;
+  const changed = result.deployment;
+  return {
+    deployment: {
+      ...changed,
+      redis: deployment.redis.map((each) => (isMeant(each) ? changed.redis[0]! : each)),
+      sentinels: deployment.sentinels.map((each) => (isMeant(each) ? changed.sentinels[0]! : each)),
+    },
+  };
+}

@@ -1,0 +1,140 @@
+/**
+ * Changes the nodes of a deployment: sets the number of replicas, Sentinels, hosts or sites, or removes a node.
+ */
+
+import { LIMITS } from '../../../util/limits.ts';
+import type { Deployment, NodeGroups, RedisNode, SentinelNode } from '../deployment.ts';
+import { namesInUse, numberedNames } from '../placement.ts';
+import { type ChangeResult, refuseChange } from './changeResult.ts';
+import { spreadOverHosts, spreadOverSites, withAddedNodesInSites } from './placementChanges.ts';
+
+type CountSetter = (deployment: Deployment, count: number) => ChangeResult;
+
+function padWithCopies<Node extends RedisNode | SentinelNode>(
+  nodes: readonly Node[],
+  template: Node,
+  count: number,
+  taken: readonly string[],
+): Node[] {
+  const names = numberedNames(template.name.replace(/-?\d+$/, ''), count - nodes.length, taken);
+  return [...nodes, ...names.map((name) => ({ ...template, name }))];
+}
+
+/** Replaces the deployment's nodes and drops the removed ones from its hosts and sites. */
+export function withOnlyNodes(
+  deployment: Deployment,
+  nodes: Pick<Deployment, 'redis' | 'sentinels'>,
+): Deployment {
+  const names = new Set([...nodes.redis, ...nodes.sentinels].map(({ name }) => name));
+  const remaining = (groups: NodeGroups) =>
+    filterMap(
+      new Map([...groups].map(([group, members]) => [group, members.filter((name) => names.has(name))])),
+      (members) => members.length > 0,
+    );
+  const { boxes, sites } = deployment;
+  return { ...deployment, ...nodes, boxes: remaining(boxes), ...(sites && { sites: remaining(sites) }) };
+}
+
+const filterMap = <Value>(map: ReadonlyMap<string, Value>, keep: (value: Value, key: string) => boolean) =>
+  new Map([...map].filter(([key, value]) => keep(value, key)));
+
+/**
+ * Removes a node with its aliases, addresses and ports. The configurations of other nodes may still refer to
+ * it.
+ */
+export function withoutNode(deployment: Deployment, name: string): Deployment {
+  const { aliases, addresses, wiring } = deployment;
+  const isOther = (each: string) => each !== name;
+  const shared = new Map([...wiring.shared].map(([machine, nodes]) => [machine, nodes.filter(isOther)]));
+  const rest = withOnlyNodes(deployment, {
+    redis: deployment.redis.filter((node) => isOther(node.name)),
+    sentinels: deployment.sentinels.filter((node) => isOther(node.name)),
+  });
+  return {
+    ...rest,
+    aliases: filterMap(aliases, isOther),
+    addresses: filterMap(addresses, (_, node) => isOther(node)),
+    wiring: {
+      ...wiring,
+      shared: filterMap(shared, (nodes) => nodes.length > 0),
+      published: filterMap(wiring.published, isOther),
+      networks: filterMap(wiring.networks, (_, node) => isOther(node)),
+    },
+  };
+}
+
+function withReplicas(deployment: Deployment, count: number): ChangeResult {
+  const { redis, sentinels } = deployment;
+  const masters = redis.filter(({ config }) => config.replicaof === null);
+  const replicas = redis.filter(({ config }) => config.replicaof !== null);
+  const [template] = replicas.slice(-1);
+  if (masters.length !== 1)
+    return refuseChange(`the deployment has ${masters.length} masters`, 'exactly one master');
+  if (template === undefined && count > 0)
+    return refuseChange('the deployment has no replica to copy', 'at least one replica');
+  const kept = replicas.slice(0, count);
+  const copied = template && {
+    ...template,
+    config: { ...template.config, replicaAnnounceIp: '', replicaAnnouncePort: 0 },
+  };
+  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesInUse(deployment));
+  return {
+    deployment: withAddedNodesInSites(
+      withOnlyNodes(deployment, { redis: [...masters, ...all], sentinels }),
+      deployment,
+    ),
+  };
+}
+
+function withSentinels(deployment: Deployment, count: number): ChangeResult {
+  const { redis, sentinels } = deployment;
+  const [template] = sentinels.slice(-1);
+  if (template === undefined && count > 0)
+    return refuseChange('the deployment has no Sentinel to copy', 'at least one Sentinel');
+  const kept = sentinels.slice(0, count);
+  // Copies must not share `myid` or an announced address: such Sentinels count as one.
+  const copied =
+    template === undefined
+      ? undefined
+      : { ...template, config: { ...template.config, myId: '', announceIp: null, announcePort: 0 } };
+  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesInUse(deployment));
+  return {
+    deployment: withAddedNodesInSites(withOnlyNodes(deployment, { redis, sentinels: all }), deployment),
+  };
+}
+
+const COUNT_SETTERS = {
+  replicas: withReplicas,
+  sentinels: withSentinels,
+  hosts: spreadOverHosts,
+  /** The older name of `hosts`. */
+  machines: spreadOverHosts,
+  sites: spreadOverSites,
+} as const satisfies Record<string, CountSetter>;
+
+/** The things whose number can be changed. */
+export type CountName = keyof typeof COUNT_SETTERS;
+export const COUNT_NAMES = Object.keys(COUNT_SETTERS) as CountName[];
+
+export function changeCount(deployment: Deployment, name: CountName, count: number): ChangeResult {
+  const countsNodes = name === 'replicas' || name === 'sentinels';
+  if (count === 0 && !countsNodes)
+    return refuseChange(`the number of ${name === 'sites' ? name : 'hosts'} cannot be 0`, 'at least 1');
+  const isValid = count <= LIMITS.changedNodes;
+  // A pod's scripts, its other containers and its Services all depend on the number of pods.
+  if (isValid && deployment.kubernetes !== undefined && countsNodes) {
+    const nodes =
+      name === 'sentinels'
+        ? deployment.sentinels
+        : deployment.redis.filter(({ config }) => config.replicaof !== null);
+    return count === nodes.length
+      ? { deployment }
+      : refuseChange(
+          `the manifests decide the number of ${name}`,
+          `${nodes.length}; for another number, change replicas in the manifests`,
+        );
+  }
+  return isValid
+    ? COUNT_SETTERS[name](deployment, count)
+    : refuseChange(`invalid number of ${name}`, `${countsNodes ? 0 : 1} to ${LIMITS.changedNodes}`);
+}

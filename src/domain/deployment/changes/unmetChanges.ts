@@ -1,0 +1,47 @@
+/** Finds overrides that Redis accepts, but that the resulting layout can never satisfy. */
+import { pluralize } from '../../../util/text/format.ts';
+import type { Deployment } from '../deployment.ts';
+import { placementOf } from '../placement.ts';
+import type { Change } from './changes.ts';
+
+interface UnmetChange {
+  readonly change: Change;
+  readonly message: string;
+}
+
+/** `deployment` is the result of `changes`. */
+export function unmetChanges(deployment: Deployment, changes: readonly Change[]): UnmetChange[] {
+  const { redis, sentinels } = deployment;
+  const blame = (names: readonly string[], message: string): UnmetChange[] => {
+    const change = changes.findLast(({ name }) => names.includes(name));
+    return change === undefined ? [] : [{ change, message }];
+  };
+  const quorum = Math.max(
+    0,
+    ...sentinels.flatMap(({ config }) => config.masters.map((master) => master.quorum)),
+  );
+  const minReplicas = Math.max(
+    0,
+    ...redis.map(({ config }) => (config.minReplicasMaxLagSec === 0 ? 0 : config.minReplicasToWrite)),
+  );
+  const replicas = redis.length - 1;
+  const hosts = placementOf(deployment).hosts.length;
+  return [
+    ...(quorum > sentinels.length
+      ? blame(
+          ['quorum', 'sentinels'],
+          `quorum ${quorum} can never be reached with ${pluralize(sentinels.length, 'Sentinel')}`,
+        )
+      : []),
+    ...(minReplicas > replicas
+      ? blame(
+          ['min-replicas-to-write', 'replicas'],
+          `min-replicas-to-write ${minReplicas} can never be met with ${pluralize(replicas, 'replica')}`,
+        )
+      : []),
+    ...blame(
+      ['hosts', 'machines'],
+      `there are nodes for only ${pluralize(hosts, 'host')}, so the other hosts stay empty`,
+    ).filter(({ change }) => Number(change.value) > hosts),
+  ];
+}

@@ -1,0 +1,249 @@
+/** Parses `user` lines and ACL files into a server's users, with Redis's error messages. */
+
+import { posix } from 'node:path';
+import { type AclContext, readUser, UNKNOWN_COMMAND } from '../../../../models/acl/rules.ts';
+import { DEFAULT_USER, openUser, type User } from '../../../../models/acl/user.ts';
+import type { RedisConfig } from '../../../../models/redis/config/config.ts';
+import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
+import { addError, addLimit, type Problems } from '../../../util/parsing/problems.ts';
+import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
+import type { ServerVersion } from '../versions/serverVersion.ts';
+import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
+import { supportsName } from '../versions/versionSupport.ts';
+import type { ConfLine, ConfWord } from './confFile.ts';
+import { warnOfLookalikeWords } from './confLookalikes.ts';
+
+const USERS_AND_ACLFILE_ERROR =
+  'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your redis.conf, but not both.';
+const MISSING_USER_KEYWORD_ERROR = 'should start with user keyword followed by the username.';
+
+const ONE_SPACE_HINT = 'separate the words with one space each, not with tabs';
+
+const HINTS: Readonly<Record<string, string>> = {
+  [UNKNOWN_COMMAND]:
+    'write commands as +get or +config|rewrite and categories as +@read (only a Sentinel accepts +sentinel, and it has few other commands)',
+  'Syntax error': 'use rules such as on, off, nopass, >password, ~keys, &channels, +command and -command',
+};
+
+/** State shared while parsing the users of one server. */
+interface ParseContext {
+  readonly ruleContext: AclContext;
+  /** Maps `user <name>` to the line that declares the user. */
+  readonly userLines: Map<string, ConfLine>;
+  readonly problems: Problems;
+  readonly version: ServerVersion | undefined;
+}
+
+/** One user declaration (`user <name> <rules>`) and Redis's error messages for it. */
+interface UserDeclaration {
+  readonly line: ConfLine;
+  /** Formats Redis's error message for the rule at index `word`. */
+  readonly formatError: (error: string, word: number) => string;
+  readonly duplicateError: string;
+}
+
+/** A version whose commands are not all known is taken to have those that the line names. */
+function userOf(
+  line: ConfLine,
+  { ruleContext, problems, version }: ParseContext,
+): ReturnType<typeof readUser> {
+  const [, name, ...rules] = line.words.map(({ text }) => text);
+  const user = readUser(name!, rules, ruleContext);
+  if (!('error' in user) || user.error !== UNKNOWN_COMMAND || !mayHaveDirective(version, 'user')) return user;
+  const lenient = readUser(name!, rules, {
+    ...ruleContext,
+    knows: (word) => ruleContext.knows(word) ?? true,
+  });
+  const at = { ...line.at, column: line.words[user.word + 2]!.column };
+  if (!('error' in lenient))
+    reportUnknownName(problems, version, {
+      at,
+      item: 'user',
+      subject: 'the command or category of this ACL rule',
+    });
+  return lenient;
+}
+
+function addUser(
+  users: User[],
+  { line, formatError, duplicateError }: UserDeclaration,
+  context: ParseContext,
+): void {
+  const { userLines, problems } = context;
+  const name = line.words[1]!.text;
+  const user = userOf(line, context);
+  const isDuplicate = users.some((known) => known.name === name);
+  if (!('error' in user) && !isDuplicate) {
+    users.push(user);
+    userLines.set(`user ${name}`, line);
+    return;
+  }
+  const wordIndex = 'error' in user ? user.word + 2 : 1;
+  const error = 'error' in user ? formatError(user.error, user.word) : duplicateError;
+  addError(
+    problems,
+    { ...line.at, column: line.words[wordIndex]!.column },
+    `Redis refuses the line: '${error}'`,
+    {
+      found: line.words[wordIndex]!.text,
+      expected: 'error' in user ? 'an ACL rule' : 'one line for each user',
+      hint: line.words[wordIndex]!.text.includes('\t')
+        ? ONE_SPACE_HINT
+        : 'error' in user
+          ? (HINTS[user.error] ?? '')
+          : 'merge the rules into one line',
+    },
+  );
+}
+
+/**
+ * A declaration in redis.conf. For a syntax error Redis quotes the word two positions before the offending
+ * one, and this reproduces that.
+ */
+function configDeclaration(line: ConfLine): UserDeclaration {
+  const words = line.words.map(({ text }) => text);
+  return {
+    line,
+    formatError: (error, word) =>
+      error === UNKNOWN_COMMAND
+        ? `Error loading ACL rule '${words[word + 2]}' for the user named '${words[1]}': ${error}`
+        : `Error in user declaration '${words[word]}': ${error}`,
+    duplicateError: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
+  };
+}
+
+/** Splits an ACL file line at spaces, but not at tabs. ACL files have neither quotes nor comments. */
+function splitAclLine(text: string): readonly ConfWord[] {
+  const start = text.search(/[^ \t\r]/);
+  if (start < 0) return [];
+  let end = text.length;
+  while (' \t\r'.includes(text[end - 1]!)) end--;
+  const words = [...text.slice(start, end).matchAll(/[^ ]+/g)];
+  return words.map((match) => ({ text: match[0], column: start + match.index + 1 }));
+}
+
+/** Redis refuses a line whose name is not exactly one space after `user`, or has a tab in it. */
+function misplacedBlank([keyword, name]: readonly ConfWord[]): string | null {
+  if (name!.column > keyword!.column + 'user '.length) return 'two spaces after user';
+  return /[\t\v\f\r]/.test(name!.text) ? 'white space in the user name' : null;
+}
+
+function aclFileDeclaration(path: string, number: number, line: ConfLine): UserDeclaration {
+  return {
+    line,
+    formatError: (error, word) =>
+      error === UNKNOWN_COMMAND
+        ? `${path}:${number}: Error in applying operation '${line.words[word + 2]!.text}': ${error}`
+        : `${path}:${number}: ${error}`,
+    duplicateError: `WARNING: Duplicate user '${line.words[1]!.text}' found on line ${number}`,
+  };
+}
+
+function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): User[] {
+  const { problems } = context;
+  const word = aclfile.words[1]!;
+  const path = posix.join(word.text.startsWith('/') ? '' : folder, word.text);
+  const opened: FileReadResult = aclfile.files?.open(path) ?? {
+    error: 'No such file or directory',
+    hint: '',
+  };
+  if ('error' in opened && opened.isUnknown) {
+    addLimit(problems, { ...aclfile.at, column: word.column }, 'the ACL users', opened.error, opened);
+    return [];
+  }
+  if ('error' in opened) {
+    const reason = `Error loading ACLs, opening file '${path}': ${opened.error}`;
+    addError(problems, { ...aclfile.at, column: word.column }, `Redis does not start: '${reason}'`, {
+      found: word.text,
+      expected: 'an ACL file with one line for each user',
+      hint: opened.hint,
+    });
+    return [];
+  }
+  const users: User[] = [];
+  for (const [index, text] of opened.text
+    .replace(/\0[^\n]*\n?/g, '')
+    .split('\n')
+    .entries()) {
+    const words = splitAclLine(text);
+    if (words.length === 0) continue;
+    const at = { file: opened.file, line: index + 1, column: words[0]!.column };
+    const line: ConfLine = {
+      at: opened.placeOf?.(text) ?? at,
+      text: words.map((word) => word.text).join(' '),
+      words,
+    };
+    if (words[0]!.text === 'user' && words.length > 1) {
+      const blank = misplacedBlank(words);
+      if (blank === null) addUser(users, aclFileDeclaration(path, index + 1, line), context);
+      else addError(problems, line.at, `Redis refuses the line: it has ${blank}`, { hint: ONE_SPACE_HINT });
+      warnOfLookalikeWords([line], problems);
+    } else {
+      addError(
+        problems,
+        line.at,
+        `Redis refuses the line: '${path}:${index + 1} ${MISSING_USER_KEYWORD_ERROR}'`,
+        {
+          found: line.text,
+          expected: 'user <name> <rules> (ACL files do not allow comments)',
+          hint: line.text.startsWith('user\t') ? ONE_SPACE_HINT : 'remove the line',
+        },
+      );
+    }
+  }
+  // If the ACL file does not declare the default user, that user has all permissions and no password,
+  // regardless of `requirepass`.
+  return users.some(({ name }) => name === DEFAULT_USER) ? users : [...users, openUser(DEFAULT_USER)];
+}
+
+/** The version and mode of the server that reads the configuration. */
+export interface ServerKind {
+  readonly version: ServerVersion | undefined;
+  readonly isSentinel: boolean;
+}
+
+/**
+ * Whether the command in an ACL rule exists on this server. Null if the version tables do not list it. Only a
+ * Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1).
+ */
+function hasCommand({ version, isSentinel }: ServerKind, word: string): boolean | null {
+  const command = word.split('|')[0]!.toUpperCase();
+  if (command === 'SENTINEL') return isSentinel;
+  if (isSentinel && !word.startsWith('@') && !SENTINEL_COMMANDS.includes(command)) return false;
+  return supportsName(version, 'acl', word);
+}
+
+/**
+ * Sets `config.users` and returns each user's line under `user <name>`. Call it after all other lines are
+ * applied, because `dir` decides where the ACL file is.
+ */
+export function applyUsers(
+  config: RedisConfig,
+  lines: readonly ConfLine[],
+  aclfile: ConfLine | undefined,
+  problems: Problems,
+  serverKind: ServerKind,
+): ReadonlyMap<string, ConfLine> {
+  const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
+  const context: ParseContext = {
+    ruleContext: { channels: allowsAllChannels ? ['*'] : [], knows: (word) => hasCommand(serverKind, word) },
+    userLines: new Map(),
+    problems,
+    version: serverKind.version,
+  };
+  const hasFile = aclfile !== undefined && config.unmodelled.aclfile !== '';
+  if (hasFile && lines.length > 0) {
+    addError(problems, lines[0]!.at, `Redis does not start: '${USERS_AND_ACLFILE_ERROR}'`, {
+      found: lines[0]!.text,
+      expected: 'either user lines or an aclfile',
+      hint: `remove the aclfile line, or move the user lines to ${config.unmodelled.aclfile}`,
+    });
+  } else if (hasFile) {
+    config.users = readAclFile(aclfile, config.unmodelled.dir ?? '', context);
+  } else {
+    const users: User[] = [];
+    for (const line of lines) addUser(users, configDeclaration(line), context);
+    config.users = users;
+  }
+  return context.userLines;
+}

@@ -1,0 +1,33 @@
+/**
+ * Validates the `bind` directive. A server exits if it cannot listen on an address, unless the address has a
+ * `-` prefix.
+ */
+
+import { addError, type Problems } from '../../../util/parsing/problems.ts';
+import { type ConfLine, type ConfWord, TRAILING_COMMENT_HINT } from './confFile.ts';
+
+/** The addresses of a `bind` line that the server needs in order to start: those without a `-` prefix. */
+export function requiredBindAddresses(line: ConfLine | undefined): readonly ConfWord[] {
+  return line?.words.slice(1).filter(({ text }) => text !== '' && !text.startsWith('-')) ?? [];
+}
+
+/** Matches an IP address, a hostname or `*`. */
+const BIND_ADDRESS = /^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\w.:%*]*|\*)$/i;
+
+export function checkBind(line: ConfLine | undefined, problems: Problems): void {
+  const word = requiredBindAddresses(line).find(({ text }) => !BIND_ADDRESS.test(text));
+  if (line === undefined || word === undefined) return;
+  addError(
+    problems,
+    { ...line.at, column: word.column },
+    `Redis does not start: it cannot bind to '${word.text}'`,
+    {
+      found: line.text,
+      expected: 'space-separated addresses without a port or netmask',
+      hint: word.text.startsWith('#')
+        ? TRAILING_COMMENT_HINT
+        : 'use an address of the host, as in bind 10.0.0.1',
+      rule: 'bad-directive',
+    },
+  );
+}

@@ -1,0 +1,32 @@
+import { productName } from '../../../../models/serverTraits.ts';
+
+/**
+ * An image's server product, and its version as precisely as the tag gives it: `7.2.5` → [7, 2, 5], `latest`
+ * → [].
+ */
+export interface ServerVersion {
+  readonly product: 'redis' | 'valkey';
+  readonly version: readonly number[];
+}
+
+/** The version of a server for which none is given. */
+export const SIMULATED_VERSION: ServerVersion = { product: 'redis', version: [7, 0, 15] };
+
+export function formatVersion(server: ServerVersion): string {
+  return [productName(server), server.version.join('.')].join(' ').trim();
+}
+
+/** How scenarios and options name a version: `redis:7.2`, `valkey:9.0.0`, or `valkey` for the newest. */
+export const SERVER_NAME = /^(redis|valkey)(?::(?:latest|(\d+(?:\.\d+)*)))?$/;
+export const EXPECTED_SERVER = 'redis or valkey with an optional version, such as "redis:7.2"';
+
+/** Null if the text does not match {@link SERVER_NAME}. */
+export function parseServerName(text: string): ServerVersion | null {
+  const [, product, version] = SERVER_NAME.exec(text) ?? [];
+  if (product === undefined) return null;
+  return { product: product as ServerVersion['product'], version: version?.split('.').map(Number) ?? [] };
+}
+
+export function serverName({ product, version }: ServerVersion): string {
+  return version.length === 0 ? product : `${product}:${version.join('.')}`;
+}
