@@ -52,7 +52,7 @@ runs:
         prepare "$top"
         old=
         [ "$BASELINE" != true ] || old=$(cd "$top" && bash "$ACTION/scripts/action/baselineCommit.sh")
-        [ -z "$old" ] || FAIL_ON=${FAIL_ON:-never}
+        [ "$BASELINE" != true ] || FAIL_ON=${FAIL_ON:-never}
         FAIL_ON=${FAIL_ON:-error}
         [ -z "$SARIF" ] || node "$CLI" check "$TARGET" --format sarif --fail-on never >"$SARIF"
         status=0
@@ -61,8 +61,7 @@ runs:
         printf '```text\n%s\n```\n' "$findings" >>"$GITHUB_STEP_SUMMARY"
         [ "$BASELINE" = true ] || exit "$status"
         if [ -z "$old" ]; then
-          echo 'This event has no earlier commit to compare with, so the target is tested alone.'
-          node "$CLI" test "$TARGET" || status=$?
+          echo '::warning::No earlier commit was found for this event, so nothing was compared.'
           exit "$status"
         fi
         if [ -n "$PREPARE" ]; then

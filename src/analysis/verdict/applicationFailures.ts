@@ -125,6 +125,7 @@ function groupOf(
 }
 
 const APPLICATION = 'application';
+const FROM_THE_START = 'at all';
 
 /** Whether the generic client writes while the application does not: from the start, or after the timeline's fault. */
 function failureIn(scenario: Scenario, seed: number, generic: ClientPlan): 'start' | 'fault' | null {
@@ -193,7 +194,11 @@ function occasionOf(
       const timeline = run.prepared.scenario.timeline.filter(({ atUs }) => atUs <= plan.atUs);
       const failure = failureIn({ ...run.prepared.scenario, timeline }, run.seed, generic);
       if (failure !== null)
-        return failure === 'fault' ? text : failover === null ? 'at all' : `once ${master} is the master`;
+        return failure === 'fault'
+          ? text
+          : failover === null
+            ? FROM_THE_START
+            : `once ${master} is the master`;
     }
   }
   return null;
@@ -224,8 +229,17 @@ export function applicationFailures(
         : occasionOf(base, group, generic, deviation, failovers, seed);
       if (occasion === null) continue;
       const text = `${wiring.name} cannot write ${occasion}: ${why}.`;
+      const application = { name: wiring.name, cause: why, neverWrites: occasion === FROM_THE_START };
       return [
-        { source: 'run', code: APPLICATION_RULE, text, at, allow: APPLICATION_RULE, outcome: 'writes-stop' },
+        {
+          source: 'run',
+          code: APPLICATION_RULE,
+          text,
+          at,
+          allow: APPLICATION_RULE,
+          outcome: 'writes-stop',
+          application,
+        },
       ];
     }
     return [];
@@ -237,5 +251,7 @@ export function withApplicationFailures(
   others: readonly KnownFailure[],
   own: readonly KnownFailure[],
 ): KnownFailure[] {
-  return [...own, ...others.filter(({ code }) => own.length === 0 || code !== APPLICATION_RULE)];
+  const isCovered = ({ code, text }: KnownFailure) =>
+    code === APPLICATION_RULE && own.some(({ application }) => text.includes(application!.name));
+  return [...own, ...others.filter((each) => !isCovered(each))];
 }

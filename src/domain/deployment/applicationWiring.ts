@@ -32,7 +32,8 @@ export interface Variable extends Stated<string> {
 const MASTER_VARIABLE =
   /SENTINELS?_*(?:MASTER|SERVICE|GROUP)?_*(?:NAME|MASTER|SERVICE|GROUP|SET|ID)$|MASTER_?(?:NAME|SET|GROUP)$/i;
 const MASTER_IN_TEXT =
-  /\b(?:serviceName|service_name|master_?name|sentinelMasterId)["']? *[=:] *["']?([\w.-]+)|^[\w+-]*sentinel[\w+-]*:\/\/\S*#([\w.-]+)$/i;
+  /\b(?:serviceName|service_name|master_?name|sentinelMasterId)["']? *[=:] *["']?([\w.-]+)|^[\w+-]*sentinel[\w+-]*:\/\/(?:\S*#([\w.-]+)$|[^/\s]*\/([a-z][\w.-]*)(?:\/\d+)?$)/i;
+const ABOUT_REDIS = /REDIS|VALKEY|SENTINEL|^MASTER/i;
 const PASSWORD_VARIABLE = /^(.*?)(?:REDIS|VALKEY)_+(?:MASTER_+)?(?:PASSWORD|PASS|AUTH)$/i;
 const SENTINEL_PASSWORD_VARIABLE = /^(.*?)(?:(?:REDIS|VALKEY)_+)?SENTINELS?_+(?:PASSWORD|PASS|AUTH)$/i;
 const USER_VARIABLE = /(?:REDIS|VALKEY|SENTINELS?)_+USER(?:NAME)?$/i;
@@ -60,9 +61,10 @@ export function loginOf(
       ? []
       : allOrNone(variables.filter(({ name }) => pattern.exec(name)?.[1] === prefix));
   const masterNames = variables.flatMap(({ name, value, at }) => {
+    if (name !== addressVariable && !ABOUT_REDIS.test(name)) return [];
     if (MASTER_VARIABLE.test(name)) return /^[^\s:,]+$/.test(value) ? { value, at } : [];
-    const [, named, fragment] = MASTER_IN_TEXT.exec(value) ?? [];
-    return (named ?? fragment) === undefined ? [] : { value: (named ?? fragment)!, at };
+    const found = MASTER_IN_TEXT.exec(value)?.slice(1).find(Boolean);
+    return found === undefined ? [] : { value: found, at };
   });
   return {
     // A variable such as SENTINEL_SERVICE may name a host instead.

@@ -1,7 +1,6 @@
 /** Decides the verdict of every command and of the library. Callers supply codes; no text is inspected. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { APPLICATION_RULE } from '../deployment/applicationWiring.ts';
 import type { BadOutcome } from './outcomes.ts';
 
 /**
@@ -22,6 +21,8 @@ export interface CheckOutcome {
 
 /** A failure that a command knows of, although it was not asked about it. */
 export interface KnownFailure {
+  /** Set for an application that cannot write as it is wired. `neverWrites`: not even without a fault. */
+  readonly application?: { readonly name: string; readonly cause: string; readonly neverWrites: boolean };
   /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
   readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
@@ -41,8 +42,7 @@ export interface KnownFailure {
 export const isStartFailure = ({ outcome }: KnownFailure): boolean => outcome === 'cannot-start';
 
 /** An application of the files that could not write in a run. */
-export const isApplicationFailure = ({ source, code }: KnownFailure): boolean =>
-  source === 'run' && code === APPLICATION_RULE;
+export const isApplicationFailure = ({ application }: KnownFailure): boolean => application !== undefined;
 
 /** `hasHeld` is null if nothing was measured. */
 export function checkStatusOf(hasHeld: boolean | null): CheckStatus {

@@ -145,8 +145,11 @@ export function readApplications(draft: DeploymentDraft, manifests: Manifests): 
     listAt(podSpecOf(object), 'containers').flatMap((container): ApplicationWiring[] => {
       if (isToolName(textAt(container, 'image') ?? '')) return [];
       const variables = variablesOf(container, object, manifests);
+      // The hostname of a server may have "sentinel" in it.
+      const isServerAddress = (value: string) =>
+        ADDRESS.exec(value)?.[2] !== undefined && serverPodsAt(value, object.namespace, draft).length > 0;
       const texts = [
-        ...variables.flatMap(({ name, value }) => [name, value]),
+        ...variables.flatMap(({ name, value }) => (isServerAddress(value) ? name : [name, value])),
         ...scalarsBelow(field(container, 'args')).map(({ text }) => text),
       ];
       const usesSentinel = texts.some((text) => SENTINEL.test(text));

@@ -25,7 +25,8 @@ export function formatMs(ms: number): string {
 export function formatExactMs(ms: number): string {
   if (ms < 1000) return `${ms} ms`;
   if (ms >= 60_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
-  return `${formatNumber(Math.floor(ms / 1000))}${ms % 1000 === 0 ? '' : String((ms % 1000) / 1000).slice(1)} s`;
+  const [seconds, fraction] = (ms / 1000).toFixed(6).split('.');
+  return `${formatNumber(Number(seconds))}${`.${fraction}`.replace(/\.?0+$/, '')} s`;
 }
 
 /** Formats a time after time zero to the millisecond: `5.056 s`. */

@@ -1,5 +1,5 @@
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
 import { prepare } from '../../../src/index.ts';
@@ -59,6 +59,7 @@ describe('with Compose', () => {
 
   test.each([
     ['a renamed volume', [[/redis-(\d)(:\/data|: \{\})/g, 'data-$1$2']], []],
+    ['a volume with another name', [[/redis-(\d): \{\}/g, 'redis-$1: { name: data-$1 }']], []],
     ['another file name', [withOption('--appenddirname other')], []],
     ['another folder without a script', [[/(redis-server \S+)/g, '$1 --dir /tmp']], [UNSCRIPTED]],
     ['an AOF in a mounted file', [['appendonly no', 'appendonly yes']], [UNSCRIPTED, WITHOUT_AOF]],
@@ -67,6 +68,22 @@ describe('with Compose', () => {
     expect(difference).toMatchObject({
       status: 'newly-fails',
       text: expect.stringMatching(/^Persisted data/),
+    });
+  });
+
+  test('needs none for the same files, wherever they are', () => {
+    const absolute: Edit = [/"redis-(\d):\/data"/g, '"/srv/redis-$1:/data"'];
+    const nested = join(temporaryFolder(), 'deeper', 'project');
+    cpSync(copyOf('ci', [absolute]), nested, { recursive: true });
+    const [old, next] = [nested, relative('.', copyOf('ci', [absolute]))].map((path) => prepare(path));
+    expect(checkRollout(old, next, { seed: 1 }, null).status).toBe('not-needed');
+  });
+
+  test('one that is not checked is a warning if it turns on the AOF', () => {
+    const change: Edit[] = [withOption('--appendonly yes'), ['sentinel-3', 'sentinel-4']];
+    expect(rolloutOf('ci', change, [WITHOUT_AOF]).difference).toMatchObject({
+      status: 'new-warning',
+      text: expect.stringMatching(/^Rollout not checked.*CONFIG SET appendonly/),
     });
   });
 

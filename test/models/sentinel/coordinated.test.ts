@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
-import { createEventContext } from '../../../src/analysis/explain/eventContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
-import { runNotesOf } from '../../../src/commands/run/report/runNotes.ts';
+import { replay } from '../../../src/analysis/explain/fixes/replay.ts';
+import { plannedFailoverFixes } from '../../../src/analysis/explain/fixes/timelineFixes.ts';
 import { knownViolationOf } from '../../../src/domain/deployment/versions/versions.ts';
 import {
   eventsNamed,
@@ -161,11 +161,7 @@ describe('a plain failover', () => {
     ['redis:8.8', false],
   ])('that loses writes on %s gets the advice to coordinate: %s', (server, isAdvised) => {
     const plan = { server, timeline: [failover('0s')], durationS: 20 };
-    const context = createEventContext(simulateTimeline(plan), prepareTimeline(plan).scenario.deployment);
-    const report = JSON.stringify(runNotesOf(context));
-    expect([report, explain(plan.timeline, plan)].map((text) => text.includes('COORDINATED'))).toEqual([
-      isAdvised,
-      isAdvised,
-    ]);
+    const fixes = [...plannedFailoverFixes(replay(prepareTimeline(plan), 1))];
+    expect(fixes.some(({ text }) => text.includes('COORDINATED'))).toBe(isAdvised);
   });
 });

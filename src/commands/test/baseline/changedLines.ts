@@ -1,9 +1,11 @@
 /** What differs between the files of two deployments. */
 
 import { dirname, join, relative, resolve } from 'node:path';
+import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import { settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
+import { memoize } from '../../../util/memoize.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
@@ -15,6 +17,9 @@ export interface ChangedLines {
 
 /** The values of these settings, and the text of other lines, may be secret. */
 const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
+
+/** The files of one side, read once. */
+export const filesOf = memoize(lintContextOf);
 
 export const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
 

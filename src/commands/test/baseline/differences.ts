@@ -14,12 +14,7 @@ import {
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
-import {
-  isApplicationFailure,
-  isStartFailure,
-  type KnownFailure,
-  type Verdict,
-} from '../../../domain/verdict/verdict.ts';
+import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { type OperationCase, runOperations } from '../../../experiment/runner/operationRuns.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
@@ -148,14 +143,10 @@ function operationDifferences(before: Tested, { plan: { space }, operations }: T
   return firstOfEach(differences, ({ status }) => status);
 }
 
-/** 2: a node does not start. 1: an error of `check`, or an application that cannot write. 0: any other warning. */
+/** 2: a node does not start. 1: an error of `check`, or a library that fails. 0: any other warning. */
 function gravityOf(failure: KnownFailure): number {
   if (isStartFailure(failure)) return 2;
-  return Number(
-    failure.source === 'library' ||
-      isApplicationFailure(failure) ||
-      (failure.source === 'check' && failure.allow === undefined),
-  );
+  return Number(failure.source === 'library' || (failure.source === 'check' && failure.allow === undefined));
 }
 
 function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
@@ -163,7 +154,16 @@ function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
   const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
   return after.knownFailures.flatMap((failure) => {
     if (isOperationFailure(failure) && failure.outcome) return operationDifferences(before, after);
-    // One rule can be a warning in the baseline and an error now, or apply to one more application.
+    const { application: now } = failure;
+    if (now !== undefined) {
+      // The same cause under another name is a renamed application.
+      const isShared = before.knownFailures.some(
+        ({ application: old }) =>
+          old && (old.name === now.name || old.cause === now.cause) && (old.neverWrites || !now.neverWrites),
+      );
+      return reported(failure, isShared ? 'still-fails' : 'newly-fails');
+    }
+    // One rule can be a warning in the baseline and an error now, or apply to one more node.
     const isAlike = (each: KnownFailure) =>
       each.code === failure.code && gravityOf(each) >= gravityOf(failure);
     const olds = before.knownFailures.filter(isAlike);

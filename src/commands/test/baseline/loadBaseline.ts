@@ -111,9 +111,10 @@ export async function withBaseline<Result>(
     if ([...redis, ...sentinels].every(({ at }) => checkout.isIgnored(resolve(at.file))))
       return await use('git ignores the files of the deployment');
     const old = pathKind(path) === 'missing' ? 'it lacks the target' : load(request, path);
-    const note = checkout.isMergeBase
-      ? ''
-      : ` This clone lacks the merge base, so the baseline is ${name} itself.`;
+    const note =
+      checkout.isMergeBase || /^[\da-f]{40}$/.test(name)
+        ? ''
+        : ` This clone lacks the merge base, so the baseline is ${name} itself.`;
     return await use(
       typeof old === 'string' ? withoutTemporaryPath(old) : { old, path, note, withoutTemporaryPath },
     );

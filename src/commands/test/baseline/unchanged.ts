@@ -2,15 +2,15 @@
 
 import { resolve } from 'node:path';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
-import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationWiringsOf } from '../../../input/lint/applicationWirings.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
-import { type ChangedLines, folderOf } from './changedLines.ts';
+import { type ChangedLines, filesOf, folderOf } from './changedLines.ts';
+import { rolloutPlanOf } from './rollout/rolloutPlan.ts';
 
 /** What a test depends on, without the places in the files. Lint also reads the code of the applications. */
 function contentOf(prepared: PreparedRun): { readonly text: string; readonly files: ReadonlySet<string> } {
-  const context = lintContextOf(prepared);
+  const context = filesOf(prepared);
   const findings =
     context === null ? [] : unprovenFindingsOf(context).map(({ rule, message }) => [rule.id, message]);
   const { name: _, ...scenario } = prepared.scenario;
@@ -37,5 +37,9 @@ export function isUnchanged(
 ): boolean {
   const [before, after] = [contentOf(old), contentOf(base)];
   const isOwn = (file: string): boolean => before.files.has(resolve(file)) || after.files.has(resolve(file));
-  return before.text === after.text && !changedLines.some(({ at }) => at.some(({ file }) => isOwn(file)));
+  if (before.text !== after.text || changedLines.some(({ at }) => at.some(({ file }) => isOwn(file))))
+    return false;
+  // A variable can move a volume, which no deployment records.
+  const plan = rolloutPlanOf(old, base);
+  return typeof plan === 'string' ? changedLines.length === 0 : Object.keys(plan.replacements).length === 0;
 }

@@ -28,8 +28,6 @@ export interface Rollout {
   readonly difference?: Difference;
 }
 
-const NOT_CHECKED = 'Rollout not checked:';
-
 const METHODS: Readonly<Record<PlatformName, string>> = {
   containers: 'docker compose up -d',
   pods: 'A rolling update',
@@ -44,17 +42,41 @@ const unsimulated = (status: Rollout['status'], ...notes: string[]): Rollout => 
   replay: null,
 });
 
-function safeStepsOf({ needsAofFirst }: SimulatedRollout, old: Deployment, next: Deployment): string[] {
-  if (needsAofFirst)
-    return [
-      'A server with appendonly yes does not load its RDB file. First run CONFIG SET appendonly yes on every server, and deploy once INFO persistence shows aof_rewrite_in_progress:0. A run with these steps kept the data.',
-    ];
+const AOF_STEPS =
+  'A server with appendonly yes does not load its RDB file. First run CONFIG SET appendonly yes on every server, and deploy once INFO persistence shows aof_rewrite_in_progress:0.';
+
+function downgradeStepsOf(old: Deployment, next: Deployment): string[] {
   const formats = old.redis.map((node) => savedRdbFormat(serverTraitsOf(node)));
   return next.redis.some((node) => formats.some((format) => !canLoadRdb(serverTraitsOf(node).rdb, format)))
     ? [
         'The new version cannot read the RDB format of the old one, so it needs a new cluster and a copy of the keys.',
       ]
     : [];
+}
+
+const rolloutDifference = (
+  status: Difference['status'],
+  after: string,
+  sentences: readonly string[],
+): Difference => ({
+  label: SURVIVES_ROLLOUT,
+  status,
+  before: '-',
+  after,
+  text: [...sentences, `To accept this, allow ${SURVIVES_ROLLOUT}.`].join(' '),
+});
+
+/** It is a warning if the change is of a kind that is known to lose data. */
+function notChecked(why: string, old: Deployment, next: Deployment): Rollout {
+  const text = `Rollout not checked: ${why}.`;
+  const hasAof = ({ redis }: Deployment) => redis.some(({ config }) => config.appendonly);
+  const risks = [...(hasAof(next) && !hasAof(old) ? [AOF_STEPS] : []), ...downgradeStepsOf(old, next)];
+  return risks.length === 0 || next.allow?.includes(SURVIVES_ROLLOUT)
+    ? unsimulated('not-checked', text)
+    : {
+        ...unsimulated('not-checked'),
+        difference: rolloutDifference('new-warning', 'not checked', [text, ...risks]),
+      };
 }
 
 function effectNotesOf(
@@ -80,20 +102,22 @@ function effectNotesOf(
   ];
 }
 
-function differenceOf({ failed }: SimulatedRollout, steps: readonly string[], old: Deployment): Difference {
+function differenceOf(
+  { failed, needsAofFirst }: SimulatedRollout,
+  old: Deployment,
+  next: Deployment,
+): Difference {
   const { text, state } = failed!.failure!;
-  const sentences = [
-    `${capitalize(text)} after ${operationCaseText(failed!, old)}: ${state}.`,
-    ...(failed!.isDueToChange ? steps : ['Replacing the same nodes with the baseline fails too.']),
-    `To accept this, allow ${SURVIVES_ROLLOUT}.`,
-  ];
-  return {
-    label: SURVIVES_ROLLOUT,
-    status: failed!.isDueToChange ? 'newly-fails' : 'new-warning',
-    before: '-',
-    after: 'fails',
-    text: sentences.join(' '),
-  };
+  const result = `${capitalize(text)} after ${operationCaseText(failed!, old)}: ${state}.`;
+  if (!failed!.isDueToChange)
+    return rolloutDifference('new-warning', 'fails', [
+      result,
+      'Replacing the same nodes with the baseline fails too.',
+    ]);
+  const steps = needsAofFirst
+    ? [AOF_STEPS, 'A run with these steps kept the data.']
+    : downgradeStepsOf(old, next);
+  return rolloutDifference('newly-fails', 'fails', [result, ...steps]);
 }
 
 /** Saves a run in `folder`, unless that is null. */
@@ -103,15 +127,14 @@ export function checkRollout(
   options: RolloutOptions,
   folder: string | null,
 ): Rollout {
+  const [previous, next] = [old.scenario.deployment, base.scenario.deployment];
   const plan = rolloutPlanOf(old, base);
-  if (typeof plan === 'string') return unsimulated('not-checked', `${NOT_CHECKED} ${plan}.`);
+  if (typeof plan === 'string') return notChecked(plan, previous, next);
   const nodes = Object.keys(plan.replacements);
   if (nodes.length === 0) return unsimulated('not-needed');
-  const [previous, next] = [old.scenario.deployment, base.scenario.deployment];
   const simulated = simulateRollout(old, next, plan, options);
   const { run, failed, downtimeMs, scriptAssumptions } = simulated;
-  if (run === null)
-    return unsimulated('not-checked', `${NOT_CHECKED} the baseline is not healthy before it.`);
+  if (run === null) return notChecked('the baseline is not healthy before it', previous, next);
   const platform = platformOf(next);
   const method =
     plan.waiting.length === nodes.length && platform === 'containers' ? METHODS.hosts : METHODS[platform];
@@ -145,7 +168,7 @@ export function checkRollout(
     replay: folder === null ? null : saveRun(owned, { kind: 'arbitrary' }, folder, texts),
     ...(failed !== null &&
       !isAllowed && {
-        difference: differenceOf(simulated, safeStepsOf(simulated, previous, next), previous),
+        difference: differenceOf(simulated, previous, next),
       }),
   };
 }

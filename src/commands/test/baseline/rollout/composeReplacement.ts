@@ -3,6 +3,7 @@
 import { posix, relative, resolve, sep } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
+import type { ComposeProject } from '../../../../input/compose/composeProject.ts';
 import type { NodeOrigin } from '../../../../input/compose/containerNodes.ts';
 import { configPathOf } from '../../../../input/compose/lifecycles.ts';
 import { dataPathOf } from '../../../../input/compose/serverToNode.ts';
@@ -13,12 +14,13 @@ import { toPlain } from '../../../../util/parsing/yamlTree.ts';
 export interface ComposeNode {
   readonly node: RedisNode | SentinelNode;
   readonly origin: NodeOrigin;
-  /** That of the project. */
+  readonly project: ComposeProject;
+  /** That of the target. */
   readonly folder: string;
 }
 
-/** Compose leaves these keys out of the hash by which it finds the changed services. */
-const UNHASHED_KEY = /^(?:build|depends_on|env_file|profiles|pull_policy|scale|x-.*)$/;
+/** These keys re-create no container, or are compared by what they lead to. */
+const IGNORED_KEY = /^(?:build|depends_on|env_file|profiles|pull_policy|scale|volumes|x-.*)$/;
 const WRITTEN_BY_DOCKER = ['/etc/hostname', '/etc/hosts'];
 const IMAGE_VOLUME = '/data';
 
@@ -28,10 +30,10 @@ function textOf(file: string): string | null {
 }
 
 /** Differs if the container is re-created. An image is taken to be built again. */
-function definitionOf({ origin: { instance, image, container, server }, folder }: ComposeNode): string {
+function definitionOf({ origin: { instance, image, container, server } }: ComposeNode): string {
   const { yaml, environment, mounts } = instance.service;
   const keys = [...yaml.entries]
-    .filter(([key]) => !UNHASHED_KEY.test(key))
+    .filter(([key]) => !IGNORED_KEY.test(key))
     .sort(([a], [b]) => (a < b ? -1 : 1));
   const imageFiles = [...server.files.image]
     .filter(([path]) => !WRITTEN_BY_DOCKER.includes(path))
@@ -43,24 +45,39 @@ function definitionOf({ origin: { instance, image, container, server }, folder }
   return JSON.stringify([
     keys.map(([key, { value }]) => [key, toPlain(value)]),
     [...environment].sort(),
-    mounts.map(({ content }) => content),
+    mounts.map(({ target, readOnly, isInMemory, content }) => [target, readOnly, isInMemory, content]),
     [image.name, container.installed, container.call.words, imageFiles],
-  ]).replaceAll(JSON.stringify(resolve(folder)).slice(1, -1), '');
+  ]);
 }
 
 const imageVolumesOf = ({ image, server }: NodeOrigin): string[] =>
   image.vendor === 'official' && !mountOf(server.files, IMAGE_VOLUME) ? [IMAGE_VOLUME] : [];
 
-/** Names the place of a path. Null if that is gone with the container. `up -d` keeps anonymous volumes. */
-function storageOf({ origin, folder }: ComposeNode, path: string): string | null {
-  const mount = mountOf(origin.server.files, path);
-  if (mount === undefined) return imageVolumesOf(origin).some((each) => isInside(path, each)) ? path : null;
-  if (mount.isInMemory || mount.content !== null) return null;
-  const rest = posix.relative(mount.target, path);
-  if (mount.source !== null) return `bind ${relative(folder, resolve(mount.source, rest))}`;
-  const volume = origin.instance.service.volumes.get(mount.target);
-  return volume === undefined ? path : `volume ${volume}/${rest}`;
+/** Whether two paths are the same file or folder, which outlives the container. `up -d` keeps anonymous volumes. */
+function isSameStorage(old: ComposeNode, before: string, next: ComposeNode, after: string): boolean {
+  const namesOf = ({ origin, folder, project }: ComposeNode, path: string): string[] => {
+    const mount = mountOf(origin.server.files, path);
+    if (mount === undefined) return imageVolumesOf(origin).some((each) => isInside(path, each)) ? [path] : [];
+    if (mount.isInMemory || mount.content !== null) return [];
+    const rest = posix.relative(mount.target, path);
+    // The two versions are in different folders, which relative sources and the names of volumes depend on.
+    if (mount.source !== null)
+      return [resolve(mount.source, rest), relative(folder, resolve(mount.source, rest))].map(
+        (each) => `bind ${each}`,
+      );
+    const key = origin.instance.service.volumes.get(mount.target);
+    if (key === undefined) return [path];
+    const name = project.volumeNames.get(key) ?? key;
+    return [`volume ${name}/${rest}`, ...(name === `${project.name}_${key}` ? [`key ${key}/${rest}`] : [])];
+  };
+  return namesOf(old, before).some((name) => namesOf(next, after).includes(name));
 }
+
+/** The targets of the mounts that lead elsewhere than before, or to nothing that lasts. */
+const newMountsOf = (old: ComposeNode, next: ComposeNode): string[] =>
+  next.origin.instance.service.mounts.flatMap(({ target }) =>
+    isSameStorage(old, target, next, target) ? [] : target,
+  );
 
 /** The mounted local files that the first start has read, by their paths in the container. */
 function mountedFilesOf({ origin: { server } }: ComposeNode): string[] {
@@ -95,12 +112,9 @@ export function replacementOf(
 ): Replacement {
   const moves = (before: string | null, after: string | null): boolean => {
     if (before === null || after === null || !isRecreated) return before !== after;
-    return storageOf(old, before) === null || storageOf(old, before) !== storageOf(next, after);
+    return !isSameStorage(old, before, next, after);
   };
-  const newMounts = next.origin.server.files.mounts.flatMap(({ target }) =>
-    moves(target, target) ? target : [],
-  );
-  const newPaths = [...newMounts, ...edited];
+  const newPaths = [...(isRecreated ? newMountsOf(old, next) : []), ...edited];
   const keptFolders = imageVolumesOf(next.origin);
   const losesConfig =
     next.node.lifecycle?.losesConfig === 'to-job' ||
@@ -120,7 +134,8 @@ export function composeReplacementOf(
   next: ComposeNode,
   storedPaths: readonly string[],
 ): Replacement | null {
-  const isRecreated = definitionOf(old) !== definitionOf(next);
+  const moved = newMountsOf(old, next).filter((target) => isSameStorage(next, target, next, target));
+  const isRecreated = definitionOf(old) !== definitionOf(next) || moved.length > 0;
   const isEdited = (path: string): boolean => mountedTextOf(old, path) !== mountedTextOf(next, path);
   const read = [...mountedFilesOf(old), ...mountedFilesOf(next)];
   if (!isRecreated && !read.some(isEdited)) return null;

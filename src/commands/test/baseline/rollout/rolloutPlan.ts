@@ -1,7 +1,6 @@
 /** Decides which nodes the rollout of a change replaces, and how. */
 
-import { posix } from 'node:path';
-import { lintContextOf } from '../../../../analysis/check/loadLintContext.ts';
+import { basename, dirname, posix, resolve } from 'node:path';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import type { Workload } from '../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../domain/deployment/platforms/pods.ts';
@@ -10,11 +9,12 @@ import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import { contentJson, rolloutObstacleOf } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { isSetUpByJob } from '../../../../experiment/runner/operationRuns.ts';
+import { isForSwarm } from '../../../../input/compose/parser/swarm.ts';
 import { field } from '../../../../input/kubernetes/fields.ts';
 import { findManifests, isKustomization } from '../../../../input/kubernetes/manifestFiles.ts';
 import { parseManifests } from '../../../../input/kubernetes/objects.ts';
 import { toPlain } from '../../../../util/parsing/yamlTree.ts';
-import { folderOf } from '../changedLines.ts';
+import { filesOf, folderOf } from '../changedLines.ts';
 import { type ComposeNode, composeReplacementOf, replacementOf } from './composeReplacement.ts';
 
 export interface RolloutPlan {
@@ -48,17 +48,27 @@ function storedPathsOf({ containerSetup }: Deployment, node: string): string[] {
 }
 
 function composeNodesOf(prepared: PreparedRun): Map<string, ComposeNode> {
-  const origins = lintContextOf(prepared)?.compose?.origins;
+  const compose = filesOf(prepared)?.compose;
   return new Map(
     nodesOf(prepared.scenario.deployment).flatMap((node) => {
-      const origin = origins?.get(node.name);
-      return origin === undefined ? [] : [[node.name, { node, origin, folder: folderOf(prepared.path) }]];
+      const origin = compose?.origins.get(node.name);
+      const folder = folderOf(prepared.path);
+      return origin === undefined ? [] : [[node.name, { node, origin, project: compose!.project, folder }]];
     }),
   );
 }
 
-function composePlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan {
+const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '');
+
+const isNamedAfterFolder = ({ project, origin }: ComposeNode): boolean =>
+  lettersOf(project.name) ===
+  lettersOf(basename(dirname(resolve(origin.instance.service.definitions.at.file))));
+
+function composePlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
   const [before, after] = [composeNodesOf(old), composeNodesOf(next)];
+  const firsts = [before, after].flatMap((nodes) => [...nodes.values()].slice(0, 1));
+  if (new Set(firsts.map(({ project }) => project.name)).size > 1 && !firsts.every(isNamedAfterFolder))
+    return 'the project has a new name, and so new containers and volumes';
   const { deployment } = next.scenario;
   const changed = changedNodesOf(old.scenario.deployment, deployment);
   const entries = nodesOf(deployment).flatMap(({ name }): [string, Replacement][] => {
@@ -71,6 +81,11 @@ function composePlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan {
       ? [[name, own ?? (after.has(name) ? { keepsContainer: true } : {})]]
       : [];
   });
+  const instances = entries.flatMap(([name]) => after.get(name)?.origin.instance ?? []);
+  if (instances.some(({ machine, service }) => machine !== undefined || isForSwarm(service.yaml)))
+    return 'a swarm, or a project for each host, is not updated by one docker compose up -d';
+  if (entries.length > 0 && [old.scenario.deployment, deployment].some(isSetUpByJob))
+    return 'a job would send its settings again';
   return {
     replacements: Object.fromEntries(entries),
     withoutChange: Object.fromEntries(
@@ -139,7 +154,5 @@ export function rolloutPlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan 
       replacements: Object.fromEntries(changedNodesOf(before, after).map((node) => [node, {}])),
       waiting: [],
     };
-  const plan = composePlanOf(old, next);
-  const hasWork = Object.keys(plan.replacements).length > 0;
-  return hasWork && [before, after].some(isSetUpByJob) ? 'a job would send its settings again' : plan;
+  return composePlanOf(old, next);
 }
