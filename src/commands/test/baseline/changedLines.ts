@@ -31,10 +31,10 @@ export function counterpartOf(file: string, target: string, baseline: string): s
 
 function versionChangesOf(
   old: RedisNode | SentinelNode,
-  { server, at }: RedisNode | SentinelNode,
+  { kind, server, at }: RedisNode | SentinelNode,
 ): ReturnType<typeof settingChangesOf> {
   const [before = null, after = null] = [old.server, server].map((each) => each && serverName(each));
-  return before === after ? [] : [{ name: 'server', before, after, at }];
+  return before === after ? [] : [{ name: kind === 'redis' ? 'server' : 'Sentinel', before, after, at }];
 }
 
 /** Nodes pair by name, and renamed ones in their order. */

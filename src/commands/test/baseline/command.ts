@@ -222,7 +222,10 @@ async function compare(
       note,
     differences,
     changedLines,
-    rollout: rollout.notes,
+    rollout: [
+      ...rollout.notes,
+      ...(rollout.replay === null || difference ? [] : [`Replay: ${rollout.replay}`]),
+    ],
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
     method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}`,
     next:
