@@ -124,7 +124,7 @@ export async function qualifyResult(
   const ofOperations =
     operations === null ? [] : operationFailures(operations, base.scenario.deployment, plan.requiresRestarts);
   const ofApplications =
-    plan.space.kind === 'single' &&
+    plan.space.kind !== 'clusters' &&
     !summary.interrupted &&
     startFailuresOf(base.scenario.deployment).length === 0
       ? await interruptibly(() =>

@@ -2,7 +2,11 @@
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { searchChangesSync } from '../../experiment/changeSearch.ts';
-import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import {
+  type OperationResults,
+  RACE_SEED_OFFSETS,
+  runOperations,
+} from '../../experiment/runner/operationRuns.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
@@ -32,10 +36,20 @@ function findRemedies(
   const failed = failedOperationsOf(operations);
   if (failed.length === 0) return [];
   const others = operations.results.filter(({ failure, runs }) => failure === null && runs > 0);
-  const survives = (remedies: readonly Remedy[], cases = failed): boolean => {
+  const withRemedies = (remedies: readonly Remedy[]): PreparedRun => {
     const deployment = remedies.reduce((each, { apply }) => apply(each), scenario.deployment);
+    return { ...prepared, scenario: { ...scenario, deployment } };
+  };
+  const failsWithOtherSeeds = (remedies: readonly Remedy[]): boolean =>
+    RACE_SEED_OFFSETS.slice(1).some(
+      (offset) =>
+        failedOperationsOf(
+          runOperations(withRemedies(remedies), seed + offset, { cases: failed.slice(0, 1) }),
+        ).length > 0,
+    );
+  const survives = (remedies: readonly Remedy[], cases = failed): boolean => {
     const options = { cases, failovers: operations.failovers, stopsAtFirstFailure: true };
-    const { results } = runOperations({ ...prepared, scenario: { ...scenario, deployment } }, seed, options);
+    const { results } = runOperations(withRemedies(remedies), seed, options);
     return results.every(({ failure, runs }) => failure === null && runs > 0);
   };
   const { deployment } = scenario;
@@ -52,7 +66,7 @@ function findRemedies(
       candidates: () => [plain.length > 0 ? plain : null, ...singles.map((each) => [each])],
       judge: (remedies) => survives(remedies),
       isGoal: (isSurvived) => isSurvived,
-      confirm: (remedies) => survives(remedies, others),
+      confirm: (remedies) => survives(remedies, others) && !failsWithOtherSeeds(remedies),
     },
     { changes: [], outcome: false },
   );

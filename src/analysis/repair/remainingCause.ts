@@ -8,6 +8,7 @@ import { allServicesOf } from '../../input/lint/lintContext.ts';
 import { defectOf, fixOutsideCheck, type LintFinding } from '../../input/lint/runRules.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { findingFor, type RunSymptom } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
@@ -84,8 +85,14 @@ export async function remainingCauseOf(
   }
   const [first] = failed;
   const suspect = first && fitting(symptomsOfCounterexample(first.check, first.run));
-  if (suspect && blocksEveryFailover(suspect, summary))
-    return { defects: [defectOfFinding(suspect)], evidence: 'files' };
+  if (suspect && blocksEveryFailover(suspect, summary)) {
+    const blockers = firstOfEach(
+      [suspect, ...ofNodes.filter((each) => blocksEveryFailover(each, summary))],
+      ({ rule }) => rule,
+    );
+    // Of several, no run has shown which one this failure is due to.
+    return { defects: blockers.map(defectOfFinding), evidence: blockers.length === 1 ? 'files' : null };
+  }
   const defect = (first && interruptedLoadIn(first.run)) ?? (suspect && defectOfFinding(suspect));
   return defect ? { defects: [defect], evidence: null } : null;
 }

@@ -13,6 +13,7 @@ import {
   LOSS_FIGURES,
   sizeOf,
 } from '../explain/fixes/figures.ts';
+import { endsWorse } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import { type Replay, replay } from '../explain/fixes/replay.ts';
 import { deploymentSource, Revision } from './revision.ts';
@@ -48,12 +49,14 @@ export function withReplayedFix<Problem extends PermanentProblem>(
   const prepared = withRepairedFiles(original.prepared, problem, reload);
   const withNote = (note: string) => ({ ...problem, fix: `${problem.fix.replace(/\.$/, '')}. ${note}.` });
   if (prepared === null) return withNote('Not simulated');
-  const [before, after] = [figuresOf(original), figuresOf(replay(prepared, original.document.seed))];
+  const fixed = replay(prepared, original.document.seed);
+  const [before, after] = [figuresOf(original), figuresOf(fixed)];
   const hasFailed =
     before.downtimeMs?.isOpen ||
     [...LOSS_FIGURES, 'failedSteps' as const].some((name) => sizeOf(before[name]) > 0);
-  if (FIGURE_NAMES.some((name) => clearlyImproves(name, before, after)))
+  const helps = FIGURE_NAMES.some((name) => name !== 'fullResyncs' && clearlyImproves(name, before, after));
+  if (helps && !endsWorse(original, fixed))
     return { ...withNote(`Replayed: ${effectsText(effectsOf(before, after))}`), isFixConfirmed: true };
   // The defect may have shown in another run, such as a restart of a pod.
-  return withNote(hasFailed ? 'In a replay, this alone is not enough' : 'Not simulated');
+  return withNote(hasFailed ? 'In a replay, this alone is not enough' : 'This run does not show its effect');
 }

@@ -47,12 +47,11 @@ export function lostDatasetText(
   );
   const lostKeys = lostKeysOf(run, datasetKeys) ?? 0;
   if (lostKeys > datasetKeys / 2) return missingKeysText(run, datasetKeys);
-  if (affected.length === 0) return null;
-  if (deployment?.redis.every(({ config }) => !config.appendonly && config.save.length === 0))
-    return 'a server without persistence restarted, and is the master';
   // New writes can hide a loss of initial keys, but not if these outnumber them.
   const lostWrites = affected.reduce((sum, { lost }) => sum + lost!.count, 0);
-  if (datasetKeys > lostWrites && lostKeys === 0) return null;
+  if (affected.length === 0 || (datasetKeys > lostWrites && lostKeys === 0)) return null;
+  if (deployment?.redis.every(({ config }) => !config.appendonly && config.save.length === 0))
+    return 'a server without persistence restarted, and is the master';
   // Clients write at a steady rate, so the lengths of the periods compare the lost writes with the earlier ones.
   const mostlyLost = affected.filter(({ lost }) => lost!.last! - lost!.first! > lost!.first!);
   return hasLostEarlierWrites(mostlyLost, run.actions.find(({ t }) => t >= 0)?.t ?? 0)

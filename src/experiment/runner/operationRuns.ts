@@ -58,6 +58,9 @@ interface OperationOptions {
   readonly inspect?: (experiment: Experiment, operation: OperationCase) => void;
 }
 
+/** An operation is a race, so one seed can pass by chance. A comparison repeats it with these. */
+export const RACE_SEED_OFFSETS = [0, 1000, 2000, 3000];
+
 /** How often an operation is tried if its containers race for their addresses, or its pods for their start. */
 const RACE_TRIES = 3;
 /** The time of a start decides the draws of its race. */

@@ -19,7 +19,7 @@ interface Simulation extends SimulationContext {
 }
 
 /** A client that has had no error for this long is waiting, not retrying. */
-const WAITING_AFTER_US = 5 * SECOND_US;
+export const WAITING_AFTER_US = 5 * SECOND_US;
 
 /** True if a master runs, and a client without writes still waits for a reply or for its next retry. */
 function hasWaitingClient(cluster: Cluster): boolean {

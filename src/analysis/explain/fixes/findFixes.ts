@@ -69,7 +69,7 @@ function* candidatesOf(run: Replay): Generator<Fix> {
 const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
 /** True if the run ends in a state that is worse than any figure. */
-function endsWorse(original: Replay, fixed: Replay): boolean {
+export function endsWorse(original: Replay, fixed: Replay): boolean {
   const statesOf = (run: Replay) => [
     sizeOf(figuresOf(run).downtimeMs) === Infinity,
     hasExtraMaster(run.document, run.prepared.scenario.deployment),
@@ -220,10 +220,11 @@ export function findFixes(original: Replay, reload: Reload, hasRestartFix = fals
   // A setting would change the old version, and so undo the change that is deployed.
   if (original.prepared.scenario.next !== undefined) return { fixes: [], failedTries: 0 };
   const search = new FixSearch(original, reload);
-  const candidates = [...candidatesOf(original)].filter(
-    ({ group, change }) => !(hasRestartFix && group === 'appendonly' && change?.length === 1),
-  );
-  const fixes = search.find(candidates).map(triedFixOf);
+  // A fix that repeats that edit is tried all the same, because it rules out those that lose more.
+  const fixes = search
+    .find([...candidatesOf(original)])
+    .filter(({ fix }) => !(hasRestartFix && fix.group === 'appendonly' && fix.change?.length === 1))
+    .map(triedFixOf);
   const figures = figuresOf(original);
   const hasFailed =
     fixes.length === 0 && !hasRestartFix && (hasLoss(figures) || hasLongOutage(figures, original));

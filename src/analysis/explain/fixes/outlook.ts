@@ -10,17 +10,15 @@ import {
   extendedRunLength,
   hasDerivedDuration,
 } from '../../../domain/scenario/timeSpans.ts';
+import { WAITING_AFTER_US } from '../../../simulation/run/outageWait.ts';
 import { simulateLazily } from '../../../simulation/run/simulate.ts';
 import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
-
-/** A client without an error for this long is waiting, not retrying. */
-const WAITING_AFTER_MS = 5000;
 
 /** A wait for a reply can end after the run, as when TCP gives up after about 15 minutes. */
 function waitingClientText(document: RunDocument): string | null {
   const isWaiting = ({ refusedAt, lost }: RunClient) =>
     lost !== null &&
-    Object.values(refusedAt).every(([, last]) => last < document.durationMs - WAITING_AFTER_MS);
+    Object.values(refusedAt).every(([, last]) => last < document.durationMs - WAITING_AFTER_US / 1000);
   const clients = applicationClientsOf(document).filter(({ hasOpenOutage }) => hasOpenOutage);
   return clients.every(isWaiting)
     ? `writes have not resumed when the run ends: ${clients[0]!.name} is still waiting, although there is a master`

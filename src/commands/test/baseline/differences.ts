@@ -15,7 +15,11 @@ import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
-import { type OperationCase, runOperations } from '../../../experiment/runner/operationRuns.ts';
+import {
+  type OperationCase,
+  RACE_SEED_OFFSETS,
+  runOperations,
+} from '../../../experiment/runner/operationRuns.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/deploymentReport.ts';
@@ -98,9 +102,7 @@ function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Te
   ];
 }
 
-/** Restarts are races, so the baseline may have passed by chance. Its test may also have left them out. */
-const RESTART_SEED_OFFSETS = [0, 1000, 2000, 3000];
-
+/** The baseline may have passed by chance, and its test may have left the operations out. */
 function statusOfOperation(
   { operation, isAfterFailover }: OperationCase,
   { plan: { space, seed }, operations, knownFailures }: Tested,
@@ -110,7 +112,7 @@ function statusOfOperation(
   );
   if (known?.failure || knownFailures.some(isStartFailure) || !('base' in space)) return 'still-fails';
   let runs = 0;
-  for (const offset of RESTART_SEED_OFFSETS) {
+  for (const offset of RACE_SEED_OFFSETS) {
     const result = runOperations(space.base, seed + offset, { cases: [{ operation, isAfterFailover }] })
       .results[0]!;
     if (result.failure !== null) return 'still-fails';

@@ -12,6 +12,7 @@ import {
   type OperationResult,
   type OperationResults,
   operationCasesOf,
+  RACE_SEED_OFFSETS,
   runOperations,
 } from '../../../../experiment/runner/operationRuns.ts';
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
@@ -39,8 +40,6 @@ export interface RolloutOptions {
   readonly failovers?: OperationResults['failovers'] | undefined;
 }
 
-/** Rollouts are races, so the same replacement of the baseline may pass by chance. */
-const CONTROL_SEED_OFFSETS = [0, 1000, 2000];
 /** For the first rewrite of the AOF. */
 const AOF_REWRITE_US = 10 * SECOND_US;
 
@@ -88,7 +87,7 @@ export function simulateRollout(
   const run = (version: NextVersion, ownSeed: number, options: Parameters<typeof runOperations>[2]) =>
     runOperations({ ...old, scenario: { ...old.scenario, deployment, next: version } }, ownSeed, {
       deployed,
-      failovers,
+      ...(ownSeed === seed && { failovers }),
       ...options,
     });
   const cases = operationCasesOf(deployment)
@@ -114,7 +113,7 @@ export function simulateRollout(
       failedOperationsOf(run(control, seed + offset, { cases: [{ operation, isAfterFailover }] })).some(
         ({ failure }) => failure!.outcome === 'data-lost' || result.failure!.outcome !== 'data-lost',
       );
-    return { ...result, isDueToChange: !CONTROL_SEED_OFFSETS.some(failsAlike) };
+    return { ...result, isDueToChange: !RACE_SEED_OFFSETS.some(failsAlike) };
   });
   const failed = failures.find(({ isDueToChange }) => isDueToChange) ?? failures[0] ?? null;
   const withoutAof = deployment.redis.flatMap(({ name, config }) =>
