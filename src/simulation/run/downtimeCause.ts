@@ -107,7 +107,8 @@ function phasesAfter(run: Run, promotion: RunFailover, refusals: readonly Phase[
     ({ t, node, event }) =>
       node === promotion.from && event === 'role-changed' && t <= endMs && endMs - t < RECONNECT_MS,
   );
-  const fenced = refusals.filter(([code]) => code === 'min-replicas');
+  const hasOldMasterRefused = fencedPhases(run, promotion.from, promotedAt).some(([, from, to]) => from < to);
+  const fenced = refusals.filter(([code]) => code === 'min-replicas' && hasOldMasterRefused);
   const staleUntilMs = isReleasedByDemotion ? endMs : (fenced[0]?.[2] ?? promotedAt);
   return [
     ...fencedPhases(run, promotion.to, promotedAt),
