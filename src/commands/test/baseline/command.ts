@@ -229,6 +229,7 @@ async function compare(
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
     method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}`,
     next:
+      (startFailuresOf(deployment).length > 0 ? suggestedCommand('check', request, []) : undefined) ??
       (saved[0] && shellCommand(saved[0].explainArgs)) ??
       (difference && rollout.replay) ??
       suggestedCommand('test', request, [

@@ -13,6 +13,7 @@ import {
 } from '../../../analysis/verdict/operationFailures.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
+import { linesText } from '../../../cli/positionText.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
 import {
@@ -121,12 +122,12 @@ function statusOfOperation(
   return runs > 0 ? 'newly-fails' : 'new-warning';
 }
 
-const reported = ({ code, text }: KnownFailure, status: Difference['status']): Difference => ({
+const reported = ({ code, text, at }: KnownFailure, status: Difference['status']): Difference => ({
   label: code,
   status,
   before: status === 'still-fails' ? 'reported' : '-',
   after: 'reported',
-  text,
+  text: at && status === 'newly-fails' ? `${text.replace(/\.$/, '')} (${linesText([at])}).` : text,
 });
 
 /** A test reports only its worst operation, which must not hide that another newly fails. */
@@ -199,7 +200,10 @@ function repairedFailures(before: Tested, after: Tested): Difference[] {
 /** The worst first. */
 export function differencesOf(before: Tested, after: Tested, ofRollout?: Difference): Difference[] {
   const known = knownFailureDifferences(before, after);
-  const checks = compareChecks(before, after, evaluateProperties).map((each) => differenceOf(each, after));
+  const checks = compareChecks(before, after, evaluateProperties)
+    // A test that was cut short has too few runs to show an improvement.
+    .filter(({ status }) => !isCutShort(after) || (status !== 'fixed' && status !== 'better'))
+    .map((each) => differenceOf(each, after));
   return [
     ...known.filter(isRegression),
     ...checks,

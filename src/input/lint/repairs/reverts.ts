@@ -13,7 +13,7 @@ import type { RepairStep } from './steps.ts';
 
 /** Removing these would give up what the deployment is for, or a limit on memory or access. The table has better timeouts than the defaults. */
 const NEVER_REMOVED =
-  /^(?:replicaof|requirepass|appendonly|maxmemory(?:-clients)?|bind|port|dir|aclfile|loadmodule|sentinel (?:monitor|down-after|failover-timeout).*|tls-.*)$/;
+  /^(?:replicaof|requirepass|user .*|appendonly|maxmemory(?:-clients)?|bind|port|dir|aclfile|loadmodule|sentinel (?:monitor|down-after|failover-timeout).*|tls-.*)$/;
 /** Each node has its own, so the value of another node is no candidate. */
 export const PER_NODE_SETTING =
   /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;

@@ -156,7 +156,7 @@ export function checkRollout(
   const isAllowed = next.allow?.includes(SURVIVES_ROLLOUT);
   const result =
     failed === null
-      ? [`${method} costs up to ${durationCell(downtimeMs!)} of write downtime.`]
+      ? [`${method} costs ${downtimeMs ? `up to ${durationCell(downtimeMs)} of` : 'no'} write downtime.`]
       : isAllowed
         ? [`Allowed: ${texts.about}.`]
         : [];
@@ -164,7 +164,11 @@ export function checkRollout(
     status: failed === null ? 'passed' : 'failed',
     nodes,
     downtimeMs,
-    notes: [...result, ...effectNotesOf(plan, simulated, platform), ...scriptAssumptions],
+    notes: [
+      ...result,
+      ...effectNotesOf(plan, simulated, platform),
+      ...scriptAssumptions.slice(0, 1).map((text) => `${capitalize(text)}.`),
+    ],
     replay: folder === null ? null : saveRun(owned, { kind: 'arbitrary' }, folder, texts),
     ...(failed !== null &&
       !isAllowed && {
