@@ -233,7 +233,7 @@ function versions({ redis }: Deployment): Remedy[] {
 const PROBE_EFFECTS = {
   livenessProbe: [
     'stops a container that the cluster needs',
-    'Let it pass in either role, and while the server loads its data',
+    'Check its command and port. It must pass in either role, and while a server loads its data',
   ],
   startupProbe: [
     'stops a container before it has started',

@@ -145,20 +145,33 @@ function dataVolumes(context: LintContext): Remedy[] {
     .map((repair) => ({ ...repair, repairs, apply }));
 }
 
-function restartPolicies(context: LintContext): Remedy[] {
+function restartPolicyRepairOf(context: LintContext): Repair | null {
   const manual = nodeDraftsOf(context).filter(({ node }) => node.lifecycle?.needsManualStart);
-  const names = manual.map(nameOf);
+  const nodes = manual.map(nameOf);
+  if (nodes.length === 0) return null;
   const lacksAof = manual.some(({ node }) => node.kind === 'redis' && !node.config.appendonly);
-  return manual.slice(0, 1).map(({ node: { name, at } }) => ({
-    cause: `Docker does not start ${name} after a reboot`,
-    text: `Set restart: unless-stopped on ${formatList(names)}${lacksAof ? ', but enable the AOF first, as a master that restarts at once can empty its replicas' : ''}`,
-    at,
-    repairs: [],
-    apply: (deployment) =>
-      withNodes(deployment, names, ({ lifecycle }) => ({
-        lifecycle: { ...lifecycle, needsManualStart: undefined, isRestarted: true },
-      })),
-  }));
+  return {
+    cause: `Docker does not start ${nodes[0]} after a reboot`,
+    text: `Set restart: unless-stopped on ${formatList(nodes)}${lacksAof ? ', but enable the AOF first, as a master that restarts at once can empty its replicas' : ''}`,
+    at: manual[0]!.node.at,
+    operations: [{ do: 'restart-policy', nodes }],
+  };
+}
+
+function restartPolicies(context: LintContext): Remedy[] {
+  const repair = restartPolicyRepairOf(context);
+  if (repair === null) return [];
+  const { cause, text, at } = repair;
+  const needs = tableRepairs(context, ['enable-aof']);
+  const names = nodeDraftsOf(context).flatMap((each) =>
+    each.node.lifecycle?.needsManualStart ? nameOf(each) : [],
+  );
+  const apply = (deployment: Deployment) =>
+    withNodes(deployment, names, ({ lifecycle }) => ({
+      lifecycle: { ...lifecycle, needsManualStart: undefined, isRestarted: true },
+    }));
+  const candidate = { key: 'restart-policy', plan: restartPolicyRepairOf, needs, isTradeOff: false };
+  return [{ cause, text, at, repairs: [candidate], apply }];
 }
 
 function fixedAddresses(context: LintContext, deployment: Deployment): Remedy[] {

@@ -262,3 +262,7 @@ export function writeCopies(
     return replicaOf === undefined || writeReplicaRole(editor, origin, name, replicaOf);
   });
 }
+
+export function writeRestartPolicy(editor: FileEditor, { instance }: NodeOrigin): boolean {
+  return editor.set(placeBelow(servicePlaceOf(editor, instance.service), 'restart'), 'unless-stopped');
+}

@@ -15,6 +15,7 @@ import {
   writeCopies,
   writeModuleRemoval,
   writeOwnVolume,
+  writeRestartPolicy,
   writeVolume,
 } from './composeEdits.ts';
 import { FileEditor } from './fileEditor.ts';
@@ -71,6 +72,8 @@ function writeStructure(
           configPathOf(origin)!.startsWith('/data/')
           ? writeVolume(editor, origin, '/data')
           : writeConfigVolume(editor, origin, node);
+      case 'restart-policy':
+        return writeRestartPolicy(editor, origin);
       case 'remove-saved-modules':
         return writeModuleRemoval(editor, origin, node);
       default:

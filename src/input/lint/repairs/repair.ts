@@ -66,7 +66,7 @@ export type RepairOperation =
   | { readonly do: 'set'; readonly settings: readonly NodeSetting[] }
   | { readonly do: 'fix-addresses'; readonly plan: AddressPlan }
   | {
-      readonly do: 'keep-data' | 'separate-data' | 'keep-config' | 'remove-saved-modules';
+      readonly do: 'keep-data' | 'separate-data' | 'keep-config' | 'remove-saved-modules' | 'restart-policy';
       readonly nodes: readonly string[];
     }
   | AddNodes;
