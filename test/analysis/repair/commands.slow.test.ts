@@ -143,7 +143,7 @@ test('run and explain do not advise an AOF that is on', async () => {
   );
   for (const command of ['run', 'explain']) {
     const text = await textOf([command, `${path}/s.yaml`]);
-    expect(text).toContain('set appendfsync always');
+    expect(text).toMatch(/set appendfsync always/i);
     expect(text).not.toMatch(/set appendonly/i);
   }
 });
