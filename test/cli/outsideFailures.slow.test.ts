@@ -180,7 +180,7 @@ test.each(['check --save', 'explore --vary quorum=1 --runs 1 --workers 1 --out']
 );
 
 test('--fix changes nothing if one file is read-only', () => {
-  const folder = writeDeployment(temporaryFolder(), { replicas: 2, sentinels: 3 });
+  const folder = writeDeployment(temporaryFolder(), { replicas: 2, sentinels: 3, announcesNames: true });
   const files = ['a1', 'a2', 'a3'].map((name) => join(folder, name, 'node.conf'));
   const texts = () => files.map((file) => readFileSync(file, 'utf8'));
   const before = texts();

@@ -85,7 +85,7 @@ function lostWriteLines(causes: readonly Cause[]): TimelineLine[] {
     steps.map(({ at, node, what, because, rule }) => ({
       at: at ?? 0,
       kind: 'then' as const,
-      text: `${lostWriteCauses.length > 1 ? `${subject}: ` : ''}${node ?? subject} ${what}: ${because}${rule === null ? '' : ` (${rule})`}`,
+      text: `${lostWriteCauses.length > 1 ? `${subject}: ` : ''}${node ?? subject} ${what}${because === '' ? '' : `: ${because}`}${rule === null ? '' : ` (${rule})`}`,
     })),
   );
 }
