@@ -92,7 +92,7 @@ const KEY_TABLES = [
 function keyTable(path: string): string {
   const { properties = {}, required = [] } = schemaAt(path === '' ? [] : path.split('.'));
   const rows = Object.entries(properties).map(([key, value]) => {
-    const hasOwnTable = KEY_TABLES.includes(path === '' ? key : `${path}.${key}`);
+    const hasOwnTable = key === 'nextTopology' || KEY_TABLES.includes(path === '' ? key : `${path}.${key}`);
     const fallback = required.includes(key) ? 'required' : '';
     return [
       code(key),

@@ -158,8 +158,15 @@ class CostSimulator {
     const base = OUTAGES[fault.outage].startsContainers ? this.#withContainers() : this.#deployment;
     if (base === null || fault.group === undefined) return null;
     const master = nameOf(fault.group.master);
-    const { schedule, cost: readCost, involvesFailover, modifyDeployment, remedy } = OUTAGES[fault.outage];
-    const timed = inCorner(attempt.isRemedied ? remedy!(base) : base, attempt.corner);
+    const {
+      schedule,
+      cost: readCost,
+      involvesFailover,
+      modifyDeployment,
+      remedy,
+      withoutRemedy,
+    } = OUTAGES[fault.outage];
+    const timed = inCorner((attempt.isRemedied ? remedy : withoutRemedy)?.(base) ?? base, attempt.corner);
     const deployment = withoutNodes(timed, fault.unusableNodes ?? [], [master]);
     const plan = failoverTestPlansOf(deployment).find((each) => each.group.master === master);
     const exists = (name: string) =>

@@ -52,7 +52,10 @@ function withActionSteps(
     const whole = describeDomainAction(action, scenario);
     if (whole !== null) {
       const isPart = ({ at, node, what }: Step) =>
-        at === action.t && what === describeAction(action) && whole.nodes.includes(node ?? '');
+        at === action.t &&
+        (node === null
+          ? what === actionStep(action, '').what
+          : what === describeAction(action) && whole.nodes.includes(node));
       const because = `this affects ${formatList(whole.nodes)}`;
       steps = [step(action.t, null, whole.text, { because }), ...steps.filter((each) => !isPart(each))];
     } else if (!explained.some(({ at }) => at === action.t)) {

@@ -41,7 +41,7 @@ test('the thresholds of a project apply, and a mistake in one has its line', asy
       'redis-ha',
       (file) => `x-sentinelsim:\n  require:\n    - ${text}\n${file.replace('x-sentinelsim:', 'x-unused:')}`,
     );
-  expect((await tested(projectWith(SHORT))).out).toContain(`✓ ${SHORT}`);
+  expect((await tested(projectWith(SHORT), '--verbose')).out).toContain(`✓ ${SHORT}`);
   expect((await tested(projectWith('no failover when pause nobody'))).err).toContain(
     'docker-compose.yml:3:7: error',
   );

@@ -69,6 +69,8 @@ export interface Outage {
   readonly modifyDeployment?: (deployment: Deployment, context: FaultContext) => Deployment;
   /** If set, the write downtime counts only if this change of the deployment avoids most of it. */
   readonly remedy?: (deployment: Deployment) => Deployment;
+  /** Applies to the run that the remedy is compared with. */
+  readonly withoutRemedy?: (deployment: Deployment) => Deployment;
   readonly schedule: (context: FaultContext) => FaultSchedule;
   /** Reads the cost from the run result. Null if the run did not show the problem. */
   readonly cost: (run: RunDocument, context: FaultContext) => OutageCost | null;

@@ -202,7 +202,8 @@ export const POD_OUTAGES = {
   },
   'fast-rollout': {
     endsWhenHealthy: true,
-    modifyDeployment: (deployment) => withOldAddress(beforeKubernetes134(deployment), 'silent'),
+    modifyDeployment: (deployment) => withOldAddress(deployment, 'silent'),
+    withoutRemedy: beforeKubernetes134,
     remedy: withPatientRollout,
     schedule: ({ master, deployment }) => {
       const fault = faults.rollingUpdate([master]);

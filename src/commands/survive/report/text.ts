@@ -139,6 +139,19 @@ export function surviveHeadline(
   return headlineOf({ verdict, result: scoresText(totalScores(scores)), knownFailures, notes }, paint);
 }
 
+const MAX_OPERATION_ROWS = 3;
+
+/** Leaves room for the failures. An operation that was survived gives way to any other. */
+function briefOperationRows(rows: readonly OperationRow[]): OperationRow[] {
+  const worst = rows.toSorted((a, b) => Number(a.mark === '✓') - Number(b.mark === '✓'));
+  const hidden = worst.slice(MAX_OPERATION_ROWS);
+  const failing = hidden.filter(({ mark }) => mark !== '✓');
+  const shown = rows.filter((row) => !hidden.includes(row));
+  return failing.length === 0
+    ? shown
+    : [...shown, { mark: failing[0]!.mark, name: `and ${failing.length} more`, text: '(--verbose)' }];
+}
+
 /** With several masters or client libraries, the default report has the table of the worst one. */
 export function surviveText(
   survivals: readonly Survival[],
@@ -153,6 +166,7 @@ export function surviveText(
     ...(isVerbose ? method : []),
     ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
   ];
+  const operations = isVerbose ? operationRows : briefOperationRows(operationRows);
   const shown = isVerbose ? survivals : survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
   const tables = shown.flatMap((survival) => {
     const scope = isVerbose ? '' : ` (the worst of ${survivals.length}; --verbose shows all)`;
@@ -162,7 +176,7 @@ export function surviveText(
       ...head,
       ...tableLines(
         survival,
-        survival === shown.at(-1) ? operationRows : [],
+        survival === shown.at(-1) ? operations : [],
         maxLines - verdict.length - head.length - tail.length,
         paint,
       ),

@@ -164,7 +164,10 @@ function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult
 function failureNotes([first, second]: readonly SearchFinding[], { plan, advice }: ReportContext): string[] {
   if (first!.check.name !== 'keeps-data') return [];
   const other = brokenClusterText(plan) === null ? second : first;
-  return [...(advice?.hasOtherCause ? [] : adviceOnFinding(first!)), ...(other === undefined ? [] : [`Also, ${failureText(other, plan)}.`])];
+  return [
+    ...(advice?.hasOtherCause ? [] : adviceOnFinding(first!)),
+    ...(other === undefined ? [] : [`Also, ${failureText(other, plan)}.`]),
+  ];
 }
 
 const adviceOnFinding = ({ check, counterexample }: SearchFinding) =>
