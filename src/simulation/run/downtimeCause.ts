@@ -4,6 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { ROLE_MISMATCH_DELAY_MS } from '../../domain/deployment/validation/outdatedRoles.ts';
 import type { Gap } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { masterGroupsOf } from './masterGroups.ts';
 
 /** `text` is a noun phrase. `remedy` shortens that part without giving up a safety setting. */
@@ -107,8 +108,10 @@ function phasesAfter(run: Run, promotion: RunFailover, refusals: readonly Phase[
     ({ t, node, event }) =>
       node === promotion.from && event === 'role-changed' && t <= endMs && endMs - t < RECONNECT_MS,
   );
-  const hasOldMasterRefused = fencedPhases(run, promotion.from, promotedAt).some(([, from, to]) => from < to);
-  const fenced = refusals.filter(([code]) => code === 'min-replicas' && hasOldMasterRefused);
+  // A master that is down refuses nothing.
+  const lastAction = run.actions.findLast(({ t, args }) => t <= endMs && args.includes(promotion.from));
+  const isOldMasterDown = lastAction !== undefined && isEndedByStart(lastAction.do);
+  const fenced = refusals.filter(([code]) => code === 'min-replicas' && !isOldMasterDown);
   const staleUntilMs = isReleasedByDemotion ? endMs : (fenced[0]?.[2] ?? promotedAt);
   return [
     ...fencedPhases(run, promotion.to, promotedAt),
