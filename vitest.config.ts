@@ -15,7 +15,7 @@ const LONG_FILES = [
   ...['manual', 'installed', 'newUser', 'page', 'pageSteps'],
 ];
 
-/** Sweeps over many recordings or inputs, which a merge does not wait for. `.ci/run release` runs them. */
+/** Sweeps over many recordings or inputs, and other long files, which a merge does not wait for. `.ci/run release` runs them. */
 const SWEEPS = [
   ...['conformance/conformance', 'advisedOptions', 'realClients', 'surprises', 'realShells', 'clientsPage'],
   ...[
@@ -26,6 +26,7 @@ const SWEEPS = [
     'queueFailover',
     'properties/counterexamples',
   ],
+  ...['explore/goal', 'mutations/deployments', 'lab/pageSteps', 'lab/page', 'snapshotCommand'],
 ].map((name) => `test/**/${name}.slow.test.ts`);
 const globalSetup = ['test/support/globalSetup.ts'];
 

@@ -181,7 +181,7 @@ test('a job that sends its settings for as long as a condition holds is named', 
 });
 
 test('survive lists the operations', async () => {
-  const { out } = await runCli(['survive', OVERWRITTEN, '--runs', '1']);
+  const { out } = await runCli(['survive', OVERWRITTEN, '--runs', '1', '--verbose']);
   expect(out).toMatch(
     /^WARN.*^✗ Restart of all containers +after a failover, writes do not resume.*^✓ Rolling restart/ms,
   );
