@@ -155,3 +155,8 @@ describe('with pods', () => {
     expect(text).toMatch(/own copy.*the pod template is unchanged/);
   });
 });
+
+test('a Compose project in a folder of another name is unchanged', async () => {
+  const { out } = await runCli(['test', copyOf('ci', []), '--baseline', copyOf('ci', [])]);
+  expect(out).toMatch(/^PASS.*nothing was simulated/);
+});

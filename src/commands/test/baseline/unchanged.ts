@@ -26,7 +26,17 @@ function contentOf(prepared: PreparedRun): { readonly text: string; readonly fil
     stringifyWithMaps([{ ...scenario, deployment }, findings, context && applicationWiringsOf(context)]),
     withoutPositions,
   );
-  return { text: JSON.stringify(plain).replaceAll(resolve(folderOf(prepared.path)), ''), files };
+  // Docker derives these names from the project's folder.
+  const compose = context?.compose;
+  const generated = [
+    resolve(folderOf(prepared.path)),
+    ...[...(compose?.origins.values() ?? [])].flatMap(({ instance: { service, hostname } }) =>
+      service.hostname === null ? hostname : [],
+    ),
+  ];
+  const text = generated.reduce((each, name) => each.replaceAll(name, ''), JSON.stringify(plain));
+  const prefix = compose && new RegExp(`(?<=["./])${compose.project.name}(?=[-_])`, 'g');
+  return { text: prefix ? text.replace(prefix, '') : text, files };
 }
 
 /** An edit of the nodes' own files counts even if it changes nothing that is simulated, because it is rolled out. */
