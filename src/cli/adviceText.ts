@@ -78,7 +78,7 @@ function fixText(
 ): string {
   const remedy = downtimeCause?.remedy ? ` Not tried: ${capitalize(downtimeCause.remedy)}.` : '';
   const evidence = evidenceText(suspect);
-  // Advice on the placement is a guess, which a cause that replays have shown makes needless.
+  // Advice on the placement is a guess, so it is left out once replays have shown a cause.
   const texts = [
     ...(suspect?.defects ?? []).map(({ fix }) => fix.replace(/\.?$/, '.')),
     evidence ? undefined : placementFix,

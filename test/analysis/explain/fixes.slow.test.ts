@@ -157,7 +157,7 @@ test('the options of a fix can be added to a fault that names a role', async () 
   expect(await runCli(['run', ...args, ...options, '--json'])).toMatchObject({ status: 0 });
 });
 
-test('a client that hangs beyond the end of the run is not said to be down for good', async () => {
+test('a client that hangs beyond the end of the run is not said to be down permanently', async () => {
   const screen = await screenOf('run', ...basic([], 'down host-1'), '--client', 'ioredis');
   expect(screen).toMatch(/^Writes have not resumed when the run ends: app is still waiting/);
 });

@@ -65,7 +65,7 @@ function* candidatesOf(run: Replay): Generator<Fix> {
   yield* resyncFixes(run);
 }
 
-/** A fix after which writes stay down so much longer than without it counts as stopping them for good. */
+/** A fix after which writes stay down so much longer than without it counts as stopping them permanently. */
 const maxOutageMsAfter = (original: Replay): number => sizeOf(figuresOf(original).downtimeMs) + 60_000;
 
 /** True if the run ends in a state that is worse than any figure. */

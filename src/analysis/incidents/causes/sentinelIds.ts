@@ -34,7 +34,7 @@ function findOwnNewId(log: NodeLog): Match[] {
   return [{ lines: [earlier, last, lost.line], name: lost.master, follows }];
 }
 
-/** A peer whose address gets a new ID for good. Sentinels that share an address take turns instead. */
+/** A peer whose address permanently gets a new ID. Sentinels that share an address take turns instead. */
 function findPeerWithNewId(log: NodeLog, all: readonly NodeLog[]): Match[] {
   const byAddress = groupBy(
     eventsOf(log, '+sentinel', 'sentinel'),
