@@ -4,6 +4,9 @@ import { shellCommand } from '../util/text/shellCommand.ts';
 
 type Target = LoadOptions & { readonly target: string };
 
+/** The commands that a report on a `--fault` suggests, and that choose their faults themselves. */
+const WITHOUT_FAULT = ['check', 'survive'];
+
 /** The target and its load options. */
 export function targetArgs(request: Target): string[] {
   return [request.target, ...loadOptionsToArgs(request)];
@@ -11,7 +14,8 @@ export function targetArgs(request: Target): string[] {
 
 /** The words of `sentinelsim NAME TARGET`, the load options and `more`. */
 export function suggestedArgs(name: string, request: Target, more: readonly string[] = []): string[] {
-  return ['sentinelsim', name, ...targetArgs(request), ...more];
+  const options = WITHOUT_FAULT.includes(name) ? { ...request, fault: [] } : request;
+  return ['sentinelsim', name, ...targetArgs(options), ...more];
 }
 
 /** `suggestedArgs` as a line to paste. */

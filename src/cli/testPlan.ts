@@ -91,6 +91,10 @@ function parseFaultName(word: string, possible: readonly FaultKind[]): readonly 
       [...known, NO_FAULTS],
       '',
     );
+  if (/\s/.test(word))
+    throw new UsageError(
+      `error: --faults takes kinds of random faults, such as crash,pause\nFix: To test one particular fault, write --fault "${word}".`,
+    );
   const found =
     word === NO_FAULTS
       ? 'none cannot be combined with other faults'

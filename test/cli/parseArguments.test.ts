@@ -79,7 +79,12 @@ describe('argument parsing', () => {
     ['run x --hosts 10.0.0.1', /Expected a=10.0.0.1,b=10.0.0.2/],
     ['run x --runs 0', /Expected a whole number from 1 to 1000000/],
     ['run x --sed 3', /Did you mean one of --seed/],
-    ['run x --require y', /this command has no --require option; it belongs to test and explore/],
+    [
+      'check x --require y',
+      /this command has no --require option; it belongs to run, test, explore and explain/,
+    ],
+    ['run x --faults y', /it belongs to test and explore\nDid you mean --fault\?/],
+    ['lab x -v', /this command has no -v option; it belongs to run, check, test/],
     ['rum x', /Did you mean run\?/],
     ['run x y', /too many arguments/],
   ])('rejects %s', (line, message) => {

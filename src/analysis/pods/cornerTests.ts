@@ -31,10 +31,10 @@ const unmetIn = ({ document, tests }: RunResult) => unmetChecksOf(runChecksOf(do
 /** Uses the seed of `drawn`, so that only the times differ. Empty for a scenario, which runs as written. */
 export function simulateCornerTests(prepared: PreparedRun, drawn: RunResult): CornerTest[] {
   if (!prepared.isDeployment) return [];
-  const { deployment, clients } = prepared.scenario;
+  const { deployment, clients, expect } = prepared.scenario;
   const { seed } = drawn.document;
   return cornersOf(deployment).map((corner) => {
-    const scenario = { ...failoverTestScenario(inCorner(deployment, corner)), clients };
+    const scenario = { ...failoverTestScenario(inCorner(deployment, corner)), clients, expect };
     const result = simulate({ ...prepared, scenario }, seed);
     const unmet = unmetIn(result);
     // The other clients are pinned to one server, or behind a proxy.

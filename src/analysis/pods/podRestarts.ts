@@ -14,6 +14,7 @@ import type { Target } from '../../domain/scenario/scenario.ts';
 import { type CheckOutcome, checkStatusOf } from '../../domain/verdict/verdict.ts';
 import { containerCrash, type Fault, podDeletion } from '../../experiment/faults/catalogue.ts';
 import { POD_RESTART_RUNS } from '../../experiment/faults/podFaults.ts';
+import { evaluateRequirement, limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
@@ -37,6 +38,8 @@ export interface PodRestartRun {
   /** What is still wrong at the end. Null if the cluster has recovered. */
   readonly problem: string | null;
   readonly durationMs: number;
+  /** The first threshold of `--require` that the run misses, with its figure. */
+  readonly missed?: string;
   /** Absent if every script could be simulated. */
   readonly scriptAssumptions?: readonly string[];
 }
@@ -55,7 +58,7 @@ export function hasFailed({ isWriting, hasLostData }: PodRestartRun, { isLossAll
 
 export function podRestartChecksOf(faults: readonly PodRestart[]): CheckOutcome[] {
   return faults.flatMap((fault) =>
-    fault.runs.map((run) => ({ status: checkStatusOf(!hasFailed(run, fault)) })),
+    fault.runs.map((run) => ({ status: checkStatusOf(!hasFailed(run, fault) && run.missed === undefined) })),
   );
 }
 
@@ -72,7 +75,15 @@ function simulateFault(base: PreparedRun, fault: Fault, seed: number, corner: Co
   const run = simulation.document();
   const scriptAssumptions = scriptAssumptionsOf(cluster.world);
   const [promotion] = promotionsOf(run);
+  // Lower limits are meant for the failover test, because these faults need not cause a failover.
+  const [missed] = scenario.expect.flatMap((expectation) => {
+    if (limitOf(expectation) === null) return [];
+    const requirement = { text: expectation.text, yaml: '', expectation, percentile: null };
+    const { violation } = evaluateRequirement(requirement, run, prepared.scenario);
+    return violation === null ? [] : `"${expectation.text}" (${violation})`;
+  });
   return {
+    ...(missed && { missed }),
     seed,
     corner,
     failoverMs: promotion === undefined ? null : failoverTimeMs(promotion, run),

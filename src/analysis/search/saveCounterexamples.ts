@@ -62,9 +62,13 @@ function replayArgsOf(file: string, finding: SearchFinding, seed: number): reado
   ];
 }
 
+/** For `run` and `explain`, which take no percentile. */
+const thresholdArgsOf = ({ name, requirement }: Check): string[] =>
+  requirement?.percentile === null ? ['--require', name] : [];
+
 /**
- * The replay command for when the user's own scenario is the counterexample. For a property or a requirement
- * it is `sentinelsim test`, because `run` checks only the scenario's `expect` entries.
+ * The replay command for when the user's own scenario is the counterexample. For a property or a percentile
+ * it is `sentinelsim test`, because `run` does not take those.
  */
 function targetReplayArgsOf(
   { path, reading = {} }: PreparedRun,
@@ -72,8 +76,8 @@ function targetReplayArgsOf(
   seed: number,
 ): readonly string[] {
   const trailingArgs = [...loadOptionsToArgs(reading), '--seed', String(seed)];
-  if (check.property === null && check.requirement === null)
-    return ['sentinelsim', 'run', path, ...trailingArgs];
+  if (check.property === null && !check.requirement?.percentile)
+    return ['sentinelsim', 'run', path, ...thresholdArgsOf(check), ...trailingArgs];
   const checkArgs = check.requirement === null ? ['--property', check.name] : ['--require', check.name];
   return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
@@ -138,7 +142,11 @@ export function saveCounterexamples(
           counterexample,
           file: null,
           replayArgs: targetReplayArgsOf(space.base, finding, counterexample.seed),
-          explainArgs: [...explainArgsOf(space.base.path), ...loadOptionsToArgs(space.base.reading ?? {})],
+          explainArgs: [
+            ...explainArgsOf(space.base.path),
+            ...loadOptionsToArgs(space.base.reading ?? {}),
+            ...thresholdArgsOf(finding.check),
+          ],
         },
       ];
     }

@@ -17,15 +17,23 @@ export function downtimeReasonOf({ findings }: SearchSummary): string[] {
 }
 
 /** Null if no write was delayed. */
-export function downtimeCauseOfRun(prepared: PreparedRun, seed: number): DowntimeCause | null {
+export function downtimeCauseOfRun(
+  prepared: PreparedRun,
+  seed: number,
+  client: string | null = null,
+): DowntimeCause | null {
   const { document } = simulate(prepared, seed);
-  const downtime = writeDowntimeOf(document);
+  const downtime = writeDowntimeOf(document, client);
   return downtime?.gap
     ? downtimeCauseOf(document, downtime.client, downtime.gap, prepared.scenario.deployment)
     : null;
 }
 
-export function downtimeReasonOfRun(prepared: PreparedRun, seed: number): string[] {
-  const cause = downtimeCauseOfRun(prepared, seed);
+export function downtimeReasonOfRun(
+  prepared: PreparedRun,
+  seed: number,
+  client: string | null = null,
+): string[] {
+  const cause = downtimeCauseOfRun(prepared, seed, client);
   return cause === null ? [] : [`Longest part of the downtime: ${cause.text} (${formatDowntime(cause.ms)}).`];
 }

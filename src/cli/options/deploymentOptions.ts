@@ -56,14 +56,6 @@ export function addDeploymentOptions(command: Command): Command {
     );
 }
 
-export function addFaultOption(command: Command): Command {
-  return command.option(
-    '--fault <text>',
-    'simulate this fault, such as "pause @master for 8s" (repeatable)',
-    collectRepeated,
-  );
-}
-
 /** The client libraries given with `--client`. */
 export interface ClientOption {
   readonly client?: readonly string[];

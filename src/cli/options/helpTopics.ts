@@ -34,3 +34,11 @@ ${withLabelColumn(
   TARGET  @master, @replicas, @sentinels, a node, host-1, site-1, or several with commas
   "partition redis-1 from redis-2,redis-3" cuts only those links.
   Any timeline entry works too: "command: [redis-2, CONFIG, SET, replica-priority, 0]"`;
+
+export const THRESHOLD_HELP = `Thresholds for --require:
+  downtime within 15s        longest time without an acknowledged write
+  lostWrites atMost 0        acknowledged writes that the final master does not have
+  failover within 10s        from the start of the outage until a replica is promoted
+  no full resync             every replica continues from the backlog
+  in sync within 2m          from the end of a fault until all replicas have caught up
+  no failover when pause @master for 2s    only under this fault, written as for --fault`;

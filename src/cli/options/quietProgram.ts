@@ -15,16 +15,17 @@ export interface QuietProgram {
   readonly parse: (args: readonly string[], help: string) => string;
 }
 
-/**
- * If an unknown option belongs to other commands, names those commands instead of suggesting a similar
- * option.
- */
+/** If an unknown option belongs to other commands, names them. A nearly equal option of this command is named too. */
 function withOwningCommands(errorText: string, { commands }: Command): string {
-  const [, option] = /^error: unknown option '(--[\w-]+)/.exec(errorText) ?? [];
-  const owners = commands.filter(({ options }) => options.some(({ long }) => long === option));
+  const [, option] = /^error: unknown option '(--[\w-]+|-\w)/.exec(errorText) ?? [];
+  const owners = commands.filter(({ options }) =>
+    options.some(({ long, short }) => option !== undefined && [long, short].includes(option)),
+  );
   if (option === undefined || owners.length === 0) return errorText;
   const names = formatList(owners.map((command) => command.name()));
-  return `error: this command has no ${option} option; it belongs to ${names}`;
+  const [, similar = ''] = /Did you mean (--[\w-]+)\?/.exec(errorText) ?? [];
+  const hint = [`${option}s`, option.replace(/s$/, '')].includes(similar) ? `\nDid you mean ${similar}?` : '';
+  return `error: this command has no ${option} option; it belongs to ${names}${hint}`;
 }
 
 export function createQuietProgram(name: string): QuietProgram {

@@ -1,18 +1,19 @@
 /** The argument specification of `sentinelsim explain`. */
+
 import type { Command } from 'commander';
 import {
   addDeploymentOptions,
-  addFaultOption,
   addVerboseOption,
   labOptionConflict,
   type VerboseOption,
 } from '../../cli/options/deploymentOptions.ts';
 import { parseFirstSeed } from '../../cli/options/integerOptions.ts';
+import { addQuestionOptions, type RequireOption } from '../../cli/options/questionOptions.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addLogOptions, type LogOptions } from './import/arguments.ts';
 
-export interface ExplainRequest extends LoadOptions, LogOptions, VerboseOption {
+export interface ExplainRequest extends LoadOptions, LogOptions, RequireOption, VerboseOption {
   readonly command: 'explain';
   /** A run result, a scenario, a deployment, a log, a folder of logs or `-`. Absent with `--glossary`. */
   readonly target?: string;
@@ -34,16 +35,19 @@ Examples:
   kubectl logs redis-0 | sentinelsim explain -  the same for standard input
   sentinelsim explain example:basic             where the time of the failover went
   sentinelsim explain scenario.yaml --seed 7    what happened in the run with this seed, and why
+  sentinelsim explain . --fault "down host-1" --require "downtime within 5s"
+                                                why the run meets or misses the threshold
   sentinelsim explain real.json                 the same for a recording or an imported log
   sentinelsim explain --glossary S-SDOWN-2      one protocol rule (S-SDOWN lists the whole group)
   sentinelsim explain --glossary odown          the events that mention ODOWN
 
-sentinelsim run --help lists the built-in targets, the settings and the faults.
+sentinelsim run --help lists the built-in targets, the settings, the faults and the thresholds.
 
-Exit status: 0 success, 2 invalid input, 70 internal error.`;
+Exit status: 0 success, 1 a threshold of --require is missed or cannot be judged, 2 invalid input,
+70 internal error.`;
 
 export function registerExplain(program: Command, accept: (request: ExplainRequest) => void): void {
-  const command = addLogOptions(addFaultOption(addDeploymentOptions(program.command('explain'))));
+  const command = addLogOptions(addQuestionOptions(addDeploymentOptions(program.command('explain'))));
   addVerboseOption(command, 'every step of every finding')
     .description('Show a timeline, known errors and what to run next')
     .argument(

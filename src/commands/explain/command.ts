@@ -5,14 +5,18 @@ import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
 import { explainWithFixes } from '../../analysis/repair/explainWithFixes.ts';
 import type { CommandHost } from '../../cli/command.ts';
+import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
+import { requireArgs } from '../../cli/options/questionOptions.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { withNamedFault, withThresholds } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { incidentFilesIn } from '../../input/load/incidentFiles.ts';
@@ -30,23 +34,35 @@ import type { ExplainRequest } from './arguments.ts';
 import { quotedDeploymentFindings } from './deploymentFindings.ts';
 import { type ExplainInput, inMemoryRunResult, readExplainInput } from './explainInput.ts';
 import { importWarningLines, importWithOptions } from './importWithOptions.ts';
+import { type JudgedThreshold, judgeThresholds } from './judgeThresholds.ts';
 import { type ExplainedInput, explainScreen } from './report/explainScreen.ts';
 import { explanationJson } from './report/explanationJson.ts';
 import { asRuleId, findRules, loadRules, ruleDescription, rulesText } from './report/ruleGlossary.ts';
+import { thresholdLines } from './report/thresholdLines.ts';
 
 const DEFAULT_SEED = 1;
 
 interface ExplainOutcome {
   /** What `--lab` opens. Null after a look-up. */
   readonly labTarget: string | null;
+  /** The faults of the simulated run. */
+  readonly fault?: readonly string[] | undefined;
+  /** True if a threshold is missed, or cannot be judged. */
+  readonly hasFailed?: boolean;
 }
 
 export async function explainCommand(request: ExplainRequest, host: CommandHost): Promise<number> {
-  const { labTarget } = explainTarget(request, host.output);
+  const { labTarget, fault, hasFailed } = explainTarget(request, host.output);
+  const status = hasFailed ? EXIT_FAILED : EXIT_OK;
   const { lab, ...options } = request;
-  if (!lab || labTarget === null) return 0;
+  if (!lab || labTarget === null) return status;
   const { labCommand } = await import('../lab/command.ts');
-  return labCommand({ ...options, target: labTarget, command: 'lab', port: 0 }, host);
+  return (
+    (await labCommand(
+      { ...options, ...(fault && { fault }), target: labTarget, command: 'lab', port: 0 },
+      host,
+    )) || status
+  );
 }
 
 export function explainTarget(request: ExplainRequest, output: Output): ExplainOutcome {
@@ -70,14 +86,32 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
     printExplanation(diagnose(run), { runCount }, request, output);
     return { labTarget: input.path };
   }
-  const { prepared } = input;
+  return explainSimulation(input.prepared, { ...request, target }, output);
+}
+
+function explainSimulation(
+  loaded: PreparedRun,
+  request: ExplainRequest & { readonly target: string },
+  output: Output,
+): ExplainOutcome {
+  const { target, require = [] } = request;
+  const load = (options: ExplainRequest) => prepare(target, { ...options, sentinelsOptional: true });
+  const plan = withThresholds(loaded, require);
+  const withFault = withNamedFault(request, loaded);
+  if (withFault !== request) return explainSimulation(load(withFault), withFault, output);
+  const { prepared } = plan;
   assertWithinLimits(prepared);
   announceLongWork(output, [prepared.scenario], 1);
-  const targetArgs = [target, ...loadOptionsToArgs(request)];
+  const seed = request.seed ?? prepared.scenario.seed ?? DEFAULT_SEED;
+  const thresholds = judgeThresholds(plan, require, seed);
+  const explanation = explainWithFixes(
+    prepared,
+    seed,
+    (change) => withThresholds(load(withFurtherChanges(request, change)), require).prepared,
+  );
+  const targetArgs = [target, ...loadOptionsToArgs(request), ...requireArgs(request)];
   printExplanation(
-    explainWithFixes(prepared, seed ?? prepared.scenario.seed ?? DEFAULT_SEED, (change) =>
-      prepare(target, { ...withFurtherChanges(request, change), sentinelsOptional: true }),
-    ),
+    { ...explanation, ...(thresholds.length > 0 && { thresholds }) },
     { prepared, targetArgs },
     request,
     output,
@@ -88,7 +122,11 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
       output,
       `This is a simulation. To explain real logs, name them: ${sentinelsimCommand('explain', [log])}`,
     );
-  return { labTarget: target };
+  return {
+    labTarget: target,
+    fault: request.fault,
+    hasFailed: thresholds.some(({ status }) => status !== 'passed'),
+  };
 }
 
 function explainIncident(
@@ -136,14 +174,23 @@ function explainIncident(
 }
 
 function printExplanation(
-  explanation: Explanation,
+  explanation: Explanation & { readonly thresholds?: readonly JudgedThreshold[] },
   input: ExplainedInput,
   { json, verbose }: ExplainRequest,
   output: Output,
   maxLines = SCREEN_LINES,
 ): void {
-  const options = { maxLines, isVerbose: verbose === true, paint: createPaint(output.colour) };
-  printText(output, json ? explanationJson(explanation) : explainScreen(explanation, input, options));
+  const paint = createPaint(output.colour);
+  const head = thresholdLines(explanation.thresholds ?? [], paint);
+  const options = {
+    maxLines: Math.max(maxLines - head.length, SCREEN_LINES / 2),
+    isVerbose: verbose === true,
+    paint,
+  };
+  printText(
+    output,
+    json ? explanationJson(explanation) : [...head, explainScreen(explanation, input, options)].join('\n'),
+  );
 }
 
 function lookUpError(message: string, word: string, candidates: readonly string[]): UsageError {

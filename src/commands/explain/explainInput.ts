@@ -37,8 +37,18 @@ export type ExplainInput =
       readonly ruleFindings?: readonly RuleFinding[] | undefined;
     };
 
+/** A run result only warns of `--fault`, as of all options that load a deployment. */
+function assertCanBeSimulated({ kind }: ExplainInput, { fault, require }: ExplainRequest): void {
+  if (kind === 'simulation' || (!require && !(fault && kind === 'incident'))) return;
+  const evidence = kind === 'incident' ? 'logs or replies' : 'a stored run result';
+  throw new UsageError(
+    `error: ${require ? '--require' : '--fault'} does not apply to ${evidence}, because nothing is simulated.\nFix: Name the deployment or scenario instead, as in: sentinelsim explain . --fault "crash @master" --require "downtime within 15s"`,
+  );
+}
+
 export function readExplainInput(target: string, request: ExplainRequest, prepare: Prepare): ExplainInput {
   const input = classify([target, ...(request.moreTargets ?? [])], request, prepare);
+  assertCanBeSimulated(input, request);
   const misplaced =
     input.kind === 'incident'
       ? [
@@ -66,7 +76,11 @@ function classify(targets: readonly string[], request: ExplainRequest, prepare: 
   else if (targets.length > 1 || isStream(target) || isIncidentFile(target))
     return readIncident(targets, streams);
   // These options ask for a simulation, also of a snapshot.
-  const isSimulated = request.seed !== undefined || request.lab || loadOptionsToArgs(request).length > 0;
+  const isSimulated =
+    request.seed !== undefined ||
+    request.lab ||
+    request.require !== undefined ||
+    loadOptionsToArgs(request).length > 0;
   const snapshot = isSimulated ? null : readSnapshot(target);
   if (snapshot !== null) return { kind: 'incident', files: [], skipped: [], snapshot };
   if (isRunDocument(target)) return { kind: 'run-result', path: target };

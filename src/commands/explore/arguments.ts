@@ -4,7 +4,6 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
   addClientOption,
   addDeploymentOptions,
-  addFaultOption,
   addVerboseOption,
   type ClientOption,
   collectRepeated,
@@ -19,6 +18,7 @@ import {
   parseRunCount,
   parseTimeLimitMs,
 } from '../../cli/options/integerOptions.ts';
+import { addQuestionOptions } from '../../cli/options/questionOptions.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
@@ -134,7 +134,7 @@ target misses one; 2 bad input; 130 interrupted.`;
 
 export function registerExplore(program: Command, accept: (request: ExploreRequest) => void): void {
   addVerboseOption(
-    addClientOption(addFaultOption(addDeploymentOptions(program.command('explore')))),
+    addClientOption(addQuestionOptions(addDeploymentOptions(program.command('explore')))),
     'all variants, margins, sensitivity and worst runs',
   )
     .description('Find settings for a goal or their limits, or compare them')
@@ -145,11 +145,6 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .option(
       '--vary <name=values>',
       'a list such as quorum=1,2, or a range such as quorum=1..5 (repeatable)',
-      collectRepeated,
-    )
-    .option(
-      '--require <text>',
-      'a threshold, such as "p99 downtime within 10s" (repeatable)',
       collectRepeated,
     )
     .option('--faults <preset|file>', 'the faults of a year and their rates')

@@ -8,6 +8,7 @@ import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
+import { requireArgs } from '../../cli/options/questionOptions.ts';
 import {
   createWarnOnce,
   type Output,
@@ -121,7 +122,7 @@ function reproduceCommand(request: ExploreRequest): string {
     ...loadOptionsToArgs(request),
     ...clientArgs(request),
     ...vary.flatMap((text) => ['--vary', maskPasswordsIn(maskPasswords(text))]),
-    ...require.flatMap((text) => ['--require', text]),
+    ...requireArgs({ require }),
     ...(faults === undefined ? [] : ['--faults', faults]),
     ...(request.hasOwnRuns ? ['--runs', String(runs)] : []),
     ...(seed === 1 ? [] : ['--seed', String(seed)]),

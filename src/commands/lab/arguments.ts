@@ -1,9 +1,11 @@
 /**
  * The argument specification of `sentinelsim lab`, which opens the lab: a browser page that animates a run.
  */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { addDeploymentOptions, addFaultOption, withTarget } from '../../cli/options/deploymentOptions.ts';
+import { addDeploymentOptions, withTarget } from '../../cli/options/deploymentOptions.ts';
 import { integerParser, MAX_PORT, MAX_SEED } from '../../cli/options/integerOptions.ts';
+import { addFaultOption } from '../../cli/options/questionOptions.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { parseTimeMs } from './parseTime.ts';
 

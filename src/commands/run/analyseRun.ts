@@ -19,6 +19,7 @@ import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import type { Footer } from '../../cli/footer.ts';
 import { unreadOptionItems } from '../../cli/footer.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
+import { requireArgs } from '../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
 import { formOf } from '../../domain/clients/optionFixes.ts';
@@ -184,7 +185,7 @@ function footerOf(
     dependence: runDependenceOf(scenario.deployment, podRuns),
     next: [
       ...(request.verbose ? [] : ['--verbose']),
-      ...(isExplainable ? [command('explain', ...seed)] : []),
+      ...(isExplainable ? [command('explain', ...requireArgs(request), ...seed)] : []),
       ...(isDeployment ? [command('check')] : isExplainable ? [command('lab', ...seed)] : []),
     ],
   };

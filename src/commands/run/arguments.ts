@@ -5,20 +5,20 @@ import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addClientOption,
   addDeploymentOptions,
-  addFaultOption,
   addVerboseOption,
   type ClientOption,
   failOnOption,
   labOptionConflict,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
-import { FAULT_HELP, settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
+import { FAULT_HELP, settingsHelp, TARGETS_HELP, THRESHOLD_HELP } from '../../cli/options/helpTopics.ts';
 import { integerParser, MAX_SEED, parseRunCount } from '../../cli/options/integerOptions.ts';
+import { addQuestionOptions, type RequireOption } from '../../cli/options/questionOptions.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 
 /** The parsed arguments of `run`. As in all requests, options without a default are absent unless given. */
-export interface RunRequest extends LoadOptions, FailOnOption, ClientOption {
+export interface RunRequest extends LoadOptions, FailOnOption, ClientOption, RequireOption {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;
@@ -48,9 +48,12 @@ ${settingsHelp()}
 
 ${FAULT_HELP}
 
+${THRESHOLD_HELP}
+
 Examples:
   sentinelsim run example:basic --fault "crash @master for 1s" --change appendonly=no
   sentinelsim run example:basic --fault "crash sentinel-2" --fault "down host-1 at 10s"
+  sentinelsim run example:basic --fault "down host-1" --require "downtime within 10s"
   sentinelsim run example:basic --change sites=2 --fault "partition site-1 for 60s"
   sentinelsim run . --client ioredis                   your deployment, with your client library
   sentinelsim run scenario.yaml --seed 7 --verbose     one scenario, with the timeline per node
@@ -62,7 +65,7 @@ Exit status: 0 PASS, WARN or no expectations, 1 FAIL or INCONCLUSIVE, 2 invalid 
 
 export function registerRun(program: Command, accept: (request: RunRequest) => void): void {
   addVerboseOption(
-    addClientOption(addFaultOption(addDeploymentOptions(program.command('run')))),
+    addClientOption(addQuestionOptions(addDeploymentOptions(program.command('run')))),
     'the timeline per node, each test step and all client libraries',
   )
     .description('Simulate a failover, or a fault of your choice, and show what happens')

@@ -14,6 +14,7 @@ import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { type ClientOption, clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
+import { type RequireOption, requireArgs } from '../../cli/options/questionOptions.ts';
 import {
   type Output,
   printChunk,
@@ -36,9 +37,8 @@ import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scena
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
-import { withClientLibraries } from '../../experiment/runner/applications.ts';
+import { type RunWithThresholds, withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
@@ -51,6 +51,7 @@ import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts'
 import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
 import { withNamedProperty } from './namedProperty.ts';
+import { prepareRun } from './prepareRun.ts';
 import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts.ts';
 import { likelyCauseTexts, testOutcomeOf } from './report/masterOutcome.ts';
 import { reportParagraphs } from './report/runReport.ts';
@@ -71,8 +72,12 @@ export async function runCommand(
   given: RunRequest,
   { worker, labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
-  const prepared = prepareRun(given);
-  const request = given.hasSeed ? given : { ...given, seed: prepared.scenario.seed ?? given.seed };
+  const plan = prepareRun(given);
+  const { prepared } = plan;
+  const request = {
+    ...plan.request,
+    seed: given.hasSeed ? given.seed : (prepared.scenario.seed ?? given.seed),
+  };
   assertWithinLimits(prepared);
   if (request.lab) assertFitsInLab(prepared);
   if (request.trace !== undefined) {
@@ -91,10 +96,10 @@ export async function runCommand(
     outcome =
       request.runs === 1
         ? {
-            status: await runOnce(request, prepared, output, file),
+            status: await runOnce(request, plan, output, file),
             notableSeeds: new Map([[request.seed, '']]),
           }
-        : await runMany(request, prepared, worker, output, file, interrupted);
+        : await runMany(request, plan, worker, output, file, interrupted);
   } finally {
     file?.close();
     if (!request.quiet) printLoadNotes(request, loadNotesOf(prepared.scenario.deployment), output);
@@ -107,14 +112,6 @@ export async function runCommand(
   return outcome.status;
 }
 
-/** With `--fault`, the requested libraries write in the run itself, instead of in the faults of the client table. */
-function prepareRun(request: RunRequest): PreparedRun {
-  const prepared = prepare(request.target, { ...request, sentinelsOptional: true });
-  return request.fault === undefined
-    ? prepared
-    : withClientLibraries(prepared, requestedApplications(request, prepared));
-}
-
 interface RunOutcome {
   readonly status: number;
   /**
@@ -125,10 +122,15 @@ interface RunOutcome {
 
 /** Returns a shell command that reproduces one run. */
 export function replayCommand(
-  { target, ...options }: LoadOptions & ClientOption & { readonly target: string },
+  { target, ...options }: LoadOptions & ClientOption & RequireOption & { readonly target: string },
   seed: number,
 ): string {
-  return suggestedCommand('run', { ...options, target }, [...clientArgs(options), '--seed', String(seed)]);
+  return suggestedCommand('run', { ...options, target }, [
+    ...clientArgs(options),
+    ...requireArgs(options),
+    '--seed',
+    String(seed),
+  ]);
 }
 
 function judgedRunJson(
@@ -144,7 +146,7 @@ function judgedRunJson(
 
 async function runOnce(
   request: RunRequest,
-  prepared: PreparedRun,
+  { prepared, namedRuns }: RunWithThresholds,
   output: Output,
   file: FileWriter | null,
 ): Promise<number> {
@@ -152,7 +154,7 @@ async function runOnce(
   const startedAt = performance.now();
   const simulated = simulate(prepared, request.seed);
   const speed = speedText(simulated.simulatedMs, performance.now() - startedAt, '');
-  const result = (await withNamedProperty(prepared, simulated)) ?? simulated;
+  const result = withNamedRuns((await withNamedProperty(prepared, simulated)) ?? simulated, namedRuns);
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
   const evidence = await furtherEvidenceOf(prepared, result, requested, true);
@@ -175,7 +177,7 @@ async function runOnce(
     await printRunResult(output, `${text}\n`);
     printPodFailures(podFailures(evidence), output);
   } else if (!request.quiet) {
-    const reload: Reload = (change) => prepareRun(withFurtherChanges(request, change));
+    const reload: Reload = (change) => prepareRun(withFurtherChanges(request, change)).prepared;
     const context = { ...analyseRun(request, prepared, result, requested, evidence, reload), replay, speed };
     if (request.verbose) {
       let separator = '';
@@ -236,6 +238,7 @@ function printLoadNotes({ json, verbose }: RunRequest, notes: readonly Diagnosti
 
 interface RunTaskOptions {
   readonly prepared: PreparedRun;
+  readonly namedRuns?: readonly PreparedRun[];
   /** Whether to serialize each run result as JSON. */
   readonly wantsJson: boolean;
   readonly context: VerdictContext;
@@ -251,15 +254,17 @@ interface RunTaskResult {
 /** Returns a function that simulates one seed and summarizes the run. */
 export function createRunTask({
   prepared,
+  namedRuns = [],
   wantsJson,
   context,
 }: RunTaskOptions): (seed: number) => RunTaskResult {
   const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
   return (seed) => {
-    const { document, tests, simulatedMs } = simulateLazily(prepared, seed);
-    const text = wantsJson
-      ? judgedRunJson({ document: document.toPlain(), tests }, context, scenarioJson)
-      : null;
+    const { document, tests, simulatedMs } =
+      wantsJson || namedRuns.length > 0
+        ? withNamedRuns(simulate(prepared, seed), namedRuns)
+        : simulateLazily(prepared, seed);
+    const text = wantsJson ? judgedRunJson({ document, tests }, context, scenarioJson) : null;
     return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text };
   };
 }
@@ -311,17 +316,17 @@ function summaryTexts(
 
 async function runMany(
   request: RunRequest,
-  prepared: PreparedRun,
+  { prepared, namedRuns }: RunWithThresholds,
   worker: URL,
   output: Output,
   file: FileWriter | null,
   interrupted: AbortSignal,
 ): Promise<RunOutcome> {
-  const first = simulate(prepared, request.seed);
+  const first = withNamedRuns(simulate(prepared, request.seed), namedRuns);
   if (!request.quiet) printOmissions(prepared, first, output);
   const { podRestarts, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
   const context = { podRestarts, cornerTests, knownFailures };
-  const data = { prepared, wantsJson: request.json || file !== null, context };
+  const data = { prepared, namedRuns, wantsJson: request.json || file !== null, context };
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();

@@ -11,5 +11,9 @@ export const RUN: Command<RunRequest> = {
   stopsGracefully: ({ runs, trace }) => runs > 1 && trace === undefined,
   runCount: ({ runs }) => (runs === 1 ? 'few' : 'thousands'),
   workerTask: async () => (await import('./command.ts')).createRunTask,
-  flagOverrides: [JSON_HAS_ALL, QUIET, { flag: '--trace', ignores: ['--out', '--verbose', '--client'] }],
+  flagOverrides: [
+    JSON_HAS_ALL,
+    QUIET,
+    { flag: '--trace', ignores: ['--out', '--verbose', '--client', '--require'] },
+  ],
 };

@@ -12,13 +12,14 @@ import {
   type VerboseOption,
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
-import { settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
+import { FAULT_HELP, settingsHelp, TARGETS_HELP, THRESHOLD_HELP } from '../../cli/options/helpTopics.ts';
 import {
   integerParser,
   parseFirstSeed,
   parseRunCount,
   parseTimeLimitMs,
 } from '../../cli/options/integerOptions.ts';
+import { addQuestionOptions } from '../../cli/options/questionOptions.ts';
 import type { TestSettings } from '../../cli/testPlan.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -51,18 +52,15 @@ restarts, pauses or shuts down, a host or site is down or partitioned, or SENTIN
 Pods also get deletions, drains and rolling updates. The test fails if no failover happens, writes
 stay down, earlier data is lost, the cluster does not recover, or a threshold is exceeded.
 
-Thresholds for --require:
-  downtime within 15s        longest time without an acknowledged write
-  lostWrites atMost 0        acknowledged writes that the final master does not have
-  failover within 10s        checked in every run with an ODOWN or a failover attempt
-  no full resync             every replica continues from the backlog
-  in sync within 2m          from the end of a fault until all replicas have caught up
-  survives restarts          of all nodes, also after a failover; otherwise only a warning
-  p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
-  no failover when pause @master for 2s    only under this fault, written as for run --fault
+With --fault, it tests only that fault, with 200 seeds. On a scenario, the fault joins the timeline.
+--faults is another option: it injects random faults of the kinds crash, pause, partition or
+operator, or of single kinds. An unknown name lists them all.
 
---faults takes crash, pause, partition, operator, or single kinds. An unknown name lists them all.
-To see one particular fault, use sentinelsim run --fault.
+${THRESHOLD_HELP}
+  p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
+  survives restarts          of all nodes, also after a failover; otherwise only a warning
+
+${FAULT_HELP}
 
 ${TARGETS_HELP}
 
@@ -71,6 +69,7 @@ ${settingsHelp()}
 Examples:
   sentinelsim test example:basic --change sentinels=5 --change quorum=3 --change sites=2
   sentinelsim test . --require "downtime within 15s" --require "lostWrites atMost 200"
+  sentinelsim test . --fault "down host-1"          only this fault, with many seeds
   sentinelsim test . --baseline origin/main         fail only on what has become worse
   sentinelsim test . --client ioredis               with your client library
   sentinelsim test . --max-faults 3 --time 60s      several random faults in each run
@@ -81,12 +80,11 @@ Exit status: 0 passed, 1 failed or inconclusive, 2 bad input, 70 internal error,
 
 export function registerTest(program: Command, accept: (request: TestRequest) => void): void {
   addVerboseOption(
-    addClientOption(addDeploymentOptions(program.command('test'))),
+    addClientOption(addQuestionOptions(addDeploymentOptions(program.command('test')))),
     'every check and every failure in full',
   )
     .description('Inject faults one at a time and fail on a threshold (for CI)')
     .argument('[target]', 'a deployment, the redis:// URL of a Sentinel, or a scenario file')
-    .option('--require <text>', 'a threshold, such as "downtime within 15s" (repeatable)', collectRepeated)
     .option('--faults <kinds>', 'inject random faults of these comma-separated kinds, or none')
     .option(
       '--max-faults <n>',

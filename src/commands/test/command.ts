@@ -24,6 +24,7 @@ import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts
 import { brokenClusterText, failureText } from '../../cli/faultSummary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
+import { requireArgs } from '../../cli/options/questionOptions.ts';
 import type { Progress } from '../../cli/printing.ts';
 import {
   type Output,
@@ -330,7 +331,7 @@ function continueCommandArgs(request: TestRequest, result: SearchSummary): strin
     ...clientArgs(request),
     ...(request.laws ? ['--all-properties'] : []),
     ...request.property.flatMap((name) => ['--property', name]),
-    ...request.require.flatMap((text) => ['--require', text]),
+    ...requireArgs(request),
     ...(request.faults === undefined ? [] : ['--faults', request.faults]),
     ...(request.maxFaults === undefined ? [] : ['--max-faults', String(request.maxFaults)]),
     '--seed',

@@ -94,7 +94,7 @@ export function assertNotYearly(texts: readonly string[]): void {
     addError(
       problems,
       fileStart(requireOption(text)),
-      'no year is simulated with a range or --fault, or by test',
+      'no year is simulated by run, test or explain, nor by explore with a range or --fault',
       {
         expected: 'a threshold of test, such as downtime within 15s',
         hint: 'to compare yearly figures, give explore --vary a list of values, and leave out --fault',
@@ -113,7 +113,7 @@ function reportingAt(at: Position, read: () => unknown): void {
 }
 
 /** @throws InputError if a threshold or its fault is invalid. */
-function readFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
+export function readRequirementsFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
   const { deployment, clients } = base.scenario;
   const requirements = readRequirements(
     [...new Set(texts)],
@@ -134,7 +134,8 @@ function readFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
 export function projectThresholdsOf(base: PreparedRun): string[] {
   const stated = hasTimeline(base) ? [] : (base.scenario.deployment.require ?? []);
   for (const { text, at } of stated)
-    if (!isRestartRequirement(text)) reportingAt(at, () => readFor(withTestClients(base), [text]));
+    if (!isRestartRequirement(text))
+      reportingAt(at, () => readRequirementsFor(withTestClients(base), [text]));
   return stated.map(({ text }) => text);
 }
 
@@ -153,9 +154,9 @@ export function collectRequirements(
   ];
   const requirements = [
     ...expectedThresholds(base, scope),
-    ...readFor(
+    ...readRequirementsFor(
       base,
-      readFor(base, all).flatMap((each) => textsByClient(each, base)),
+      readRequirementsFor(base, all).flatMap((each) => textsByClient(each, base)),
     ),
   ];
   return scope.isOwnTimeline

@@ -112,7 +112,8 @@ function entryValueOf(text: string, deployment: Deployment, firstActionUs: numbe
     });
   const groups = words.filter((word) => word !== 'from').map((word) => word.split(','));
   if (groups.length === 0 && isOperation(kind)) return { ...times, [kind]: 'all' };
-  if (groups.length === 0) reject(`${faultWord} needs a target`);
+  if (groups.length === 0)
+    reject(`${faultWord} needs a target`, { expected: SYNTAX, hint: `write "${faultWord} @master"` });
   const sides = () =>
     groups.length > 1 ? groups : [groups[0], otherNodesOf(groups[0]!, deployment, mayRolesHaveMoved)];
   if (kind === 'disk') return { ...times, disk: { node: groups.flat(), full: true } };

@@ -2,6 +2,7 @@
 
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
+import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { THRESHOLDS, type ThresholdRow, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
@@ -98,7 +99,7 @@ export function describeTrial(trial: Trial, { fault, require }: FaultStudy): Fau
     verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',
     failure: failureOf(trial),
     command: suggestedCommand(isTest ? 'test' : 'run', { ...target, fault: named ?? target.fault }, [
-      ...(isTest ? require.flatMap((text) => ['--require', text]) : []),
+      ...(isTest ? requireArgs({ require }) : []),
       ...(seed === 1 ? [] : ['--seed', String(seed)]),
     ]),
     seeds,

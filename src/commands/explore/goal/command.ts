@@ -3,6 +3,7 @@
 import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
+import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { printToStderr, startProgress } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
@@ -72,7 +73,7 @@ export async function findGoalSettings(
   const command = suggestedCommand(
     'test',
     { ...reading, target, change: [...(reading.change ?? []), ...answer.changes] },
-    require.flatMap((text) => ['--require', text]),
+    requireArgs({ require }),
   );
   return { ...answer, command };
 }

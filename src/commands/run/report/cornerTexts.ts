@@ -16,6 +16,10 @@ export type PodRuns = Pick<ReportContext, 'podRestarts' | 'cornerTests'>;
 export function podFailures({ podRestarts = [], cornerTests = [] }: PodRuns): string[] {
   return [
     ...podRestartFailures(podRestarts),
+    ...podRestarts.flatMap((fault) => {
+      const missed = fault.runs.find((run) => run.missed !== undefined)?.missed;
+      return missed === undefined ? [] : `${podFaultText(fault)} misses ${missed}`;
+    }),
     ...cornerTests.flatMap(({ corner, changes, newlyUnmet: [check] }) =>
       check === undefined
         ? []
@@ -66,7 +70,12 @@ export function cornerFields(deployment: Deployment, runs: PodRuns): object {
       ...podRestarts.map((fault) => {
         const run = fault.runs.find((each) => each.corner === corner)!;
         const figures = { downtimeMs: run.downtimeMs, lostWrites: run.lostWrites };
-        return { fault: fault.kind, master: fault.master, passed: !hasFailed(run, fault), ...figures };
+        return {
+          fault: fault.kind,
+          master: fault.master,
+          passed: !hasFailed(run, fault) && !run.missed,
+          ...figures,
+        };
       }),
     ],
   }));

@@ -7,6 +7,7 @@ import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
 import { clientArgs } from '../../../cli/options/deploymentOptions.ts';
+import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import {
   printAnnotations,
   printConfigWarnings,
@@ -227,15 +228,12 @@ async function compare(
       ...(rollout.replay === null || difference ? [] : [`Replay: ${rollout.replay}`]),
     ],
     assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
-    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}`,
+    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}${request.fault ? `, only under ${request.fault.join(' and ')}` : ''}`,
     next:
       (startFailuresOf(deployment).length > 0 ? suggestedCommand('check', request, []) : undefined) ??
       (saved[0] && shellCommand(saved[0].explainArgs)) ??
       (difference && rollout.replay) ??
-      suggestedCommand('test', request, [
-        ...clientArgs(request),
-        ...request.require.flatMap((text) => ['--require', text]),
-      ]),
+      suggestedCommand('test', request, [...clientArgs(request), ...requireArgs(request)]),
   };
   if (request.junit !== undefined)
     writeFile(request.junit, baselineJunit(comparison, target, request.failOn === 'warning'), '--junit');

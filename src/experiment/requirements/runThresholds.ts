@@ -1,0 +1,97 @@
+/** The thresholds of `--require` for the commands that judge each run alone: `run` and `explain`. */
+
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { RunExpectation } from '../../domain/runResult/runDocument.ts';
+import { isRestartRequirement } from '../../domain/scenario/operations.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Expectation } from '../../domain/scenario/scenario.ts';
+import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
+import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
+import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
+import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { withWritingClient } from '../faults/testClients.ts';
+import { underNamedFaults } from './namedFaults.ts';
+import { parseRequirement, requireOption } from './parseRequirement.ts';
+import { assertNotYearly, readRequirementsFor } from './requirements.ts';
+
+export interface RunWithThresholds {
+  /** Its scenario expects the thresholds that name no fault. */
+  readonly prepared: PreparedRun;
+  /** For each threshold that names its fault, a run that expects only that threshold. */
+  readonly namedRuns: readonly PreparedRun[];
+}
+
+/** @throws InputError if a threshold is about many runs. */
+function assertFitOneRun(texts: readonly string[]): void {
+  assertNotYearly(texts);
+  const problems: Problems = [];
+  for (const text of texts) {
+    const reject = (message: string, alternative: string) =>
+      addError(problems, fileStart(requireOption(text)), message, {
+        hint: `give this threshold to sentinelsim test, or ${alternative}`,
+      });
+    if (isRestartRequirement(text))
+      reject('one run cannot try every kind of restart', 'simulate one with --fault rolling-restart');
+    else if (parseRequirement(text)?.percentile)
+      reject('this command judges each run alone, and a percentile needs many', 'leave out the percentile');
+  }
+  throwIfErrors(problems);
+}
+
+const expecting = (base: PreparedRun, expect: readonly Expectation[]): PreparedRun => ({
+  ...base,
+  scenario: { ...base.scenario, expect },
+});
+
+/**
+ * As in `test`, a scenario in which no client writes gets a generic client, if a threshold needs one.
+ * @throws InputError if a threshold is invalid, or one run cannot judge it.
+ */
+export function withThresholds(loaded: PreparedRun, texts: readonly string[] = []): RunWithThresholds {
+  if (texts.length === 0) return { prepared: loaded, namedRuns: [] };
+  assertFitOneRun(texts);
+  const hasWriter = loaded.scenario.clients.some(({ writeUs }) => writeUs !== null);
+  const withWriter = hasWriter ? loaded : withWritingClient(loaded);
+  const requirements = readRequirementsFor(withWriter, texts).map(({ text, expectation, faults }) => ({
+    faults,
+    expectation: { ...expectation, text },
+  }));
+  const added = requirements.flatMap(({ faults, expectation }) => (faults ? [] : expectation));
+  const base = added.some(({ kind }) => kind === 'refused' || thresholdNamed(kind)?.takesClient)
+    ? withWriter
+    : loaded;
+  const own = base.scenario.expect.filter(({ text }) => !added.some((each) => each.text === text));
+  return {
+    prepared: expecting(base, [...own, ...added]),
+    namedRuns: requirements.flatMap(({ faults, expectation }) =>
+      faults ? expecting(underNamedFaults(withWriter, faults), [expectation]) : [],
+    ),
+  };
+}
+
+/** If all thresholds name the same fault, the user wants to see that fault, and not the built-in failover test. */
+export function withNamedFault<Request extends LoadOptions & { readonly require?: readonly string[] }>(
+  request: Request,
+  { isDeployment }: PreparedRun,
+): Request {
+  const named = (request.require ?? []).map((text) => parseRequirement(text)?.when?.faults);
+  const [fault] = named;
+  return isDeployment && fault && named.every((each) => String(each) === String(fault))
+    ? { ...request, fault }
+    : request;
+}
+
+const judgeNamedRuns = (namedRuns: readonly PreparedRun[], seed: number): RunExpectation[] =>
+  namedRuns.flatMap((each) => simulate(each, seed).document.expectations);
+
+/** Adds the thresholds that have runs of their own, with the same seed, to the expectations of a result. */
+export function withNamedRuns(result: RunResult, namedRuns: readonly PreparedRun[]): RunResult {
+  if (namedRuns.length === 0) return result;
+  const { expectations, seed } = result.document;
+  const document = {
+    ...result.document,
+    expectations: [...expectations, ...judgeNamedRuns(namedRuns, seed)],
+  };
+  const verdict = runVerdictOf(runChecksOf(document, result.tests), result.knownFailures ?? []);
+  return { ...result, document, verdict };
+}
