@@ -10,16 +10,11 @@ import {
 } from '../../src/domain/metrics/situations.ts';
 import {
   type ArbitraryRun,
+  isDrawnRun,
   originOfDrawnRun,
-  scenarioText,
 } from '../../src/experiment/arbitraries/printableRun.ts';
-import {
-  type CounterexampleMetadata,
-  counterexampleText,
-  slug,
-} from '../../src/input/scenarioWriter/counterexampleFile.ts';
-import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWriter/runFolder.ts';
-import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
+import { cachedJudge, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
+import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
@@ -34,9 +29,11 @@ import {
 } from '../../src/util/parsing/options.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
 import { pluralize } from '../../src/util/text/format.ts';
-import { shellCommand } from '../../src/util/text/shellCommand.ts';
 import type { Property } from '../definition/property.ts';
-import { aProperty, checkRun, type PropertyResult } from './checkRun.ts';
+import { catalogue } from '../subjects/catalogue.ts';
+import { isCheckError, orViolation } from './checkErrors.ts';
+import { aProperty, checkRun, evaluateRun } from './checkRun.ts';
+import { saveCounterexample, shrinkAndSave } from './saveCounterexample.ts';
 import { isFastCheckProperty, syncPropertyOf } from './syncPropertyOf.ts';
 
 export interface AssertOptions {
@@ -64,37 +61,6 @@ const OPTIONS: OptionChecks<AssertOptions> = {
   mustReach: listOf(oneOf('situation', SITUATION_NAMES)),
   out: aString,
 };
-
-/** Each attempt is a simulation. */
-export const MAX_SHRINK_ATTEMPTS = 300;
-
-/** Returns what to tell the user. A folder that cannot be written must not hide the violation. */
-function saveCounterexample(
-  run: ArbitraryRun,
-  title: string,
-  details: Pick<CounterexampleMetadata, 'about' | 'property' | 'violatedAtMs'>,
-  folder = DEFAULT_RUN_FOLDER,
-): string {
-  const origin = originOfDrawnRun(run);
-  const owner = origin.kind === 'arbitrary' ? null : origin.path;
-  const name = `counterexample-${slug(title)}`;
-  try {
-    makeRunFolder(folder);
-    const file = savedRunPath(folder, name, owner);
-    const command = shellCommand(['sentinelsim', 'lab', file]);
-    const text = counterexampleText(run.prepared.scenario, origin, folder, {
-      name,
-      ...details,
-      seed: run.seed,
-      expect: [],
-      head: [command, ...(owner === null ? [] : [ownerComment(folder, owner)])],
-    });
-    writeSavedRun(file, text);
-    return `Watch it: npx ${command}\n\n${text}`;
-  } catch (error) {
-    return `The counterexample could not be saved: ${(error as Error).message}\n${scenarioText(run, origin, '')}`;
-  }
-}
 
 const parametersOf = ({ seed, numRuns }: AssertOptions): { seed?: number; numRuns?: number } => ({
   ...(seed !== undefined && { seed }),
@@ -134,6 +100,29 @@ export function assertProperty(
     : assertOnDrawnRuns(property, second as fc.Arbitrary<ArbitraryRun>, options);
 }
 
+const NOT_REPEATED =
+  'The predicate starts its own runs, so only its arguments were shrunk, and no other seed was tried.';
+
+const errorOf = (outcome: ReturnType<fc.IProperty<unknown>['run']>): unknown => Object(outcome).error;
+
+/** A predicate that takes one value of `runOf` or `clusterOf` can also judge an edited run. */
+function reportOnDrawnValue(property: fc.IProperty<unknown>, values: unknown, folder?: string): string[] {
+  const [drawn, ...others] = Array.isArray(values) ? values.filter(isDrawnRun) : [];
+  // The checks of `propertiesOf` have planned runs, which carry their expectations.
+  if (drawn === undefined || others.length > 0 || originOfDrawnRun(drawn).expect !== undefined) return [];
+  const judge: Judge = (run) => {
+    property.runBeforeEach();
+    const outcome = property.run((values as unknown[]).map((value) => (value === drawn ? run : value)));
+    property.runAfterEach();
+    if (outcome === null || fc.PreconditionFailure.isFailure(outcome)) return null;
+    const error = errorOf(outcome);
+    if (isCheckError(error)) throw error;
+    return { violation: error instanceof Error ? error.message.split('\n')[0]! : String(error) };
+  };
+  const { failure, text } = shrinkAndSave(drawn, judge, { keepsRepairs: true, folder });
+  return [escapeLine(`The smallest run that was found fails with: ${failure.violation}`), text];
+}
+
 function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {
   checkOptions('assertProperty', options, OPTIONS);
   const reached = zeroSituationCounts();
@@ -141,6 +130,8 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
   const observed: fc.IProperty<unknown> = Object.create(property);
   observed.run = (values) => {
     const [failure, started] = collectRuns(() => property.run(values));
+    const error = errorOf(failure);
+    if (isCheckError(error)) throw error;
     if (failure === null)
       for (const name of new Set(started.flatMap(({ run }) => situationsOf(run.result())))) reached[name]++;
     else if (!fc.PreconditionFailure.isFailure(failure)) failedRuns = started;
@@ -153,8 +144,12 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     const saved = failedRuns.map(({ run, replay }) =>
       saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),
     );
+    const reports =
+      saved.length > 0
+        ? [NOT_REPEATED, ...saved]
+        : reportOnDrawnValue(property, details.counterexample, options.out);
     throw new Error(
-      [details.errorInstance ?? [], fc.defaultReportMessage(details), saved].flat().join('\n'),
+      [details.errorInstance ?? [], fc.defaultReportMessage(details), reports].flat().join('\n'),
       { cause: details.errorInstance },
     );
   }
@@ -165,6 +160,14 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     );
   return { runs: details.numRuns, exercised: {}, reached };
 }
+
+const judgeOfProperty = (property: Property): Judge =>
+  cachedJudge(({ prepared, seed }) => {
+    const evaluated = orViolation(() => evaluateRun(prepared, seed, [property]));
+    if ('property' in evaluated) return evaluated;
+    const { violation, violatedAtMs } = evaluated.judgements[0]!.verdict;
+    return violation === null ? null : { violation, violatedAtMs };
+  });
 
 function assertOnDrawnRuns(
   property: Property | readonly Property[],
@@ -180,39 +183,54 @@ function assertOnDrawnRuns(
   checkOptions('assertProperty', options, OPTIONS);
   const exercised = properties.map(() => 0);
   const reached = zeroSituationCounts();
-  const failures = new Map<ArbitraryRun, PropertyResult>();
+  let violated: { readonly property: Property; readonly judge: Judge } | undefined;
+  let thrown: { readonly error: unknown } | undefined;
+  const fails = (property: Property): false => {
+    violated = { property, judge: judgeOfProperty(property) };
+    return false;
+  };
   const holds = (run: ArbitraryRun): boolean => {
-    const checked = checkRun(run.prepared, run.seed, properties);
-    const failure = checked.judgements.find(({ verdict }) => verdict.violation !== null);
-    if (failure !== undefined) failures.set(run, failure);
-    if (failures.size > 0) return failure === undefined;
+    if (violated !== undefined) return violated.judge(run) === null;
+    const checked = orViolation(() => checkRun(run.prepared, run.seed, properties));
+    if ('property' in checked) return fails(checked.property);
+    const failed = checked.judgements.find(({ verdict }) => verdict.violation !== null);
+    if (failed !== undefined) return fails(failed.property);
     warnOfKnownFailures(checked.knownFailures ?? []);
     for (const [index, { verdict }] of checked.judgements.entries())
       exercised[index]! += Number(verdict.witnessed);
     for (const name of situationsOf(checked.document)) reached[name]++;
     return true;
   };
+  // fast-check would take an exception for a failure, and shrink it.
+  const predicate = (run: ArbitraryRun): boolean => {
+    try {
+      return holds(run);
+    } catch (error) {
+      if (violated !== undefined) return true;
+      thrown = { error };
+      throw new fc.PreconditionFailure(true);
+    }
+  };
   const details = fc.check(
-    fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), holds),
+    fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), predicate),
     parametersOf(options),
   );
+  if (thrown !== undefined) throw thrown.error;
   const sample = sampleText(details);
   if (details.failed) {
     const run = details.counterexample?.[0];
-    const failure = run && failures.get(run);
-    if (!run || !failure)
+    if (!run || !violated)
       throw new Error(`${details.errorInstance}\n${fc.defaultReportMessage(details)}`, {
         cause: details.errorInstance,
       });
-    const { name } = failure.property;
-    const { violation, violatedAtMs } = failure.verdict;
-    const saved = saveCounterexample(
-      run,
-      name,
-      { about: `fails ${name}: ${violation}`, property: name, violatedAtMs },
-      options.out,
+    const { name } = violated.property;
+    // A user's check may rely on the repairs that its generator always adds.
+    const keepsRepairs = !catalogue.includes(violated.property);
+    const { failure, text } = shrinkAndSave(run, violated.judge, { name, keepsRepairs, folder: options.out });
+    throw new Error(
+      `${escapeLine(`${name} is violated after ${sample}: ${failure.violation}`)}\n${text}`,
+      failure.cause === undefined ? {} : { cause: failure.cause },
     );
-    throw new Error(`${escapeLine(`${name} is violated after ${sample}: ${violation}`)}\n${saved}`);
   }
   const missing = [
     ...properties

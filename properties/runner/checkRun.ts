@@ -12,6 +12,7 @@ import type { Simulation } from '../../src/simulation/run/simulation.ts';
 import { expecting, isRecord, listOf } from '../../src/util/parsing/options.ts';
 import { InterferenceTracker } from '../definition/interferenceTracker.ts';
 import type { CheckContext, Checker, Property, Verdict } from '../definition/property.ts';
+import { withNamedErrors } from './checkErrors.ts';
 import { createGuardedChecker } from './guardedChecker.ts';
 
 export const aProperty = expecting(
@@ -92,7 +93,7 @@ export class CheckerSet {
   }
 
   #createChecker(property: Property, simulation: Simulation): Checker {
-    const checker = createGuardedChecker(property, this.context, simulation);
+    const checker = createGuardedChecker(withNamedErrors(property), this.context, simulation);
     for (const event of property.hears) {
       const checkers = this.#listeners.get(event);
       if (checkers === undefined) this.#listeners.set(event, [checker]);

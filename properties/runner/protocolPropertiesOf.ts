@@ -4,13 +4,13 @@ import fc from 'fast-check';
 import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
+import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import type { DeploymentProperty } from '../../src/library/deploymentProperties.ts';
 import { expecting, isRecord, warnOnce } from '../../src/util/parsing/options.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
 import { runOf } from './arbitraries.ts';
-import { MAX_SHRINK_ATTEMPTS } from './assertProperty.ts';
 import { evaluateRun } from './checkRun.ts';
 import { type PooledRun, RunPool, SEARCHED_RUNS } from './runPool.ts';
 

@@ -15,6 +15,7 @@ import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/
 import { projectThresholdsOf } from '../experiment/requirements/requirements.ts';
 import { runOperations } from '../experiment/runner/operationRuns.ts';
 import { simulate } from '../simulation/run/simulate.ts';
+import { withEventTimes } from '../simulation/run/simulation.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
 import type { SyncProperty } from './fastCheckTypes.ts';
@@ -162,7 +163,7 @@ export function deploymentPropertiesOf(
     });
   });
   const unfinishedPart = lazy(() =>
-    hasTimeline ? unfinishedPartOf(simulate(target, 1).document, target.scenario) : null,
+    hasTimeline ? unfinishedPartOf(simulate(target, 1).document, withEventTimes(target, 1).scenario) : null,
   );
   const listed = singleFaults.checks.filter(({ property }) => property === null);
   const suite = { target, singleFaults, allRuns, listed, unfinishedPart, knownFailures };

@@ -25,6 +25,7 @@ import {
 } from './faults/applicationFaults.ts';
 import { counterexampleError, type FailedRun, type Replay } from './faults/counterexample.ts';
 import { failureSiteOf } from './faults/failureSite.ts';
+import { shrinkFailedRun } from './faults/shrinkFailedRun.ts';
 import { ModelGapError } from './runtime/modelGaps.ts';
 import { type Body, type ClusterOptions, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';
 
@@ -149,7 +150,18 @@ async function search(
   if (!details.failed)
     return { runs: details.numRuns, ...(notChecked.size > 0 && { knownFailures: [...notChecked.values()] }) };
   if (smallest === null) throw aborted!.error;
-  throw counterexampleError(smallest, { seed, failedRun: details.numRuns, shrinkRuns, folder });
+  const { seed: runSeed } = (smallest as FailedRun).replay;
+  const site = failureSiteOf((smallest as FailedRun).error);
+  const { failed, otherSeeds } = await shrinkFailedRun(
+    { prepared, seed: runSeed, apps, timeline: details.counterexample![1], failed: smallest },
+    async (otherSeed, timeline) => {
+      if (otherSeed === runSeed) shrinkRuns++;
+      const replay = replayOf(otherSeed, apps, timeline.map(entryValue));
+      const each = await attempt(prepared, replay, body).catch(() => null);
+      return each?.failed && failureSiteOf(each.failed.error) === site ? each.failed : null;
+    },
+  );
+  throw counterexampleError(failed, { seed, failedRun: details.numRuns, shrinkRuns, folder, otherSeeds });
 }
 
 /**

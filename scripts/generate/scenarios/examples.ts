@@ -65,6 +65,7 @@ export const ROLE_MEANINGS: Readonly<Record<Role, string>> = {
   '@replicas': 'All running replicas.',
   '@sentinels': 'All Sentinels.',
   '@leader': 'The Sentinel that was last elected leader. Before any election, the first Sentinel.',
+  '@selected': 'The replica that a leader last selected for promotion. Before any selection, no node.',
 };
 
 export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: string, meaning: string]>> = {

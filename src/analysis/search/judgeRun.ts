@@ -4,7 +4,6 @@ import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import {
@@ -20,6 +19,7 @@ import {
   type SingleFaultCase,
   singleFaultRun,
 } from '../../experiment/runner/singleFaults.ts';
+import { withTimeline } from '../../experiment/shrinking/failingRun.ts';
 import {
   builtInChecksFor,
   dependsOnDuration,
@@ -36,6 +36,7 @@ export interface RunChecks extends Pick<SearchPlan, 'questions' | 'properties' |
 }
 
 export interface JudgedRun {
+  /** Entries that waited for an event have their times. */
   readonly run: ArbitraryRun;
   /** In this order: built-in checks, properties, requirements. */
   readonly verdicts: readonly PropertyVerdict[];
@@ -96,21 +97,18 @@ function resume(
   return observed;
 }
 
-export function withTimeline(
-  { prepared, seed }: ArbitraryRun,
-  timeline: readonly TimelineEntry[],
-): ArbitraryRun {
-  return { prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } }, seed };
-}
-
 /** With `stopsEarly`, the run ends once the cluster has fully recovered. */
 export function judgeRun(
-  run: ArbitraryRun,
+  planned: ArbitraryRun,
   checks: RunChecks,
   stopsEarly = false,
-  { experiment, propertyVerdicts } = start(run, checks, stopsEarly),
+  { experiment, propertyVerdicts } = start(planned, checks, stopsEarly),
 ): JudgedRun {
   const { questions, requirements } = checks;
+  const { timeline } = experiment.simulation.cluster.scenario;
+  const run = planned.prepared.scenario.timeline.some(({ after }) => after)
+    ? withTimeline(planned, timeline)
+    : planned;
   const { scenario } = run.prepared;
   const handledBefore = experiment.simulation.cluster.world.handled;
   const { said: document, cluster } = stopsEarly ? experiment.runUntilSteady() : experiment.run();

@@ -32,7 +32,7 @@ export async function searchWithOwnLibraries(
     const base = withClientLibraries(space.base, [application]);
     const { findings, interrupted } = await search(
       { ...plan, space: { ...space, base } },
-      { ...options, stopsAtFirstFailure: true },
+      { ...options, stopsAtFirstFailure: true, skipsShrinking: space.kind === 'single' },
       stop,
     );
     if (interrupted) break;

@@ -154,20 +154,26 @@ export function saveCounterexamples(
     const owner = space.kind === 'clusters' ? null : space.base.path;
     const file = savedRunPath(folder, name, owner);
     const replayArgs = replayArgsOf(file, finding, counterexample.seed);
-    const text = counterexampleText(counterexample.prepared.scenario, originOf(plan), folder, {
-      name,
-      about:
-        counterexample.violation === null
-          ? `the worst run for "${finding.check.statement}"`
-          : `fails ${finding.check.name}: ${counterexample.violation}`,
-      seed: counterexample.seed,
-      ...(hasFailed(finding) && {
-        property: finding.check.name,
-        violatedAtMs: counterexample.violatedAtMs ?? findRelevantCauses(finding.check, counterexample)[0]?.at,
-      }),
-      expect: sharing.filter(hasFailed).flatMap(({ check }) => expectationsOf(check)),
-      head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
-    });
+    const text = counterexampleText(
+      counterexample.saved ?? counterexample.prepared.scenario,
+      originOf(plan),
+      folder,
+      {
+        name,
+        about:
+          counterexample.violation === null
+            ? `the worst run for "${finding.check.statement}"`
+            : `fails ${finding.check.name}: ${counterexample.violation}`,
+        seed: counterexample.seed,
+        ...(hasFailed(finding) && {
+          property: finding.check.name,
+          violatedAtMs:
+            counterexample.violatedAtMs ?? findRelevantCauses(finding.check, counterexample)[0]?.at,
+        }),
+        expect: sharing.filter(hasFailed).flatMap(({ check }) => expectationsOf(check)),
+        head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
+      },
+    );
     makeRunFolder(folder);
     writeSavedRun(file, text);
     const saved: SavedCounterexample = {

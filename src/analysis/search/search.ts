@@ -10,6 +10,7 @@ import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/ver
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { CaseSampler } from '../../experiment/runner/caseSampler.ts';
+import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexample.ts';
 import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { CornerTally } from './cornerTally.ts';
@@ -98,11 +99,6 @@ export interface SearchOptions {
   readonly progress: (runs: number, note: string) => void;
 }
 
-/**
- * Maximum attempts to shrink one counterexample: enough for a few faults and their times, and a few seconds
- * at most.
- */
-const MAX_SHRINK_ATTEMPTS = 500;
 /** A worst run that passes is only an illustration. */
 const MAX_WORST_RUN_ATTEMPTS = 30;
 

@@ -3,9 +3,16 @@
 import fc from 'fast-check';
 import { situationsOf } from '../../domain/metrics/situations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
+import { cachedJudge, type Judge, withTimeline } from '../../experiment/shrinking/failingRun.ts';
+import { type OtherSeeds, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
+import { shrinkCounterexample } from '../../experiment/shrinking/shrinkCounterexample.ts';
+import { simplestRun } from '../../experiment/shrinking/simplestRun.ts';
+import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
+import { memoize } from '../../util/memoize.ts';
 import { withExpectedOutages } from './expectedOutages.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import {
@@ -15,12 +22,11 @@ import {
   judgeCase,
   judgeRun,
   type RunChecks,
-  withTimeline,
 } from './judgeRun.ts';
 import { masterFaultOf } from './masterFaults.ts';
 import { isNamedFaultRun, judgeNamedFault } from './namedFaultRuns.ts';
+import { type RepeatedCase, repeatCase } from './repeatCase.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
-import { simplifyTimeline } from './simplifyTimeline.ts';
 import { subjectFiguresOf } from './subjectFigures.ts';
 import type { RunOutcome } from './tally.ts';
 
@@ -51,12 +57,15 @@ export interface Counterexample {
   readonly violatedAtMs?: number | undefined;
   /** Number of successful shrinking steps. Null if shrinking was skipped. */
   readonly shrinks: number | null;
+  /** All its entries have the times at which they act with `seed`. */
   readonly prepared: PreparedRun;
+  /** The same run as it is saved, with the roles and events that other seeds need. Default: that of `prepared`. */
+  readonly saved?: Scenario;
+  /** Left out for a worst run, and if shrinking was skipped. */
+  readonly otherSeeds?: OtherSeeds;
 }
 
 export type SearchTaskResult = { readonly outcome: RunOutcome } | { readonly found: Counterexample };
-
-const MAX_SIMPLIFY_ATTEMPTS = 100;
 
 type EvaluablePlan = SearchPlan & RunChecks;
 
@@ -136,56 +145,78 @@ function withOnlyCheck(plan: EvaluablePlan, checkIndex: number): EvaluablePlan {
   const property = properties[checkIndex - questions.length];
   if (property !== undefined) return { ...empty, properties: [property] };
   const requirement = requirements[checkIndex - questions.length - properties.length]!;
-  return { ...empty, requirements: [{ ...requirement, percentile: null, appliesToEveryRun: false }] };
+  const { faults, ...onEachRun } = requirement;
+  return {
+    ...empty,
+    requirements: [{ ...onEachRun, percentile: null, appliesToEveryRun: faults !== undefined }],
+  };
 }
 
-/** Returns the run unshrunk if `tries` is 0, or if it has a single fault and is therefore already minimal. */
-function shrink(
-  fullPlan: EvaluablePlan,
-  { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
-): Counterexample {
+type ShrinkTask = SearchTask & { do: 'shrink' };
+
+function unshrunk(plan: EvaluablePlan, { index, checkIndex }: ShrinkTask): Counterexample {
+  const latest = latestRuns.get(plan);
+  const { run, verdicts } = latest?.index === index ? latest : judgeRunAt(plan, index);
+  latestRuns.set(plan, { index, run, verdicts });
+  const { violation, violatedAtMs } = verdicts[checkIndex]!;
+  const shrinks = plan.space.kind === 'single' || isNamedFaultRun(index) ? 0 : null;
+  return { checkIndex, index, shrinks, violation, violatedAtMs, seed: run.seed, prepared: run.prepared };
+}
+
+/** One single fault often fails several checks, which then share its runs with other seeds. */
+const repeatedCasesOf = memoize((_: EvaluablePlan) => new Map<number, RepeatedCase>());
+
+/** A single fault is minimal, and its run has the length that its checks need. */
+function withOtherSeedsOfCase(plan: EvaluablePlan, found: Counterexample): Counterexample {
+  const cases = repeatedCasesOf(plan);
+  if (!cases.has(found.index)) cases.set(found.index, repeatCase(found, plan));
+  const { saved, otherSeeds } = cases.get(found.index)!;
+  return { ...found, saved, otherSeeds: otherSeeds[found.checkIndex]! };
+}
+
+function judgeOf(fullPlan: EvaluablePlan, { checkIndex, minValue }: ShrinkTask): Judge {
   const plan = withOnlyCheck(fullPlan, checkIndex);
-  const known = new Map<string, JudgedRun['verdicts'][number]>();
-  const judge = (run: ArbitraryRun) => judgeDrawnRun(run, plan, mayStopEarly(fullPlan)).verdicts[0]!;
-  // Many attempts shrink a choice that no fault uses, and so repeat a run on the same deployment.
-  const verdictOn = (run: ArbitraryRun) => {
-    if (plan.space.kind === 'clusters') return judge(run);
-    const { timeline, durationUs } = run.prepared.scenario;
-    const key = JSON.stringify([timeline, durationUs]);
-    if (!known.has(key)) known.set(key, judge(run));
-    return known.get(key)!;
-  };
-  const reproduces = (run: ArbitraryRun) => {
-    const { violation, value } = verdictOn(run);
-    return minValue === null ? violation !== null : value !== undefined && value >= minValue;
-  };
+  const stopsEarly = plan.requirements[0]?.appliesToEveryRun ? allowsEarlyStop(plan) : mayStopEarly(fullPlan);
+  return cachedJudge((run) => {
+    const { violation, violatedAtMs, value = -Infinity } = judgeDrawnRun(run, plan, stopsEarly).verdicts[0]!;
+    if (minValue !== null) return value >= minValue ? { violation: '' } : null;
+    // The text of a built-in check states how long the cluster has had to recover, which an earlier end must not change.
+    return violation === null ? null : { violation, violatedAtMs, isTextExact: plan.questions.length > 0 };
+  });
+}
+
+function shrink(plan: EvaluablePlan, task: ShrinkTask): Counterexample {
+  const { index, checkIndex, minValue, tries } = task;
+  if (tries === 0) return unshrunk(plan, task);
+  const judge = judgeOf(plan, task);
+  const counted = (found: Counterexample, run: ArbitraryRun = found) =>
+    minValue === null ? { ...found, otherSeeds: tryOtherSeeds(run, judge) } : found;
+  if (isNamedFaultRun(index)) return counted(unshrunk(plan, task));
+  if (plan.space.kind === 'single')
+    return minValue === null ? withOtherSeedsOfCase(plan, unshrunk(plan, task)) : unshrunk(plan, task);
   // A missing failover, for one, is also missing without the fault that should have caused it.
-  const needsWholeTimeline = () => {
-    if (plan.requirements.length === 0 || !fullPlan.requirements[0]!.appliesToEveryRun) return false;
+  if (
+    checkIndex >= plan.questions.length + plan.properties.length &&
+    plan.requirements[0]!.appliesToEveryRun
+  ) {
     const run = generateRun(plan, index);
-    return !reproduces(run) || reproduces(withTimeline(run, []));
-  };
-  const isMinimal = plan.space.kind === 'single' || isNamedFaultRun(index);
-  if (tries === 0 || isMinimal || needsWholeTimeline()) {
-    const latest = latestRuns.get(fullPlan);
-    const { run, verdicts } = latest?.index === index ? latest : judgeRunAt(fullPlan, index);
-    const shrinks = isMinimal ? 0 : null;
-    const { prepared, seed } = run;
-    const { violation, violatedAtMs } = verdicts[checkIndex]!;
-    return { checkIndex, index, shrinks, violation, violatedAtMs, seed, prepared };
+    if (judge(run) === null) return unshrunk(plan, task);
+    if (judge(withTimeline(run, [])) !== null) return counted(unshrunk(plan, task), run);
   }
-  const property = fc.property(fc.limitShrink(runArbitraryOf(plan, index), tries), (run) => !reproduces(run));
-  const details = fc.check(property, fastCheckParameters(plan, index));
-  const shrunk = details.counterexample?.[0];
-  if (shrunk === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);
-  const timeline = simplifyTimeline(
-    shrunk.prepared.scenario.timeline,
-    (candidate) => reproduces(withTimeline(shrunk, candidate)),
-    MAX_SIMPLIFY_ATTEMPTS,
+  const runs = fc.limitShrink(runArbitraryOf(plan, index), tries);
+  const details = fc.check(
+    fc.property(runs, (run) => judge(run) === null),
+    fastCheckParameters(plan, index),
   );
-  const run = withTimeline(shrunk, timeline);
-  const { violation, violatedAtMs } = verdictOn(run);
-  return { checkIndex, index, shrinks: details.numShrinks, violation, violatedAtMs, ...run };
+  const drawn = details.counterexample?.[0];
+  if (drawn === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);
+  // The user's own timeline keeps its nodes and its length, and a worst run is only an illustration.
+  const isRewritten = minValue === null && (plan.space.kind === 'clusters' || hasRandomFaults(plan));
+  const run = isRewritten ? shrinkCounterexample(drawn, judge) : simplestRun(drawn, judge);
+  const { violation = null, violatedAtMs } = minValue === null ? judge(run)! : {};
+  const { prepared, seed } = run;
+  const found = { checkIndex, index, shrinks: details.numShrinks, violation, violatedAtMs, seed };
+  return counted({ ...found, prepared: withEventTimes(prepared, seed), saved: prepared.scenario }, run);
 }
 
 /** Creates the function that executes the tasks of a plan. */

@@ -41,6 +41,7 @@ import { type RunWithThresholds, withNamedRuns } from '../../experiment/requirem
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
+import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
@@ -193,7 +194,8 @@ async function runOnce(
 }
 
 /** Names the parts of the scenario that had no effect on this run. */
-function printOmissions({ scenario }: PreparedRun, { document }: RunResult, output: Output): void {
+function printOmissions(prepared: PreparedRun, { document }: RunResult, output: Output): void {
+  const { scenario } = withEventTimes(prepared, document.seed);
   const unfinished = unfinishedPartOf(document, scenario);
   const texts = [...new Set(rejectedCommandTexts(document.actions))].slice(0, MAX_WARNING_LINES);
   if (unfinished !== null) texts.push(`The run ends ${unfinished}. Set a longer duration.`);

@@ -317,17 +317,21 @@ const SYNTAX: {
 export const timeFields = lazy(() => ({
   at: signedDurationSchema.describe('When the action happens, relative to time zero.'),
   for: optionalKey(durationSchema, 'Undo the action after this time.'),
+  waiting: {
+    after: optionalKey(z.string(), 'Wait from `at` on for this event, such as `+promoted-slave`.'),
+    delay: optionalKey(durationSchema, 'The time from the event of `after` to the action.'),
+  },
 }));
 
 /** Action name → the schema of a timeline entry with that action. */
 export const actionSchemas = lazy(() => {
-  const { at, for: undoAfter } = timeFields();
+  const { at, for: undoAfter, waiting } = timeFields();
   const entries = ACTION_NAMES.map((name): [string, z.ZodType] => {
     const { schema, hasDuration } = SYNTAX[name];
     const durationField = hasDuration === true || isEndedByStart(name) ? { for: undoAfter } : {};
     return [
       name,
-      z.strictObject({ at, [name]: schema().describe(ACTION_SUMMARIES[name]), ...durationField }),
+      z.strictObject({ at, [name]: schema().describe(ACTION_SUMMARIES[name]), ...durationField, ...waiting }),
     ];
   });
   return Object.fromEntries(entries) as Record<ActionName, z.ZodType>;

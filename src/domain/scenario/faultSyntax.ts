@@ -15,9 +15,9 @@ import { groupPairSchema, optionalKey, targetSchema } from './valueSchemas.ts';
 export type FaultAlias = Exclude<FaultName, 'pause'>;
 
 export const faultSchemas = lazy((): Record<FaultAlias, z.ZodType> => {
-  const { at, for: undoAfter } = timeFields();
+  const { at, for: undoAfter, waiting } = timeFields();
   const onTarget = (name: FaultAlias, description = `The same as \`${FAULTS[name].action}\`.`) =>
-    z.strictObject({ at, [name]: targetSchema.describe(description), for: undoAfter });
+    z.strictObject({ at, [name]: targetSchema.describe(description), for: undoAfter, ...waiting });
   return {
     crash: onTarget('crash'),
     shutdown: onTarget('shutdown'),
@@ -31,12 +31,14 @@ export const faultSchemas = lazy((): Record<FaultAlias, z.ZodType> => {
         .describe('`isolate`, or `cut` if there is a `from` or a second group. `heal: all` ends either.'),
       from: optionalKey(targetSchema, 'The other side. Default: everything else.'),
       for: undoAfter,
+      ...waiting,
     }),
     failover: z.strictObject({
       at,
       failover: z
         .literal(true)
         .describe('Send `SENTINEL FAILOVER` for the first master to its first Sentinel.'),
+      ...waiting,
     }),
   };
 });
@@ -89,8 +91,8 @@ export function withRejoin(
   timeline: readonly TimelineEntry[],
   names: Omit<ScenarioNames, 'problems'>,
 ): TimelineEntry[] {
-  const { atUs, verb } = entry;
+  const { verb } = entry;
   if (verb.do !== 'heal' || verb.groups !== null || !timeline.some((each) => partitions.has(each.verb)))
     return [entry];
-  return [entry, { atUs, verb: { do: 'rejoin', target: validNames(names, 'nodes') } }];
+  return [entry, { ...entry, verb: { do: 'rejoin', target: validNames(names, 'nodes') } }];
 }

@@ -1,7 +1,7 @@
 /** Reads a timeline entry that a program passes as a value instead of in a file. */
 
 import { isRecord } from '../../util/parsing/options.ts';
-import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
 import type { ActionName } from './actionTable.ts';
@@ -40,6 +40,10 @@ export function readInjectedEntry(
   const problems: Problems = [];
   const root = readYaml(JSON.stringify([entry], withUnit), source, problems);
   const [parsed] = readTimeline(root ?? undefined, { ...names, problems });
+  if (parsed?.after !== undefined)
+    addError(problems, root!.at, 'only the timeline of a scenario file can wait for an event', {
+      hint: 'wait for the event first, with waitFor or on, or give a time with at',
+    });
   throwIfErrors(problems);
   return parsed!;
 }

@@ -76,6 +76,8 @@ export type { LibraryPlan };
 export interface TimelineEntry {
   readonly atUs: number;
   readonly verb: Action;
+  /** If set, the action waits from `atUs` on for this event, and follows it after the delay. */
+  readonly after?: { readonly event: string; readonly delayUs: number };
 }
 
 /** Returns the duration of an action that ends by itself, or null for any other action. */

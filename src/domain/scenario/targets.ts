@@ -12,9 +12,9 @@ import { proxyInstancesOf } from '../deployment/platforms/proxy.ts';
  * applied.
  */
 export type Target = readonly string[];
-export type Role = '@master' | '@replicas' | '@sentinels' | '@leader';
+export type Role = '@master' | '@replicas' | '@sentinels' | '@leader' | '@selected';
 
-const ROLES: readonly Role[] = ['@master', '@replicas', '@sentinels', '@leader'];
+export const ROLES: readonly Role[] = ['@master', '@replicas', '@sentinels', '@leader', '@selected'];
 
 /** The kinds of name that a target accepts in a given position. */
 export type TargetScope = 'processes' | 'machines' | 'nodes';

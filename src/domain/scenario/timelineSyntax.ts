@@ -13,11 +13,14 @@ import {
   isPodAction,
   type PodActionName,
 } from './actionTable.ts';
+import { checkEventName } from './eventMatchers.ts';
 import { type FaultAlias, faultSchemas, readFault, withRejoin } from './faultSyntax.ts';
 import { FAULT_NAMES, isFaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';
 import { actionDurationUs, type TimelineEntry } from './scenario.ts';
 import type { ScenarioNames } from './targets.ts';
+
+const TIME_KEYS = ['at', 'for', 'after', 'delay'];
 
 /** Returns the name of the entry's action. Reports a missing, repeated or unknown action and returns null. */
 function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | FaultAlias | null {
@@ -28,7 +31,7 @@ function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | Fault
     });
     return null;
   }
-  const keys = [...entry.entries.keys()].filter((key) => key !== 'at' && key !== 'for');
+  const keys = [...entry.entries.keys()].filter((key) => !TIME_KEYS.includes(key));
   const actionNames = keys.filter((key) => isActionName(key) || isFaultName(key));
   if (actionNames.length === 1) return actionNames[0]!;
   const [unknown] = keys;
@@ -58,6 +61,16 @@ const WITHOUT_PODS: Readonly<Record<PodActionName, string>> = {
   rollout: 'rolling-restart',
 };
 
+function readAwaitedEvent(entry: YamlNode, names: ScenarioNames): Pick<TimelineEntry, 'after'> {
+  const [event, delay] = [child(entry, 'after'), child(entry, 'delay')];
+  if (event === undefined && delay !== undefined)
+    addError(names.problems, delay.at, 'delay counts from an event, and the entry has none', {
+      hint: 'add after: with an event such as +promoted-slave, or change at',
+    });
+  if (event?.kind !== 'scalar' || !checkEventName(event, names)) return {};
+  return { after: { event: event.text, delayUs: readDurationUs(delay) ?? 0 } };
+}
+
 function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null {
   const actionName = actionNameOf(entry, names);
   if (actionName === null) return null;
@@ -65,7 +78,7 @@ function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null 
   if (!isActionName(actionName)) {
     if (validateYaml(faultSchemas()[actionName], entry, names.problems) === null) return null;
     const verb = readFault(actionName, entry, names);
-    return verb && { atUs, verb };
+    return verb && { atUs, verb, ...readAwaitedEvent(entry, names) };
   }
   if (isPodAction(actionName) && names.deployment.kubernetes === undefined) {
     addError(names.problems, entry.at, `${actionName} needs Kubernetes pods, and this deployment has none`, {
@@ -74,7 +87,7 @@ function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null 
     return null;
   }
   if (validateYaml(actionSchemas()[actionName], entry, names.problems) === null) return null;
-  return { atUs, verb: readAction(actionName, entry, names) };
+  return { atUs, verb: readAction(actionName, entry, names), ...readAwaitedEvent(entry, names) };
 }
 
 /** Parses the timeline and sorts it by time. Entries with the same time keep their file order. */
@@ -88,11 +101,13 @@ export function readTimeline(node: YamlNode | undefined, names: ScenarioNames): 
 }
 
 /** Serializes a timeline entry for a scenario file. */
-export function entryValue({ atUs, verb }: TimelineEntry): Record<string, unknown> {
+export function entryValue({ atUs, verb, after }: TimelineEntry): Record<string, unknown> {
   const forUs = actionDurationUs(verb);
   return {
     at: durationText(atUs),
     [verb.do]: actionValue(verb),
     ...(forUs === null ? {} : { for: durationText(forUs) }),
+    ...(after && { after: after.event }),
+    ...(after?.delayUs && { delay: durationText(after.delayUs) }),
   };
 }

@@ -25,6 +25,8 @@ export function clusterOriginOf(prepared: PreparedRun): ClusterOrigin {
 
 const origins = new WeakMap<PreparedRun, ClusterOrigin>();
 
+export const isDrawnRun = (value: unknown): value is ArbitraryRun => origins.has(Object(value).prepared);
+
 /** A run that a program has changed since it was drawn has no files that describe it. */
 export function originOfDrawnRun({ prepared }: ArbitraryRun): ClusterOrigin {
   return origins.get(prepared) ?? { kind: 'arbitrary' };

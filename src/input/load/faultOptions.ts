@@ -55,8 +55,8 @@ function takeTime(words: string[], keyword: string): number | undefined {
 
 /** The nodes that have a role at time zero. Roles move during a run, so they cannot say what to start again. */
 function initialNodesOf(name: string, deployment: Deployment, mayRolesHaveMoved: boolean): readonly string[] {
-  if (!['@master', '@replicas', '@leader'].includes(name)) return [name];
-  if (mayRolesHaveMoved || name === '@leader')
+  if (!name.startsWith('@') || name === '@sentinels') return [name];
+  if (mayRolesHaveMoved || name === '@leader' || name === '@selected')
     reject(`it is not known in advance which node ${name} will be`, { hint: 'name the node instead' });
   return name === '@master'
     ? [firstMaster(deployment)]

@@ -30,13 +30,15 @@ export class Recorder {
     world.bus.on('announce', listen);
   }
 
-  /** For a simulation without an end. Keeps the last election, which the target `@leader` needs. */
+  /** For a simulation without an end. Keeps the events that the targets `@leader` and `@selected` need. */
   forgetOldEvents(): void {
     const { announcements } = this;
     this.resyncEvents.splice(0, this.resyncEvents.length - RECENT_EVENTS);
     const old = announcements.splice(0, announcements.length - RECENT_EVENTS);
-    const election = old.findLast(({ event }) => event === '+elected-leader');
-    if (election !== undefined) announcements.unshift(election);
+    for (const name of ['+selected-slave', '+elected-leader']) {
+      const last = old.findLast(({ event }) => event === name);
+      if (last !== undefined) announcements.unshift(last);
+    }
   }
 }
 

@@ -5,10 +5,11 @@ import { type SentinelState, sentinelViews } from '../../../models/sentinel/inde
 import { groupsOf } from '../../domain/deployment/placement.ts';
 import { proxyInstancesOf, serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
+import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import { ALL_NODES } from '../../domain/scenario/operations.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
 import type { Process } from '../../engine/worldState.ts';
-import { reportedNodeAt } from './addressResolution.ts';
+import { nodeAt, reportedNodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
 import { firstMaster, isAmbiguousMasterName } from './masterGroups.ts';
 import type { SimulationContext } from './simulationContext.ts';
@@ -122,6 +123,13 @@ function resolveWord({ cluster, recorder }: SimulationContext, word: string): re
     case '@leader': {
       const elected = recorder.announcements.findLast(({ event }) => event === '+elected-leader');
       return [elected?.node ?? sentinels[0]!.name];
+    }
+    case '@selected': {
+      const selected = recorder.announcements.findLast(({ event }) => event === '+selected-slave');
+      if (selected === undefined) return [];
+      const { host, port } = parseInstance(selected.message);
+      const node = nodeAt(cluster, { host, port: Number(port) }, selected.node, selected.atUs);
+      return node === undefined ? [] : [node];
     }
     default:
       return groupsOf(cluster.scenario.deployment).get(word) ?? [word];

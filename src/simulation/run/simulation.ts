@@ -15,6 +15,7 @@ import type { WorldEvents } from '../../engine/world.ts';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { ActionResult } from './applyAction.ts';
+import { timeAwaitedEntries } from './awaitedEvents.ts';
 import { type Cluster, clientProcessNames, createCluster, type SimulationMode } from './cluster.ts';
 import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
 import { dataHistoryOf } from './dataHistory.ts';
@@ -31,6 +32,15 @@ import { Timeline } from './timeline.ts';
 import { startWriteLoad } from './writeLoad.ts';
 
 const DEFAULT_MODE: SimulationMode = { literalTicks: false };
+
+/** The run in which each entry that waits for an event has the time at which it acts with this seed. */
+export function withEventTimes(prepared: PreparedRun, seed: number, mode = DEFAULT_MODE): PreparedRun {
+  const { scenario } = prepared;
+  if (scenario.timeline.every(({ after }) => after === undefined)) return prepared;
+  const timeline = scenario.timeline.filter(({ after }) => after === undefined);
+  const trial = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed, mode);
+  return { ...prepared, scenario: { ...scenario, timeline: timeAwaitedEntries(scenario.timeline, trial) } };
+}
 
 export class Simulation implements SimulationContext {
   readonly seed: number;
@@ -49,7 +59,8 @@ export class Simulation implements SimulationContext {
   #outageWait: (() => boolean) | null = null;
 
   /** Starts the cluster and stops at the instant when the Sentinels start, which is before time zero. */
-  constructor(prepared: PreparedRun, seed: number, mode = DEFAULT_MODE) {
+  constructor(planned: PreparedRun, seed: number, mode = DEFAULT_MODE) {
+    const prepared = withEventTimes(planned, seed, mode);
     const { scenario, isDeployment } = prepared;
     this.#prepared = prepared;
     this.seed = seed;

@@ -81,7 +81,9 @@ export class Timeline {
     this.#generation++;
     const delays = actionDelaysOf(this.#entries, this.#context.seed);
     for (const entry of this.#entries) {
-      const { atUs, verb } = entry;
+      const { atUs, verb, after } = entry;
+      // `withEventTimes` has found that its event never comes.
+      if (after !== undefined) continue;
       const delayUs = delays.get(entry)!;
       if (!this.#started.has(entry)) this.#at(atUs + delayUs, () => this.#begin(entry, delayUs));
       const forUs = actionDurationUs(verb);
@@ -205,7 +207,7 @@ export function resolveGroups(context: SimulationContext, action: Action): Targe
   return affectedNodes(action, targets, context.cluster.scenario.deployment);
 }
 
-function targetsOf(action: Action): readonly Target[] {
+export function targetsOf(action: Action): readonly Target[] {
   if ('target' in action) return [action.target];
   return ('groups' in action ? action.groups : action.between) ?? [];
 }

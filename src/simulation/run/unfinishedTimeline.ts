@@ -36,10 +36,12 @@ function mayBeOperating({ actions }: Run, scenario: Scenario): boolean {
   );
 }
 
-/** Completes "the run ends …". Null if the run is not cut short. */
+/** Completes "the run ends …". Null if the run is not cut short. The scenario must be that of `withEventTimes`. */
 export function unfinishedPartOf(run: Run, scenario: Scenario): string | null {
   const { timeline, durationUs } = scenario;
   if (timeline.length === 0) return null;
+  const waiting = timeline.find(({ after }) => after !== undefined);
+  if (waiting !== undefined) return `while an action still waits for ${waiting.after!.event}`;
   if (timeline.some(({ atUs }) => atUs > durationUs)) return 'before its last action';
   if (timeline.some((entry) => entryEndUs(entry) > durationUs)) return 'before its last fault does';
   if (mayBeOperating(run, scenario)) return 'while nodes are still being restarted';

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import type { InjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
+import { type OtherSeeds, otherSeedsText } from '../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { EnvironmentError } from '../../util/environmentError.ts';
 import { writeFile } from '../../util/files/writeFiles.ts';
@@ -48,6 +49,7 @@ export interface Search {
   readonly failedRun: number;
   readonly shrinkRuns: number;
   readonly folder: string;
+  readonly otherSeeds?: OtherSeeds;
 }
 
 const ERROR_LINES = 8;
@@ -98,6 +100,7 @@ export function counterexampleError({ run, error, replay }: FailedRun, search: S
     ...verdict,
     `It fails at ${formatMs(result.durationMs)} with:`,
     ...indent(errorLines(error)),
+    ...(search.otherSeeds ? [`It ${otherSeedsText(search.otherSeeds)}.`] : []),
     '',
     ...(search.failedRun === 0 ? [] : [...runAccountLines(run, result), '']),
     `Replay it: withCluster(target, ${literal(replay)}, body)`,

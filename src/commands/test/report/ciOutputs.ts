@@ -61,7 +61,8 @@ function findingJson(finding: SearchFinding, saved: SavedCounterexample | undefi
             seed: counterexample.seed,
             violation: counterexample.violation,
             shrinks: counterexample.shrinks,
-            timeline: counterexample.prepared.scenario.timeline.map(entryValue),
+            ...(counterexample.otherSeeds && { otherSeeds: counterexample.otherSeeds }),
+            timeline: (counterexample.saved ?? counterexample.prepared.scenario).timeline.map(entryValue),
             replay: commandText(saved!),
           },
   };

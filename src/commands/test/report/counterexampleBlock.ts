@@ -21,6 +21,7 @@ import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
 import { capitalizeWord, formatNumber, formatTime, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
@@ -127,7 +128,7 @@ function statisticsText(
   plan: SearchPlan,
 ): string {
   const { tally } = finding;
-  const { shrinks, index } = counterexample;
+  const { shrinks, index, otherSeeds } = counterexample;
   const frequency =
     finding.check.requirement?.percentile == null
       ? `failed in ${formatNumber(tally.violations)} of ${pluralize(tally.witnesses, 'relevant run')}`
@@ -139,7 +140,7 @@ function statisticsText(
       : shrinks === 0
         ? faults
         : `shrunk ${pluralize(shrinks, 'time')} to ${faults}`;
-  return `${frequency} · seed ${plan.space.kind === 'single' || finding.check.requirement?.faults ? counterexample.seed : plan.seed + index}, ${shrunk}`;
+  return `${frequency} · seed ${plan.space.kind === 'single' || finding.check.requirement?.faults ? counterexample.seed : plan.seed + index}, ${shrunk}${otherSeeds ? ` · ${otherSeedsText(otherSeeds)}` : ''}`;
 }
 
 function block(label: string, texts: readonly string[]): string[] {

@@ -10,6 +10,7 @@ const ROLE_TEXTS: ReadonlyMap<string, string> = new Map([
   ['@replicas', 'each replica'],
   ['@sentinels', 'each Sentinel'],
   ['@leader', 'the leader'],
+  ['@selected', 'the selected replica'],
 ]);
 
 const distinct = (names: readonly string[]) => [...new Set(names)];

@@ -1,0 +1,100 @@
+/** Shrinks and saves the failing runs of `assertProperty`. */
+
+import { sha256 } from '../../models/acl/sha256.ts';
+import {
+  type ArbitraryRun,
+  originOfDrawnRun,
+  printableRun,
+  scenarioText,
+} from '../../src/experiment/arbitraries/printableRun.ts';
+import { cachedJudge, type Failure, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
+import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
+import { shrinkCounterexample } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
+import type { ShrinkOptions } from '../../src/experiment/shrinking/simplestRun.ts';
+import {
+  type CounterexampleMetadata,
+  counterexampleText,
+  slug,
+} from '../../src/input/scenarioWriter/counterexampleFile.ts';
+import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWriter/runFolder.ts';
+import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
+import { escapeLine } from '../../src/util/text/escapes.ts';
+import { shellCommand } from '../../src/util/text/shellCommand.ts';
+
+/** Returns what to tell the user. A folder that cannot be written must not hide the violation. */
+export function saveCounterexample(
+  run: ArbitraryRun,
+  title: string,
+  details: Pick<CounterexampleMetadata, 'about' | 'property' | 'violatedAtMs'>,
+  folder = DEFAULT_RUN_FOLDER,
+): string {
+  const origin = originOfDrawnRun(run);
+  const owner = origin.kind === 'arbitrary' ? null : origin.path;
+  const name = `counterexample-${slug(title)}`;
+  try {
+    makeRunFolder(folder);
+    const file = savedRunPath(folder, name, owner);
+    const command = shellCommand(['sentinelsim', 'lab', file]);
+    const text = counterexampleText(run.prepared.scenario, origin, folder, {
+      name,
+      ...details,
+      seed: run.seed,
+      expect: [],
+      head: [command, ...(owner === null ? [] : [ownerComment(folder, owner)])],
+    });
+    writeSavedRun(file, text);
+    return `Watch it: npx ${command}\n\n${text}`;
+  } catch (error) {
+    return `The counterexample could not be saved: ${(error as Error).message}\n${scenarioText(run, origin, '')}`;
+  }
+}
+
+interface SaveOptions extends ShrinkOptions {
+  /** That of the property. A fast-check predicate has none. */
+  readonly name?: string;
+  readonly folder: string | undefined;
+}
+
+/** `drawn` must fail. `text` is what to tell the user after the violation. */
+export function shrinkAndSave(
+  drawn: ArbitraryRun,
+  judge: Judge,
+  { name, folder, ...options }: SaveOptions,
+): { readonly failure: Failure; readonly text: string } {
+  // A check that fails on one run may throw on another, such as one without a failover.
+  const errors = new Set<string>();
+  const tolerant = cachedJudge((run) => {
+    try {
+      return judge(run);
+    } catch (error) {
+      errors.add(String(Object(error).message ?? error));
+      return null;
+    }
+  });
+  const origin = originOfDrawnRun(drawn);
+  const fileOf = (run: ArbitraryRun, { violation, violatedAtMs }: Failure) =>
+    saveCounterexample(
+      printableRun(run.prepared, run.seed, origin),
+      name ?? sha256(scenarioText(run, origin, '')).slice(0, 8),
+      {
+        about: `fails ${name ?? 'a predicate'}: ${violation}`,
+        ...(name && { property: name }),
+        violatedAtMs,
+      },
+      folder,
+    );
+  if (tolerant(drawn) === null) {
+    const failure = {
+      violation: 'it holds when the same run is repeated, so the check depends on more than the run',
+    };
+    return { failure, text: fileOf(drawn, failure) };
+  }
+  const run = shrinkCounterexample(drawn, tolerant, options);
+  const failure = tolerant(run)!;
+  const otherSeeds = otherSeedsText(tryOtherSeeds(run, tolerant));
+  const notes = [...errors].slice(0, 1).map((text) => escapeLine(`While it was shrunk: ${text}`));
+  return {
+    failure,
+    text: [`It needs each of its faults, and ${otherSeeds}.`, ...notes, fileOf(run, failure)].join('\n'),
+  };
+}

@@ -1,0 +1,137 @@
+/**
+ * Makes a failing run fail with other seeds too. fast-check stops at the shortest fault that fails with one seed, and
+ * that seed has also decided the nodes and the times of the failover.
+ */
+
+import type { EventName } from '../../../models/events.ts';
+import { actionDurationUs, type TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
+import { SECOND_US } from '../../util/time.ts';
+import { SENTINEL_EVENTS } from '../arbitraries/failoverSteps.ts';
+import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
+import { type Judge, timelineOf, withDuration, withTimeline } from './failingRun.ts';
+import { tuningSeeds } from './otherSeeds.ts';
+import { withRoles } from './roleTargets.ts';
+import {
+  type Entries,
+  isRepairEntry,
+  namesOf,
+  shiftedFrom,
+  withLength,
+  withTargets,
+} from './timelineEdits.ts';
+
+/** A run that fails with no other seed would otherwise cost an attempt for each edit and seed. */
+const MAX_TUNING_RUNS = 400;
+/** An edit must make one of so many seeds fail that did not. */
+const SCREENING_SEEDS = 4;
+/** An entry is tried after each of the last so many kinds of event before it. */
+const EVENTS_PER_ENTRY = 3;
+const AWAITED_EVENTS: readonly EventName[] = [...SENTINEL_EVENTS, '+convert-to-slave', '+tilt', '-tilt'];
+
+/** The entry follows one of the events that preceded it in this run: at once, or as late as it did. */
+function* afterEvents(run: ArbitraryRun): Generator<Entries> {
+  const timeline = timelineOf(run);
+  const simulation = new Simulation(run.prepared, run.seed);
+  const timed = simulation.timeline.entries;
+  simulation.runTo(Math.min(simulation.endUs - 1, Math.max(0, ...timed.map(({ atUs }) => atUs))));
+  const events = simulation.recorder.announcements.filter(({ event }) => AWAITED_EVENTS.includes(event));
+  for (const [index, entry] of timeline.entries()) {
+    if (index === 0 || entry.after !== undefined) continue;
+    const earlier = timed.findLast(({ atUs }) => atUs < entry.atUs);
+    const sinceUs = timeline.slice(0, index).some(({ after }) => after) ? earlier?.atUs : timeline[0]!.atUs;
+    const preceding = events
+      .map(({ event, atUs }) => ({ event, atUs: atUs - simulation.zeroUs }))
+      .filter(({ atUs }) => atUs > (sinceUs ?? 0) && atUs < entry.atUs)
+      .filter(({ event }, position, all) => all.findIndex((each) => each.event === event) === position);
+    for (const { event, atUs } of preceding.reverse().slice(0, EVENTS_PER_ENTRY))
+      for (const delayUs of new Set([0, 1000 * Math.floor((entry.atUs - atUs) / 1000)]))
+        yield timeline.with(index, { ...entry, atUs: timeline[index - 1]!.atUs, after: { event, delayUs } });
+  }
+}
+
+/** A fault lasts longer, or an entry and all later ones come later. */
+function* withMargins(run: ArbitraryRun): Generator<Entries> {
+  const { timeline, deployment } = run.prepared.scenario;
+  const failoverUs = SECOND_US * Math.ceil(promptFailoverMs(deployment) / 1000);
+  for (const byUs of [2 * SECOND_US, failoverUs]) {
+    const longer = (entry: TimelineEntry) => {
+      const forUs = actionDurationUs(entry.verb);
+      return forUs === null ? entry : withLength(entry, forUs + byUs);
+    };
+    for (const [index, entry] of timeline.entries()) {
+      if (longer(entry) !== entry) yield timeline.with(index, longer(entry));
+      if (index === 0 || entry.after !== undefined) continue;
+      const later = shiftedFrom(timeline, index, byUs);
+      yield later;
+      // The earlier faults may have to last until this entry.
+      yield later.map((each, position) => (position < index ? longer(each) : each));
+    }
+    if (timeline.length > 1) yield timeline.map(longer);
+  }
+}
+
+/** The fault hits all replicas, where no role says which one the seed has picked. */
+function* withWholeRoles(run: ArbitraryRun): Generator<Entries> {
+  const { timeline, deployment } = run.prepared.scenario;
+  const isServer = (name: string) => deployment.redis.some((node) => node.name === name);
+  for (const [index, entry] of timeline.entries()) {
+    if (isRepairEntry(entry) || !namesOf(entry).some(isServer)) continue;
+    const onReplicas = withTargets(entry, (target) =>
+      target.map((name) => (isServer(name) ? '@replicas' : name)),
+    );
+    const hasOwnRepair = timeline
+      .slice(index)
+      .some((each) => isRepairEntry(each) && namesOf(each).some(isServer));
+    if (!hasOwnRepair) yield timeline.with(index, onReplicas);
+  }
+}
+
+const lastEndUs = (timeline: Entries): number => Math.max(0, ...timeline.map(entryEndUs));
+
+/** `run` must fail, and so does the result. */
+export function portableRun(run: ArbitraryRun, judge: Judge): ArbitraryRun {
+  const seeds = tuningSeeds(run.seed);
+  let runsLeft = MAX_TUNING_RUNS;
+  const passes = ({ prepared }: ArbitraryRun, seed: number) => {
+    runsLeft--;
+    return judge({ prepared, seed }) === null;
+  };
+  /** The seeds with which the check holds. Null once there are more than `limit`. */
+  const missesOf = (candidate: ArbitraryRun, limit = Infinity): number[] | null => {
+    const misses: number[] = [];
+    for (const seed of seeds) if (passes(candidate, seed) && misses.push(seed) > limit) return null;
+    return misses;
+  };
+  const failsToo = (candidate: ArbitraryRun) => !passes(candidate, run.seed);
+
+  // A role can be the worse choice, as for a master that the Sentinels are about to replace.
+  let best = withRoles(run, failsToo);
+  let misses = missesOf(best)!;
+  if (misses.length > 1 && best !== run && missesOf(run, misses.length - 2) !== null) {
+    best = withRoles(
+      run,
+      (each, current) => failsToo(each) && missesOf(each, missesOf(current)!.length) !== null,
+    );
+    misses = missesOf(best)!;
+  }
+  while (misses.length > 0 && runsLeft > 0) {
+    const current = best;
+    for (const timeline of [...withMargins(current), ...afterEvents(current), ...withWholeRoles(current)]) {
+      if (runsLeft <= 0 || misses.length === 0) break;
+      // The time that the cluster gets after the last action stays the same.
+      const addedUs = Math.max(0, lastEndUs(timeline) - lastEndUs(timelineOf(current)));
+      const candidate = withDuration(
+        withTimeline(current, timeline),
+        current.prepared.scenario.durationUs + addedUs,
+      );
+      if (!failsToo(candidate) || misses.slice(0, SCREENING_SEEDS).every((seed) => passes(candidate, seed)))
+        continue;
+      const fewer = missesOf(candidate, misses.length - 1);
+      if (fewer !== null) [best, misses] = [candidate, fewer];
+    }
+    if (best === current) break;
+  }
+  return best;
+}

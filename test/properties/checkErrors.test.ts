@@ -1,0 +1,64 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, expect, test } from 'vitest';
+import { assertProperty, checkRun, defineProperty, runOf, violationOf } from '../../properties/index.ts';
+import { defineCluster } from '../../src/index.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'check-errors-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const runs = runOf(defineCluster(), { kinds: ['pause'], minFaults: 1, maxFaults: 1, durationMs: 2000 });
+const [run] = fc.sample(runs, { seed: 1, numRuns: 1 });
+
+function typo() {
+  return undefined.length;
+}
+
+test.each([
+  ['check', typo],
+  ['at', ({ at }) => at(10, typo)],
+  ['every', ({ every }) => every('1s', typo)],
+  ['everySecond', ({ everySecond }) => everySecond(typo)],
+  ['afterAction', ({ afterAction }) => afterAction(typo)],
+  ['on', ({ on }) => on('+sentinel', typo)],
+  ['atEnd', ({ atEnd }) => atEnd(typo)],
+])('an exception in %s is an error of the check, and is neither shrunk nor saved', (_, body) => {
+  let calls = 0;
+  const broken = defineProperty({
+    name: 'broken',
+    check(scope) {
+      calls++;
+      body(scope);
+    },
+  });
+  const options = { seed: 1, out: join(folder, 'none') };
+  const error = {
+    message: expect.stringMatching(/^The check of broken threw/),
+    stack: expect.stringContaining('typo'),
+  };
+  for (const call of [
+    () => assertProperty(broken, runs, options),
+    () =>
+      assertProperty(
+        fc.property(runs, (each) => violationOf(broken, each) === null),
+        options,
+      ),
+    () => checkRun(run.prepared, run.seed, [broken]),
+  ])
+    expect(call).toThrow(expect.objectContaining(error));
+  expect(calls).toBe(3);
+  expect(existsSync(options.out)).toBe(false);
+});
+
+test('a failed expect in a check is a violation', () => {
+  const strict = defineProperty({
+    name: 'strict',
+    check: ({ atEnd }) => atEnd(({ result }) => void expect(result.actions).toHaveLength(0)),
+  });
+  expect(() => assertProperty(strict, runs, { seed: 1, out: folder })).toThrow(
+    /^strict is violated after 1 run.*\nIt needs each of its faults, and fails again with 20 of 20 other seeds/,
+  );
+  expect(existsSync(join(folder, 'counterexample-strict.yaml'))).toBe(true);
+  expect(() => checkRun(run.prepared, run.seed, [strict])).toThrow('to have a length of');
+});
