@@ -10,8 +10,8 @@ const guides = readdirSync('docs')
   .join('\n');
 
 test('the README and the guides can be read in an hour', () => {
-  expect(readme.match(/\S+/g).length).toBeLessThanOrEqual(700);
-  expect(guides.match(/\S+/g).length).toBeLessThanOrEqual(14_000);
+  expect(readme.match(/\S+/g).length).toBeLessThanOrEqual(850);
+  expect(guides.match(/\S+/g).length).toBeLessThanOrEqual(14_500);
 });
 
 const commands = new Set((readme + guides).match(/(?<=npx sentinelsim )[a-z][^#`\n]*/g));

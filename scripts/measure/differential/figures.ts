@@ -3,7 +3,7 @@ import { groupBy } from '../../../src/util/sorted.ts';
 import { formatList } from '../../../src/util/text/format.ts';
 import type { Kind, StoredTrial } from './storedBatch.ts';
 
-export const FIGURE_PAGES = ['README.md', 'docs/accuracy.md'];
+export const FIGURE_PAGES = ['README.md', 'docs/accuracy.md', 'docs/contributing/conformance.md'];
 
 const LABELS: Readonly<Record<Kind, string>> = {
   configurations: 'configurations',

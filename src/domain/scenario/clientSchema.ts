@@ -116,7 +116,7 @@ export const clientSchema = lazy(() =>
     ),
     subscribe: optionalKey(
       z.boolean(),
-      'Reconnect when a Sentinel publishes `+switch-master`, unless a reply is awaited. Generic client only.',
+      'If true, the generic client subscribes to `+switch-master` on every Sentinel. On that event it closes an idle connection, and connects again for its next write. A client that is waiting for a reply ignores the event, so this does not shorten its wait for a paused or unreachable master.',
       DEFAULT_CLIENT.subscribe,
     ),
     ...credentialFields(),

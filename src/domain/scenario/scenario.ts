@@ -45,7 +45,7 @@ export interface ClientPlan {
   readonly readsUs: number | null;
   /** The reply timeout in microseconds. Null for no timeout. */
   readonly timeoutUs: number | null;
-  /** True if the client drops its connection when any Sentinel publishes `+switch-master`. */
+  /** True if the client drops an idle connection when any Sentinel publishes `+switch-master`. */
   readonly subscribe: boolean;
   readonly user: string | null;
   readonly password: string | null;
