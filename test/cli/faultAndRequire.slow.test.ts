@@ -40,6 +40,14 @@ test('without a fault, run judges the built-in failover test, and for pods also 
   expect(pods.out).toContain('a container crash of redis-0 misses "downtime within 7s"');
 });
 
+test.each(['', '--runs 2'])(
+  'run %s warns if its thresholds are met although writes never resume',
+  async (runs) => {
+    const { out } = await cli(`run ${CRASH} --fault "crash @sentinels" --require "no failover" ${runs}`);
+    expect(out).toMatch(/^WARN .*No threshold covers the outage/s);
+  },
+);
+
 test('run shows the fault that its only threshold names', async () => {
   const { out } = await cli('run example:basic --json --require "no failover when pause @master for 2s"');
   const { failovers, expectations } = JSON.parse(out);

@@ -35,7 +35,13 @@ import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCom
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
-import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
+import {
+  isAccepted,
+  isStartFailure,
+  type KnownFailure,
+  type Verdict,
+  verdictFields,
+} from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type RunWithThresholds, withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
@@ -67,6 +73,7 @@ import {
 import { unmetMark } from './report/unmetChecks.ts';
 import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
 import { configWarningsOf, isLoadNote, withCautions } from './report/warnings.ts';
+import { uncoveredFailureOf, withFailure } from './uncoveredFailures.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(
@@ -158,7 +165,10 @@ async function runOnce(
   const result = withNamedRuns((await withNamedProperty(prepared, simulated)) ?? simulated, namedRuns);
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
-  const evidence = await furtherEvidenceOf(prepared, result, requested, true);
+  const evidence = withFailure(
+    await furtherEvidenceOf(prepared, result, requested, true),
+    request.require && uncoveredFailureOf(document, prepared.scenario),
+  );
   const corners = cornerFields(prepared.scenario.deployment, evidence);
   const text =
     file !== null || request.json
@@ -243,10 +253,12 @@ interface RunTaskOptions {
   readonly namedRuns?: readonly PreparedRun[];
   /** Whether to serialize each run result as JSON. */
   readonly wantsJson: boolean;
+  readonly hasThresholds?: boolean;
   readonly context: VerdictContext;
 }
 
 interface RunTaskResult {
+  readonly uncovered?: KnownFailure | undefined;
   readonly summary: RunSummary;
   readonly simulatedMs: number;
   /** The run result as JSON. Null if not requested. */
@@ -258,6 +270,7 @@ export function createRunTask({
   prepared,
   namedRuns = [],
   wantsJson,
+  hasThresholds,
   context,
 }: RunTaskOptions): (seed: number) => RunTaskResult {
   const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
@@ -266,8 +279,11 @@ export function createRunTask({
       wantsJson || namedRuns.length > 0
         ? withNamedRuns(simulate(prepared, seed), namedRuns)
         : simulateLazily(prepared, seed);
-    const text = wantsJson ? judgedRunJson({ document, tests }, context, scenarioJson) : null;
-    return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text };
+    const uncovered = hasThresholds ? uncoveredFailureOf(document, prepared.scenario) : undefined;
+    const text = wantsJson
+      ? judgedRunJson({ document, tests }, withFailure(context, uncovered), scenarioJson)
+      : null;
+    return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text, uncovered };
   };
 }
 
@@ -327,8 +343,14 @@ async function runMany(
   const first = withNamedRuns(simulate(prepared, request.seed), namedRuns);
   if (!request.quiet) printOmissions(prepared, first, output);
   const { podRestarts, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
-  const context = { podRestarts, cornerTests, knownFailures };
-  const data = { prepared, namedRuns, wantsJson: request.json || file !== null, context };
+  let context = { podRestarts, cornerTests, knownFailures };
+  const data = {
+    prepared,
+    namedRuns,
+    hasThresholds: request.require !== undefined,
+    wantsJson: request.json || file !== null,
+    context,
+  };
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();
@@ -339,6 +361,7 @@ async function runMany(
     if (request.json && runs.length > 0) await printChunk(output, ',');
     if (request.json) await printRunResult(output, run.text!);
     runs.push(run.summary);
+    context = withFailure(context, run.uncovered);
     simulatedMs += run.simulatedMs;
     if (file === null && isStdoutClosed()) break;
   }
@@ -348,7 +371,7 @@ async function runMany(
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {
-    ...verdictFields(interrupted.aborted ? null : verdict, knownFailures),
+    ...verdictFields(interrupted.aborted ? null : verdict, context.knownFailures),
     ...cornerFields(prepared.scenario.deployment, context),
   };
   if (request.json) await printChunk(output, `],${maskJson(JSON.stringify(fields)).slice(1)}\n`);
