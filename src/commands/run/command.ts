@@ -35,13 +35,7 @@ import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCom
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
-import {
-  isAccepted,
-  isStartFailure,
-  type KnownFailure,
-  type Verdict,
-  verdictFields,
-} from '../../domain/verdict/verdict.ts';
+import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type RunWithThresholds, withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
@@ -54,7 +48,7 @@ import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
-import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts';
+import { embeddedScenarioJson } from '../lab/embeddedScenario.ts';
 import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
 import { withNamedProperty } from './namedProperty.ts';
@@ -63,16 +57,11 @@ import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts
 import { likelyCauseTexts, testOutcomeOf } from './report/masterOutcome.ts';
 import { reportParagraphs } from './report/runReport.ts';
 import { runScreenText } from './report/runScreen.ts';
-import {
-  notableSeeds,
-  type RunSummary,
-  runsSummaryText,
-  summarizeRun,
-  worstRunOf,
-} from './report/runsSummary.ts';
+import { notableSeeds, type RunSummary, runsSummaryText, worstRunOf } from './report/runsSummary.ts';
 import { unmetMark } from './report/unmetChecks.ts';
 import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
 import { configWarningsOf, isLoadNote, withCautions } from './report/warnings.ts';
+import { createRunTask, judgedRunJson } from './runTask.ts';
 import { uncoveredFailureOf, withFailure } from './uncoveredFailures.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
@@ -139,17 +128,6 @@ export function replayCommand(
     '--seed',
     String(seed),
   ]);
-}
-
-function judgedRunJson(
-  { document, tests }: Pick<RunResult, 'document' | 'tests'>,
-  context: VerdictContext,
-  scenarioJson: string,
-  corners: object = {},
-): string {
-  const verdict = overallVerdictOf(runChecksOf(document, tests), context);
-  const judged = { ...document, ...verdictFields(verdict, context.knownFailures ?? []), ...corners };
-  return runResultJson(judged, scenarioJson);
 }
 
 async function runOnce(
@@ -246,45 +224,6 @@ function printLoadNotes({ json, verbose }: RunRequest, notes: readonly Diagnosti
   if (json) printDiagnostics(output, notes);
   else if (verbose) printDiagnostics(output, notes.filter(isLoadNote));
   else printWarnings(output, briefLoadNoteLines(notes));
-}
-
-interface RunTaskOptions {
-  readonly prepared: PreparedRun;
-  readonly namedRuns?: readonly PreparedRun[];
-  /** Whether to serialize each run result as JSON. */
-  readonly wantsJson: boolean;
-  readonly hasThresholds?: boolean;
-  readonly context: VerdictContext;
-}
-
-interface RunTaskResult {
-  readonly uncovered?: KnownFailure | undefined;
-  readonly summary: RunSummary;
-  readonly simulatedMs: number;
-  /** The run result as JSON. Null if not requested. */
-  readonly text: string | null;
-}
-
-/** Returns a function that simulates one seed and summarizes the run. */
-export function createRunTask({
-  prepared,
-  namedRuns = [],
-  wantsJson,
-  hasThresholds,
-  context,
-}: RunTaskOptions): (seed: number) => RunTaskResult {
-  const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
-  return (seed) => {
-    const { document, tests, simulatedMs } =
-      wantsJson || namedRuns.length > 0
-        ? withNamedRuns(simulate(prepared, seed), namedRuns)
-        : simulateLazily(prepared, seed);
-    const uncovered = hasThresholds ? uncoveredFailureOf(document, prepared.scenario) : undefined;
-    const text = wantsJson
-      ? judgedRunJson({ document, tests }, withFailure(context, uncovered), scenarioJson)
-      : null;
-    return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text, uncovered };
-  };
 }
 
 interface Batch extends Required<VerdictContext> {

@@ -10,7 +10,7 @@ export const RUN: Command<RunRequest> = {
   takesUrl: true,
   stopsGracefully: ({ runs, trace }) => runs > 1 && trace === undefined,
   runCount: ({ runs }) => (runs === 1 ? 'few' : 'thousands'),
-  workerTask: async () => (await import('./command.ts')).createRunTask,
+  workerTask: async () => (await import('./runTask.ts')).createRunTask,
   flagOverrides: [
     JSON_HAS_ALL,
     QUIET,

@@ -8,7 +8,7 @@ import { listAlertFaults } from '../../../src/commands/alerts/faults.ts';
 import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
 import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
 import { createCompareTask } from '../../../src/commands/compare/command.ts';
-import { createRunTask } from '../../../src/commands/run/command.ts';
+import { createRunTask } from '../../../src/commands/run/runTask.ts';
 import {
   enumerateFailures,
   failureInjectionOf,

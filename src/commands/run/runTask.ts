@@ -1,0 +1,60 @@
+import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
+import { overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
+import { withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
+import { runChecksOf } from '../../simulation/run/runChecks.ts';
+import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
+import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts';
+import { type RunSummary, summarizeRun } from './report/runsSummary.ts';
+import { uncoveredFailureOf, withFailure } from './uncoveredFailures.ts';
+
+export function judgedRunJson(
+  { document, tests }: Pick<RunResult, 'document' | 'tests'>,
+  context: VerdictContext,
+  scenarioJson: string,
+  corners: object = {},
+): string {
+  const verdict = overallVerdictOf(runChecksOf(document, tests), context);
+  const judged = { ...document, ...verdictFields(verdict, context.knownFailures ?? []), ...corners };
+  return runResultJson(judged, scenarioJson);
+}
+
+interface RunTaskOptions {
+  readonly prepared: PreparedRun;
+  readonly namedRuns?: readonly PreparedRun[];
+  /** Whether to serialize each run result as JSON. */
+  readonly wantsJson: boolean;
+  readonly hasThresholds?: boolean;
+  readonly context: VerdictContext;
+}
+
+interface RunTaskResult {
+  readonly uncovered?: KnownFailure | undefined;
+  readonly summary: RunSummary;
+  readonly simulatedMs: number;
+  /** The run result as JSON. Null if not requested. */
+  readonly text: string | null;
+}
+
+/** Returns a function that simulates one seed and summarizes the run. */
+export function createRunTask({
+  prepared,
+  namedRuns = [],
+  wantsJson,
+  hasThresholds,
+  context,
+}: RunTaskOptions): (seed: number) => RunTaskResult {
+  const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
+  return (seed) => {
+    const { document, tests, simulatedMs } =
+      wantsJson || namedRuns.length > 0
+        ? withNamedRuns(simulate(prepared, seed), namedRuns)
+        : simulateLazily(prepared, seed);
+    const uncovered = hasThresholds ? uncoveredFailureOf(document, prepared.scenario) : undefined;
+    const text = wantsJson
+      ? judgedRunJson({ document, tests }, withFailure(context, uncovered), scenarioJson)
+      : null;
+    return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text, uncovered };
+  };
+}
