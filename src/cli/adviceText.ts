@@ -8,7 +8,7 @@ import { titleOf } from '../analysis/search/searchPlan.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
-import { asLowerBound, capitalize, formatList, pluralize } from '../util/text/format.ts';
+import { asLowerBound, capitalize, capitalizeWord, formatList, pluralize } from '../util/text/format.ts';
 import { durationCell } from './measuredValues.ts';
 import { fileText } from './positionText.ts';
 import { labelledText } from './screen.ts';
@@ -45,7 +45,7 @@ function costText({ costs, objections }: FailureAdvice): string {
   const hasLoss = costs.some(({ figure }) => figure === 'lostWrites');
   const warnings = objections.map(
     ({ rule, simulated }) =>
-      `check will advise the opposite unless you allow ${rule}${hasLoss || simulated === null ? '' : ` (simulated: ${simulated})`}.`,
+      `sentinelsim check will warn about this edit unless you pass --set allow=${rule}${hasLoss || simulated === null ? '' : ` (simulated: ${simulated})`}.`,
   );
   return [...costSentences(costs), ...warnings].join(' ');
 }
@@ -61,15 +61,21 @@ function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
 
 function causeText({ repairs, suspect, downtimeCause, seeksCause }: FailureAdvice): string | undefined {
   const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
-  const repaired = repairs.flatMap(({ cause, at }) => (cause === null ? [] : `${cause}${placeText(at)}`));
+  const asClause = (cause: string) =>
+    cause === downtimeCause?.text
+      ? `the longest part of the downtime (${durationCell(downtimeCause.ms)}) is ${cause}`
+      : cause;
+  const repaired = repairs.flatMap(({ cause, at }) =>
+    cause === null ? [] : asClause(cause) + placeText(at),
+  );
   const isShown = suspect?.evidence !== null;
   // What still fails the test matters more than what was repaired.
   const shown = [...new Set([...(isShown ? remaining : []), ...repaired])].join('; ');
   const suspicion = isShown ? '' : `Likely: ${remaining.join('; ')}`;
   if (shown !== '') return isShown ? shown : `${shown}. Not confirmed by a replay: ${remaining.join('; ')}`;
-  if (downtimeCause !== null && isShown) return downtimeCause.text;
+  if (downtimeCause !== null && isShown) return asClause(downtimeCause.text);
   if (!isShown) return `None was confirmed by a replay. ${suspicion}`;
-  return seeksCause ? 'None was found: no repair and no ideal part of the world cures the run.' : undefined;
+  return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
 }
 
 function fixText(
@@ -90,7 +96,7 @@ function fixText(
   const untried = fix === undefined ? '' : ` ${evidence ? `${fix} ${evidence}` : `Not tried: ${fix}`}`;
   if (result === null)
     return fix === undefined
-      ? `None was found in ${pluralize(searchRuns, 'run')}.${remedy}`
+      ? `None was found in ${pluralize(searchRuns, 'trial run')}.${remedy || ' sentinelsim explain tries further changes.'}`
       : `${fix} ${evidence ?? '(Not tried.)'}`;
   const remaining = failedTitlesOf(result.summary);
   const moves = repairs.flatMap(({ move }) => move ?? []);
@@ -118,7 +124,7 @@ function fixText(
 export function adviceRows(advice: FailureAdvice, placementFix?: string): (readonly [string, string])[] {
   const [cause, cost] = [causeText(advice), costText(advice)];
   return [
-    ...(cause === undefined ? [] : [['Cause', cause] as const]),
+    ...(cause === undefined ? [] : [['Cause', capitalizeWord(cause).replace(/\.?$/, '.')] as const]),
     ['Fix', fixText(advice, placementFix)],
     ...(cost === '' ? [] : [['Cost', cost] as const]),
   ];

@@ -24,25 +24,22 @@ function rateText(writesPerSecond: number): string {
   return `${writesPerSecond < 10 ? Number(writesPerSecond.toPrecision(2)) : formatNumber(Math.round(writesPerSecond))} writes/s`;
 }
 
-function clientText({
-  library,
-  hasOptions,
-  timeoutMs,
-  writesPerSecond,
-  waitReplicas,
-}: AssumedClient): string {
+function clientText(
+  { library, hasOptions, timeoutMs, writesPerSecond, waitReplicas }: AssumedClient,
+  isBrief: boolean,
+): string {
   const timeout = timeoutMs === null ? 'no timeout' : `${formatExactMs(timeoutMs)} timeout`;
   const kind =
     library === null
-      ? `generic client, ${timeout}${waitReplicas ? `, WAIT ${waitReplicas}` : ''}`
-      : `${library}, ${hasOptions ? 'given' : 'default'} options${waitReplicas ? ', no WAIT (only the generic client sends it)' : ''}`;
+      ? `generic client${isBrief ? '' : `, ${timeout}`}${waitReplicas ? `, WAIT ${waitReplicas}` : ''}`
+      : `${library}, ${hasOptions ? 'your' : 'default'} options${waitReplicas ? ', no WAIT (only the generic client sends it)' : ''}`;
   return writesPerSecond === null ? kind : `${kind}, ${rateText(writesPerSecond)}`;
 }
 
 const MAX_LISTED_CLIENTS = 3;
 
-function clientItems(clients: readonly AssumedClient[]): string[] {
-  const texts = [...new Set(clients.map(clientText))];
+function clientItems(clients: readonly AssumedClient[], isBrief: boolean): string[] {
+  const texts = [...new Set(clients.map((each) => clientText(each, isBrief)))];
   if (texts.length <= MAX_LISTED_CLIENTS) return texts;
   return [`${texts.length} kinds of client`, ...new Set(clients.flatMap(({ library }) => library ?? []))];
 }
@@ -77,14 +74,16 @@ function rangesText(ranges: readonly Range[]): string {
   return [...new Set(texts)].join(' or ');
 }
 
-/** Each begins with the name by which `--change` and `--vary` set it. */
-function podTimingItems({ podTimings }: Assumptions): string[] {
+/** Unless brief, each begins with the name by which `--change` and `--vary` set it. */
+function podTimingItems({ podTimings }: Assumptions, isBrief: boolean): string[] {
   if (podTimings === undefined) return [];
+  const startText = rangesText(podTimings.map(({ podStartMs }) => podStartMs));
+  if (isBrief) return [`pods start in ${startText}`];
   const oldAddresses = podTimings.flatMap(({ oldAddress = 'either' }) =>
     oldAddress === 'either' ? ['silent', 'unreachable'] : [oldAddress],
   );
   return [
-    `pod-start ${rangesText(podTimings.map(({ podStartMs }) => podStartMs))}`,
+    `pod-start ${startText}`,
     `dns-cache ${rangesText(podTimings.map(({ dnsCacheMs }) => dnsCacheMs))}`,
     `old-address ${[...new Set(oldAddresses)].join(' or ')}`,
   ];
@@ -94,12 +93,12 @@ function podTimingItems({ podTimings }: Assumptions): string[] {
 const LARGE_DATA_BYTES = 10_000_000;
 
 /** Each has the name by which `--change` and `--vary` set it. */
-function workloadItems({ workload }: Assumptions): string[] {
+function workloadItems({ workload }: Assumptions, isBrief: boolean): string[] {
   if (workload === undefined) return [];
   const { dataBytes, loadBytesPerSecond: load } = workload;
   if (dataBytes === 0 && load === 0)
     return [
-      `empty and idle (--change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`,
+      `no data or load${isBrief ? '' : ` (try --change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`}`,
     ];
   const speeds = [
     `compression ${workload.compressionRatio}`,
@@ -111,7 +110,7 @@ function workloadItems({ workload }: Assumptions): string[] {
     dataBytes === 0 ? 'no data' : `data ${formatBytes(dataBytes)}`,
     load === 0 ? 'no load' : `load ${formatBytes(load)}/s`,
     ...(isLarge || load > 0 ? [`bandwidth ${formatBytes(workload.bandwidthBytesPerSecond)}/s`] : []),
-    ...(isLarge ? speeds : []),
+    ...(isLarge && !isBrief ? speeds : []),
   ];
 }
 
@@ -144,18 +143,21 @@ export function assumptionItems(assumptions: Assumptions): string[] {
   return [...setupItems(assumptions), ...placementItems(assumptions)];
 }
 
-function setupItems(assumptions: Assumptions): string[] {
+function setupItems(assumptions: Assumptions, isBrief = false): string[] {
   const { clients, hosts } = assumptions;
   return [
     serverText(assumptions),
-    ...clientItems(clients),
+    ...clientItems(clients, isBrief),
     ...passwordItems(clients),
     ...(hosts === null
       ? []
-      : [pluralize(hosts.count, hostNoun(assumptions)) + (hosts.isAssumed ? ' (assumed)' : ' (as given)')]),
+      : [
+          pluralize(hosts.count, hostNoun(assumptions)) +
+            (hosts.isAssumed ? (isBrief ? '' : ' (assumed)') : ' (as given)'),
+        ]),
     ...(assumptions.usesTls ? ['valid certificates (not checked)'] : []),
-    ...workloadItems(assumptions),
-    ...podTimingItems(assumptions),
+    ...workloadItems(assumptions, isBrief),
+    ...podTimingItems(assumptions, isBrief),
   ];
 }
 
@@ -194,6 +196,8 @@ function dependenceRow({ failures, measure }: TimingDependence): string[] {
 
 export interface Footer {
   readonly assumptions: Assumptions;
+  /** Leaves out the placement and the minor assumptions. */
+  readonly isBrief?: boolean;
   /** What only this command assumes, such as its seeds. */
   readonly alsoAssumes?: readonly string[];
   /** Set if the outcome depends on times that the user has not set. */
@@ -202,11 +206,11 @@ export interface Footer {
   readonly next: readonly string[];
 }
 
-export function footerLines({ assumptions, alsoAssumes = [], dependence, next }: Footer): string[] {
+export function footerLines({ assumptions, isBrief, alsoAssumes = [], dependence, next }: Footer): string[] {
   return [
     ...(dependence ? dependenceRow(dependence) : []),
-    ...placementRow(assumptions),
-    ...labelledRow('Assumes', [...setupItems(assumptions), ...alsoAssumes]),
+    ...(isBrief ? [] : placementRow(assumptions)),
+    ...labelledRow('Assumes', [...setupItems(assumptions, isBrief), ...alsoAssumes]),
     ...nextRow(next),
   ];
 }

@@ -19,11 +19,15 @@ export function measuredText(expectation: Expectation, value: number): string {
   return durationCell(value);
 }
 
+/** For an expectation with an upper limit. */
+export function limitText(expectation: Expectation): string {
+  const limit = limitOf(expectation)!;
+  return isTimeThreshold(expectation.kind) ? formatExactMs(limit) : formatNumber(limit);
+}
+
 /** Formats the value at a requirement's percentile, with the limit. Empty for other checks. */
 export function percentileText({ check, atPercentile }: SearchFinding): string {
   if (atPercentile === null || check.requirement === null) return '';
   const { expectation, percentile } = check.requirement;
-  const limit = limitOf(expectation)!;
-  const limitText = isTimeThreshold(expectation.kind) ? formatExactMs(limit) : formatNumber(limit);
-  return `p${percentile} is ${asLowerBound(measuredText(expectation, atPercentile.value), atPercentile.isOpen)}, threshold ${limitText}`;
+  return `p${percentile} is ${asLowerBound(measuredText(expectation, atPercentile.value), atPercentile.isOpen)}, threshold ${limitText(expectation)}`;
 }

@@ -7,7 +7,7 @@ import { operationText, platformOf } from '../domain/scenario/operations.ts';
 import type { OperationResult, OperationResults } from '../experiment/runner/operationRuns.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { groupBy } from '../util/sorted.ts';
-import { capitalize } from '../util/text/format.ts';
+import { capitalize, capitalizeWord } from '../util/text/format.ts';
 import { placeText } from './adviceText.ts';
 import { durationCell } from './measuredValues.ts';
 
@@ -52,7 +52,7 @@ export function operationAdviceTexts({
         : 'Tried: it survives every operation.',
   ];
   return {
-    cause: `${lead}${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`,
+    cause: capitalizeWord(`${lead}${remedies.map(({ cause, at }) => cause + placeText(at)).join('; ')}.`),
     fix: fix.join(' '),
   };
 }

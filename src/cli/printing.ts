@@ -11,7 +11,6 @@ import { withExampleNames } from '../util/text/exampleNames.ts';
 import { formatMs, formatNumber } from '../util/text/format.ts';
 import { maskJson, maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { mapBetweenStyles } from '../util/text/terminalColours.ts';
-import { PAGE_WIDTH } from '../util/text/wrap.ts';
 import { briefDiagnosticLines } from './briefDiagnostics.ts';
 import { MAX_WARNING_LINES } from './reportLength.ts';
 import { suggestedCommand } from './suggestedCommand.ts';
@@ -117,19 +116,9 @@ export function printBriefDiagnostics(
 }
 
 /** One line of rule ids. Those that do not fit are counted; `check` lists them all. */
-function configWarningsLine(rules: readonly string[], checkCommand: string): string {
-  const lineWith = (count: number) => {
-    const rest = count < rules.length ? ` and ${rules.length - count} more` : '';
-    return `Config warnings: ${rules.slice(0, count).join(', ')}${rest} (all: ${checkCommand})`;
-  };
-  let count = rules.length;
-  while (count > 1 && lineWith(count).length > PAGE_WIDTH) count--;
-  return lineWith(count);
-}
-
 /**
  * Prints a deployment's diagnostics to stderr, in at most five lines unless `isVerbose` is set. Those that
- * `sentinelsim check` also reports are reduced to one line of rule ids. Returns what it printed.
+ * `sentinelsim check` also reports are reduced to one line that suggests it. Returns what it printed.
  */
 export function printConfigWarnings(
   output: Output,
@@ -138,9 +127,9 @@ export function printConfigWarnings(
   isVerbose = false,
   options: LoadOptions = {},
 ): readonly string[] {
-  const rules = [...new Set(notes.flatMap((note) => (isAboutReading(note) ? [] : note.rule!)))];
-  const ruleLines =
-    rules.length === 0 ? [] : [configWarningsLine(rules, suggestedCommand('check', { ...options, target }))];
+  const ruleLines = notes.every(isAboutReading)
+    ? []
+    : [`The configuration has warnings. See: ${suggestedCommand('check', { ...options, target })}`];
   return [
     ...printBriefDiagnostics(output, notes.filter(isAboutReading), isVerbose),
     ...printWarnings(output, ruleLines),

@@ -7,7 +7,8 @@ import {
   type KnownFailure,
   type Verdict,
 } from '../domain/verdict/verdict.ts';
-import { capitalizeWord } from '../util/text/format.ts';
+import { firstOfEach } from '../util/sorted.ts';
+import { capitalizeWord, pluralize } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
@@ -33,14 +34,24 @@ export function earlyFailureLine(text: string): string {
   return `${line}${rest.length > 0 ? '…' : '.'}`;
 }
 
-/** The first known failure in full, how to accept it, and the names of the others. */
+const MAX_FURTHER_FAILURES = 2;
+
+/** The first known failure in full, and how to accept it. Of the others, `check` shows its own. */
 export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
   if (first === undefined) return [];
-  const codes = [...new Set(others.map(({ code }) => code))].filter((code) => code !== first.code);
+  const distinct = firstOfEach(others, ({ code }) => code).filter(({ code }) => code !== first.code);
+  const [ofCheck, ofRuns] = [true, false].map((isLinted) =>
+    distinct.filter(({ source }) => ['check', 'snapshot', 'input'].includes(source) === isLinted),
+  ) as [KnownFailure[], KnownFailure[]];
+  const unlisted = ofRuns.length - MAX_FURTHER_FAILURES;
   return [
     first.text,
-    ...(first.allow === undefined ? [] : [`To accept this, pass --set allow=${first.allow}.`]),
-    ...(codes.length === 0 ? [] : [`Also known: ${codes.join(', ')}.`]),
+    ...(first.allow === undefined ? [] : [`To accept this warning, pass --set allow=${first.allow}.`]),
+    ...ofRuns.slice(0, MAX_FURTHER_FAILURES).map(({ text }) => `Also: ${briefLine(text, 1.5 * PAGE_WIDTH)}`),
+    ...(unlisted > 0 ? [`--json lists ${pluralize(unlisted, 'more problem')}.`] : []),
+    ...(ofCheck.length === 0
+      ? []
+      : [`sentinelsim check shows ${pluralize(ofCheck.length, 'more problem')}.`]),
   ];
 }
 

@@ -171,15 +171,15 @@ export function splitVoteOfSearch(
   return hasOwnFaults || staysDown ? null : assessSplitVote(base, requirements, seed);
 }
 
-export const splitVoteDowntimeText = ({ downtimeMs, isLowerBound }: SplitVote): string =>
-  `${asLowerBound(formatDowntime(downtimeMs), isLowerBound)} of write downtime`;
+export const splitVoteTimeText = ({ downtimeMs, isLowerBound }: SplitVote): string =>
+  asLowerBound(formatDowntime(downtimeMs), isLowerBound);
 
 export const splitVoteCountText = ({ splitVotes, elections }: SplitVote): string =>
   `${formatNumber(splitVotes)} of ${pluralize(elections, 'election')}`;
 
 /** For a split vote that breaks a threshold. */
 export const brokenThresholdText = (splitVote: SplitVote): string =>
-  `A tied leader election would take ${asLowerBound(formatDowntime(splitVote.downtimeMs), splitVote.isLowerBound)}, over your limit; ${splitVoteCountText(splitVote)} tied.`;
+  `A tied leader election would take ${splitVoteTimeText(splitVote)}, over your limit; ${splitVoteCountText(splitVote)} tied.`;
 
 export function splitVoteFailures(splitVote: SplitVote | null): KnownFailure[] {
   if (!splitVote?.breaks.length || splitVote.splitVotes / splitVote.elections <= TOLERATED_RATE) return [];

@@ -1,9 +1,11 @@
 /** Selects the finding of `check` that can explain a failed run, so that `run` and `explain` give its place and fix. */
 
+import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { missingKeysText } from '../../domain/metrics/lostDataset.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
-import { defectOf, fixOutsideCheck, losesData } from '../../input/lint/runRules.ts';
+import { directivePosition, type LintContext, nameOf, serversOf } from '../../input/lint/lintContext.ts';
+import { defectOf, fixOutsideCheck, type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
@@ -16,6 +18,27 @@ import { symptomsOfTest } from './testSymptoms.ts';
 export interface LikelyCause extends PermanentProblem {
   readonly symptom: string;
   readonly losesData: boolean;
+}
+
+/** The finding about a missing AOF names one server, and stands for the others of its group too. */
+function defectOfServer(
+  finding: LintFinding,
+  name: string | undefined,
+  context: LintContext,
+): Pick<PermanentProblem, 'why' | 'at'> {
+  const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
+  const server = group && serversOf(group).find((each) => nameOf(each) === name);
+  if (
+    !group ||
+    !server ||
+    (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!) ||
+    context.draft.kubernetes
+  )
+    return { why: defectOf(finding), at: finding.at };
+  return {
+    why: `${name} has no AOF, so it restarts without its latest writes, and the replicas resync from it`,
+    at: directivePosition(server, 'save', 'appendonly'),
+  };
 }
 
 /** Null unless a finding fits the data that a restart has lost, or a symptom of a failed failover test. */
@@ -65,8 +88,7 @@ export function likelyCauseOfRun(
   const { symptom, finding } = found;
   return {
     symptom: symptom.text,
-    why: defectOf(finding),
-    at: finding.at,
+    ...defectOfServer(finding, symptom.node, context),
     fix: fixOutsideCheck(finding),
     rule: finding.rule.id,
     losesData: losesData(finding),

@@ -13,7 +13,7 @@ export const FULL_RESYNC_REASONS: Readonly<Record<Cause, string>> = {
   'outside-backlog': 'it missed more than repl-backlog-size holds',
   timeout: 'its last sync exceeded repl-timeout',
   'second-id-too-far': 'it was ahead of the new master',
-  'id-mismatch': 'other replication ID',
+  'id-mismatch': 'it had another replication ID',
   'no-history': 'it started without a replication offset',
 };
 

@@ -138,3 +138,6 @@ function minReplicasBlockerAfterStart(later: readonly RunEvent[]): 'refusing' | 
   const first = later.find(({ event }) => event === 'writes-refused' || event === 'writes-accepted');
   return first?.event === 'writes-refused' ? 'refusing' : '-refusing';
 }
+
+/** Every failover has two masters for an instant. Reports leave out overlaps that are shorter than this. */
+export const MIN_SPLIT_BRAIN_MS = 50;

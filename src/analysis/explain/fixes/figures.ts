@@ -114,18 +114,23 @@ export function effectsOf(before: Figures, after: Figures): Effect[] {
   ).map((figure) => ({ figure, before: before[figure], after: after[figure] }));
 }
 
-function valueText(name: FigureName, figure: Figure | null): string {
-  if (figure === null) return 'unknown';
+function valueText(name: FigureName, figure: Figure): string {
   const { format, unit } = FIGURES[name];
   return unit === 'ms' && figure.value === 0 ? 'none' : asLowerBound(format(figure.value), figure.isOpen);
 }
 
 /** Such as "lost writes 448 → 0; write downtime 91.3 → 95.0 s". */
 export function effectsText(effects: readonly Effect[]): string {
-  const texts = effects.map(({ figure, before, after }) => {
-    const values = `${valueText(figure, before)} → ${valueText(figure, after)}`;
-    return `${FIGURES[figure].label} ${values.replace(/^([\d.]+) s( → [\d.]+ s)$/, '$1$2')}`;
-  });
+  const isCompared = ({ before, after }: Effect) => Number(before !== null && after !== null);
+  const texts = effects
+    .toSorted((a, b) => isCompared(b) - isCompared(a))
+    .map(({ figure, before, after }) => {
+      const { label } = FIGURES[figure];
+      if (after === null) return `${label} cannot be counted afterwards`;
+      if (before === null) return `${label} ${valueText(figure, after)} afterwards`;
+      const values = `${valueText(figure, before)} → ${valueText(figure, after)}`;
+      return `${label} ${values.replace(/^([\d.]+) s( → [\d.]+ s)$/, '$1$2')}`;
+    });
   return texts.join('; ');
 }
 

@@ -21,7 +21,11 @@ function summaryOf(undetected: readonly FaultVerdict[], { faults }: AlertVerdict
       skippedCount > 0
         ? `an evaluated alert firing (${pluralize(skippedCount, 'rule')} skipped)`
         : 'any alert firing';
-    const names = formatList(undetected.map(({ fault }) => displayNameOf(fault.name)));
+    const names = formatList(
+      undetected.map(
+        ({ fault }) => displayNameOf(fault.name) + (undetected.length === 1 ? ` (${fault.text})` : ''),
+      ),
+    );
     return {
       result: `${undetected.length} of ${total} can occur without ${firing}.`,
       reason: `Undetected: ${names}.`,
@@ -109,7 +113,7 @@ function alertUsefulnessLists(verdicts: AlertVerdicts): AlertList[] {
     falseAlarmList(falseAlarms),
     {
       label: 'Resolves mid-fault',
-      names: fleeting,
+      names: fleeting.map((alert) => `${alert} (stops firing before the repair)`),
       details: fleeting.map((alert) => `${alert} stops firing before the fault is repaired`),
     },
     { label: 'Never fires', names: never },

@@ -4,7 +4,7 @@ import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
-import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
+import { briefLine, headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
@@ -21,14 +21,14 @@ import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { type FindingStyle, findingLines, headingLines, truncate } from './findingText.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 
-/** Findings that do not fit in full get one line each, up to this many. The rest are counted. */
+/** Findings that do not fit in full get a heading and one line each, up to this many. The rest are counted. */
 const MAX_LISTED = 6;
 const MAX_EXPLORE_COMMANDS = 2;
 
 export interface CheckReport extends LintResult {
   readonly name: string;
   readonly verdict: Verdict;
-  /** Only `default` limits the height and lists notes by rule id alone. */
+  /** Only `default` limits the height and shortens the notes. */
   readonly detail: 'default' | 'notes' | 'verbose';
   /** The findings that `--fix` can fix. */
   readonly fixFlags: ReadonlyMap<LintFinding, string | null>;
@@ -91,32 +91,24 @@ function exploreCommands(findings: readonly LintFinding[], target: TargetArgs): 
   return [...commands.values()].slice(0, MAX_EXPLORE_COMMANDS);
 }
 
-/** The rules that prevent a failover most often. They stand for the others where space is short. */
-const EXAMPLE_RULES = [
-  'master-not-found',
-  'quorum-unreachable',
-  'missing-auth-pass',
-  'no-replica',
-  'passwords-differ',
-];
-
 /** The footer of `check` for a single config file: what was not judged, and what was assumed. */
 function singleFileFooter(
   { kind, server, notJudged }: SingleFileScope,
   listsAll: boolean,
   next: readonly string[],
 ): string[] {
-  const listed = listsAll ? notJudged : notJudged.filter((id) => EXAMPLE_RULES.includes(id));
-  const rest = listsAll ? '' : ` and ${notJudged.length - listed.length} more (see --verbose)`;
+  const rules = listsAll
+    ? `Not judged, because one file does not settle them: ${notJudged.join(', ')}.`
+    : `${pluralize(notJudged.length, 'rule')} were not checked, because they need the files of the other nodes. --verbose lists them.`;
   const version = `${server.version.length === 0 ? 'the newest ' : ''}${formatVersion(server)}`;
   return [
-    ...wrap(`Not judged, because one file does not settle them: ${listed.join(', ')}${rest}.`, PAGE_WIDTH),
+    ...wrap(rules, PAGE_WIDTH),
     '',
     ...labelledRow('Assumes', [
       `the file of one ${kind === 'sentinel' ? 'Sentinel' : 'server'}`,
       `${version} (set it with --change server=redis:8.0)`,
     ]),
-    ...nextRow(['sentinelsim check FOLDER (with the files of all nodes)', ...next]),
+    ...nextRow([...next, 'sentinelsim check FOLDER (with the files of all nodes)']),
   ];
 }
 
@@ -124,15 +116,14 @@ function singleFileFooter(
 function footerOf(report: CheckReport, commands: readonly string[] = []): string[] {
   const { findings, detail, fixFlags, isFixing, assumptions, changes, targetArgs } = report;
   const next = [
-    ...(commands.length > 0 || targetArgs === null ? commands : [sentinelsimCommand('test', targetArgs)]),
-    ...(![...fixFlags.values()].some(Boolean) || isFixing ? [] : ['--fix']),
+    ...(![...fixFlags.values()].some(Boolean) || isFixing ? [] : ['--fix (edits the files)']),
     ...(detail === 'verbose' || findings.length === 0 ? [] : ['--verbose']),
     ...(detail === 'verbose' && findings.some(({ played }) => played !== undefined)
       ? ['--save FOLDER (the simulated scenarios)']
       : []),
+    ...(commands.length > 0 || targetArgs === null ? commands : [sentinelsimCommand('test', targetArgs)]),
   ];
-  if (report.scope !== undefined)
-    return singleFileFooter(report.scope, detail !== 'default' || findings.every(isNote), next);
+  if (report.scope !== undefined) return singleFileFooter(report.scope, detail !== 'default', next);
   const snapshotRows = snapshotRowsOf(report);
   if (assumptions === null) return [...snapshotRows, ...nextRow(next)];
   const seed = findings.find(({ played }) => played !== undefined)?.played?.seed;
@@ -152,21 +143,18 @@ function snapshotRowsOf({ snapshotAssumptions, detail }: CheckReport): string[] 
   return detail === 'default' ? cappedRow('Snapshot', items, 4) : labelledRow('Snapshot', items);
 }
 
-function notesRow(findings: readonly LintFinding[]): string[] {
-  return labelledRow('Notes', [...new Set(findings.filter(isNote).map(({ rule }) => rule.id))]);
-}
-
 function withBlankLines(sections: readonly (readonly string[])[]): string[] {
   return sections
     .filter((lines) => lines.length > 0)
     .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
-/** All findings in the replies of a snapshot have one position, so their first sentence stands in its place. */
+/** The heading and the start of the message. All findings in the replies of a snapshot have one position, which is left out. */
 function listedLines(finding: LintFinding, paint: Paint): string[] {
   const { rule, severity, message } = finding;
-  if (!LIVE_RULES.includes(rule)) return headingLines(finding, paint);
-  return [truncate(`${severity}  ${rule.id}  ${message.split('. ')[0]}`, PAGE_WIDTH)];
+  if (LIVE_RULES.includes(rule))
+    return [truncate(`${severity}  ${rule.id}  ${message.split('. ')[0]}`, PAGE_WIDTH)];
+  return [...headingLines(finding, paint), `  ${briefLine(message, PAGE_WIDTH - 2)}`];
 }
 
 /** Lists findings by their headings, and counts those that exceed the limit. */
@@ -199,13 +187,13 @@ function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
     return;
   }
   const severe = findings.filter((finding) => !isNote(finding));
-  const notes = notesRow(findings);
-  yield withBlankLines([header, ...blocksOf(severe, 'full'), [...notes, ...footerOf(report)]]);
+  const notes = overflowLines(findings.filter(isNote), MAX_LISTED, paint);
+  yield withBlankLines([header, ...blocksOf(severe, 'full'), notes, footerOf(report)]);
+  yield withBlankLines([header, ...blocksOf(severe, 'full'), footerOf(report)]);
   const blocks = blocksOf(severe, 'compact');
   const footerFor = (count: number) => footerOf(report, exploreCommands(severe.slice(0, count), targetArgs));
   const footer = footerFor(severe.length);
-  yield withBlankLines([header, ...blocks, [...notes, ...footer]]);
-  yield withBlankLines([header, blocks.flat(), [...notes, ...footer]]);
+  yield withBlankLines([header, ...blocks, footer]);
   yield withBlankLines([header, blocks.flat(), footer]);
   const partial = (count: number, limit: number) =>
     withBlankLines([

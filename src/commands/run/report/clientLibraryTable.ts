@@ -20,8 +20,11 @@ const MIN_OPTIONS_WIDTH = 36;
 
 function fixText({ fix, recoversPromptly, evidence, loginProblem }: Forecast): string {
   if (loginProblem !== null) return `none; it ${loginProblem}`;
-  if (fix === null) return recoversPromptly ? `none needed in these runs (${evidence})` : 'none found';
-  return `${fix.text} (at most ${formatDowntime(fix.waitMs)} in these runs; ${evidence})`;
+  const basis = evidence === 'recorded' ? 'tested with the real library' : 'modelled from its source code';
+  if (fix !== null) return `${fix.text} (downtime is then at most ${formatDowntime(fix.waitMs)}; ${basis})`;
+  return recoversPromptly
+    ? `no change is needed${evidence === 'recorded' ? '' : ` (${basis})`}`
+    : 'none was found that helps';
 }
 
 export function clientLibrarySection(

@@ -1,5 +1,6 @@
-/** The key figures of a run: write downtime, lost writes, split brain and the failover test. */
+/** The key figures of a run: write downtime, lost writes, split brain and replication. */
 
+import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import {
   countResyncs,
@@ -11,27 +12,18 @@ import {
   resyncCountText,
 } from '../../../domain/metrics/resyncs.ts';
 import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
-import { splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
-import { applicationClientsOf, type Gap, isWriter, longestGap } from '../../../domain/metrics/writeOutage.ts';
+import { MIN_SPLIT_BRAIN_MS, splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
+import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { configuredMastersOf } from '../../../simulation/run/masterGroups.ts';
-import {
-  asLowerBound,
-  formatDowntime,
-  formatList,
-  formatNumber,
-  pluralize,
-} from '../../../util/text/format.ts';
+import { formatDowntime, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
 import { podRestartFigures } from './podRestartTexts.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines } from './screenLayout.ts';
 
 const LABEL_WIDTH = 17;
-const MAX_NAMED_CLIENTS = 2;
-/** Every failover has two masters for an instant. Shorter overlaps would be shown as 0.0 s. */
-const MIN_SPLIT_BRAIN_MS = 50;
 
 type Figure = readonly [label: string, text: string];
 
@@ -52,7 +44,6 @@ export function keyFigureLines(
     ...receiversFigure(document),
     ...splitBrain,
     ...replicationFigures(document, deployment),
-    ...testFigure(tests),
     ...podRestartFigures(podRestarts),
   ];
   return figureLines(figures);
@@ -69,41 +60,17 @@ export function costTexts(document: RunDocument): string[] {
   const lost = lostWritesFigure(writers, []).map(
     ([label, text]) => `${label}: ${text.replace(/:.*| acknowledged/, '')}.`,
   );
-  return [...lost, `Write downtime: ${downtimeText(document)}.`];
+  // The figures of several clients are too long for it, and follow in their row.
+  const hasSeveral = applicationClientsOf(document).filter(isWriter).length > 1;
+  return hasSeveral ? lost : [...lost, `Write downtime: ${downtimeText(document)}.`];
 }
 
 function downtimeText(document: RunDocument): string {
   const writers = applicationClientsOf(document).filter(isWriter);
   if (writers.length === 0) return 'not measured: no client writes';
-  if (writers.some(({ gaps }) => gaps.length > 0)) return longestGapsText(writers, document);
+  if (writers.some(({ gaps }) => gaps.length > 0)) return clientDowntimesText(writers, document);
   const failed = writers.flatMap(({ refused }) => Object.values(refused)).reduce((a, b) => a + b, 0);
   return failed === 0 ? 'none' : `no gap recorded (${pluralize(failed, 'request')} failed)`;
-}
-
-/** The longest gap of each client, worst first. */
-function longestGapsText(
-  all: readonly Pick<RunClient, 'name' | 'gaps' | 'hasOpenOutage'>[],
-  { durationMs, clients }: RunDocument,
-): string {
-  const lengthMs = (gap: Gap | null) => (gap === null ? 0 : gap[1] - gap[0]);
-  const ranked = all
-    .map(({ name, gaps, hasOpenOutage: isOpen = false }) => ({ name, isOpen, gap: longestGap(gaps) }))
-    .sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || lengthMs(b.gap) - lengthMs(a.gap));
-  if (ranked[0]!.gap === null) return 'none';
-  const texts = ranked.slice(0, MAX_NAMED_CLIENTS).map(({ name, isOpen, gap }) => {
-    const notes = [
-      ...(clients.length > 1 ? [name] : []),
-      ...(gap !== null && gap[1] >= durationMs
-        ? ['until the run ends']
-        : isOpen
-          ? ['down again when the run ends']
-          : []),
-    ];
-    const length = gap === null ? 'none' : asLowerBound(formatDowntime(lengthMs(gap)), isOpen);
-    return notes.length === 0 ? length : `${length} (${notes.join(', ')})`;
-  });
-  const rest = ranked.length - texts.length;
-  return [...texts, ...(rest > 0 ? [pluralize(rest, 'more client')] : [])].join(', ');
 }
 
 function lostWritesFigure(writers: readonly RunClient[], tests: readonly MasterVerdict[]): Figure[] {
@@ -142,7 +109,8 @@ function replicationFigures(document: RunDocument, deployment: Deployment | unde
   const { partial, full } = countResyncs(document);
   if (partial + full === 0 && load.length === 0) return [];
   const main = mainFullResyncOf(document.fullResyncs);
-  const reason = main === undefined ? '' : ` (${fullResyncText(main)})`;
+  // An old master always needs a full resync.
+  const reason = main === undefined || main.cause === 'id-mismatch' ? '' : ` (${fullResyncText(main)})`;
   return [
     ...lost,
     ['Replication', resyncCountText(partial, full) + reason + finalSyncText(document, deployment)],
@@ -153,14 +121,5 @@ function receiversFigure(document: RunDocument): Figure[] {
   const receivers = document.clients.flatMap(({ name, received }) =>
     received === undefined ? [] : [{ name, gaps: received.gaps }],
   );
-  return receivers.length === 0 ? [] : [['Read downtime', longestGapsText(receivers, document)]];
-}
-
-function testFigure(tests: readonly MasterVerdict[]): Figure[] {
-  const steps = tests.flatMap((test) => test.steps);
-  if (steps.length === 0) return [];
-  const passed = steps.filter(({ verdict }) => verdict === true).length;
-  const skipped = steps.filter(({ verdict }) => verdict === null).length;
-  const rest = skipped === 0 ? '' : `, ${skipped} skipped`;
-  return [['Failover test', `${passed} of ${steps.length} steps passed${rest}`]];
+  return receivers.length === 0 ? [] : [['Read downtime', clientDowntimesText(receivers, document)]];
 }

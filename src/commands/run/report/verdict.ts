@@ -11,8 +11,14 @@ import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/a
 import type { ProxyFrontend } from '../../../domain/deployment/platforms/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
-import { gapsEndingAfter, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
+import {
+  applicationClientsOf,
+  gapsEndingAfter,
+  isWriter,
+  longestOutageMs,
+} from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { OUTCOME_TEXTS } from '../../../domain/verdict/outcomes.ts';
 import {
   type CheckStatus,
   isAccepted,
@@ -24,7 +30,13 @@ import { proxyClientName } from '../../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../../simulation/run/runOutcome.ts';
-import { asLowerBound, capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  capitalize,
+  formatDowntime,
+  formatList,
+  pluralize,
+} from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { podFailureText } from './cornerTexts.ts';
 import { costTexts } from './keyFigures.ts';
@@ -133,7 +145,12 @@ function leadingTexts(
   // The reason for a missing failover follows, and is more exact.
   const isExplained = noFailover.some(({ lasting }) => lasting !== null);
   const worst = deployment && worstOutcomeOf(document, deployment, datasetKeys);
-  const clauses = [worst?.outcome === 'writes-stop' && outlook ? null : worst?.text, outlook];
+  const writers = applicationClientsOf(document).filter(isWriter);
+  const stopped = writers.flatMap(({ name, hasOpenOutage }) => (hasOpenOutage ? name : []));
+  const isPartial =
+    worst?.text === OUTCOME_TEXTS['writes-stop'] && stopped.length > 0 && stopped.length < writers.length;
+  const worstText = isPartial ? `${worst.text} for ${formatList(stopped)}` : worst?.text;
+  const clauses = [worst?.outcome === 'writes-stop' && outlook ? null : worstText, outlook];
   const texts = clauses.flatMap((clause) => (clause ? `${capitalize(clause)}.` : []));
   if (!problemWithoutFaults) return texts;
   return [
@@ -195,10 +212,12 @@ function expectationsText(document: RunDocument, tests: readonly MasterVerdict[]
   const checks = runChecksOf(document, []);
   const total = pluralize(checks.length, 'expectation');
   const count = (wanted: CheckStatus) => checks.filter(({ status }) => status === wanted).length;
+  const [failed] = checks.filter(({ status }) => status === 'failed');
+  if (count('failed') === 1) return [`"${failed!.text}" is not met.`];
   if (count('failed') > 0) return [`${count('failed')} of ${total} failed.`];
   if (count('unexercised') > 0) return [`${count('unexercised')} of ${total} could not be measured.`];
   if (tests.length > 0 || checks.length === 0) return [];
-  return [`The run meets its ${checks.length === 1 ? 'expectation' : total}.`];
+  return [checks.length === 1 ? `"${checks[0]!.text}" is met.` : `The run meets its ${total}.`];
 }
 
 function outcomeOf(

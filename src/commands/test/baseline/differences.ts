@@ -23,7 +23,7 @@ import {
 } from '../../../experiment/runner/operationRuns.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
-import { displayOf } from '../report/deploymentReport.ts';
+import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort, type Tested } from './compareTests.ts';
 
 export interface Difference {

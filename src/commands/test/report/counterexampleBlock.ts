@@ -23,7 +23,13 @@ import { timelineEntryText } from '../../../domain/runResult/actions/timelineEnt
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
-import { capitalizeWord, formatNumber, formatTime, pluralize } from '../../../util/text/format.ts';
+import {
+  capitalizeWord,
+  formatNumber,
+  formatRoughTime,
+  formatTime,
+  pluralize,
+} from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
@@ -41,7 +47,7 @@ const SIMULATOR_BUG_NOTICE =
 
 interface TimelineLine {
   readonly at: number;
-  readonly kind: 'fault' | 'repair' | 'then';
+  readonly kind: 'fault' | 'repair' | 'then' | 'effect';
   readonly text: string;
 }
 
@@ -80,25 +86,27 @@ function failoverLines(document: RunDocument): TimelineLine[] {
   });
 }
 
-function lostWriteLines(causes: readonly Cause[]): TimelineLine[] {
+function lostWriteLines(causes: readonly Cause[], withRules = true): TimelineLine[] {
   const lostWriteCauses = causes.filter(({ kind }) => kind === 'lost-writes');
   return lostWriteCauses.flatMap(({ subject, steps }) =>
     steps.map(({ at, node, what, because, rule }) => ({
       at: at ?? 0,
       kind: 'then' as const,
-      text: `${lostWriteCauses.length > 1 ? `${subject}: ` : ''}${node ?? subject} ${what}${because === '' ? '' : `: ${because}`}${rule === null ? '' : ` (${rule})`}`,
+      text: `${lostWriteCauses.length > 1 ? `${subject}: ` : ''}${node ?? subject} ${what}${because === '' ? '' : `: ${because}`}${rule === null || !withRules ? '' : ` (${rule})`}`,
     })),
   );
 }
 
-function formatTimeline(lines: readonly TimelineLine[], paint: Paint): string[] {
+const briefTime = (ms: number): string => (ms === Infinity ? '' : ms < 0 ? 'earlier' : formatRoughTime(ms));
+
+function formatTimeline(lines: readonly TimelineLine[], paint: Paint, timeText = formatTime): string[] {
   const width = 2 + TIME_WIDTH + 2 + KIND_WIDTH;
   return [...lines]
     .sort((a, b) => a.at - b.at)
     .flatMap(({ at, kind, text }) => {
-      const label = `  ${formatTime(at).padStart(TIME_WIDTH)}  ${(kind === 'then' ? '' : kind).padEnd(KIND_WIDTH)}`;
+      const label = `  ${timeText(at).padStart(TIME_WIDTH)}  ${(kind === 'then' ? '' : kind).padEnd(KIND_WIDTH)}`;
       const wrapped = withLabelColumn(label, wrap(text, PAGE_WIDTH - width), width);
-      return kind === 'then' ? wrapped : wrapped.map(paint.bold);
+      return kind === 'fault' || kind === 'repair' ? wrapped.map(paint.bold) : wrapped;
     });
 }
 
@@ -219,7 +227,9 @@ export function briefCounterexampleLines(
 ): string[] {
   const { finding, counterexample } = saved;
   const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOf(plan));
-  const title = titleLines(saved, plan, paint);
+  const title = [
+    `In one of the failing runs${counterexample.shrinks === null && finding.check.property ? ' (not shrunk)' : ''}:`,
+  ];
   let freeLines = maxLines - title.length;
   if (freeLines < 0) return [];
   const firstThatFits = (...choices: readonly string[][]): string[] => {
@@ -228,19 +238,22 @@ export function briefCounterexampleLines(
     return lines;
   };
   const notice = firstThatFits(bugNoticeLines(saved, causes, tried));
-  const ranked = [...causes.filter(isMissingFromTimeline), ...causes];
+  const [main] = [...causes.filter(isMissingFromTimeline), ...causes];
+  // A hint for any other cause of the run would not cure this failure, and the advice below names its own remedy.
+  const hinted = main === undefined || tried?.downtimeCause?.remedy ? [] : [main];
   const statedBelow = adviceOn(finding.check, counterexample.prepared.scenario);
-  const fixes = fixesOf(saved, ranked, tried).filter((text) => !statedBelow.includes(text));
+  const fixes = fixesOf(saved, hinted, tried).filter((text) => !statedBelow.includes(text));
   const fix = firstThatFits(block('Hint', fixes.slice(0, 1)));
-  const faults = firstThatFits(formatTimeline(faultLines(saved, plan), paint));
-  const result = firstThatFits(
-    block('Result', finding.check.property === null ? [] : [counterexample.violation ?? '']),
+  const format = (lines: readonly TimelineLine[]) => formatTimeline(lines, paint, briefTime);
+  const faults = firstThatFits(format(faultLines(saved, plan)));
+  const effects = [finding.check.property && counterexample.violation, main?.title].flatMap((text) =>
+    text ? firstThatFits(format([{ at: Infinity, kind: 'effect', text }])) : [],
   );
-  const [main] = ranked;
-  const cause = main === undefined ? [] : firstThatFits(block('Why', [main.title]));
   freeLines += faults.length;
-  const withFailovers = formatTimeline([...faultLines(saved, plan), ...failoverLines(document)], paint);
-  return [...title, ...firstThatFits(withFailovers, faults), ...result, ...cause, ...fix, ...notice];
+  const withFailovers = [...faultLines(saved, plan), ...failoverLines(document)];
+  const losses = main?.kind === 'lost-writes' ? lostWriteLines([main], false) : [];
+  const timeline = firstThatFits(format([...withFailovers, ...losses]), format(withFailovers), faults);
+  return [...title, ...timeline, ...effects, ...fix, ...notice];
 }
 
 function titleLines(saved: SavedCounterexample, plan: SearchPlan, paint: Paint): string[] {

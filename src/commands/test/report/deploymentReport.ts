@@ -5,122 +5,23 @@ import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts'
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
-import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
-import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
+import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
-import { worstCostsOf } from '../../../cli/adviceText.ts';
-import { brokenClusterText, counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
-import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
-import { fittingWording, headlineOf, labelledText } from '../../../cli/screen.ts';
+import { brokenClusterText, failureText, faultSummary } from '../../../cli/faultSummary.ts';
+import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { outcomeRankOf } from '../../../domain/verdict/outcomes.ts';
-import { isStartFailure } from '../../../domain/verdict/verdict.ts';
-import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { isStartFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
+import { capitalize, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
-import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
-import { assembleReport, inconclusiveText, type ReportContext, untestedText } from './reportLayout.ts';
-import { subjectLines } from './subjectRows.ts';
+import { failedRows, figureRows, passedRow } from './checkRows.ts';
+import { checkTableLines } from './checkTable.ts';
+import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
+import { briefSubjectRows, detailedSubjectRows, formatRows, type Row } from './subjectRows.ts';
 
-/** How a check is shown in the table. */
-interface CheckDisplay {
-  readonly label: string;
-  /** Formats the measured value. Null for a pass/fail check. */
-  readonly show: ((value: number) => string) | null;
-  /** True if any value above zero is worth a warning, although it does not fail the test. */
-  readonly warnsAboveZero: boolean;
-  /** Replaces the figures if the check fails. */
-  readonly failure?: string;
-}
-
-const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
-  'keeps-data': { label: 'Earlier data is kept', failure: 'lost', show: null, warnsAboveZero: false },
-  'takes-over': {
-    label: 'Write downtime',
-    failure: 'no failover',
-    show: durationCell,
-    warnsAboveZero: false,
-  },
-  'writes-go-on': { label: 'Writes resume before repair', failure: 'no', show: null, warnsAboveZero: false },
-  'comes-back': {
-    label: 'Time from repair to in sync',
-    failure: 'never',
-    show: durationCell,
-    warnsAboveZero: false,
-  },
-  'lost-writes': { label: 'Lost writes', show: formatNumber, warnsAboveZero: true },
-  'second-master': { label: 'Split brain', show: durationCell, warnsAboveZero: true },
-};
-
-export function displayOf({ name, requirement }: Check): CheckDisplay {
-  if (requirement === null) return CHECK_DISPLAYS[name] ?? { label: name, show: null, warnsAboveZero: false };
-  return {
-    label: name,
-    show: (value) => measuredText(requirement.expectation, value),
-    warnsAboveZero: false,
-  };
-}
-
-const LABEL_WIDTH = 30;
-const MIN_FIGURE_WIDTH = 8;
 const MAX_NAMED_KINDS = 3;
-
-function isWarning({ check, verdict, worst }: SearchFinding): boolean {
-  return verdict === 'held' && displayOf(check).warnsAboveZero && (worst?.value ?? 0) > 0;
-}
-
-const FIGURE_ROWS = ['takes-over', 'lost-writes', 'second-master'];
-
-/** The sort order of rows: failed checks, the main figures, thresholds, then the rest. */
-function sortRank({ verdict, check }: SearchFinding): number {
-  if (verdict === 'falsified') return 0;
-  if (FIGURE_ROWS.includes(check.name)) return 1;
-  return check.requirement === null ? 3 : 2;
-}
-
-function markOf(finding: SearchFinding, unbounded: readonly string[], paint: Paint): string {
-  const { verdict, check } = finding;
-  if (verdict !== 'held') return verdict === 'falsified' ? paint.red('✗') : paint.dim('·');
-  if (isWarning(finding) || (check.requirement && limitsUnbounded(check.requirement, unbounded)))
-    return paint.yellow('!');
-  // Without a threshold, write downtime is only measured, so it gets no tick.
-  return check.name === 'takes-over' ? ' ' : paint.green('✓');
-}
-
-function cellsText(label: string, figures: readonly string[], width: number, fault: string): string {
-  const cells = figures.map((text) => ` ${text.padStart(width)}`).join('');
-  return `${label.padEnd(LABEL_WIDTH)}${cells}  ${fault}`.trimEnd();
-}
-
-function figuresOf({ check, verdict, median, worst }: SearchFinding): string[] {
-  // The figures of a built-in check say nothing about the runs that failed it.
-  if (verdict === 'falsified' && check.requirement === null)
-    return ['', CHECK_DISPLAYS[check.name]?.failure ?? 'failed'];
-  const { show } = displayOf(check);
-  // These figures have their median in a row of their own.
-  const repeatsFigure = ['downtime', 'lostWrites'].includes(check.requirement?.expectation.kind ?? '');
-  return [repeatsFigure ? null : median, worst].map((each) =>
-    show === null || each === null ? '' : asLowerBound(show(each.value), each.isOpen),
-  );
-}
-
-function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, mark: string): string[] {
-  const { check, verdict, counterexample } = finding;
-  const { label } = displayOf(check);
-  const figures = figuresOf(finding);
-  const faultColumn = 2 + LABEL_WIDTH + 2 * (width + 1) + 2;
-  const untested = verdict === 'not tested' ? untestedText(finding) : '';
-  const fault = counterexample === null ? untested : counterexampleSummary(counterexample, plan);
-  const [head = '', ...rest] = wrapKeepingUnits(fault, PAGE_WIDTH - faultColumn);
-  return [
-    ...(label.length > LABEL_WIDTH
-      ? [`${mark} ${label}`, `  ${cellsText('', figures, width, head)}`]
-      : [`${mark} ${cellsText(label, figures, width, head)}`]),
-    ...rest.map((line) => ' '.repeat(faultColumn) + line),
-  ];
-}
 
 const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFinding[] =>
   findings
@@ -129,27 +30,24 @@ const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFinding[] =
 
 function coveredFaultsText({ space }: SearchPlan): string {
   if (space.kind !== 'around') return '';
-  if (space.kinds.length === 0) return ' of the timeline';
-  return ` with random faults${space.kinds.length > MAX_NAMED_KINDS ? '' : ` (${space.kinds.join(', ')})`}`;
+  if (space.kinds.length > 0)
+    return ` with random faults${space.kinds.length > MAX_NAMED_KINDS ? '' : ` (${space.kinds.join(', ')})`}`;
+  const { isDeployment, reading, scenario } = space.base;
+  if (!isDeployment && !reading?.fault?.length) return " of the scenario's timeline";
+  return ` in which ${faultSummary(scenario)}. No other fault was tested`;
 }
 
-function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComplete: boolean): string {
+function verdictText(
+  { findings, runs }: SearchSummary,
+  { plan, isComplete, operations }: DeploymentReportContext,
+): string {
   const [failed] = failedWorstFirst(findings);
   if (failed !== undefined) return `${capitalize(brokenClusterText(plan) ?? failureText(failed, plan))}.`;
-  const costs = worstCostsOf({ findings });
-  const scope =
-    plan.space.kind === 'single' && isComplete && plan.space.untriedMasters.length === 0
-      ? 'Recovers from each single fault.'
-      : `No check failed in ${pluralize(runs, plan.space.kind === 'single' ? 'single-fault run' : 'run')}${coveredFaultsText(plan)}.`;
-  if (costs.length === 0) return scope;
-  const text = `${scope} Worst of ${pluralize(runs, 'run')}: ${costs.join(', ')}.`;
-  return fittingWording(text, `${scope} Worst: ${costs.join(', ')}.`);
-}
-
-/** Says that the measured figures cannot fail the test, and how to change that. */
-function thresholdNotes({ findings }: SearchSummary): string[] {
-  if (findings.some(({ check, verdict }) => check.requirement !== null || verdict === 'falsified')) return [];
-  return ['No threshold is set for these figures. Add one with --require "downtime within 20s".'];
+  const { space } = plan;
+  if (space.kind !== 'single' || !isComplete || space.untriedMasters.length > 0)
+    return `No check failed in ${pluralize(runs, space.kind === 'single' ? 'single-fault run' : 'run')}${coveredFaultsText(plan)}.`;
+  const survivesRestarts = operations?.results.every((each) => each.runs > 0 && each.failure === null);
+  return `Recovers from each single fault${survivesRestarts ? ', and from restarts' : ''} (${pluralize(runs, 'run')}).`;
 }
 
 /** A library that fails is a known failure, which the headline names. */
@@ -160,23 +58,16 @@ function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult
     : [];
 }
 
-/** A loss of data is often accepted, so it must not hide an outage. */
-function failureNotes([first, second]: readonly SearchFinding[], { plan, advice }: ReportContext): string[] {
-  if (first!.check.name !== 'keeps-data') return [];
-  const other = brokenClusterText(plan) === null ? second : first;
-  return [
-    ...(advice?.hasOtherCause ? [] : adviceOnFinding(first!)),
-    ...(other === undefined ? [] : [`Also, ${failureText(other, plan)}.`]),
-  ];
-}
-
 const adviceOnFinding = ({ check, counterexample }: SearchFinding) =>
   adviceOn(check, counterexample!.prepared.scenario);
 
-/** Without a failure, these say what the test left out. */
+/** How to accept a loss of data. Without a failure, what the test left out. */
 function verdictNotes({ findings }: SearchSummary, context: ReportContext): string[] {
-  const failed = failedWorstFirst(findings);
-  if (failed.length > 0) return failureNotes(failed, context);
+  const [failed] = failedWorstFirst(findings);
+  if (failed !== undefined)
+    return failed.check.name === 'keeps-data' && !context.advice?.hasOtherCause
+      ? adviceOnFinding(failed)
+      : [];
   const { space, questions } = context.plan;
   const needsFastDns = space.kind === 'single' && dependsOnFailedLookups(space.base.scenario.deployment);
   return [
@@ -190,7 +81,7 @@ function verdictNotes({ findings }: SearchSummary, context: ReportContext): stri
 }
 
 function faultsText({ space }: SearchPlan, isComplete: boolean): string {
-  if (space.kind === 'around' && space.kinds.length === 0) return 'None added: the scenario runs as written.';
+  if (space.kind === 'around' && space.kinds.length === 0) return 'None was added to those that you gave.';
   if (space.kind === 'around') return `Random, up to ${space.maxFaults} in a run.`;
   const faults =
     space.kind === 'single' && space.base.scenario.deployment.kubernetes !== undefined
@@ -205,69 +96,84 @@ export interface DeploymentReportContext extends ReportContext {
   readonly ownLibraries: readonly OwnLibraryResult[];
 }
 
+function notesOf(search: SearchSummary, context: DeploymentReportContext, verdict: Verdict): string[] {
+  const { ownLibraries, knownFailures = [] } = context;
+  const { unbounded, expectedOutages } = search.figures;
+  if (knownFailures.some(isStartFailure)) return [];
+  return [
+    ...verdictNotes(search, context),
+    ...(unbounded.includes('lostWrites') &&
+    verdict !== 'FAIL' &&
+    knownFailures.every(({ code }) => code !== 'unbounded')
+      ? [GROWING_LOSS]
+      : []),
+    ...(expectedOutages > 0 && verdict !== 'FAIL'
+      ? [
+          `In ${pluralize(expectedOutages, 'run')}, writes stopped until a repair: too much had failed, or a recovery was under way.`,
+        ]
+      : []),
+    ...ownLibraries.flatMap(ownLibraryNotes),
+    ...(search.isStoppedByFailures
+      ? [
+          `The test stopped after ${pluralize(search.runs, 'run')}, because many failed. --runs sets a number.`,
+        ]
+      : []),
+  ];
+}
+
+/** The figures and the subjects. In a failed test, what fails, and one row for what passes. */
+function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly Row[]): Row[] {
+  const failed = failedWorstFirst(search.findings);
+  const marked = (marks: string) => subjects.filter(({ mark }) => marks.includes(mark));
+  if (failed.length === 0)
+    return marked('✗').length === 0
+      ? [...figureRows(search, plan), ...subjects]
+      : [...marked('✗'), ...figureRows(search, plan), ...marked('!·'), ...passedRow(search, subjects)];
+  // A risk may explain a missed threshold, but would distract from an outage.
+  const marks = failed.every(({ check }) => check.requirement !== null) ? '✗!' : '✗';
+  return [...failedRows(failed, plan), ...marked(marks), ...passedRow(search, subjects)];
+}
+
 export function deploymentReportText(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
   context: DeploymentReportContext,
   paint: Paint,
 ): string {
-  const { plan, isComplete, ownLibraries, knownFailures = [], splitVote = null } = context;
-  const rows = search.findings.filter(
-    ({ verdict, check }) => verdict !== 'not tested' || check.requirement !== null,
-  );
-  rows.sort((a, b) => sortRank(a) - sortRank(b));
+  const { plan, isComplete, knownFailures = [], splitVote = null, operations = null } = context;
+  const isVerbose = context.maxLines === Number.POSITIVE_INFINITY;
   const verdict = verdictOfSearch(search, knownFailures);
-  const text =
+  const result =
     verdict === 'INCONCLUSIVE'
       ? inconclusiveText(search)
-      : (knownFailures.find(isStartFailure)?.text ?? verdictText(search, plan, isComplete));
-  const width = Math.max(MIN_FIGURE_WIDTH, ...rows.flatMap(figuresOf).map(({ length }) => length + 1));
-  const isWarnedOf = verdict === 'WARN' && knownFailures[0]!.code === 'split-vote';
-  const notes = [
-    ...(splitVote?.breaks.length && !isWarnedOf && verdict !== 'FAIL'
-      ? [brokenThresholdText(splitVote)]
-      : []),
-    ...downtimeReasonOf(search),
-    ...verdictNotes(search, context),
-    ...(search.figures.unbounded.includes('lostWrites') &&
-    verdict !== 'FAIL' &&
-    knownFailures.every(({ code }) => code !== 'unbounded')
-      ? [GROWING_LOSS]
-      : []),
-    ...(search.figures.expectedOutages > 0 && verdict !== 'FAIL'
-      ? [
-          `In ${pluralize(search.figures.expectedOutages, 'run')}, writes stopped until a repair: too much had failed, or a recovery was under way.`,
-        ]
-      : []),
-    ...ownLibraries.flatMap(ownLibraryNotes),
-    ...thresholdNotes(search),
-    ...(search.isStoppedByFailures
-      ? [`Stopped after ${pluralize(search.runs, 'run')}, as many fail. --runs sets a number.`]
-      : []),
-  ];
+      : (knownFailures.find(isStartFailure)?.text ?? verdictText(search, context));
+  const failed = failedWorstFirst(search.findings);
   const subjects =
     plan.space.kind === 'clusters'
       ? []
-      : subjectLines(search, plan.space.base.scenario.deployment, splitVote, paint, context.operations);
-  return assembleReport(search, saved, context, paint, {
-    headline: headlineOf(
-      { verdict, result: text, knownFailures, notes: knownFailures.some(isStartFailure) ? [] : notes },
-      paint,
-    ),
-    placementFix: rows
-      .filter(
-        ({ verdict, check }) =>
-          verdict === 'falsified' && check.name !== 'keeps-data' && brokenClusterText(plan) === null,
-      )
+      : (isVerbose ? detailedSubjectRows : briefSubjectRows)({
+          search,
+          deployment: plan.space.base.scenario.deployment,
+          splitVote,
+          operations,
+        });
+  // The run that the report shows must be the one that its headline names.
+  const leadFirst = saved.toSorted(
+    (a, b) => Number(b.finding === failed[0]) - Number(a.finding === failed[0]),
+  );
+  return assembleReport(search, leadFirst, context, paint, {
+    headline: headlineOf({ verdict, result, knownFailures }, paint),
+    notes: [...(isVerbose ? downtimeReasonOf(search) : []), ...notesOf(search, context, verdict)],
+    placementFix: failed
+      .filter(({ check }) => check.name !== 'keeps-data' && brokenClusterText(plan) === null)
       .flatMap(adviceOnFinding)[0],
-    tableHead: [
-      ...subjects,
-      '',
-      paint.dim(`  ${cellsText('', ['Median', 'Worst'], width, 'Fault of the worst run')}`),
-    ],
-    rows: rows.map((finding) =>
-      rowLines(finding, plan, width, markOf(finding, search.figures.unbounded, paint)),
-    ),
-    method: labelledText('Faults', faultsText(plan, isComplete)),
+    rows: isVerbose
+      ? [...formatRows(subjects, paint), [''], checkTableLines(search, plan, paint)]
+      : formatRows(briefRows(search, plan, subjects), paint),
+    method: isVerbose ? labelledText('Faults', faultsText(plan, isComplete)) : [],
+    alsoNext:
+      failed.length === 0 && plan.requirements.length === 0
+        ? ['--require "downtime within 20s" (sets a limit)']
+        : [],
   });
 }

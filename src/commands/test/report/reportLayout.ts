@@ -1,5 +1,6 @@
 /** Puts a report of `sentinelsim test` together, and shortens it to the available lines. */
 
+import { dirname } from 'node:path';
 import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
@@ -33,11 +34,12 @@ export interface ReportContext {
 interface ReportParts {
   readonly headline: Headline;
   readonly placementFix?: string | undefined;
-  /** The lines above the rows. All but the last give way to a long cause and fix. */
-  readonly tableHead: readonly string[];
+  readonly notes?: readonly string[];
   /** Most important first. */
   readonly rows: readonly (readonly string[])[];
   readonly method: readonly string[];
+  /** Flags to suggest if nothing failed. */
+  readonly alsoNext?: readonly string[];
 }
 
 export const untestedText = ({ tally: { witnesses } }: SearchFinding): string =>
@@ -76,6 +78,7 @@ export function speedText(search: SearchSummary): string {
 function footerOf(
   { runs, coveredRuns, timingDependence }: SearchSummary,
   { space, seed }: SearchPlan,
+  isBrief: boolean,
   next: readonly string[],
 ): string[] {
   const seeds =
@@ -86,83 +89,103 @@ function footerOf(
   if (space.kind === 'clusters')
     return [...labelledRow('Assumes', ['random clusters', method]), ...nextRow(next)];
   const { base } = space;
-  const hasLocalClient = base.scenario.clients.some(({ isAdded, at }) => isAdded && at !== null);
+  const localClient = base.scenario.clients.find(({ isAdded, at }) => isAdded && at !== null);
   const place =
     base.scenario.deployment.kubernetes === undefined ? "on the master's host" : "in the master's pod";
   return footerLines({
     assumptions: space.kind === 'single' ? assumptionsOf(base.scenario) : assumptionsOfRun(base),
+    isBrief,
     alsoAssumes: [
       ...unreadOptionItems(base.scenario),
-      ...(hasLocalClient ? [`a second client ${place}`] : []),
-      method,
+      ...(isBrief
+        ? []
+        : [...(localClient ? [`a second client (${localClient.name}) ${place}`] : []), method]),
     ],
     dependence: timingDependence,
     next,
   });
 }
 
+const hasFailed = ({ finding }: SavedCounterexample) => finding.verdict === 'falsified';
+
 /** One entry for each saved file, as several checks can share a run. */
 function distinctRuns(saved: readonly SavedCounterexample[]): SavedCounterexample[] {
-  const hasFailed = ({ finding }: SavedCounterexample) => finding.verdict === 'falsified';
   const sorted = [...saved.filter(hasFailed), ...saved.filter((each) => !hasFailed(each))];
   const isFirst = ({ file }: SavedCounterexample, index: number) =>
     file === null || sorted.findIndex((each) => each.file === file) === index;
   return sorted.filter(isFirst);
 }
 
-/** The table keeps this many lines when a counterexample needs room. */
-const MIN_TABLE_LINES = 3;
-/** The description of the method gives way to this many lines of the table. */
-const PASSING_TABLE_LINES = 10;
+function replayCommands(
+  runs: readonly SavedCounterexample[],
+  { splitVote, operations, knownFailures = [] }: ReportContext,
+  isVerbose: boolean,
+): string[] {
+  // With `--verbose`, each failure has its command in its own block.
+  const listed = runs.filter((each) => hasFailed(each) !== isVerbose);
+  const showsSplitVote = isVerbose || knownFailures.some(({ code }) => code === 'split-vote');
+  const commands = new Set([
+    operations?.failure?.replay,
+    ...listed.map(({ replayArgs }) => shellCommand(replayArgs)),
+    showsSplitVote ? splitVote?.replay : null,
+  ]);
+  return [...commands].flatMap((command) => command ?? []).slice(0, isVerbose ? undefined : 1);
+}
+
+/** Names the folder, unless a replay command does. */
+function savedLines(runs: readonly SavedCounterexample[], replays: readonly string[]): string[] {
+  const [file] = runs.flatMap((each) => each.file ?? []);
+  return file === undefined || replays.length > 0
+    ? []
+    : labelledText('Saved', `the worst runs, in ${dirname(file)}/`);
+}
+
+/** The rows keep this many lines when a counterexample needs room. */
+const MIN_ROW_LINES = 4;
 
 export function assembleReport(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
-  { plan, next, maxLines, splitVote, advice, operations, knownFailures = [] }: ReportContext,
+  context: ReportContext,
   paint: Paint,
-  { headline: { lines: verdict, rest }, placementFix, tableHead, rows, method }: ReportParts,
+  { headline: { lines: verdict, rest }, notes = [], placementFix, rows, method, alsoNext = [] }: ReportParts,
 ): string {
   if (search.runs === 0) return 'No run finished.';
+  const { plan, next, maxLines, advice, operations, knownFailures = [] } = context;
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
+  const cannotStart = knownFailures.some(isStartFailure);
   const runs = distinctRuns(saved);
-  const failed = runs.filter(({ finding }) => finding.verdict === 'falsified');
-  const listed = isVerbose ? runs.slice(failed.length) : failed.length > 0 ? failed : runs;
-  const commands = [...new Set(listed.map(({ replayArgs }) => shellCommand(replayArgs)))];
-  if (splitVote?.replay && (isVerbose || failed.length === 0))
-    commands.splice(splitVote.breaks.length > 0 ? 0 : commands.length, 0, splitVote.replay);
-  if (operations?.failure?.replay) commands.unshift(operations.failure.replay);
-  const tailWith = (notes: readonly string[]) => [
+  const failed = runs.filter(hasFailed);
+  const replays = replayCommands(runs, context, isVerbose);
+  const isBrief = !isVerbose && failed.length === 0 && !cannotStart;
+  const tail = [
     '',
+    // The rest of a failure's headline says how its run ends.
+    ...(failed.length > 0 ? labelledText('Result', rest.join(' ')) : []),
     ...adviceLines(advice, placementFix),
     ...operationAdviceLines(operations),
-    ...noteLines([rest.join(' ')]),
-    ...withLabelColumn('Replay', isVerbose ? commands : commands.slice(0, 1), LABEL_WIDTH),
-    ...notes,
+    ...noteLines([[...(failed.length > 0 ? [] : rest), ...notes].join(' ')]),
+    ...withLabelColumn('Replay', replays, LABEL_WIDTH),
+    ...(isBrief ? savedLines(runs, replays) : []),
+    ...method,
     ...(isVerbose
-      ? labelledRow(
-          'Reached',
-          Object.entries(search.reached).map(([name, runs]) => `${name} ${formatNumber(runs)}`),
-        )
+      ? [
+          ...labelledRow(
+            'Reached',
+            Object.entries(search.reached).map(([name, runs]) => `${name} ${formatNumber(runs)}`),
+          ),
+          ...labelledText('Speed', speedText(search)),
+        ]
       : []),
-    ...(isVerbose ? labelledText('Speed', speedText(search)) : []),
-    ...footerOf(search, plan, [
-      shellCommand(
-        advice?.fixFlags || knownFailures.some(isStartFailure) ? next : (failed[0]?.explainArgs ?? next),
-      ),
+    ...footerOf(search, plan, isBrief, [
+      ...(isBrief ? ['--verbose', ...alsoNext] : []),
+      shellCommand(advice?.fixFlags || cannotStart ? next : (failed[0]?.explainArgs ?? next)),
     ]),
   ];
   // The figures of a cluster that lacks nodes are only consequences.
-  if (knownFailures.some(isStartFailure) && !isVerbose) return [...verdict, ...tailWith([])].join('\n');
-  const failedLines = Math.max(MIN_TABLE_LINES, rows.slice(0, Math.min(2, failed.length)).flat().length + 1);
-  const isCrowded =
-    (failed.length > 0 || operations?.failure !== undefined) &&
-    verdict.length + 1 + tableHead.length + failedLines + tailWith([]).length > maxLines;
-  const head = [...verdict, '', ...tableHead.slice(isCrowded ? -1 : 0)];
-  const tailLines = maxLines - head.length - Math.min(rows.flat().length, PASSING_TABLE_LINES);
-  const showsMethod = isVerbose || (failed.length === 0 && tailWith(method).length <= tailLines);
-  const tail = tailWith(showsMethod ? method : []);
-  const freeLines = maxLines - head.length - tail.length;
-  const detailLines = freeLines - Math.min(rows.flat().length, isCrowded ? failedLines : MIN_TABLE_LINES) - 1;
+  if (cannotStart && !isVerbose) return [...verdict, ...tail].join('\n');
+  const freeLines = maxLines - verdict.length - 1 - tail.length;
+  const detailLines = freeLines - Math.min(rows.flat().length, MIN_ROW_LINES) - 1;
   const blocks = isVerbose
     ? failed.map((each) => counterexampleLines(each, plan, paint, advice))
     : failed.slice(0, 1).map((each) => briefCounterexampleLines(each, plan, paint, detailLines, advice));
@@ -172,6 +195,5 @@ export function assembleReport(
     Math.max(1, freeLines - details.length),
     (count) => `  and ${count} more (--verbose)`,
   );
-  const showsRow = table[0] === rows[0]?.[0];
-  return [...(showsRow ? head : head.slice(0, -1)), ...table, ...details, ...tail].join('\n');
+  return [...verdict, '', ...table, ...details, ...tail].join('\n');
 }

@@ -3,7 +3,7 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
-import { splitVoteCountText, splitVoteDowntimeText } from '../../../analysis/search/splitVote.ts';
+import { splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
@@ -17,7 +17,8 @@ import { formatBytes, formatExactMs, formatList, pluralize } from '../../../util
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 
-type Observation = readonly [mark: '✓' | '!' | '✗' | '·', text: string];
+/** `brief` replaces the text without `--verbose`. */
+type Observation = readonly [mark: '✓' | '!' | '✗' | '·', text: string, brief?: string];
 
 interface Subject {
   readonly label: string;
@@ -46,7 +47,7 @@ function minReplicasSettings(deployment: Deployment) {
     )
     .map(({ name, config: { minReplicasToWrite: count, minReplicasMaxLagSec: lagSec } }) => ({
       name,
-      setting: count > 0 && lagSec > 0 ? `${count}, ${lagSec} s` : null,
+      setting: count > 0 && lagSec > 0 ? `${count} (lag ${lagSec} s)` : null,
     }));
 }
 
@@ -57,7 +58,11 @@ function observeMinReplicas(
   const servers = minReplicasSettings(deployment);
   const unset = servers.flatMap(({ name, setting }) => (setting === null ? name : []));
   if (unset.length === servers.length)
-    return ['!', 'a partitioned master keeps accepting writes, which are lost'];
+    return [
+      '!',
+      'a partitioned master keeps accepting writes, which are lost',
+      'it is not set, so a partitioned master accepts writes that are later lost',
+    ];
   const refusal = refusalMs && `a partitioned master refuses writes within ${durationCell(refusalMs[1])}`;
   if (unset.length > 0)
     return ['!', `${refusal === null ? '' : `${refusal}; `}not set on ${formatList(unset)}`];
@@ -66,11 +71,24 @@ function observeMinReplicas(
   return refusal === null ? ['·', 'no run partitioned a master for long enough'] : ['✓', refusal];
 }
 
+const quorumSettings = (deployment: Deployment): string[] =>
+  monitoredMasters(deployment).map(({ quorum, voters }) => `${quorum} of ${voters}`);
+
+function observeQuorum({ figures: { runsWithOdown } }: SearchSummary, deployment: Deployment): Observation {
+  if (runsWithOdown === 0) return ['·', 'in no run did a quorum mark the master as down'];
+  const [first, ...others] = new Set(quorumSettings(deployment));
+  return [
+    '✓',
+    `reached whenever the master stayed down (${pluralize(runsWithOdown, 'run')})`,
+    `${others.length === 0 ? first : 'enough'} Sentinels agreed whenever the master stayed down`,
+  ];
+}
+
 function observeElections({ figures: { elections, splitVotes }, exercised }: SearchSummary): Observation {
   if (elections === 0) return ['·', 'no leader was elected'];
   const counts = `${pluralize(elections, 'election')}; ${pluralize(splitVotes, 'split vote')}`;
   return exercised.includes('one-leader-an-epoch')
-    ? ['✓', `one leader per epoch in ${counts}`]
+    ? ['✓', `one leader per epoch in ${counts}`, 'one leader each time']
     : ['·', `${counts}; leaders per epoch not checked`];
 }
 
@@ -78,19 +96,20 @@ function observeFailoverTime({ figures: { detectionMs, promotionMs } }: SearchSu
   if (promotionMs === null) return ['·', 'no failover followed a single fault'];
   const detection =
     detectionMs === null ? '' : `detection ${[...new Set(detectionMs.map(durationCell))].join(' to ')}, `;
-  return ['✓', `${detection.replace(' s to ', ' to ')}promotion within ${durationCell(promotionMs[1])}`];
+  const within = `within ${durationCell(promotionMs[1])}`;
+  return [
+    '✓',
+    `${detection.replace(' s to ', ' to ')}promotion ${within}`,
+    `a replica is promoted ${within}`,
+  ];
 }
 
 const SUBJECTS: Readonly<Record<OutageCause, Subject>> = {
   quorum: {
     label: 'Quorum',
-    settings: (deployment) =>
-      monitoredMasters(deployment).map(({ quorum, voters }) => `${quorum} of ${voters}`),
+    settings: quorumSettings,
     failure: 'not reached after the master failed',
-    observe: ({ figures: { runsWithOdown } }) =>
-      runsWithOdown === 0
-        ? ['·', 'no run had an ODOWN']
-        : ['✓', `reached whenever the master stayed down (${pluralize(runsWithOdown, 'run')})`],
+    observe: observeQuorum,
   },
   election: {
     label: 'Leader election',
@@ -135,88 +154,132 @@ function settingText(settings: readonly string[]): string {
   return values.length > 2 ? 'varies' : values.join(' / ') || 'not set';
 }
 
-type Row = readonly [label: string, setting: string, mark: Observation[0] | ' ', ...texts: string[]];
+/** A line of the report, with further lines below it. Only `--verbose` shows the setting. */
+export interface Row {
+  readonly mark: Observation[0] | ' ';
+  readonly label: string;
+  readonly setting?: string;
+  readonly texts: readonly string[];
+}
+
+interface SubjectFacts {
+  readonly search: SearchSummary;
+  readonly deployment: Deployment;
+  readonly splitVote: SplitVote | null;
+  readonly operations: OperationResults | null;
+}
+
+const findingNamed = ({ findings }: SearchSummary, name: string) =>
+  findings.find(({ check }) => check.name === name);
 
 function splitVoteRow(splitVote: SplitVote): Row {
   const { failoverTimeoutMs, breaks, interval, latencyUs, jitterUs } = splitVote;
   const percents = interval.map((share) => Number((100 * share).toPrecision(2)));
   const jitter = jitterUs === 0 ? '' : ` and ${jitterUs / 1000} ms jitter`;
-  return [
-    'Split vote',
-    formatExactMs(failoverTimeoutMs),
-    breaks.length > 0 ? '!' : ' ',
-    `${splitVoteDowntimeText(splitVote)}: a retry waits 2 × failover-timeout`,
-    `${splitVoteCountText(splitVote)} at ${latencyUs / 1000} ms latency${jitter} (95 % CI ${percents.join(' to ')} %)`,
-  ];
+  return {
+    mark: breaks.length > 0 ? '!' : ' ',
+    label: 'Split vote',
+    setting: formatExactMs(failoverTimeoutMs),
+    texts: [
+      `${splitVoteTimeText(splitVote)} of write downtime: a retry waits 2 × failover-timeout`,
+      `${splitVoteCountText(splitVote)} at ${latencyUs / 1000} ms latency${jitter} (95 % CI ${percents.join(' to ')} %)`,
+    ],
+  };
 }
 
-function replicationRow({ figures, findings }: SearchSummary, { redis }: Deployment): Row {
-  const { partialResyncs, fullResyncs, mainFullResync, lostLoad } = figures;
-  const head = [
-    'Replication',
-    settingText(redis.map(({ config }) => formatBytes(config.replBacklogSizeBytes))),
-  ] as const;
-  const recovery = findings.find(({ check }) => check.name === 'comes-back');
+function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean): Row {
+  const { partialResyncs, fullResyncs, mainFullResync, lostLoad } = search.figures;
+  const recovery = findingNamed(search, 'comes-back');
   const isStuck = recovery?.verdict === 'falsified';
-  const end = isStuck
-    ? '; some runs do not end in sync'
-    : recovery?.worst
-      ? `; in sync within ${durationCell(recovery.worst.value)}`
-      : '';
-  const lost = lostLoad?.bytes ? [`lost load: up to ${lostLoadText(lostLoad)}`] : [];
-  if (partialResyncs + fullResyncs === 0)
-    return [...head, isStuck ? '✗' : '·', `no run had a resync${end}`, ...lost];
+  const hasResynced = partialResyncs + fullResyncs > 0;
   const isAvoidable = mainFullResync !== undefined && /limit|backlog|timeout/.test(mainFullResync.cause);
-  const reason = mainFullResync === undefined ? [] : [`full for ${fullResyncText(mainFullResync)}`];
-  return [
-    ...head,
-    isStuck ? '✗' : isAvoidable ? '!' : '✓',
-    resyncCountText(partialResyncs, fullResyncs) + end,
-    ...(isAvoidable || lostLoad !== null ? reason : []),
-    ...lost,
-  ];
+  const count = hasResynced ? resyncCountText(partialResyncs, fullResyncs) : 'no run had a resync';
+  const syncTime = recovery?.worst && `in sync within ${durationCell(recovery.worst.value)}`;
+  const end = isStuck ? 'some runs do not end in sync' : syncTime;
+  const showsReason = mainFullResync !== undefined && (isAvoidable || (!isBrief && lostLoad !== null));
+  return {
+    mark: isStuck ? '✗' : !hasResynced ? '·' : isAvoidable ? '!' : '✓',
+    label: 'Replication',
+    setting: settingText(deployment.redis.map(({ config }) => formatBytes(config.replBacklogSizeBytes))),
+    texts: [
+      isBrief && syncTime && !isStuck ? `replicas are back ${syncTime}` : count + (end ? `; ${end}` : ''),
+      ...(showsReason ? [`a full resync of ${fullResyncText(mainFullResync)}`] : []),
+      ...(lostLoad?.bytes ? [`lost load: up to ${lostLoadText(lostLoad)}`] : []),
+    ],
+  };
 }
 
 function operationsRow({ results }: OperationResults): Row {
-  const head = [
-    'Restarts',
-    pluralize(
-      results.reduce((sum, { runs }) => sum + runs, 0),
-      'run',
-    ),
-  ] as const;
+  const total = results.reduce((sum, { runs }) => sum + runs, 0);
+  const head = { label: 'Restarts', setting: pluralize(total, 'run') };
   const namesOf = (some: typeof results) => [...new Set(some.map(({ operation }) => operation))].join(', ');
   const failed = results.filter(({ failure }) => failure !== null);
   const untried = results.filter(({ runs }) => runs === 0);
-  if (failed.length > 0) return [...head, '✗', `not survived: ${namesOf(failed)}`];
+  if (failed.length > 0) return { ...head, mark: '✗', texts: [`not survived: ${namesOf(failed)}`] };
   return untried.length > 0
-    ? [...head, '·', `not checked: ${namesOf(untried)}`]
-    : [...head, '✓', `all at once or rolling; ${plannedDowntimeText(results)}`];
+    ? { ...head, mark: '·', texts: [`not checked: ${namesOf(untried)}`] }
+    : { ...head, mark: '✓', texts: [`all at once or rolling; ${plannedDowntimeText(results)}`] };
+}
+
+function subjectRow(cause: OutageCause, { search, deployment }: SubjectFacts, isBrief: boolean): Row {
+  const { label, settings } = SUBJECTS[cause];
+  const [mark, text, brief = text] = observationOf(cause, search, deployment);
+  return isBrief
+    ? { mark, label, texts: [brief] }
+    : { mark, label, setting: settingText(settings(deployment)), texts: [text] };
+}
+
+const CAUSES = Object.keys(SUBJECTS) as OutageCause[];
+
+export function detailedSubjectRows(facts: SubjectFacts): Row[] {
+  return [
+    ...CAUSES.map((cause) => subjectRow(cause, facts, false)),
+    replicationRow(facts, false),
+    ...(facts.operations ? [operationsRow(facts.operations)] : []),
+    ...(facts.splitVote ? [splitVoteRow(facts.splitVote)] : []),
+  ];
+}
+
+function withSplitVote(election: Row, splitVote: SplitVote): Row {
+  const [time, count] = [splitVoteTimeText(splitVote), splitVoteCountText(splitVote)];
+  const risk = `a split vote would take ${time}, over your limit; ${count} split`;
+  if (splitVote.breaks.length === 0)
+    return election.mark === '✓'
+      ? { ...election, texts: [`${election.texts[0]}; a split vote (${count}) would take ${time}`] }
+      : election;
+  return election.mark === '✓'
+    ? { ...election, mark: '!', texts: [risk] }
+    : { ...election, texts: [...election.texts, risk] };
+}
+
+/** Restarts get a row only if they fail, or stop writes for longer than any fault. */
+export function briefSubjectRows(facts: SubjectFacts): Row[] {
+  const { search, splitVote, operations } = facts;
+  const hasFailed = search.findings.some(({ verdict }) => verdict === 'falsified');
+  const worstMs = findingNamed(search, 'takes-over')?.worst?.value ?? 0;
+  const showsRestarts = operations?.results.some(
+    ({ runs, failure, downtimeMs }) => runs === 0 || failure !== null || downtimeMs > worstMs,
+  );
+  const rows = [
+    ...CAUSES.map((cause) => {
+      const row = subjectRow(cause, facts, true);
+      return cause === 'election' && splitVote && !hasFailed ? withSplitVote(row, splitVote) : row;
+    }),
+    // The failed check of the recovery has its own row.
+    ...[replicationRow(facts, true)].filter(({ mark }) => mark !== '✗'),
+    ...(operations && showsRestarts ? [operationsRow(operations)] : []),
+  ];
+  return rows.map(({ setting: _, ...row }) => row);
 }
 
 const LABEL_WIDTH = 23;
 
-export function subjectLines(
-  search: SearchSummary,
-  deployment: Deployment,
-  splitVote: SplitVote | null,
-  paint: Paint,
-  operations?: OperationResults | null,
-): string[] {
+/** The lines of each row. */
+export function formatRows(rows: readonly Row[], paint: Paint): string[][] {
   const colours = { '✓': paint.green, '!': paint.yellow, '✗': paint.red, '·': paint.dim, ' ': String };
-  const rows = Object.entries(SUBJECTS).map(
-    ([cause, { label, settings }]): Row => [
-      label,
-      settingText(settings(deployment)),
-      ...observationOf(cause as OutageCause, search, deployment),
-    ],
-  );
-  rows.push(replicationRow(search, deployment));
-  if (operations) rows.push(operationsRow(operations));
-  if (splitVote !== null) rows.push(splitVoteRow(splitVote));
-  const settingWidth = Math.max(...rows.map(([, setting]) => setting.length)) + 3;
+  const settingWidth = Math.max(0, ...rows.map(({ setting }) => (setting ? setting.length + 3 : 0)));
   const indent = 2 + LABEL_WIDTH + settingWidth;
-  return rows.flatMap(([label, setting, mark, ...texts]) => {
+  return rows.map(({ mark, label, setting = '', texts }) => {
     const head = `${colours[mark](mark)} ${label.padEnd(LABEL_WIDTH)}${setting.padEnd(settingWidth)}`;
     return texts
       .flatMap((text) => wrapKeepingUnits(text, PAGE_WIDTH - indent))

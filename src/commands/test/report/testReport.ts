@@ -91,6 +91,22 @@ function verdictText({ findings, runs }: SearchSummary): string {
   return `${passed.length} of ${checks} passed ${inRuns}. No run exercised the other ${untested.length}; add runs or faults.`;
 }
 
+/** Without `--verbose`, more passing checks than this are only counted. */
+const MAX_LISTED = 6;
+
+const statementLines = ({ check }: SearchFinding): string[] =>
+  wrap(check.property?.statement ?? '', PAGE_WIDTH - 4).map((line) => `    ${line}`);
+
+/** One row for the checks that pass, and one for those that no run exercised. */
+function countRows(findings: readonly SearchFinding[], paint: Paint): string[][] {
+  return (['held', 'not tested'] as const).flatMap((verdict) => {
+    const { length } = findings.filter((each) => each.verdict === verdict);
+    const checks = pluralize(length, 'check');
+    const text = verdict === 'held' ? `${checks} passed` : `No run exercised ${checks}`;
+    return length === 0 ? [] : [[`${colourOf(verdict, paint)(MARKS[verdict])} ${text} (see --verbose)`]];
+  });
+}
+
 const ROW_ORDER: readonly SearchFinding['verdict'][] = ['falsified', 'held', 'not tested'];
 
 export function searchReportText(
@@ -101,23 +117,37 @@ export function searchReportText(
 ): string {
   const { plan, skipped, knownFailures = [] } = context;
   const { findings } = search;
-  const hasTimes = findings.some(
-    ({ tally, atPercentile }) => tally.tightest !== null || atPercentile !== null,
-  );
   const title = `  ${'Check'.padEnd(NAME_WIDTH)}${'Exercised in'.padStart(RUNS_WIDTH)}   `;
   const sorted = ROW_ORDER.flatMap((verdict) => findings.filter((each) => each.verdict === verdict));
+  const isVerbose = context.maxLines === Number.POSITIVE_INFINITY;
+  const failed = findings.filter((each) => each.verdict === 'falsified');
+  const listed = isVerbose || (failed.length === 0 && findings.length <= MAX_LISTED) ? sorted : failed;
+  const hasTimes = listed.some(({ tally, atPercentile }) => tally.tightest !== null || atPercentile !== null);
   const verdict = verdictOfSearch(search, knownFailures);
   const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search);
   return assembleReport(search, saved, context, paint, {
     headline: headlineOf({ verdict, result: text, knownFailures }, paint),
-    tableHead: [paint.dim(`${title}${hasTimes ? 'Closest to its limit' : ''}`.trimEnd())],
-    rows: sorted.map((finding) => findingLines(finding, plan.seed, paint)),
+    rows: [
+      ...(listed.length === 0
+        ? []
+        : [[paint.dim(`${title}${hasTimes ? 'Closest to its limit' : ''}`.trimEnd())]]),
+      ...listed.map((finding) => [
+        ...findingLines(finding, plan.seed, paint),
+        ...(isVerbose ? [] : statementLines(finding)),
+      ]),
+      ...countRows(
+        sorted.filter((each) => !listed.includes(each)),
+        paint,
+      ),
+    ],
     method:
-      skipped.length === 0
+      skipped.length === 0 || (failed.length > 0 && !isVerbose)
         ? []
         : labelledText(
             'Skipped',
-            `Real Sentinel violates ${formatList(skipped)}. Select one with --property.`,
+            isVerbose
+              ? `Real Sentinel violates ${formatList(skipped)}. Select one with --property.`
+              : `${pluralize(skipped.length, 'property', 'properties')} that real Sentinel is known to violate. --verbose names them.`,
           ),
   });
 }

@@ -1,0 +1,155 @@
+/** The rows of the default screen of `sentinelsim test`: the worst figures, or the checks that fail. */
+
+import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
+import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
+import { downtimeCauseOfRun } from '../../../analysis/verdict/downtimeReason.ts';
+import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
+import { counterexampleSummary } from '../../../cli/faultSummary.ts';
+import { limitText, percentileText } from '../../../cli/measuredValues.ts';
+import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
+import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
+import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { simulate } from '../../../simulation/run/simulate.ts';
+import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { displayOf } from './checkTable.ts';
+import { untestedText } from './reportLayout.ts';
+import type { Row } from './subjectRows.ts';
+
+/** The built-in checks that can fail, each with its label and what its failure means. */
+const BUILT_IN_TEXTS: Readonly<Record<string, readonly [label: string, failure: string]>> = {
+  'keeps-data': ['Data retention', 'data from before the fault is lost'],
+  'takes-over': ['Failover', 'no failover happens'],
+  'writes-go-on': ['Write availability', 'writes stop for as long as the fault lasts, or longer,'],
+  'comes-back': ['Recovery', 'the cluster does not recover from the fault'],
+};
+
+/** The kind of threshold that limits each figure. */
+const THRESHOLD_KINDS: Readonly<Record<string, string>> = {
+  'takes-over': 'downtime',
+  'lost-writes': 'lostWrites',
+};
+
+function worstText({ check, worst }: SearchFinding): string {
+  const { show } = displayOf(check);
+  return show === null || worst === null ? '' : `${asLowerBound(show(worst.value), worst.isOpen)} at worst`;
+}
+
+const whenText = ({ counterexample }: SearchFinding, plan: SearchPlan): string =>
+  counterexample === null ? '' : `, when ${counterexampleSummary(counterexample, plan)}`;
+
+/** The threshold that fits in the row of a figure, because it limits the same value. */
+function thresholdOn(figure: SearchFinding, { findings }: SearchSummary): SearchFinding | undefined {
+  return findings.find(
+    ({ check: { requirement }, verdict, worst }) =>
+      requirement !== null &&
+      requirement.expectation.kind === THRESHOLD_KINDS[figure.check.name] &&
+      limitOf(requirement.expectation) !== null &&
+      requirement.percentile === null &&
+      !requirement.faults &&
+      verdict === 'held' &&
+      worst?.value === figure.worst?.value,
+  );
+}
+
+const markOf = ({ check }: SearchFinding, { figures }: SearchSummary) =>
+  limitsUnbounded(check.requirement!, figures.unbounded) ? '!' : '✓';
+
+/** Each client's downtime in the worst run. Without a limit, also what most of it is due to. */
+function downtimeDetails({ counterexample }: SearchFinding, hasLimit: boolean): string[] {
+  if (counterexample === null) return [];
+  const { prepared, seed } = counterexample;
+  const { document } = simulate(prepared, seed);
+  const writers = applicationClientsOf(document).filter(isWriter);
+  const cause = hasLimit ? null : downtimeCauseOfRun(prepared, seed);
+  return [
+    ...(cause === null ? [] : [`its longest part is ${cause.text} (${formatDowntime(cause.ms)})`]),
+    ...(writers.length > 1 ? [`by client in that run: ${clientDowntimesText(writers, document)}`] : []),
+  ];
+}
+
+function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
+  const threshold = thresholdOn(figure, search);
+  const limit = threshold ? ` (limit ${limitText(threshold.check.requirement!.expectation)})` : '';
+  const text =
+    figure.worst!.value === 0
+      ? `none in any run${limit}`
+      : worstText(figure) + limit + whenText(figure, plan);
+  return {
+    mark: threshold ? markOf(threshold, search) : ' ',
+    label: displayOf(figure.check).label,
+    texts: [text, ...(figure.check.name === 'takes-over' ? downtimeDetails(figure, limit !== '') : [])],
+  };
+}
+
+function thresholdRow(finding: SearchFinding, search: SearchSummary): Row {
+  const [label, name] = ['Your limit', `"${finding.check.name}"`];
+  if (finding.verdict === 'not tested')
+    return { mark: '·', label, texts: [`${name} was not tested: ${untestedText(finding)}`] };
+  const measured = percentileText(finding) || worstText(finding);
+  return { mark: markOf(finding, search), label, texts: [`${name} is met${measured && `: ${measured}`}`] };
+}
+
+/** For a test in which no check fails. */
+export function figureRows(search: SearchSummary, plan: SearchPlan): Row[] {
+  const figures = search.findings.filter(
+    ({ check, worst }) =>
+      worst !== null &&
+      (check.name === 'second-master' ? worst.value >= MIN_SPLIT_BRAIN_MS : check.name in THRESHOLD_KINDS),
+  );
+  const shown = figures.map((figure) => thresholdOn(figure, search));
+  return [
+    ...figures.map((figure) => figureRow(figure, search, plan)),
+    ...search.findings
+      .filter((each) => each.check.requirement !== null && !shown.includes(each))
+      .map((each) => thresholdRow(each, search)),
+  ];
+}
+
+function failureOf(finding: SearchFinding): readonly [label: string, text: string] {
+  const { check, tally, atPercentile } = finding;
+  const runs = `in ${formatNumber(tally.violations)} of ${pluralize(tally.witnesses, 'run')}`;
+  if (check.property !== null)
+    return ['Protocol', `"${check.statement}" (${check.name}) is violated ${runs}`];
+  if (check.requirement === null) {
+    const [label, failure] = BUILT_IN_TEXTS[check.name]!;
+    return [label, `${failure} ${runs}`];
+  }
+  const worst = worstText(finding);
+  const measured = atPercentile ? `: ${percentileText(finding)}` : ` ${runs}${worst && `: ${worst}`}`;
+  return ['Your limit', `"${check.name}" is not met${measured}`];
+}
+
+/** The headline names the fault of the first. */
+export function failedRows(failed: readonly SearchFinding[], plan: SearchPlan): Row[] {
+  const runsWithoutFailover = failed.find(({ check }) => check.name === 'takes-over')?.tally.violations;
+  // Writes stop in every run that lacks a failover.
+  const shown = failed.filter(
+    ({ check, tally }) => check.name !== 'writes-go-on' || tally.violations !== runsWithoutFailover,
+  );
+  const faults = shown.map((each) => whenText(each, plan));
+  return shown.map((finding, index) => {
+    const [label, text] = failureOf(finding);
+    const fault = faults[index] === faults[0] ? '' : faults[index]!.replace(', ', ', such as ');
+    return { mark: '✗', label, texts: [text + fault] };
+  });
+}
+
+/** One row for the subjects and the checks that pass in a failed test. Empty if none does. */
+export function passedRow({ findings }: SearchSummary, subjects: readonly Row[]): Row[] {
+  // What the failovers of other runs took would read like a denial of the missing one.
+  const lacksFailover = findings.some(
+    ({ check, verdict }) => check.name === 'takes-over' && verdict === 'falsified',
+  );
+  const names = [
+    ...subjects.flatMap(({ mark, label }) =>
+      mark === '✓' && !(lacksFailover && ['Failover time', 'Leader election'].includes(label))
+        ? label.toLowerCase()
+        : [],
+    ),
+    ...findings.flatMap(({ check, verdict }) =>
+      verdict === 'held' && check.requirement !== null ? `"${check.name}"` : [],
+    ),
+  ];
+  return names.length === 0 ? [] : [{ mark: '✓', label: 'Checks that pass', texts: [names.join(', ')] }];
+}
