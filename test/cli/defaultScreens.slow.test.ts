@@ -20,6 +20,45 @@ function folderWith(plant, size) {
   return FORMS['config folder'](layout);
 }
 
+test('a passing test has at most 16 lines and 140 words, and names the folder that it writes', async () => {
+  const args = ['test', 'example:basic', '--require', 'downtime within 30s', '--workers', '1'];
+  const { out, err } = await runCli(args, { cwd: writeFiles({}) });
+  const screen = (err + out).trimEnd();
+  expect(screen.split('\n').length, screen).toBeLessThanOrEqual(16);
+  expect(screen.split(/\s+/).length, screen).toBeLessThanOrEqual(140);
+  expect(screen).toMatch(/^PASS .*\n\n✓ Write downtime +\d+\.\d s at worst \(limit 30 s\)/);
+  expect(screen).toMatch(
+    /Quorum.*Leader election.*min-replicas-to-write.*Failover time.*Replication.*found\//s,
+  );
+});
+
+test('a failing test says what fails, why, the fix and the replay, with one row for what passes', async () => {
+  const screen = await screenOf('test', 'example:basic', '--change', 'quorum=3');
+  expect(screen).toMatch(
+    /^FAIL .* ✗ Quorum .* failing runs.* Cause Quorum 3 .* Fix Set the quorum to 2.* Replay /,
+  );
+  expect(screen.match(/✓/g)).toHaveLength(1);
+});
+
+test('run and test show the downtime of each client', async () => {
+  const clients = ['shop', 'mail', 'jobs'].map((name, index) => ({ name, write: `${index + 1}00ms` }));
+  const scenario = { deployment: 'example:basic', clients, timeline: [{ at: '0s', kill: 'redis-1' }] };
+  const path = `${writeFiles({ 'three.yaml': JSON.stringify(scenario) })}/three.yaml`;
+  for (const command of ['run', 'test']) {
+    const [, row] = /Write downtime (.*?) Lost writes/.exec(await screenOf(command, path));
+    for (const { name } of clients) expect(row).toContain(name);
+  }
+});
+
+test('the likely cause of lost data names the server that restarted', async () => {
+  const faults = ['crash redis-1 for 20s', 'crash @master at 60s for 500ms'].flatMap((each) => [
+    '--fault',
+    each,
+  ]);
+  const screen = await screenOf('run', 'example:basic', '--change', 'appendonly=no', ...faults);
+  expect(screen).toMatch(/Likely cause: redis-[23] has no AOF/);
+});
+
 test('all four commands give one line and one fix', async () => {
   const path = folderWith(({ sentinels }) => remove(sentinels, 'sentinel auth-pass'));
   for (const command of ['check', 'test', 'run', 'explain']) {
@@ -29,9 +68,9 @@ test('all four commands give one line and one fix', async () => {
   }
 });
 
-test('a cluster that never recovers shows no time to sync', async () => {
+test('a cluster that never recovers says so in its row', async () => {
   const path = folderWith(({ master }) => remove(master, 'masterauth'));
-  expect(await screenOf('test', path)).toContain('✗ Time from repair to in sync never');
+  expect(await screenOf('test', path)).toContain('✗ Recovery the cluster does not recover');
 });
 
 test('check shows each error with its fix, and first the one that blocks every failover', async () => {

@@ -26,7 +26,7 @@ const note = (found, rule) => ({
 
 test('reduces findings of check to one line, with a command that has the load options', () => {
   expect(printedLines([note('', 'a'), note('', 'b'), note('', 'a')], false, { file: ['more.yml'] })).toEqual([
-    "Config warnings: a, b (all: sentinelsim check 'my folder' --file more.yml)",
+    "The configuration has warnings. See: sentinelsim check 'my folder' --file more.yml",
   ]);
   const many = Array.from({ length: 20 }, (_, index) => note('', `a-long-rule-id-${index}`));
   expect(printedLines(many)[0]).toMatch(/ and 18 more \(all: sentinelsim check/);

@@ -28,12 +28,7 @@ function defectOfServer(
 ): Pick<PermanentProblem, 'why' | 'at'> {
   const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
   const server = group && serversOf(group).find((each) => nameOf(each) === name);
-  if (
-    !group ||
-    !server ||
-    (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!) ||
-    context.draft.kubernetes
-  )
+  if (!group || !server || (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!))
     return { why: defectOf(finding), at: finding.at };
   return {
     why: `${name} has no AOF, so it restarts without its latest writes, and the replicas resync from it`,

@@ -67,13 +67,13 @@ test('a Compose file that embeds a config file, and prose, are not config files'
   expect(confKindOf(fileWith(['Our notes', 'on the', 'port numbers']))).toBeNull();
 });
 
-test('the report names the rules that were not judged, and JUnit skips them', async () => {
+test('the report counts the rules that were not judged, and JUnit skips them', async () => {
   const path = fileWith(SOUND);
   const [text, junit] = await Promise.all([
     runCli(['check', path]),
     runCli(['check', path, '--format', 'junit']),
   ]);
   expect(text.status).toBe(0);
-  expect(text.out).toMatch(/Not judged[^.]*quorum-unreachable/);
+  expect(text.out).toMatch(/\d+ rules were not checked, because they need the files of the other nodes/);
   expect(junit.out).toMatch(/name="quorum-unreachable">\s*<skipped/);
 });

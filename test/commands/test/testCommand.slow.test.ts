@@ -176,7 +176,7 @@ it('--about describes a property and needs no deployment', async () => {
 
 it('config warnings are summarized in one line on stderr', async () => {
   const { err } = await outcomeOf(`${DEPLOYMENT} --runs 1 --property epochs-grow`);
-  expect(err).toMatch(/^Config warnings: .*min-replicas-master-only/m);
+  expect(err).toMatch(/^The configuration has warnings\. See: sentinelsim check examples\/redis-ha$/m);
 });
 
 it('the saved runs of two deployments do not overwrite each other', async () => {

@@ -6,7 +6,7 @@ import type { SimulatedRule } from '../rule.ts';
 
 const LOSS_DESCRIPTIONS: Readonly<Record<RewriteLoss, string>> = {
   'no-file': 'Redis has no config file in which to persist its role',
-  'command-line': 'The role is set on the command line',
+  'command-line': 'The role is set on the command line, so a restart undoes a failover',
   'written-anew': 'Every start resets the role',
   'read-only': 'Redis cannot persist its role, because its config file is mounted read-only',
   'mounted-alone': 'Redis cannot persist its role, because its config file is a single-file bind mount',
