@@ -227,9 +227,10 @@ export function briefCounterexampleLines(
 ): string[] {
   const { finding, counterexample } = saved;
   const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOf(plan));
-  const title = [
-    `In one of the failing runs${counterexample.shrinks === null && finding.check.property ? ' (not shrunk)' : ''}:`,
-  ];
+  const { otherSeeds, shrinks } = counterexample;
+  const unshrunk = shrinks === null && finding.check.property ? ' (not shrunk)' : '';
+  const again = otherSeeds ? `, which ${otherSeedsText(otherSeeds)}` : '';
+  const title = [`One of the failing runs${unshrunk}${again}:`];
   let freeLines = maxLines - title.length;
   if (freeLines < 0) return [];
   const firstThatFits = (...choices: readonly string[][]): string[] => {
