@@ -4,7 +4,7 @@ import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { missingKeysText } from '../../domain/metrics/lostDataset.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
-import { directivePosition, type LintContext, nameOf, serversOf } from '../../input/lint/lintContext.ts';
+import { directivePosition, nameOf, serversOf } from '../../input/lint/lintContext.ts';
 import { defectOf, fixOutsideCheck, type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lintDeployment } from '../check/findings.ts';
@@ -21,11 +21,7 @@ export interface LikelyCause extends PermanentProblem {
 }
 
 /** The finding about a missing AOF names one server, and stands for the others of its group too. */
-function defectOfServer(
-  finding: LintFinding,
-  name: string | undefined,
-  context: LintContext,
-): Pick<PermanentProblem, 'why' | 'at'> {
+function defectOfServer(finding: LintFinding, name: string | undefined): Pick<PermanentProblem, 'why' | 'at'> {
   const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
   const server = group && serversOf(group).find((each) => nameOf(each) === name);
   if (!group || !server || (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!))
@@ -83,7 +79,7 @@ export function likelyCauseOfRun(
   const { symptom, finding } = found;
   return {
     symptom: symptom.text,
-    ...defectOfServer(finding, symptom.node, context),
+    ...defectOfServer(finding, symptom.node),
     fix: fixOutsideCheck(finding),
     rule: finding.rule.id,
     losesData: losesData(finding),
