@@ -14,6 +14,7 @@ import {
   originOfDrawnRun,
 } from '../../src/experiment/arbitraries/printableRun.ts';
 import { cachedJudge, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
+import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
@@ -108,8 +109,7 @@ const errorOf = (outcome: ReturnType<fc.IProperty<unknown>['run']>): unknown => 
 /** A predicate that takes one value of `runOf` or `clusterOf` can also judge an edited run. */
 function reportOnDrawnValue(property: fc.IProperty<unknown>, values: unknown, folder?: string): string[] {
   const [drawn, ...others] = Array.isArray(values) ? values.filter(isDrawnRun) : [];
-  // The checks of `propertiesOf` have planned runs, which carry their expectations.
-  if (drawn === undefined || others.length > 0 || originOfDrawnRun(drawn).expect !== undefined) return [];
+  if (drawn === undefined || others.length > 0) return [];
   const judge: Judge = (run) => {
     property.runBeforeEach();
     const outcome = property.run((values as unknown[]).map((value) => (value === drawn ? run : value)));
@@ -119,6 +119,9 @@ function reportOnDrawnValue(property: fc.IProperty<unknown>, values: unknown, fo
     if (isCheckError(error)) throw error;
     return { violation: error instanceof Error ? error.message.split('\n')[0]! : String(error) };
   };
+  // The runs of `propertiesOf` carry their expectations, and are not drawn at random.
+  if (originOfDrawnRun(drawn).expect !== undefined)
+    return judge({ ...drawn }) === null ? [] : [`It ${otherSeedsText(tryOtherSeeds(drawn, judge))}.`];
   const { failure, text } = shrinkAndSave(drawn, judge, { keepsRepairs: true, folder });
   return [escapeLine(`The smallest run that was found fails with: ${failure.violation}`), text];
 }

@@ -15,6 +15,8 @@ export interface RecordRequest {
   /** The number of clusters that run at the same time. */
   readonly parallel: number;
   readonly quiet: boolean;
+  /** The module that exports the property of a counterexample. */
+  readonly properties: string | null;
   readonly server: string;
   readonly sentinel: string;
 }
@@ -27,12 +29,13 @@ const DEFAULT_PARALLEL = 4;
 const HELP_FOOTER = `
 Plays the scenario on a real Redis and Sentinel, in real time, and writes what was seen as run documents.
 As root on Linux with iproute2 every node gets a network namespace; otherwise a loopback address, and nothing can be cut.
+For a saved counterexample, each recording gets a verdict: SAME FAILURE, NOT REPRODUCED or CANNOT TELL.
 
 Examples:
   npm run record -- scenario.yaml --out real.jsonl --runs 5
   npx sentinelsim compare real.jsonl scenario.yaml
 
-Exit status: 0 recorded and all expectations hold, 1 one does not, 2 bad input, 70 an error of the recorder, 130 interrupted.`;
+Exit status: 0 recorded and all expectations hold, 1 one does not or a counterexample fails again, 2 bad input, 70 an error of the recorder, 130 interrupted.`;
 
 interface Options {
   readonly out?: string;
@@ -40,6 +43,7 @@ interface Options {
   readonly seed: number;
   readonly parallel: number;
   readonly quiet?: true;
+  readonly properties?: string;
   readonly redisServer: string;
   readonly redisSentinel: string;
 }
@@ -64,6 +68,7 @@ export function parseRecordArguments(args: readonly string[]): RecordRequest | s
     .option('--parallel <n>', 'clusters side by side', integerParser(1, MAX_PARALLEL), DEFAULT_PARALLEL)
     .option('--redis-server <path>', 'the server to record', 'redis-server')
     .option('--redis-sentinel <path>', 'the Sentinel to record', 'redis-sentinel')
+    .option('--properties <module>', 'a module that exports the property of a counterexample')
     .option('--quiet', 'no progress on standard error')
     .helpOption('-h, --help', 'print this help')
     .addHelpText('after', HELP_FOOTER)
@@ -75,6 +80,7 @@ export function parseRecordArguments(args: readonly string[]): RecordRequest | s
         seed: options.seed,
         parallel: Math.min(options.parallel, options.runs),
         quiet: options.quiet ?? false,
+        properties: options.properties ?? null,
         server: options.redisServer,
         sentinel: options.redisSentinel,
       };

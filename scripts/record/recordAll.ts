@@ -9,6 +9,7 @@ import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { loadScenarioOrDeployment } from '../../src/input/load/loadScenario.ts';
 import type { RecordRequest } from './arguments.ts';
+import { findProperty, isCounterexample, verdictsOn } from './counterexampleVerdict.ts';
 import { hasLoopbackAddresses } from './loopbackNetwork.ts';
 import { canCreateNamespaces } from './namespaceNetwork.ts';
 import { type RecordingContext, recordRun } from './recordRun.ts';
@@ -23,6 +24,13 @@ export async function recordAll(
   interrupted: AbortSignal,
 ): Promise<number> {
   const scenario = readScenario(request.path);
+  const verdictOn = isCounterexample(scenario)
+    ? verdictsOn(scenario, await findProperty(scenario, request.properties))
+    : null;
+  if (verdictOn === null && request.properties !== null)
+    throw new UsageError(
+      `error: --properties needs a saved counterexample, and ${request.path} names no property`,
+    );
   const programs = findBinaries(request.server, request.sentinel);
   const hasNamespaces = await canCreateNamespaces();
   assertRecordable(request.path, scenario, hasNamespaces);
@@ -58,6 +66,11 @@ export async function recordAll(
         log(`seed ${seed}: ✗ ${text}`);
       }
       log(`seed ${seed}: recorded, ${document.events.length} events`);
+      const verdict = verdictOn?.(document);
+      if (verdict === undefined) return;
+      if (verdict.answer === 'SAME FAILURE') allPassed = false;
+      // A verdict is a result, so --quiet keeps it.
+      process.stderr.write(`seed ${seed}: ${verdict.answer}: ${verdict.reason}\n`);
     });
   } finally {
     if (request.out !== null) closeSync(out);

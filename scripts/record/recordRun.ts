@@ -113,11 +113,11 @@ async function runSession(session: Session): Promise<RunDocument> {
   const addresses = plan.namesToAddresses(network);
   const namesByAddress = new Map(plan.machines.map(({ name }) => [network.addressOf(name), name]));
   const roles = new TargetResolver(plan, servers, namesByAddress);
-  const timeline = new TimelineRunner({ servers, network, names, roles, addresses }, zeroUs);
-  const entries = scenario.timeline.filter(({ atUs }) => atUs <= scenario.durationUs);
+  const logPaths = plan.nodes.map(({ name }) => servers.logPathOf(name));
+  const timeline = new TimelineRunner({ servers, network, names, roles, logPaths, addresses }, zeroUs);
   // Timeline entries with negative times run before time zero.
   await Promise.all([
-    timeline.run(entries, context.interrupted),
+    timeline.run(scenario.timeline, scenario.durationUs, context.interrupted),
     logStart(session, zeroUs),
     waitUntil(zeroUs + DEFAULT_CLIENT.fromUs, context.interrupted).then(() =>
       writeLoad(scenario, servers, roles, endUs, context.interrupted),

@@ -1,10 +1,11 @@
 /** Resolves timeline targets such as `@master` and `@leader` to node names, by querying the running nodes. */
 
 import { groupsOf } from '../../src/domain/deployment/placement.ts';
+import { parseInstance } from '../../src/domain/runResult/eventPayloads.ts';
 import type { RespJson } from '../../src/domain/runResult/runDocument.ts';
 import type { Target } from '../../src/domain/scenario/scenario.ts';
 import { sendRequest } from './controlSocket.ts';
-import { readLog } from './logEvents.ts';
+import { type LoggedEvent, readLog } from './logEvents.ts';
 import type { RecordingPlan } from './recordingPlan.ts';
 import type { ServerProcesses } from './serverProcesses.ts';
 
@@ -47,7 +48,12 @@ export class TargetResolver {
       case '@sentinels':
         return sentinels.map(({ name }) => name);
       case '@leader':
-        return [this.#lastLeader() ?? sentinels[0]!.name];
+        return [this.#lastEvent('+elected-leader')?.node ?? sentinels[0]!.name];
+      case '@selected': {
+        const { host } = parseInstance(this.#lastEvent('+selected-slave')?.message ?? '');
+        const name = this.#namesByAddress.get(host) ?? host;
+        return redis.some((node) => node.name === name) ? [name] : [];
+      }
       default:
         return groupsOf(this.#plan.scenario.deployment).get(selector) ?? [selector];
     }
@@ -87,11 +93,11 @@ export class TargetResolver {
       : null;
   }
 
-  #lastLeader(): string | undefined {
+  #lastEvent(wanted: string): LoggedEvent | undefined {
     return this.#plan.scenario.deployment.sentinels
       .flatMap(({ name }) => readLog(this.#servers.log(name), name))
-      .filter(({ event }) => event === '+elected-leader')
+      .filter(({ event }) => event === wanted)
       .sort((a, b) => a.atUs - b.atUs)
-      .at(-1)?.node;
+      .at(-1);
   }
 }

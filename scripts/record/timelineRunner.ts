@@ -10,6 +10,7 @@ import type { NameServer } from './nameServer.ts';
 import { type Network, PartitionCounter, type PathChanges } from './network.ts';
 import type { ServerProcesses } from './serverProcesses.ts';
 import type { TargetResolver } from './targetResolver.ts';
+import { waitForLoggedEvent } from './waitForLoggedEvent.ts';
 
 /** The running cluster that a timeline acts on. */
 export interface RecordedCluster {
@@ -18,6 +19,7 @@ export interface RecordedCluster {
   /** Null if the nodes are configured with addresses instead of hostnames. */
   readonly names: NameServer | null;
   readonly roles: TargetResolver;
+  readonly logPaths: readonly string[];
   /** Maps a hostname to its address. */
   readonly addresses: ReadonlyMap<string, string>;
 }
@@ -52,12 +54,37 @@ export class TimelineRunner {
     this.#zeroUs = zeroUs;
   }
 
-  async run(entries: readonly TimelineEntry[], interrupted: AbortSignal): Promise<void> {
-    for (const step of stepsOf(entries)) {
-      await waitUntil(this.#zeroUs + step.atUs, interrupted);
-      this.latenessUs = Math.max(this.latenessUs, nowUs() - this.#zeroUs - step.atUs);
-      await this.#runStep(step);
-    }
+  /** Nothing happens after `durationUs`, not even the end of a fault. */
+  async run(entries: readonly TimelineEntry[], durationUs: number, interrupted: AbortSignal): Promise<void> {
+    const runSteps = async (timed: readonly TimelineEntry[]) => {
+      for (const step of stepsOf(timed).filter(({ atUs }) => atUs <= durationUs)) {
+        await waitUntil(this.#zeroUs + step.atUs, interrupted);
+        this.latenessUs = Math.max(this.latenessUs, nowUs() - this.#zeroUs - step.atUs);
+        await this.#runStep(step);
+      }
+    };
+    // As in the simulation, each entry begins to wait once the one before has acted.
+    const runAwaiting = async (
+      [entry, ...later]: readonly TimelineEntry[],
+      actedUs: number,
+    ): Promise<unknown> => {
+      if (entry === undefined) return;
+      const span = {
+        fromUs: this.#zeroUs + Math.max(entry.atUs, actedUs),
+        untilUs: this.#zeroUs + durationUs,
+      };
+      const eventUs = await waitForLoggedEvent(this.#cluster.logPaths, entry.after!.event, span, interrupted);
+      if (eventUs === null) return;
+      const atUs = eventUs - this.#zeroUs + entry.after!.delayUs;
+      return Promise.all([runSteps([{ atUs, verb: entry.verb }]), runAwaiting(later, atUs)]);
+    };
+    await Promise.all([
+      runSteps(entries.filter(({ after }) => after === undefined)),
+      runAwaiting(
+        entries.filter(({ after }) => after !== undefined),
+        -Infinity,
+      ),
+    ]);
   }
 
   /** Returns the actions performed, with the replies to commands. */

@@ -72,11 +72,15 @@ function checkAction(action: string, { keyAt }: YamlEntry, hasNamespaces: boolea
   }
 }
 
-function checkNetworkConditions(node: YamlNode | undefined, { network }: Scenario, problems: Problems): void {
-  if (node === undefined) return;
+export function isRecordableNetwork({ network }: Scenario): boolean {
   const { latencyUs = 0, jitterUs = 0, lossPerMillion = 0, overrides } = network;
-  if (latencyUs <= MAX_NATIVE_LATENCY_US && jitterUs === 0 && lossPerMillion === 0 && overrides.length === 0)
-    return;
+  return (
+    latencyUs <= MAX_NATIVE_LATENCY_US && jitterUs === 0 && lossPerMillion === 0 && overrides.length === 0
+  );
+}
+
+function checkNetworkConditions(node: YamlNode | undefined, scenario: Scenario, problems: Problems): void {
+  if (node === undefined || isRecordableNetwork(scenario)) return;
   addError(problems, node.at, `these conditions cannot be recorded: ${UNRECORDABLE_REASONS.network}`, {
     expected: `a latency of at most ${MAX_NATIVE_LATENCY_US} us, no jitter, no loss`,
     hint: `simulate it: sentinelsim run ${node.at.file}`,

@@ -12,7 +12,7 @@ import { SENTINEL_EVENTS } from '../arbitraries/failoverSteps.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { type Judge, timelineOf, withDuration, withTimeline } from './failingRun.ts';
 import { tuningSeeds } from './otherSeeds.ts';
-import { withRoles } from './roleTargets.ts';
+import { withOwnEnd, withRoles } from './roleTargets.ts';
 import {
   type Entries,
   isRepairEntry,
@@ -72,19 +72,26 @@ function* withMargins(run: ArbitraryRun): Generator<Entries> {
   }
 }
 
-/** The fault hits all replicas, where no role says which one the seed has picked. */
-function* withWholeRoles(run: ArbitraryRun): Generator<Entries> {
+const LATER_ROLES = [
+  { kind: 'redis', role: '@selected', event: '+selected-slave' },
+  { kind: 'redis', role: '@replicas', event: null },
+  { kind: 'sentinels', role: '@leader', event: '+elected-leader' },
+  { kind: 'sentinels', role: '@sentinels', event: null },
+] as const;
+
+/** A fault may hit a node before the seed gives it its role. It then waits for the role, or hits all candidates. */
+function* withLaterRoles(run: ArbitraryRun): Generator<Entries> {
   const { timeline, deployment } = run.prepared.scenario;
-  const isServer = (name: string) => deployment.redis.some((node) => node.name === name);
   for (const [index, entry] of timeline.entries()) {
-    if (isRepairEntry(entry) || !namesOf(entry).some(isServer)) continue;
-    const onReplicas = withTargets(entry, (target) =>
-      target.map((name) => (isServer(name) ? '@replicas' : name)),
-    );
-    const hasOwnRepair = timeline
-      .slice(index)
-      .some((each) => isRepairEntry(each) && namesOf(each).some(isServer));
-    if (!hasOwnRepair) yield timeline.with(index, onReplicas);
+    for (const { kind, role, event } of isRepairEntry(entry) ? [] : LATER_ROLES) {
+      const isOfKind = (name: string) => deployment[kind].some((node) => node.name === name);
+      if (!namesOf(entry).some(isOfKind)) continue;
+      const fault = withTargets(entry, (target) => [
+        ...new Set(target.map((name) => (isOfKind(name) ? role : name))),
+      ]);
+      const waiting = event && { atUs: timeline[0]!.atUs, after: { event, delayUs: 0 } };
+      yield withOwnEnd(timeline, index, { ...fault, ...waiting }, namesOf(entry));
+    }
   }
 }
 
@@ -118,7 +125,7 @@ export function portableRun(run: ArbitraryRun, judge: Judge): ArbitraryRun {
   }
   while (misses.length > 0 && runsLeft > 0) {
     const current = best;
-    for (const timeline of [...withMargins(current), ...afterEvents(current), ...withWholeRoles(current)]) {
+    for (const timeline of [...withMargins(current), ...afterEvents(current), ...withLaterRoles(current)]) {
       if (runsLeft <= 0 || misses.length === 0) break;
       // The time that the cluster gets after the last action stays the same.
       const addedUs = Math.max(0, lastEndUs(timeline) - lastEndUs(timelineOf(current)));

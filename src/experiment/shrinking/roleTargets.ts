@@ -45,13 +45,13 @@ function asRoles(target: Target, roles: NodesByRole): Target {
 }
 
 /** The role moves on during the fault, so a `start` by name becomes the `for` of the fault. */
-function withOwnEnd(
+export function withOwnEnd(
   timeline: Entries,
   index: number,
   fault: TimelineEntry,
   nodes: readonly string[],
 ): Entries {
-  const { verb, atUs } = fault;
+  const { verb, atUs } = timeline[index]!;
   const repair = timeline
     .slice(index + 1)
     .find(

@@ -76,6 +76,7 @@ describe('the arguments of npm run record', () => {
   test('by default, a scenario is recorded once to standard output', () => {
     expect(parseRecordArguments(['s.yaml'])).toEqual({
       path: 's.yaml',
+      properties: null,
       out: null,
       runs: 1,
       seed: 1,

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { defineProperty } from '../../../properties/index.ts';
+import { isCounterexample, verdictsOn } from '../../../scripts/record/counterexampleVerdict.ts';
+import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
+import { parseScenario, simulate } from '../../../src/index.ts';
+
+const scenarioOf = (pause, rest = '') =>
+  parseScenario(
+    `deployment: example:basic
+property: belief
+duration: 25s
+clients: [{ name: app, discover: sentinel, write: 200ms }]
+timeline: [{ at: 0s, pause: "@master", for: ${pause} }]
+${rest}`,
+    'saved.yaml',
+  );
+
+// Simulated runs stand for a recording with a failover and one without.
+const recordings = ['8s', '2s'].map((pause) => simulate(prepareScenario(scenarioOf(pause)), 2).document);
+const answersOf = (scenario, check?) =>
+  recordings
+    .map(verdictsOn(scenario, check && defineProperty({ name: 'belief', check })))
+    .map(({ answer }) => answer);
+const DECIDED = ['SAME FAILURE', 'NOT REPRODUCED'];
+const UNKNOWN = ['CANNOT TELL', 'CANNOT TELL'];
+
+test('the expectations of a counterexample decide', () => {
+  expect(isCounterexample(scenarioOf('8s'))).toBe(true);
+  expect(answersOf(scenarioOf('8s', 'expect: [{ failover: false }]'))).toEqual(DECIDED);
+});
+
+test.each([
+  ['the summary', ({ atEnd, assert }) => atEnd(({ summary }) => assert(summary.failovers === 0))],
+  ['events', ({ on, assert }) => on('+switch-master', ({ from }) => assert(from !== 'redis-1'))],
+  ['a deadline', ({ on, at, nowMs, fail }) => on('+odown', () => at(nowMs() + 1000, () => fail('late')))],
+  ['expect', ({ on }) => on('+odown', ({ reports }) => expect(reports).toBe(0))],
+])('a check of %s is evaluated on the recording', (_, check) => {
+  expect(answersOf(scenarioOf('8s'), check)).toEqual(DECIDED);
+});
+
+test.each([
+  [
+    'the state of a node',
+    ({ on, run, assert }) => on('+odown', () => assert(run.server('redis-2').offset === 0)),
+  ],
+  ['an event that no log has', ({ on, fail }) => on('writes-refused', () => fail('refused'))],
+])('a check of %s cannot be told', (_, check) => {
+  expect(answersOf(scenarioOf('8s'), check)).toEqual(UNKNOWN);
+});
+
+test('without the check, the outcomes are compared', () => {
+  expect(answersOf(scenarioOf('8s'))).toEqual(DECIDED);
+  expect(answersOf(scenarioOf('10ms'))).toEqual(UNKNOWN);
+});
