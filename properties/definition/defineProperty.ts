@@ -19,12 +19,14 @@ import {
   checkOptions,
   type Duration,
   durationUs,
+  expecting,
+  isRecord,
   listOf,
   type OptionChecks,
   oneOf,
 } from '../../src/util/parsing/options.ts';
-import { PRECONDITIONS, type Precondition } from './preconditions.ts';
 import type { CheckContext, Checker, Property, TimingObservation } from './property.ts';
+import { PRECONDITIONS, type RunPrecondition } from './runPreconditions.ts';
 
 /** A function is called only if the assertion fails. */
 export type Explanation = string | (() => string);
@@ -67,6 +69,7 @@ export interface PropertyDefinition
       Pick<
         Property,
         | 'statement'
+        | 'preconditions'
         | 'assumptions'
         | 'parameters'
         | 'formula'
@@ -77,7 +80,7 @@ export interface PropertyDefinition
       >
     > {
   /** Handlers other than `atEnd` are called only while it holds. Default: `always`. */
-  readonly precondition?: Precondition;
+  readonly precondition?: RunPrecondition;
   /** What must happen in a run for it to exercise the property. */
   readonly exercisedWhen?: string;
   /** Registers the handlers. Keep the state of one run in its local variables. */
@@ -87,6 +90,9 @@ export interface PropertyDefinition
 const OPTIONS: OptionChecks<PropertyDefinition> = {
   name: aString,
   statement: aString,
+  preconditions: listOf(
+    expecting('a name and a text', (value) => isRecord(value) && 'name' in value && 'text' in value),
+  ),
   assumptions: listOf(aString),
   parameters: listOf(aString),
   formula: aString,
@@ -104,11 +110,11 @@ export function defineProperty(definition: PropertyDefinition): Property {
   const { check: _, precondition = 'always', exercisedWhen = 'an assertion ran', ...fields } = definition;
   return {
     statement: definition.name,
-    assumptions: [],
     parameters: [],
     rules: [],
     holds: true,
     ...fields,
+    assumptions: [...(fields.preconditions ?? []).map(({ text }) => text), ...(fields.assumptions ?? [])],
     arena: precondition,
     witness: exercisedWhen,
     hears: EVENT_NAMES,

@@ -5,7 +5,8 @@ import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import type { InterferenceTracker } from './interferenceTracker.ts';
-import type { Precondition } from './preconditions.ts';
+import type { PreconditionText } from './precondition.ts';
+import type { RunPrecondition } from './runPreconditions.ts';
 
 /** A time limit that a run was checked against, and the run's worst observation. Both in milliseconds. */
 export interface TimingObservation {
@@ -53,8 +54,11 @@ export interface Property {
   /** Identifier in kebab-case. */
   readonly name: string;
   readonly statement: string;
-  readonly arena: Precondition;
-  /** Assumptions beyond the precondition. */
+  /** The part of a run in which the property is checked. */
+  readonly arena: RunPrecondition;
+  /** What else must be true for it to be checked. */
+  readonly preconditions?: readonly PreconditionText[];
+  /** The texts of `preconditions`, and any further assumptions. */
   readonly assumptions: readonly string[];
   /** The sentinel.conf and redis.conf directives that the property's limits depend on. */
   readonly parameters: readonly string[];

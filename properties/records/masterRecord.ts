@@ -56,13 +56,13 @@ export const ABORTS = [
   '-failover-abort-master-timeout',
 ] as const;
 
-const NUMERIC_OPTIONS: ReadonlyMap<string, keyof MonitoredMaster> = new Map([
+export const NUMERIC_OPTIONS = [
   ['down-after-milliseconds', 'downAfterMs'],
   ['failover-timeout', 'failoverTimeoutMs'],
   ['parallel-syncs', 'parallelSyncs'],
   ['quorum', 'quorum'],
   ['master-reboot-down-after-period', 'masterRebootDownAfterMs'],
-]);
+] as const;
 
 export class MasterRecord {
   /** Follows SENTINEL SET. */
@@ -129,7 +129,9 @@ export class MasterRecord {
 
   /** Takes the option and value of a `+set` event. */
   set(option: string, value: string): void {
-    const field = NUMERIC_OPTIONS.get(option.toLowerCase().replace('primary', 'master'));
+    const field = NUMERIC_OPTIONS.find(
+      ([name]) => name === option.toLowerCase().replace('primary', 'master'),
+    )?.[1];
     if (field !== undefined) this.config = { ...this.config, [field]: Number(value) };
   }
 

@@ -1,5 +1,5 @@
 /** Since when the network has carried packets between two nodes, as the engine knows it. */
-import { isOpen, type Network, pathOf } from '../../models/network/conditions.ts';
+import { type Network, pathOf } from '../../models/network/conditions.ts';
 import { oncePerRun } from '../definition/defineProperty.ts';
 import type { CheckContext } from '../definition/property.ts';
 import { NEVER, type ProcessRecord } from './processRecord.ts';
@@ -16,7 +16,7 @@ interface PathRecord {
   clearSinceMs: number;
 }
 
-class NetworkRecord {
+export class NetworkRecord {
   readonly #network: Network;
   readonly #paths: readonly PathRecord[];
 
@@ -58,11 +58,6 @@ class NetworkRecord {
       this.#paths[machine * machines + other]!.clearSinceMs,
       this.#paths[other * machines + machine]!.clearSinceMs,
     );
-  }
-
-  /** True if a connection is possible, even if it loses packets. */
-  canConnect(machine: number, other: number): boolean {
-    return isOpen(this.#network, machine, other) && isOpen(this.#network, other, machine);
   }
 
   /** With the largest jitter. */

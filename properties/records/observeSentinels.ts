@@ -6,9 +6,10 @@ import type { End } from '../../models/network/connection.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import { type ClusterEvent, readSubscription } from '../../src/library/clusterEvents.ts';
 import { oncePerRun, type PropertyScope } from '../definition/defineProperty.ts';
-import { POD_SCRIPT_EVENTS } from '../definition/preconditions.ts';
 import type { CheckContext } from '../definition/property.ts';
+import { POD_SCRIPT_EVENTS } from '../definition/runPreconditions.ts';
 import { onMessage } from './messages.ts';
+import { sameClock, steadyNode, trackedSentinel } from './preconditions.ts';
 import { isRecorded, RECORDED_EVENTS, SentinelRecord, type View } from './sentinelRecord.ts';
 import { TICK_MS } from './tickTolerance.ts';
 
@@ -78,7 +79,7 @@ export function onSentinelMessage<Kind extends Message['kind']>(
 ): void {
   for (const sentinel of sentinelRecordsOf(context))
     onMessage(context, sentinel.index, direction, kinds, (message, end, atMs) => {
-      if (sentinel.isKnown) handler(message, sentinel, end, atMs);
+      if (trackedSentinel.holds(sentinel)) handler(message, sentinel, end, atMs);
     });
 }
 
@@ -96,7 +97,8 @@ export function observeSentinels(scope: PropertyScope): SentinelObserver {
     shared.lastEvent = raw;
     const sentinel = records.find(({ index }) => index === raw.process);
     if (sentinel === undefined) return;
-    const master = sentinel.isKnown && 'master' in event ? sentinel.masters.get(event.master) : undefined;
+    const master =
+      trackedSentinel.holds(sentinel) && 'master' in event ? sentinel.masters.get(event.master) : undefined;
     if (master !== undefined) {
       const view = { sentinel, master };
       if (isRecorded(event) && !DISCOVERIES.has(event.event)) for (const handler of invariants) handler(view);
@@ -108,8 +110,10 @@ export function observeSentinels(scope: PropertyScope): SentinelObserver {
   shared.isSubscribed ||= isActive === undefined;
   return {
     viewsOf: (name) =>
-      records.flatMap(({ isKnown, views }) =>
-        views.filter(({ master }) => isKnown && master.config.name === name),
+      records.flatMap(({ views }) =>
+        views.filter(
+          ({ sentinel, master }) => master.config.name === name && trackedSentinel.holds(sentinel),
+        ),
       ),
     on(events, handler) {
       const names = readSubscription(events, handler);
@@ -122,12 +126,15 @@ export function observeSentinels(scope: PropertyScope): SentinelObserver {
       invariants.push(whileActive(handler));
       scope.everySecond(() => {
         for (const sentinel of records)
-          if (sentinel.isKnown) for (const view of sentinel.views) handler(view);
+          if (trackedSentinel.holds(sentinel)) for (const view of sentinel.views) handler(view);
       });
     },
     assertNotOverdue(sentinel, sinceMs, limitMs, what, node = '') {
       const elapsedMs = scope.nowMs() - sinceMs;
-      if (elapsedMs <= limitMs + TICK_MS || (sentinel.isSteady && sentinel.clockChangedMs < sinceMs))
+      if (
+        elapsedMs <= limitMs + TICK_MS ||
+        (steadyNode.holds(sentinel) && sameClock.sinceMs(sentinel) < sinceMs)
+      )
         scope.assertAtMost(
           elapsedMs,
           limitMs + TICK_MS,

@@ -4,6 +4,7 @@ import type { Process } from '../../src/engine/worldState.ts';
 import type { Cluster } from '../../src/simulation/run/cluster.ts';
 import type { CheckContext } from '../definition/property.ts';
 import { onBlocked } from './messages.ts';
+import { TICK_MS } from './tickTolerance.ts';
 
 export const NEVER = Number.NEGATIVE_INFINITY;
 
@@ -72,6 +73,11 @@ export class ProcessRecord {
 
   get startedMs(): number {
     return ((this.process.startedUs ?? 0) - this.context.zeroUs) / 1000;
+  }
+
+  /** True if the process must have acted in its last two timer ticks. */
+  get isSteady(): boolean {
+    return this.isSteadyFor(2 * TICK_MS);
   }
 
   /** True if the process has run for this long without a pause, a clock jump, or a wait for the disk or DNS. */

@@ -31,7 +31,6 @@ import {
 } from './masterRecord.ts';
 import { helloIn, isOpen, onMessage } from './messages.ts';
 import { NEVER, ProcessRecord } from './processRecord.ts';
-import { TICK_MS } from './tickTolerance.ts';
 
 export const RECORDED_EVENTS = [
   ...(['+monitor', '+slave', '+sentinel', '+switch-master', '+sdown', '-sdown', '+odown', '-odown'] as const),
@@ -98,8 +97,6 @@ export class SentinelRecord extends ProcessRecord {
   forgottenEpoch = -1;
   /** True once a command or an unsaved config file has made it forget nodes. */
   hasForgotten = false;
-  /** A failed lookup can merge, drop or duplicate entries (S-HOST-4). */
-  hasFailedLookup = false;
   readonly masters = new Map<string, MasterRecord>();
   views: readonly View[] = [];
   /** The hello that the Sentinel has read last. */
@@ -107,6 +104,7 @@ export class SentinelRecord extends ProcessRecord {
   /** For each hello of a peer on a subscription, unless it only repeats an earlier one. */
   readonly helloHandlers: ((hello: Hello, master: MasterRecord) => void)[] = [];
   private readonly seenHellos = new Set<Hello>();
+  readonly traits: ServerTraits;
   readonly #node: SentinelNode;
   private readonly links = new Map<string, LinkRecord>();
   /** By the number of the connection in its process. */
@@ -121,15 +119,12 @@ export class SentinelRecord extends ProcessRecord {
   constructor(context: CheckContext, index: number, node: SentinelNode) {
     super(context, index);
     this.#node = node;
+    this.traits = traitsOf(node.server);
     onMessage(context, index, 'sent', null, (message, end, atMs) => this.#addRequest(message, end, atMs));
     onMessage(context, index, 'read', null, (message, end, atMs) => this.#addReply(message, end, atMs));
     onMessage(context, index, 'read', ['SENTINEL'], ({ words }) => {
       if (UNTRACKED_COMMAND.test(words.join(' '))) this.suspend();
     });
-  }
-
-  get traits(): ServerTraits {
-    return traitsOf(this.#node.server);
   }
 
   get configFile(): SentinelConfig {
@@ -154,9 +149,8 @@ export class SentinelRecord extends ProcessRecord {
     return incarnation > this.suspendedThrough && incarnation === this.incarnation && state !== null;
   }
 
-  /** True if the Sentinel must have acted in its last two timer ticks. */
-  get isSteady(): boolean {
-    return !this.isInTilt && this.isSteadyFor(2 * TICK_MS);
+  override get isSteady(): boolean {
+    return !this.isInTilt && super.isSteady;
   }
 
   linkTo(node: string): LinkRecord {
@@ -191,7 +185,6 @@ export class SentinelRecord extends ProcessRecord {
     const isEarlyReset = name === '+reset-master' && this.incarnation !== this.process.incarnation;
     if (isUnclear || isEarlyReset || name === '+sentinel-address-switch') this.suspend();
     this.lastEvent = name;
-    this.hasFailedLookup ||= name === 'resolve-failed';
     if (name === '+monitor' || name === '+reset-master') this.seenHellos.clear();
     if (name === '+monitor' && this.incarnation !== this.process.incarnation) this.#start(atMs);
     if (name === '+new-epoch') this.epoch = event.epoch;

@@ -1,10 +1,13 @@
 /** All protocol properties, ordered by protocol phase. */
 
 import type { Property } from '../definition/property.ts';
+import { settingsTakeEffect } from './commands/changedSettings.ts';
+import { commandsFitTheRole } from './commands/wrongRole.ts';
 import { loneCandidate, majorityElects, switchFollowed } from './election/electionLiveness.ts';
 import { splitVotesAreRare } from './election/splitVotes.ts';
 import { electionNeedsMajority, epochsGrow, oneLeaderAnEpoch, oneVoteAnEpoch } from './election/voting.ts';
 import { forksStartTheSame, nothingBeforeItsCause, sameSeedSameRun } from './engine/determinism.ts';
+import { reconfiguresEveryReplica, wrongRoleRepaired } from './failover/disobedientReplicas.ts';
 import {
   noActionInTilt,
   noFailoverWithoutOdown,
@@ -82,8 +85,10 @@ export const catalogue: readonly Property[] = [
   onePromotionAConfigEpoch,
   roleChangeHasCause,
   roleChangeCompletes,
+  wrongRoleRepaired,
   announcesItsMaster,
   parallelSyncs,
+  reconfiguresEveryReplica,
   failoverEndsComplete,
   switchWithin,
   switchFollowed,
@@ -101,6 +106,8 @@ export const catalogue: readonly Property[] = [
   replicationKeepsPeriods,
   truthfulInfo,
   truthfulWait,
+  commandsFitTheRole,
+  settingsTakeEffect,
   restartKeepsTheRole,
   restartKeepsTheData,
   fullDiskTakesNoWrites,

@@ -5,6 +5,7 @@
 import { bookkeepingMutants } from './list/bookkeeping.ts';
 import { historyMutants } from './list/history.ts';
 import { networkAndClientMutants } from './list/networkAndClients.ts';
+import { operatorMutants } from './list/operators.ts';
 import { redisReplicationMutants } from './list/redisReplication.ts';
 import { redisServerMutants } from './list/redisServer.ts';
 import { redisStreamMutants } from './list/redisStream.ts';
@@ -27,4 +28,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...networkAndClientMutants,
   ...bookkeepingMutants,
   ...historyMutants,
+  ...operatorMutants,
 ];

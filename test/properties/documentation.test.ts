@@ -1,8 +1,8 @@
 /** Checks that docs/reference/properties.md matches the property catalogue. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PRECONDITIONS } from '../../properties/definition/preconditions.ts';
 import type { Property } from '../../properties/definition/property.ts';
+import { PRECONDITIONS } from '../../properties/definition/runPreconditions.ts';
 import { catalogue } from '../../properties/subjects/catalogue.ts';
 import { describeProperty } from '../../src/commands/test/report/describeProperty.ts';
 

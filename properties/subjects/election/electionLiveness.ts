@@ -4,14 +4,21 @@ import { defineProperty } from '../../definition/defineProperty.ts';
 import { REPLY_LIFETIME_MS } from '../../records/masterRecord.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type SentinelObserver, type View } from '../../records/observeSentinels.ts';
+import {
+  automaticFailover,
+  sameClock,
+  steadyNode,
+  trackedSentinel,
+  workingLink,
+} from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
-import { countVotes } from './voting.ts';
+import { countVotes, noRival } from './voting.ts';
 
 export const majorityElects = defineProperty({
   name: 'majority-elects',
   statement: 'A candidate votes, and is elected as soon as it has received enough votes.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   parameters: ['quorum'],
   formula: `one ${TICK_TEXT}`,
   exercisedWhen: 'an election took place',
@@ -22,12 +29,14 @@ export const majorityElects = defineProperty({
     sentinels.always((view) => {
       const { sentinel, master } = view;
       if (master.step.value !== '+try-failover') return;
-      const { node, nowMs, clockChangedMs } = sentinel;
-      if (!sentinel.isSteady || nowMs - master.step.sinceMs <= TICK_MS) return;
+      const { node, nowMs } = sentinel;
+      if (!steadyNode.holds(sentinel) || nowMs - master.step.sinceMs <= TICK_MS) return;
       const votes = countVotes(
         view,
         ({ sinceMs, repliedMs }) =>
-          clockChangedMs < sinceMs && nowMs - sinceMs > TICK_MS && nowMs - repliedMs < REPLY_LIFETIME_MS,
+          sameClock.sinceMs(sentinel) < sinceMs &&
+          nowMs - sinceMs > TICK_MS &&
+          nowMs - repliedMs < REPLY_LIFETIME_MS,
       );
       scope.assert(master.vote.epoch >= master.attemptEpoch, `${node} did not vote in its own election`);
       scope.assert(
@@ -51,9 +60,7 @@ export const loneCandidate = defineProperty({
   name: 'lone-candidate-elected',
   statement:
     'An unopposed candidate is elected promptly if it reaches enough Sentinels that have not yet voted.',
-  assumptions: [
-    'within the limit, no fault hits the candidate or its voters, and no Sentinel switches master, votes for another candidate, or learns of a higher epoch or a new Sentinel; unopposed means no other attempt within 1 s',
-  ],
+  preconditions: [trackedSentinel, workingLink, automaticFailover, noRival],
   parameters: ['quorum'],
   formula: `2 × ${TICK_TEXT} + 2 × round-trip time`,
   exercisedWhen: 'an unopposed candidate could reach enough voters',
@@ -69,15 +76,19 @@ export const loneCandidate = defineProperty({
     };
     sentinels.on('+try-failover', ({ node, epoch, atMs }, view) => {
       const isUndisturbed = ({ sentinel }: View) =>
-        network.undisturbedSinceMs(view.sentinel, sentinel) < atMs;
+        workingLink.sinceMs(network, view.sentinel, sentinel) < atMs;
       const voters = connectedPeers(sentinels, view)
         .filter(isUndisturbed)
         .filter(
           ({ sentinel, master }) =>
             master.vote.epoch < epoch && sentinel.epoch <= epoch && master.address === view.master.address,
         );
-      const { votesNeeded, request, config } = view.master;
-      if (request !== null || atMs - lastAttemptMs <= RIVAL_WINDOW_MS || voters.length + 1 < votesNeeded)
+      const { votesNeeded, config } = view.master;
+      if (
+        !automaticFailover.holds(view.master) ||
+        !noRival.holds(lastAttemptMs, atMs - RIVAL_WINDOW_MS) ||
+        voters.length + 1 < votesNeeded
+      )
         return;
       const tripMs = Math.max(
         0,
@@ -87,7 +98,12 @@ export const loneCandidate = defineProperty({
       // A Sentinel closes a connection whose reply takes half of down-after-milliseconds (S-SDOWN-3).
       if (limitMs >= config.failoverTimeoutMs || 2 * tripMs >= config.downAfterMs) return;
       const judge = (nowMs: number) => {
-        if ([view, ...voters].every(isUndisturbed) && connectedPeers(sentinels, view).length >= voters.length)
+        // A request is lost with its connection.
+        const isReachable = ({ sentinel }: View): boolean => {
+          const { isConnected, connectedMs } = view.sentinel.linkTo(sentinel.node);
+          return isConnected && connectedMs < atMs && trackedSentinel.holds(sentinel);
+        };
+        if ([view, ...voters].every(isUndisturbed) && voters.every(isReachable))
           scope.assertAtMost(
             nowMs - atMs,
             limitMs,
@@ -112,27 +128,26 @@ export const switchFollowed = defineProperty({
   name: 'switch-followed',
   statement:
     'Once the leader confirms a promotion, every Sentinel that it reaches promptly switches to the new master.',
-  assumptions: [
-    'no fault hits the two Sentinels within the limit; the leader awaits no reply on the connection, which would delay its hello (S-PERIOD-6); the receiving Sentinel runs no failover of its own',
-  ],
+  preconditions: [trackedSentinel, workingLink, noRival],
   formula: `2 × ${TICK_TEXT} + round-trip time`,
   exercisedWhen: 'the leader could reach another Sentinel after a promotion',
   rules: ['S-PERIOD-7', 'S-HELLO-2', 'S-HELLO-10', 'S-SWITCH-1'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    let interruptions = 0;
+    let promotedMs = NEVER;
     const highestEpochs = new Map<string, number>();
     const network = networkOf(scope);
     sentinels.on('+promoted-slave', ({ node, master: name, subject, epoch, atMs }, view) => {
-      const before = ++interruptions;
+      promotedMs = atMs;
       if (epoch <= (highestEpochs.get(name) ?? 0)) return;
       highestEpochs.set(name, epoch);
       for (const { sentinel: peer, master } of connectedPeers(sentinels, view)) {
+        // A hello waits for the reply to the last one (S-PERIOD-6).
         if (master.step.value !== null || view.sentinel.awaitsReplyFrom(peer.node)) continue;
         scope.at(atMs + 2 * TICK_MS + network.roundTripMs(view.sentinel.machine, peer.machine), () => {
           const { isConnected, connectedMs } = view.sentinel.linkTo(peer.node);
-          const sinceMs = Math.max(connectedMs, network.undisturbedSinceMs(view.sentinel, peer));
-          if (interruptions === before && isConnected && sinceMs < atMs && peer.isKnown)
+          const sinceMs = Math.max(connectedMs, workingLink.sinceMs(network, view.sentinel, peer));
+          if (noRival.holds(promotedMs, atMs) && isConnected && sinceMs < atMs && trackedSentinel.holds(peer))
             scope.assert(
               master.node === subject,
               `${peer.node} did not learn in time that ${node} promoted ${subject}`,

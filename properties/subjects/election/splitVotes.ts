@@ -12,8 +12,8 @@ import {
 } from '../../../src/experiment/runner/elections.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import { isSampled, SAMPLE_ONE_IN } from '../../definition/sampling.ts';
 import { observeSentinels, onSentinelMessage, sentinelRecordsOf } from '../../records/observeSentinels.ts';
+import { sameClock, sampledRun, steadyNode, trackedSentinel } from '../../records/preconditions.ts';
 import { MIN_TICK_MS } from '../../records/tickTolerance.ts';
 
 /** A tick has ten lengths, so chance makes this many intervals equal less than once in 10^11 times. */
@@ -45,14 +45,13 @@ function checkRandomTimers(scope: PropertyScope): void {
   });
   const counters = { own: createRepeatCounter(), other: createRepeatCounter() };
   scope.on('next-failover-delay', ({ node }, { process, message }) => {
-    const { views, id, clockChangedMs, disturbedMs } = sentinelRecordsOf(scope).find(
-      ({ index }) => index === process,
-    )!;
+    const sentinel = sentinelRecordsOf(scope).find(({ index }) => index === process)!;
+    const { views, id, disturbedMs } = sentinel;
     if (views.length !== 1) return;
     const { timersFromMs, config, vote } = views[0]!.master;
     const delayMs = (Number(message) - scope.zeroUs) / 1000 - timersFromMs - 2 * config.failoverTimeoutMs;
     if (
-      Math.max(clockChangedMs, disturbedMs) < timersFromMs &&
+      Math.max(sameClock.sinceMs(sentinel), disturbedMs) < timersFromMs &&
       counters[vote.candidate === id ? 'own' : 'other'](Math.round(delayMs)) >= EQUAL_DELAYS
     )
       scope.fail(`${node} and its peers retry a failover without a random delay`);
@@ -107,17 +106,15 @@ export const splitVotesAreRare = defineProperty({
   name: 'split-votes-are-rare',
   statement:
     'Timer ticks and retry delays are random, and over many elections votes split no more often than the latency implies.',
-  assumptions: [
-    `one run in ${SAMPLE_ONE_IN}, chosen by its seed, adds 40 elections after a crash of the first master`,
-    'the rate is not checked if the latency could split every second vote',
-  ],
+  preconditions: [trackedSentinel, sameClock, steadyNode, sampledRun],
   parameters: ['quorum'],
   formula:
-    'a peer becomes a rival with a probability of at most (latency + fsync) / 52 ms; a count that chance gives less than once in 10 million times fails',
-  exercisedWhen: 'the elections were added',
+    'a peer becomes a rival with a probability of at most (latency + fsync) / 52 ms; in 40 added elections, a count that chance gives less than once in 10 million times fails',
+  exercisedWhen: 'the elections were added, and the latency could not split every second vote',
   rules: ['S-TIMER-2', 'S-START-3', 'S-START-5', 'S-VOTE-4'],
   check(scope) {
     checkRandomTimers(scope);
-    if (isSampled(createStream(scope.seed, 'properties/elections'))) scope.atEnd(() => checkRate(scope));
+    if (sampledRun.holds(createStream(scope.seed, 'properties/elections')))
+      scope.atEnd(() => checkRate(scope));
   },
 });

@@ -2,6 +2,7 @@
 
 import type { Hello } from '../../../models/commands.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 import type { MasterRecord, PeerReport } from '../../records/masterRecord.ts';
 import { helloIn } from '../../records/messages.ts';
 import {
@@ -10,14 +11,14 @@ import {
   sentinelRecordsOf,
   type View,
 } from '../../records/observeSentinels.ts';
-import { NEVER } from '../../records/processRecord.ts';
-import { mayHaveBadSettings, serverRecordsOf } from '../../records/serverRecord.ts';
+import { electedLeader, keptVotes, trackedSentinel } from '../../records/preconditions.ts';
+import type { SentinelRecord } from '../../records/sentinelRecord.ts';
 
 export const oneVoteAnEpoch = defineProperty({
   name: 'one-vote-an-epoch',
   statement:
     'A Sentinel votes only in its current epoch, and once per master and epoch, even across restarts.',
-  assumptions: ['SENTINEL REMOVE and a restart with an unsaved config file lose the vote'],
+  preconditions: [trackedSentinel, keptVotes],
   exercisedWhen: 'a Sentinel voted',
   rules: ['S-VOTE-1', 'S-VOTE-2', 'S-VOTE-6'],
   check(scope) {
@@ -27,7 +28,7 @@ export const oneVoteAnEpoch = defineProperty({
       const key = `${node} ${master.config.name}`;
       const last = Math.max(
         master.vote.epoch,
-        epoch > sentinel.forgottenEpoch ? (lastEpochs.get(key) ?? 0) : 0,
+        keptVotes.holds(sentinel, epoch) ? (lastEpochs.get(key) ?? 0) : 0,
       );
       lastEpochs.set(key, epoch);
       scope.assert(
@@ -39,29 +40,41 @@ export const oneVoteAnEpoch = defineProperty({
   },
 });
 
-export const EXCLUSIVE_ELECTION_ASSUMPTION =
-  'a leader does not count after SENTINEL FAILOVER, until it has rediscovered the peers that it forgot or that random settings hid, or in an epoch whose vote a Sentinel has lost';
+export const noRival: Precondition<[rivalMs: number, sinceMs: number]> = {
+  name: 'no-rival',
+  text: 'No other Sentinel runs a failover at the same time, and none learns of a higher epoch or a new Sentinel meanwhile.',
+  holds: (rivalMs, sinceMs) => rivalMs <= sinceMs,
+};
+
+const knownMajority: Precondition<[leader: View, all: readonly SentinelRecord[]]> = {
+  name: 'known-majority',
+  text: 'A leader that has forgotten its peers, as after SENTINEL RESET, has discovered enough of them again to need a true majority.',
+  holds({ sentinel, master }, all) {
+    const voters = all.filter(({ masters, hasForgotten }) => hasForgotten || masters.has(master.config.name));
+    return !(sentinel.hasForgotten || sentinel.nowMs < 0) || 2 * master.votesNeeded > voters.length;
+  },
+};
+
+export const ownEpoch: Precondition<[leader: View, epoch: number]> = {
+  name: 'own-epoch',
+  text: 'The failover of another master has not advanced the leader’s epoch since its attempt began. Its earlier vote for itself would still count (S-ELECT-3, S-ELECT-7).',
+  holds: ({ sentinel }, epoch) => epoch >= sentinel.epoch,
+};
+
+export const EXCLUSIVE_ELECTION = [trackedSentinel, electedLeader, keptVotes, knownMajority, ownEpoch];
 
 /** Calls the handler for each election whose votes rule out another leader in the leader's current epoch. */
 export function onExclusiveElection(scope: PropertyScope, handler: (leader: View) => void): void {
   const records = sentinelRecordsOf(scope);
-  const servers = serverRecordsOf(scope);
   observeSentinels(scope).on('+elected-leader', (_, view) => {
     const { sentinel, master } = view;
-    const mayLackPeers =
-      sentinel.hasForgotten ||
-      sentinel.nowMs < 0 ||
-      // Peers find each other through the servers, which maxclients can prevent.
-      (mayHaveBadSettings(servers) && servers.some(({ refusedMs }) => refusedMs > NEVER));
-    const voterCount = records.filter(
-      ({ masters, hasForgotten }) => hasForgotten || masters.has(master.config.name),
-    ).length;
-    const isExempt =
-      master.request === 'forced' ||
-      (master.vote.candidate === sentinel.id && master.vote.epoch < sentinel.epoch) ||
-      (mayLackPeers && 2 * master.votesNeeded <= voterCount) ||
-      records.some(({ forgottenEpoch }) => forgottenEpoch >= sentinel.epoch);
-    if (!isExempt) handler(view);
+    if (
+      electedLeader.holds(master) &&
+      (master.vote.candidate !== sentinel.id || ownEpoch.holds(view, master.vote.epoch)) &&
+      knownMajority.holds(view, records) &&
+      records.every((each) => keptVotes.holds(each, sentinel.epoch))
+    )
+      handler(view);
   });
 }
 
@@ -69,11 +82,7 @@ export const oneLeaderAnEpoch = defineProperty({
   name: 'one-leader-an-epoch',
   dependsOnSettings: true,
   statement: 'At most one leader is elected per master and epoch.',
-  assumptions: [
-    EXCLUSIVE_ELECTION_ASSUMPTION,
-    'the epoch of the votes counts, which another master’s failover may have advanced past the epoch of the attempt (S-ELECT-3)',
-    'the leader has not voted for itself in an earlier epoch (that vote still counts, and it could vote again in this epoch: S-ELECT-7)',
-  ],
+  preconditions: EXCLUSIVE_ELECTION,
   parameters: ['quorum'],
   exercisedWhen: 'a leader was elected',
   rules: ['S-VOTE-2', 'S-ELECT-2', 'S-ELECT-3', 'S-ELECT-7'],
@@ -108,7 +117,7 @@ export function countVotes(
 export const electionNeedsMajority = defineProperty({
   name: 'election-needs-majority',
   statement: 'A leader needs votes from a quorum and from a majority of all Sentinels it has ever known.',
-  assumptions: ['SENTINEL FAILOVER needs no votes, and SENTINEL RESET forgets the known Sentinels'],
+  preconditions: [trackedSentinel, electedLeader],
   parameters: ['quorum'],
   formula: 'votes ≥ max(quorum, floor(known / 2) + 1)',
   exercisedWhen: 'a leader was elected',
@@ -118,7 +127,7 @@ export const electionNeedsMajority = defineProperty({
     const cast = scope.cluster.world.rewindable(new Set<string>());
     scope.on('+vote-for-leader', ({ node }, { message }) => cast.add(`${node} ${message}`));
     sentinels.on('+elected-leader', ({ node }, view) => {
-      if (view.master.request === 'forced') return;
+      if (!electedLeader.holds(view.master)) return;
       const votes = countVotes(view, ({ candidate, epoch }, peer) =>
         cast.has(`${peer} ${candidate} ${epoch}`),
       );
@@ -134,11 +143,8 @@ export const electionNeedsMajority = defineProperty({
 export const epochsGrow = defineProperty({
   name: 'epochs-grow',
   statement:
-    'A Sentinel’s epoch never decreases, and each is logged once, even across restarts. Its configuration epochs never exceed it, nor decrease while it runs.',
-  assumptions: [
-    'a configuration epoch that arrives with an unchanged address is not saved, so a restart may lose it (S-HELLO-10)',
-    'a leader’s promotion sets the configuration epoch to that of its attempt, even if it has since adopted a higher one (S-ROLE-4, S-HELLO-10)',
-  ],
+    'A Sentinel’s epoch never decreases, and each is logged once, even across restarts. Its configuration epochs never exceed it. While it runs, only its own promotion of a replica can lower one.',
+  preconditions: [trackedSentinel, keptVotes],
   exercisedWhen: 'a Sentinel logged a new epoch',
   rules: ['S-HELLO-9', 'S-HELLO-10', 'S-VOTE-1', 'S-START-3'],
   check(scope) {
@@ -156,9 +162,9 @@ export const epochsGrow = defineProperty({
     };
     scope.on('+new-epoch', ({ node, epoch }) => {
       const before = logged.get(node) ?? 0;
-      const { forgottenEpoch } = sentinelRecordsOf(scope).find((each) => each.node === node)!;
+      const sentinel = sentinelRecordsOf(scope).find((each) => each.node === node)!;
       scope.assert(
-        epoch > before || epoch <= forgottenEpoch,
+        epoch > before || !keptVotes.holds(sentinel, epoch),
         `${node} logged +new-epoch ${epoch} after epoch ${before}`,
       );
       logged.set(node, epoch);

@@ -8,7 +8,7 @@ import type { Action, Target } from '../../../src/domain/scenario/scenario.ts';
 import type { SimulationEvent, World } from '../../../src/engine/world.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import { isSampled, SAMPLE_ONE_IN } from '../../definition/sampling.ts';
+import { sampledRun } from '../../records/preconditions.ts';
 import { clusterFingerprint } from './clusterFingerprint.ts';
 
 function formatEvent({ atUs, node, event, message }: SimulationEvent): string {
@@ -40,7 +40,7 @@ function areEqual(one: readonly number[], other: readonly number[]): boolean {
 
 function checkReplay(scope: PropertyScope): void {
   const { prepared, seed, cluster } = scope;
-  if (!isSampled(createStream(seed, 'properties/replay'))) return;
+  if (!sampledRun.holds(createStream(seed, 'properties/replay'))) return;
   const events = recordEvents(cluster.world);
   scope.atEnd(() => {
     const replay = new Simulation(prepared, seed);
@@ -59,7 +59,7 @@ export const sameSeedSameRun = defineProperty({
   name: 'same-seed-same-run',
   statement:
     'The same deployment, scenario and seed give the same events and final state, with or without checkers.',
-  assumptions: [`one run in ${SAMPLE_ONE_IN}, chosen by its seed, is simulated twice`],
+  preconditions: [sampledRun],
   exercisedWhen: 'the run was simulated twice',
   rules: [],
   check: checkReplay,
@@ -75,7 +75,7 @@ const UNIVERSAL_ACTIONS: readonly ((target: Target) => Action)[] = [
 function checkCausality(scope: PropertyScope): void {
   const { prepared, seed, cluster, zeroUs } = scope;
   const random = createStream(seed, 'properties/cause');
-  if (!isSampled(random)) return;
+  if (!sampledRun.holds(random)) return;
   const events = recordEvents(cluster.world);
   scope.atEnd(() => {
     const { scenario } = prepared;
@@ -100,9 +100,7 @@ function checkCausality(scope: PropertyScope): void {
 export const nothingBeforeItsCause = defineProperty({
   name: 'nothing-before-its-cause',
   statement: 'Adding a timeline action changes no earlier event.',
-  assumptions: [
-    `one run in ${SAMPLE_ONE_IN}, chosen by its seed, is repeated with an extra command, crash or network partition`,
-  ],
+  preconditions: [sampledRun],
   exercisedWhen: 'an event occurred before the extra action',
   rules: [],
   check: checkCausality,
@@ -158,7 +156,7 @@ function checkFork(scope: PropertyScope): void {
   const random = createStream(seed, 'properties/fork');
   const startedUs = Math.max(0, ...scenario.clients.map(({ fromUs }) => fromUs));
   const spanUs = scenario.durationUs - startedUs - FORK_DURATION_US;
-  if (!isSampled(random) || spanUs <= 0) return;
+  if (!sampledRun.holds(random) || spanUs <= 0) return;
   let comparison: ForkComparison | null = null;
   lookAt(zeroUs + startedUs + 1 + drawBelow(random, spanUs), () => {
     comparison = new ForkComparison(scope);
@@ -171,7 +169,7 @@ function checkFork(scope: PropertyScope): void {
 export const forksStartTheSame = defineProperty({
   name: 'forks-start-the-same',
   statement: 'A fork of a run has the same events and state as the original until the next timeline action.',
-  assumptions: [`one run in ${SAMPLE_ONE_IN}, chosen by its seed, is forked at a random time for up to 5 s`],
+  preconditions: [sampledRun],
   exercisedWhen: 'the fork logged an event or ran to its end',
   rules: [],
   check: checkFork,

@@ -3,12 +3,14 @@
 import type { EventName } from '../../../models/events.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { observeSentinels, sentinelRecordsOf } from '../../records/observeSentinels.ts';
-import { EXCLUSIVE_ELECTION_ASSUMPTION, onExclusiveElection } from '../election/voting.ts';
+import { trackedSentinel } from '../../records/preconditions.ts';
+import { EXCLUSIVE_ELECTION, onExclusiveElection, ownEpoch } from '../election/voting.ts';
 
 export const noFailoverWithoutOdown = defineProperty({
   name: 'no-failover-without-odown',
   statement:
     'A Sentinel starts a failover only while it marks the master as ODOWN or on request, in a new epoch, and one at a time.',
+  preconditions: [trackedSentinel],
   exercisedWhen: 'a failover was started',
   rules: ['S-START-1'],
   check(scope) {
@@ -28,10 +30,7 @@ export const onePromotionAConfigEpoch = defineProperty({
   name: 'one-promotion-a-config-epoch',
   dependsOnSettings: true,
   statement: 'At most one replica is promoted per master and configuration epoch.',
-  assumptions: [
-    EXCLUSIVE_ELECTION_ASSUMPTION,
-    'the leader was elected in the epoch of its attempt (if another master’s failover advances the epoch, two attempts with the same epoch can win: S-ELECT-3, S-ELECT-7)',
-  ],
+  preconditions: EXCLUSIVE_ELECTION,
   exercisedWhen: 'a replica was promoted',
   rules: ['S-VOTE-2', 'S-ROLE-4', 'S-ELECT-2', 'S-ELECT-3'],
   check(scope) {
@@ -40,8 +39,10 @@ export const onePromotionAConfigEpoch = defineProperty({
     const promoted = new Map<string, string>();
     // A Sentinel that has lost its state can use an epoch twice.
     on('+try-failover', ({ node, master, epoch }) => wonInOwnEpoch.delete(`${node} ${master} ${epoch}`));
-    onExclusiveElection(scope, ({ sentinel: { node, epoch }, master }) => {
-      if (master.attemptEpoch === epoch) wonInOwnEpoch.add(`${node} ${master.config.name} ${epoch}`);
+    onExclusiveElection(scope, (view) => {
+      const { attemptEpoch, config } = view.master;
+      if (ownEpoch.holds(view, attemptEpoch))
+        wonInOwnEpoch.add(`${view.sentinel.node} ${config.name} ${attemptEpoch}`);
     });
     on('+promoted-slave', ({ node, master, epoch, subject }) => {
       const key = `${master} ${epoch}`;
@@ -87,12 +88,14 @@ export const noActionInTilt = defineProperty({
   name: 'no-action-in-tilt',
   statement:
     'In TILT mode a Sentinel changes no SDOWN or ODOWN state, advances no failover and reconfigures no server.',
+  preconditions: [trackedSentinel],
   exercisedWhen: 'a Sentinel was in TILT mode',
   rules: ['S-TILT-3', 'S-TILT-4', 'S-TILT-5', 'S-ROLE-2'],
   check(scope) {
     const sentinels = observeSentinels(scope);
     scope.on('+tilt', ({ node }) => {
-      if (sentinelRecordsOf(scope).some((each) => each.node === node && each.isKnown)) scope.markExercised();
+      if (sentinelRecordsOf(scope).some((each) => each.node === node && trackedSentinel.holds(each)))
+        scope.markExercised();
     });
     sentinels.on(
       ['+try-failover', ...SUPPRESSED_IN_TILT],

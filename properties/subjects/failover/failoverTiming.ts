@@ -6,15 +6,24 @@ import type { MasterRecord, NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type View } from '../../records/observeSentinels.ts';
+import {
+  automaticFailover,
+  oneEntry,
+  sameClock,
+  steadyNode,
+  trackedSentinel,
+  workingLink,
+} from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { MIN_TICK_MS, TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
+import { noRival } from '../election/voting.ts';
 import { FAST_INFO_PERIOD_MS } from '../quorum/sentinelPeriods.ts';
 
 /** The longest random delay that an attempt or a vote adds to the timers (S-START-3). */
 const MAX_DESYNC_MS = 1000;
 /** S-RECONF-5. */
-const RECONFIGURATION_TIMEOUT_MS = 10_000;
+export const RECONFIGURATION_TIMEOUT_MS = 10_000;
 /** S-FSM-3. */
 const electionTimeoutMs = ({ config }: MasterRecord): number => Math.min(10_000, config.failoverTimeoutMs);
 
@@ -22,7 +31,7 @@ export const failoverStarts = defineProperty({
   name: 'failover-starts',
   statement:
     'A Sentinel that marks a master as ODOWN starts a failover at once, or as soon as its retry delay is over.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   parameters: ['failover-timeout'],
   formula: `2 × failover-timeout + 1 s (random delay) + ${TICK_TEXT} after the last attempt or vote for another`,
   exercisedWhen: 'a Sentinel logged +odown',
@@ -33,7 +42,7 @@ export const failoverStarts = defineProperty({
       if (
         !odown.value ||
         step.value !== null ||
-        (timersFromMs !== NEVER && sentinel.clockChangedMs >= timersFromMs)
+        (timersFromMs !== NEVER && sameClock.sinceMs(sentinel) >= timersFromMs)
       )
         return;
       const retryMs = timersFromMs + 2 * config.failoverTimeoutMs + MAX_DESYNC_MS;
@@ -50,27 +59,23 @@ export const failoverStarts = defineProperty({
 export const retryDelay = defineProperty({
   name: 'retry-delay',
   statement:
-    'A Sentinel starts no failover for 2 × failover-timeout after its last attempt or vote for another, unless the master changes.',
-  assumptions: [
-    'SENTINEL FAILOVER is exempt; the Sentinel’s clock does not jump; +switch-master or a restart resets the delay (S-SWITCH-3)',
-  ],
+    'A Sentinel starts no failover for 2 × failover-timeout after its last attempt or vote for another, unless the master changes or it restarts.',
+  preconditions: [trackedSentinel, sameClock, automaticFailover],
   parameters: ['failover-timeout'],
   formula: 'at least 2 × failover-timeout',
   exercisedWhen: 'a Sentinel started a failover after an earlier attempt or vote',
   rules: ['S-START-2', 'S-START-3', 'S-VOTE-4'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    sentinels.on(
-      '+try-failover',
-      ({ node, atMs }, { sentinel, master: { timersFromMs, config, request } }) => {
-        if (request === null && sentinel.clockChangedMs < timersFromMs)
-          scope.assertAtLeast(
-            atMs - timersFromMs,
-            2 * config.failoverTimeoutMs,
-            `${node} retried the failover too soon`,
-          );
-      },
-    );
+    sentinels.on('+try-failover', ({ node, atMs }, { sentinel, master }) => {
+      const { timersFromMs, config } = master;
+      if (automaticFailover.holds(master) && sameClock.sinceMs(sentinel) < timersFromMs)
+        scope.assertAtLeast(
+          atMs - timersFromMs,
+          2 * config.failoverTimeoutMs,
+          `${node} retried the failover too soon`,
+        );
+    });
   },
 });
 
@@ -78,7 +83,7 @@ export const electionWithin = defineProperty({
   name: 'election-within',
   statement:
     'An election is won or aborted in time, counted from its start or from the last vote for another Sentinel.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   parameters: ['failover-timeout'],
   formula: `min(10 s, failover-timeout) + 1 s (random delay) + ${TICK_TEXT}`,
   exercisedWhen: 'an election took place',
@@ -101,7 +106,7 @@ export const promotionWithin = defineProperty({
   name: 'promotion-within',
   statement:
     'The leader sends REPLICAOF NO ONE and confirms the promotion, each within failover-timeout, or aborts.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   parameters: ['failover-timeout'],
   formula: `failover-timeout + ${TICK_TEXT} for each of the two steps`,
   exercisedWhen: 'a leader was elected',
@@ -124,11 +129,8 @@ export const promotionWithin = defineProperty({
 
 export const promotedSoon = defineProperty({
   name: 'promoted-soon',
-  statement: 'The leader confirms the promotion of a reachable replica with its next INFO.',
-  assumptions: [
-    'the replica refuses no command, as it does while it loads; no other Sentinel runs a failover',
-    'no fault hits the leader, the replica or the network between them',
-  ],
+  statement: 'The leader confirms the promotion of a reachable replica that obeys with its next INFO.',
+  preconditions: [trackedSentinel, sameClock, steadyNode, workingLink, noRival],
   formula: `INFO period during a failover (1 s) + 2 × ${TICK_TEXT} + 2 × round-trip time, if failover-timeout is longer`,
   exercisedWhen: 'the leader sent REPLICAOF NO ONE to a reachable replica',
   rules: ['S-FSM-5', 'S-PERIOD-3', 'S-ROLE-4'],
@@ -148,14 +150,10 @@ export const promotedSoon = defineProperty({
       if (
         replica === undefined ||
         request === 'coordinated' ||
-        network.undisturbedSinceMs(sentinel, replica) >= step.sinceMs ||
+        workingLink.sinceMs(network, sentinel, replica) >= step.sinceMs ||
         !link.isConnected ||
-        Math.max(
-          link.connectedMs,
-          link.errorReplyMs,
-          demotedMs.get(selected) ?? NEVER,
-          interruptedMs + TICK_MS,
-        ) >= step.sinceMs
+        Math.max(link.connectedMs, link.errorReplyMs, demotedMs.get(selected) ?? NEVER) >= step.sinceMs ||
+        !noRival.holds(interruptedMs + TICK_MS, step.sinceMs)
       )
         return;
       // A Sentinel sends nothing to a replica while it lacks one of its two connections.
@@ -173,7 +171,7 @@ export const switchWithin = defineProperty({
   name: 'switch-within',
   statement:
     'After a promotion the leader logs +switch-master in time, unless the promoted replica goes down.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, oneEntry, sameClock, steadyNode],
   parameters: ['failover-timeout'],
   formula: `failover-timeout + ${TICK_TEXT} per monitored master`,
   exercisedWhen: 'a leader confirmed a promotion',
@@ -202,7 +200,7 @@ export const switchWithin = defineProperty({
       )
         return;
       sentinels.assertNotOverdue(sentinel, step.sinceMs, config.failoverTimeoutMs, 'end the failover');
-      if ([...nodes.keys()].some((node) => sentinel.linkTo(node).isAmbiguous)) return;
+      if ([...nodes.keys()].some((node) => !oneEntry.holds(sentinel.linkTo(node)))) return;
       const finishedMs = [...nodes]
         .filter(([node, { role }]) => role === 'replica' && node !== selected)
         .map(
@@ -222,7 +220,7 @@ export const switchWithin = defineProperty({
 export const noEarlyTimeout = defineProperty({
   name: 'no-early-timeout',
   statement: 'No step of a failover is given up before its timeout.',
-  assumptions: ['the Sentinel’s clock does not jump'],
+  preconditions: [trackedSentinel, sameClock],
   parameters: ['failover-timeout'],
   formula:
     'election: min(10 s, failover-timeout); promotion and reconfiguration: failover-timeout; one replica: 10 s',
@@ -237,7 +235,7 @@ export const noEarlyTimeout = defineProperty({
       sinceMs: number,
       timeoutMs: number,
     ) => {
-      if (sentinel.clockChangedMs < sinceMs)
+      if (sameClock.sinceMs(sentinel) < sinceMs)
         scope.assertAtLeast(atMs - sinceMs, timeoutMs, `${node} logged ${event} too soon`);
     };
     sentinels.on('-failover-abort-not-elected', (event, view) =>

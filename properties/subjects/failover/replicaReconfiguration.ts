@@ -4,15 +4,12 @@ import { RECONF_INPROG, RECONF_SENT, UPDATE_CONFIG } from '../../../models/senti
 import { defineProperty } from '../../definition/defineProperty.ts';
 import type { NodeRecord } from '../../records/masterRecord.ts';
 import { observeSentinels } from '../../records/observeSentinels.ts';
+import { oneEntry, trackedSentinel } from '../../records/preconditions.ts';
 import { emittingSentinelOf, instancesOf } from '../../world/clusterQueries.ts';
 
 export const parallelSyncs = defineProperty({
   name: 'parallel-syncs',
-  statement: 'The leader reconfigures at most parallel-syncs replicas at a time.',
-  assumptions: [
-    'the end of a failover is exempt, because the leader then reconfigures all remaining replicas (S-RECONF-6) and switches only one master per timer tick (S-TIMER-8)',
-    'lowering parallel-syncs with SENTINEL SET does not affect replicas already in progress',
-  ],
+  statement: 'Until it ends the failover, the leader reconfigures at most parallel-syncs replicas at a time.',
   parameters: ['parallel-syncs'],
   formula: 'replicas being reconfigured ≤ parallel-syncs',
   exercisedWhen: 'the leader pointed a replica at the new master',
@@ -47,6 +44,7 @@ export const failoverEndsComplete = defineProperty({
   name: 'failover-ends-complete',
   statement:
     'A leader confirms only what INFO has shown. It ends a failover only with a working new master, and after every replica follows it, is down or has timed out.',
+  preconditions: [trackedSentinel, oneEntry],
   parameters: ['failover-timeout'],
   formula: 'a replica that ignores REPLICAOF gets it twice, and is then skipped',
   exercisedWhen: 'a leader confirmed a promotion',
@@ -55,28 +53,31 @@ export const failoverEndsComplete = defineProperty({
     const sentinels = observeSentinels(scope);
     const finished = new Set<NodeRecord | undefined>();
     sentinels.on('+promoted-slave', ({ node, subject }, { sentinel, master }) => {
-      const { info, isAmbiguous } = sentinel.linkTo(subject);
+      const link = sentinel.linkTo(subject);
       const isAwaited = master.step.value === '+failover-state-wait-promotion' && master.selected === subject;
       scope.assert(
-        isAwaited && (isAmbiguous || info?.role === 'master'),
+        isAwaited && (!oneEntry.holds(link) || link.info?.role === 'master'),
         `${node} confirmed a promotion of ${subject} that it had not requested or seen`,
       );
     });
     sentinels.on(
       ['+slave-reconf-inprog', '+slave-reconf-done', '-slave-reconf-sent-timeout'],
       ({ event, node, subject }, { sentinel, master }) => {
-        const [known, { info, isAmbiguous }] = [master.nodes.get(subject), sentinel.linkTo(subject)];
+        const [known, link] = [master.nodes.get(subject), sentinel.linkTo(subject)];
         const {
           master_host: host = '',
           master_port: port = 0,
           master_link_status: status,
-        } = info?.replica ?? {};
+        } = link.info?.replica ?? {};
         const isJustified = {
           '+slave-reconf-inprog': [master.selected, host].includes(sentinel.nodeAt(host, port)),
           '+slave-reconf-done': status === 'up',
           '-slave-reconf-sent-timeout': !finished.has(known),
         }[event];
-        scope.assert(isJustified || isAmbiguous, `${node} logged ${event} for ${subject} without a reason`);
+        scope.assert(
+          isJustified || !oneEntry.holds(link),
+          `${node} logged ${event} for ${subject} without a reason`,
+        );
         if (event !== '+slave-reconf-inprog') finished.add(known);
       },
     );
@@ -85,7 +86,7 @@ export const failoverEndsComplete = defineProperty({
     });
     sentinels.on('+failover-end', ({ node }, { master }) => {
       for (const known of master.nodes.values()) {
-        if (known.role !== 'replica' || known.link.isAmbiguous) continue;
+        if (known.role !== 'replica' || !oneEntry.holds(known.link)) continue;
         const isReady =
           known.node === master.selected ? !known.sdown.value : known.sdown.value || finished.has(known);
         scope.assert(isReady, `${node} ended the failover without waiting for ${known.node}`);

@@ -6,6 +6,13 @@ import type { NodeRecord } from '../../records/masterRecord.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, onSentinelMessage } from '../../records/observeSentinels.ts';
+import {
+  automaticFailover,
+  oneEntry,
+  sameClock,
+  trackedSentinel,
+  workingLink,
+} from '../../records/preconditions.ts';
 import type { View } from '../../records/sentinelRecord.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { TICK_MS } from '../../records/tickTolerance.ts';
@@ -33,7 +40,7 @@ function objectionToRepair(
     return 'that was its master already';
   const sinceMs = Math.max(link.replicaofChangedMs, downMs);
   const infoMs = Math.max(own.link.infoMs, own.knownSinceMs);
-  if (sentinel.clockChangedMs >= Math.min(sinceMs, infoMs) || isHandingOver) return null;
+  if (sameClock.sinceMs(sentinel) >= Math.min(sinceMs, infoMs) || isHandingOver) return null;
   if (atMs - infoMs > 2 * INFO_PERIOD_MS + TICK_MS) return 'it has no recent INFO of its master';
   const waitMs = replica === null ? 4 * HELLO_PERIOD_MS : master.config.failoverTimeoutMs;
   return atMs - sinceMs < waitMs ? `it has not waited ${waitMs} ms for a newer configuration` : null;
@@ -58,11 +65,17 @@ function checkOutage(scope: PropertyScope): void {
     const server = servers.find((each) => each.node === subject);
     const { isConnected, connectedMs, subscribedMs, errorReplyMs, replicaSinceMs, isSubscribed } =
       sentinel.linkTo(subject);
-    if (master.request !== null || !server || !isConnected || !isSubscribed || replicaSinceMs !== null)
+    if (
+      !automaticFailover.holds(master) ||
+      !server ||
+      !isConnected ||
+      !isSubscribed ||
+      replicaSinceMs !== null
+    )
       return;
     const { downAfterMs, masterRebootDownAfterMs } = master.config;
     const sinceMs = Math.max(
-      network.undisturbedSinceMs(sentinel, server),
+      workingLink.sinceMs(network, sentinel, server),
       connectedMs,
       subscribedMs,
       errorReplyMs,
@@ -77,7 +90,7 @@ export const roleChangeHasCause = defineProperty({
   name: 'role-change-has-cause',
   statement:
     'A server changes its role only on request. A Sentinel requests it only in a failover of a master that it really lacked, or to repair a role that has long been wrong.',
-  assumptions: ['an operator may request any role, and any failover'],
+  preconditions: [trackedSentinel, oneEntry, sameClock, workingLink, automaticFailover],
   parameters: ['failover-timeout'],
   formula:
     'a repair needs a working master, and waits 8 s for a second master or failover-timeout for a replica of another',
@@ -89,7 +102,7 @@ export const roleChangeHasCause = defineProperty({
       const node = sentinel.nodeBehind(end);
       const target = to && sentinel.nodeAt(to.host, to.port);
       const [view, other] = sentinel.views.filter(({ master }) => master.nodes.has(node));
-      if (!view || other || [node, view.master.node].some((each) => sentinel.linkTo(each).isAmbiguous))
+      if (!view || other || [node, view.master.node].some((each) => !oneEntry.holds(sentinel.linkTo(each))))
         return;
       if (target !== null && !scope.cluster.processByName.has(target)) return;
       const objection = objectionTo(view, view.master.nodes.get(node)!, target, atMs);
@@ -106,7 +119,9 @@ export const roleChangeHasCause = defineProperty({
         allowances[index]! +=
           request.kind === 'PSYNC' ? Number(request.failover) : request.kind === 'REPLICAOF' ? 1 : 2;
       });
-    const lastChanges: string[] = [];
+    const lastChanges = servers.map(({ process }) =>
+      (process.state as RedisState | null)?.config.replicaof === null ? `${process.incarnation} master` : '',
+    );
     scope.on('role-changed', ({ node, role }, { process, message }) => {
       const change = `${servers[process]!.process.incarnation} ${message}`;
       if (lastChanges[process] === change) scope.fail(`${node} began again in the role that it had`);
@@ -119,8 +134,7 @@ export const roleChangeHasCause = defineProperty({
 export const roleChangeCompletes = defineProperty({
   name: 'role-change-completes',
   statement:
-    'A server whose role a Sentinel changes saves it and disconnects its clients and subscribers. No client stays blocked on a demoted master.',
-  assumptions: ['saving needs a writable config file and disk'],
+    'A server whose role a Sentinel changes saves it if it can, and disconnects its clients and subscribers. No client stays blocked on a demoted master.',
   exercisedWhen: 'a server changed its role',
   rules: ['S-RECONF-1', 'R-DEMOTE-1', 'R-WAIT-4', 'R-ROLE-6'],
   check(scope) {

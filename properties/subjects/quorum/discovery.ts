@@ -5,15 +5,14 @@ import { defineProperty } from '../../definition/defineProperty.ts';
 import type { MasterRecord } from '../../records/masterRecord.ts';
 import { helloIn } from '../../records/messages.ts';
 import { observeSentinels, onSentinelMessage, sentinelRecordsOf } from '../../records/observeSentinels.ts';
+import { oneEntry, steadyNode, trackedSentinel } from '../../records/preconditions.ts';
 import type { SentinelRecord } from '../../records/sentinelRecord.ts';
 
 export const knowsItsNodes = defineProperty({
   name: 'knows-its-nodes',
   statement:
     'A Sentinel learns each replica that its master lists and each Sentinel that sends a hello, once, and a switch keeps them all and the old master.',
-  assumptions: [
-    'their names resolve; only SENTINEL RESET, SENTINEL REMOVE or an unsaved config file make it forget',
-  ],
+  preconditions: [trackedSentinel, oneEntry, steadyNode],
   exercisedWhen: 'a Sentinel discovered a node or switched to another master',
   rules: ['S-INFO-4', 'S-HELLO-7', 'S-SWITCH-4'],
   check(scope) {
@@ -21,16 +20,20 @@ export const knowsItsNodes = defineProperty({
     const expectKnown = (sentinel: SentinelRecord, master: MasterRecord, node: string): void => {
       const { nowMs } = sentinel;
       scope.at(nowMs + 0.001, () => {
-        if (sentinel.isKnown && sentinel.disturbedMs < nowMs && scope.cluster.processByName.has(node))
+        if (
+          trackedSentinel.holds(sentinel) &&
+          sentinel.disturbedMs < nowMs &&
+          scope.cluster.processByName.has(node)
+        )
           scope.assert(master.nodes.has(node), `${sentinel.node} does not know ${node}`);
       });
     };
     sentinels.on('+switch-master', (_, { sentinel, master }) => {
       for (const node of master.nodes.keys()) expectKnown(sentinel, master, node);
     });
-    sentinels.on('+sentinel', ({ node, subject }, { master }) =>
+    sentinels.on('+sentinel', ({ node, subject }, { sentinel, master }) =>
       scope.assert(
-        master.nodes.get(subject)?.link.isAmbiguous ?? true,
+        !master.nodes.has(subject) || !oneEntry.holds(sentinel.linkTo(subject)),
         `${node} discovered ${subject} twice`,
       ),
     );
@@ -38,7 +41,7 @@ export const knowsItsNodes = defineProperty({
       if (info.slaves.length === 0 || !end.open) return;
       const server = sentinel.nodeBehind(end);
       const master = sentinel.views.find((view) => view.master.node === server)?.master;
-      if (master === undefined || sentinel.linkTo(server).isAmbiguous) return;
+      if (master === undefined || !oneEntry.holds(sentinel.linkTo(server))) return;
       for (const { ip, port } of info.slaves) {
         const node = sentinel.nodeAt(ip, port);
         if (!master.nodes.has(node)) expectKnown(sentinel, master, node);
@@ -56,6 +59,7 @@ export const announcesItsMaster = defineProperty({
   name: 'announces-its-master',
   statement:
     'A Sentinel gives clients and peers its current master, which for a leader is the promoted replica. It follows a peer only to a higher configuration epoch.',
+  preconditions: [trackedSentinel],
   exercisedWhen: 'a Sentinel named its master',
   rules: ['S-SWITCH-1', 'S-HELLO-1', 'S-HELLO-10'],
   check(scope) {

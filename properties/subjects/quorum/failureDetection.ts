@@ -1,9 +1,18 @@
+import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { formatTime } from '../../../src/util/text/format.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 import { isOpen } from '../../records/messages.ts';
 import { networkOf } from '../../records/networkRecord.ts';
 import { observeSentinels, type View } from '../../records/observeSentinels.ts';
+import {
+  oneEntry,
+  sameClock,
+  steadyNode,
+  trackedSentinel,
+  workingLink,
+} from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
 import { ASK_PERIOD_MS } from './quorum.ts';
@@ -14,26 +23,29 @@ const WRONG_ROLE_MS = 20_000;
 
 /** The earliest time from which down-after-milliseconds may count. `NEVER` if the messages do not show it. */
 function unresponsiveFromMs({ sentinel, master }: View, node: string): number {
-  const { isAmbiguous, silentFromMs, replicaSinceMs } = sentinel.linkTo(node);
+  const link = sentinel.linkTo(node);
+  const { silentFromMs, replicaSinceMs } = link;
   const isMaster = node === master.node;
   const wrongRoleMs = (isMaster ? replicaSinceMs : null) ?? Infinity;
-  if (isAmbiguous || (isMaster && master.config.masterRebootDownAfterMs > 0)) return NEVER;
-  return sentinel.clockChangedMs < Math.min(silentFromMs, wrongRoleMs)
+  if (!oneEntry.holds(link) || (isMaster && master.config.masterRebootDownAfterMs > 0)) return NEVER;
+  return sameClock.sinceMs(sentinel) < Math.min(silentFromMs, wrongRoleMs)
     ? Math.min(silentFromMs, wrongRoleMs + WRONG_ROLE_MS)
     : NEVER;
 }
+
+const noServices: Precondition<[Deployment]> = {
+  name: 'no-services',
+  text: 'On pods only the lower limit is checked, because the address of a Service can lead to another pod with each connection.',
+  holds: ({ kubernetes }) => kubernetes === undefined,
+};
 
 export const sdownWithin = defineProperty({
   name: 'sdown-within',
   statement:
     'SDOWN follows down-after-milliseconds without a valid reply, never earlier and at most one timer tick later.',
-  assumptions: [
-    'other limits apply to a master that reports the replica role or has rebooted (S-SDOWN-5)',
-    'the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump',
-    'on pods, only the lower limit is checked',
-  ],
+  preconditions: [trackedSentinel, oneEntry, sameClock, steadyNode, noServices],
   parameters: ['down-after-milliseconds'],
-  formula: `down-after-milliseconds < time without a valid reply ≤ down-after-milliseconds + ${TICK_TEXT}`,
+  formula: `down-after-milliseconds < time without a valid reply ≤ down-after-milliseconds + ${TICK_TEXT}; a master that reports the replica role gets 20 s more, and one that has rebooted has its own limit`,
   exercisedWhen: 'a Sentinel logged +sdown for an unresponsive node',
   rules: ['S-SDOWN-1', 'S-SDOWN-5', 'S-SDOWN-9', 'S-TIMER-2'],
   check(scope) {
@@ -52,30 +64,32 @@ export const sdownWithin = defineProperty({
       const known = master.nodes.get(subject);
       if (role !== 'master' || limitMs === 0 || known === undefined) return;
       scope.at(atMs + limitMs + TICK_MS, () => {
-        const isUndisturbed = sentinel.isKnown && sentinel.isSteady && sentinel.responsiveSinceMs < atMs;
+        const isUndisturbed =
+          trackedSentinel.holds(sentinel) &&
+          steadyNode.holds(sentinel) &&
+          steadyNode.sinceMs(sentinel) < atMs;
         if (
           isUndisturbed &&
           master.nodes.get(subject) === known &&
           known.link.readyMs < atMs &&
-          !known.link.isAmbiguous
+          oneEntry.holds(known.link)
         )
           scope.assert(master.sdown.value, `${node} did not mark the restarted ${subject} as down in time`);
       });
     });
-    // The address of a Service can lead to another pod with each connection.
-    if (scope.cluster.scenario.deployment.kubernetes !== undefined) return;
+    if (!noServices.holds(scope.cluster.scenario.deployment)) return;
     sentinels.always(({ sentinel, master }) => {
       const { downAfterMs } = master.config;
       for (const { node, role, link, sdown, knownSinceMs } of master.nodes.values()) {
         // A new entry counts from its creation, not from its first PING.
         if (
           sdown.value ||
-          link.isAmbiguous ||
-          sentinel.clockChangedMs >= Math.max(knownSinceMs, link.validReplyMs)
+          !oneEntry.holds(link) ||
+          sameClock.sinceMs(sentinel) >= Math.max(knownSinceMs, link.validReplyMs)
         )
           continue;
         const wrongRoleMs = (role === 'master' ? link.replicaSinceMs : null) ?? Infinity;
-        if (role === 'master' && (master.sdown.value || sentinel.clockChangedMs >= wrongRoleMs)) continue;
+        if (role === 'master' && (master.sdown.value || sameClock.sinceMs(sentinel) >= wrongRoleMs)) continue;
         const sinceMs = Math.max(
           Math.min(link.unansweredSinceMs ?? Infinity, wrongRoleMs + WRONG_ROLE_MS),
           knownSinceMs,
@@ -90,7 +104,7 @@ export const sdownWithin = defineProperty({
 export const pingsInTime = defineProperty({
   name: 'pings-in-time',
   statement: 'A valid reply to PING ends SDOWN, and the next PING follows within one period.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, oneEntry, sameClock, steadyNode],
   parameters: ['down-after-milliseconds'],
   formula: `min(down-after-milliseconds, 1 s) + ${TICK_TEXT}`,
   exercisedWhen: 'a node answered a PING',
@@ -106,7 +120,7 @@ export const pingsInTime = defineProperty({
           (role !== 'sentinel' && !(isOpen(link.subscription) && link.subscribedMs < link.validReplyMs))
         )
           continue;
-        if (link.congestedUntilMs < link.validReplyMs && sentinel.clockChangedMs < link.pingMs)
+        if (link.congestedUntilMs < link.validReplyMs && sameClock.sinceMs(sentinel) < link.pingMs)
           sentinels.assertNotOverdue(sentinel, link.validReplyMs, master.pingPeriodMs, 'send PING to', node);
         if (
           sdown.value &&
@@ -127,17 +141,18 @@ export const pingsInTime = defineProperty({
 /** How long ago the Sentinel must have marked a crashed node as down. Negative if it still has time. */
 function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: View, node: string): number {
   const process = cluster.processByName.has(node) ? processOf(cluster, node) : null;
-  const { isAmbiguous, validReplyMs, congestedUntilMs, pingMs } = sentinel.linkTo(node);
-  if (process?.status !== 'down' || isAmbiguous || !sentinel.isSteady) return NEVER;
+  const link = sentinel.linkTo(node);
+  const { validReplyMs, congestedUntilMs, pingMs } = link;
+  if (process?.status !== 'down' || !oneEntry.holds(link) || !steadyNode.holds(sentinel)) return NEVER;
   const sinceMs = Math.max(
     (process.stoppedAtUs - zeroUs) / 1000,
     validReplyMs,
     congestedUntilMs,
-    sentinel.responsiveSinceMs,
+    steadyNode.sinceMs(sentinel),
     master.nodes.get(node)!.knownSinceMs,
   );
   // After a jump back, the Sentinel waits until its clock has caught up with the last PING.
-  if (sentinel.clockChangedMs > Math.min(validReplyMs, pingMs)) return NEVER;
+  if (sameClock.sinceMs(sentinel) > Math.min(validReplyMs, pingMs)) return NEVER;
   // The PING of the first reconnection starts the time again (S-SDOWN-2).
   return sentinel.nowMs - sinceMs - master.config.downAfterMs - RECONNECT_PERIOD_MS - 2 * TICK_MS;
 }
@@ -145,9 +160,7 @@ function overdueMs({ cluster, zeroUs }: PropertyScope, { sentinel, master }: Vie
 export const deadAreDown = defineProperty({
   name: 'dead-are-down',
   statement: 'Every Sentinel that knows a crashed node marks it as down (SDOWN) in time.',
-  assumptions: [
-    'the state is checked once a second; the time counts from the last pause, TILT mode or SENTINEL SET',
-  ],
+  preconditions: [trackedSentinel, oneEntry, sameClock, steadyNode],
   parameters: ['down-after-milliseconds'],
   formula: `down-after-milliseconds + 1 s + 2 × ${TICK_TEXT}`,
   exercisedWhen: 'a node was down for longer than the limit',
@@ -169,9 +182,7 @@ export const odownWithin = defineProperty({
   name: 'odown-within',
   statement:
     'A Sentinel marks a crashed master as ODOWN in time if it is connected to a quorum that sees it down.',
-  assumptions: [
-    'the state is checked once a second; a peer counts if it is undisturbed, and a round trip takes under 0.33 s',
-  ],
+  preconditions: [trackedSentinel, oneEntry, sameClock, steadyNode, workingLink],
   parameters: ['down-after-milliseconds', 'quorum'],
   formula: 'the limit of dead-are-down + 2 × ask-period (1 s)',
   exercisedWhen: 'a Sentinel logged +odown for a crashed master, or reached the limit',
@@ -191,7 +202,7 @@ export const odownWithin = defineProperty({
         const link = sentinel.linkTo(peer.sentinel.node);
         const sinceMs = Math.max(
           link.connectedMs,
-          network.undisturbedSinceMs(sentinel, peer.sentinel),
+          workingLink.sinceMs(network, sentinel, peer.sentinel),
           master.nodes.get(peer.sentinel.node)?.knownSinceMs ?? Infinity,
         );
         return (

@@ -3,6 +3,7 @@ import type { End } from '../../../models/network/connection.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
 import { REPLY_LIFETIME_MS, type Vote } from '../../records/masterRecord.ts';
 import { observeSentinels, onSentinelMessage, type View } from '../../records/observeSentinels.ts';
+import { sameClock, steadyNode, trackedSentinel } from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import { parseDownReply } from '../../records/sentinelRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
@@ -12,9 +13,11 @@ export const ASK_PERIOD_MS = 1000;
 
 /** The Sentinel itself, and the peers whose report may count. An old one is dropped only at the end of a tick. */
 function possibleReports({ sentinel, master }: View, graceMs: number): number {
-  const { nowMs, isSteady, clockChangedMs } = sentinel;
+  const { nowMs } = sentinel;
   const mayBeValid = (repliedMs: number) =>
-    !isSteady || clockChangedMs >= repliedMs || nowMs - repliedMs <= REPLY_LIFETIME_MS + TICK_MS + graceMs;
+    !steadyNode.holds(sentinel) ||
+    sameClock.sinceMs(sentinel) >= repliedMs ||
+    nowMs - repliedMs <= REPLY_LIFETIME_MS + TICK_MS + graceMs;
   return (
     1 +
     master.countReports(({ down, repliedMs }) =>
@@ -31,7 +34,7 @@ function certainReports({ sentinel, master }: View, fromMs: number, untilMs: num
       ({ down, repliedMs }) =>
         down.value &&
         down.sinceMs <= fromMs &&
-        sentinel.clockChangedMs < down.sinceMs &&
+        sameClock.sinceMs(sentinel) < down.sinceMs &&
         untilMs - repliedMs < REPLY_LIFETIME_MS,
     )
   );
@@ -41,6 +44,7 @@ export const odownNeedsQuorum = defineProperty({
   name: 'odown-needs-quorum',
   statement:
     'ODOWN requires the Sentinel’s own SDOWN and recent reports from a quorum of Sentinels, itself included.',
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   parameters: ['quorum'],
   formula: `reports ≥ quorum; age of each report ≤ 5 × ask-period (1 s) + ${TICK_TEXT}`,
   exercisedWhen: 'a Sentinel logged +odown',
@@ -62,7 +66,7 @@ export const odownNeedsQuorum = defineProperty({
 export const odownFollowsReports = defineProperty({
   name: 'odown-follows-reports',
   statement: 'ODOWN begins when a quorum reports the master as down, and ends when it no longer does.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   parameters: ['quorum'],
   formula: `one ${TICK_TEXT}`,
   exercisedWhen: 'a Sentinel marked a master as down',
@@ -79,8 +83,8 @@ export const odownFollowsReports = defineProperty({
     sentinels.always((view) => {
       const { sdown, odown, config } = view.master;
       if (!sdown.value && !odown.value) return;
-      const { node, nowMs, isSteady } = view.sentinel;
-      if (!isSteady || nowMs - sdown.sinceMs <= TICK_MS) return;
+      const { node, nowMs } = view.sentinel;
+      if (!steadyNode.holds(view.sentinel) || nowMs - sdown.sinceMs <= TICK_MS) return;
       if (odown.value)
         scope.assert(
           sdown.value && possibleReports(view, TICK_MS) >= config.quorum,
@@ -99,7 +103,7 @@ export const asksWhileDown = defineProperty({
   name: 'asks-while-down',
   statement:
     'While it marks a master as down, a Sentinel asks its peers every second, and for their votes only during a failover.',
-  assumptions: ['the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump'],
+  preconditions: [trackedSentinel, sameClock, steadyNode],
   formula: `ask-period (1 s) after the last reply, and at most one ${TICK_TEXT} more`,
   exercisedWhen: 'a Sentinel asked a peer',
   rules: ['S-ASK-1', 'S-ASK-3', 'S-ASK-4'],
@@ -118,7 +122,7 @@ export const asksWhileDown = defineProperty({
       );
       const repliedMs = [...reports.values()].find((report) => report.end === end)?.repliedMs ?? NEVER;
       const isStart = step.value === '+try-failover' && step.sinceMs === atMs;
-      if (!isStart && sentinel.clockChangedMs < repliedMs)
+      if (!isStart && sameClock.sinceMs(sentinel) < repliedMs)
         scope.assertAtLeast(atMs - repliedMs, ASK_PERIOD_MS, `${node} asked again too soon`);
     });
     sentinels.always(({ sentinel, master }) => {
@@ -127,7 +131,7 @@ export const asksWhileDown = defineProperty({
         const link = sentinel.linkTo(peer);
         const { askedMs = NEVER, repliedMs = NEVER } = master.reports.get(peer) ?? {};
         const lastMs = Math.max(repliedMs, knownSinceMs);
-        if (role !== 'sentinel' || !link.isConnected || sentinel.clockChangedMs >= lastMs) continue;
+        if (role !== 'sentinel' || !link.isConnected || sameClock.sinceMs(sentinel) >= lastMs) continue;
         const dueMs = Math.max(master.sdown.sinceMs, link.connectedMs, askedMs, lastMs + ASK_PERIOD_MS);
         sentinels.assertNotOverdue(sentinel, dueMs, 0, 'ask', peer);
       }
@@ -139,6 +143,7 @@ export const truthfulReplies = defineProperty({
   name: 'truthful-replies',
   statement:
     'A Sentinel reports a master as down exactly if it marks it so outside TILT mode, and votes for the first candidate of an epoch.',
+  preconditions: [trackedSentinel],
   exercisedWhen: 'a Sentinel answered a peer',
   rules: ['S-ASK-6', 'S-ASK-7', 'S-VOTE-1', 'S-VOTE-2', 'S-VOTE-3'],
   check(scope) {

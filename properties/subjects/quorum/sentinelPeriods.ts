@@ -10,6 +10,7 @@ import {
   onSentinelMessage,
   type SentinelObserver,
 } from '../../records/observeSentinels.ts';
+import { oneEntry, sameClock, steadyNode, trackedSentinel } from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import type { View } from '../../records/sentinelRecord.ts';
 import { TICK_MS, TICK_TEXT } from '../../records/tickTolerance.ts';
@@ -34,14 +35,15 @@ function checkRequests(sentinels: SentinelObserver, view: View, known: NodeRecor
   const { node, role, link, helloMs, knownSinceMs } = known;
   if (link.pendingCount > 0 || !link.isConnected || (role !== 'sentinel' && !link.isSubscribed)) return;
   // After a switch, the master's entry keeps the times of the old one (S-PERIOD-4).
-  if (sentinel.clockChangedMs !== NEVER && (helloMs === knownSinceMs || link.infoMs < knownSinceMs)) return;
+  if (sameClock.sinceMs(sentinel) !== NEVER && (helloMs === knownSinceMs || link.infoMs < knownSinceMs))
+    return;
   const readyMs = Math.max(link.connectedMs, link.subscribedMs, link.congestedUntilMs, link.errorReplyMs);
   // S-COORD-6: a server that is handing over gets no hello.
   const isHandingOver =
     role !== 'sentinel' &&
     sentinel.traits.coordinatedFailover &&
     (master.request === 'coordinated' || link.info?.master_failover_state !== 'no-failover');
-  if (sentinel.clockChangedMs < helloMs && !isHandingOver)
+  if (sameClock.sinceMs(sentinel) < helloMs && !isHandingOver)
     sentinels.assertNotOverdue(
       sentinel,
       Math.max(helloMs + HELLO_PERIOD_MS, readyMs, link.infoMs, master.step.sinceMs),
@@ -49,7 +51,7 @@ function checkRequests(sentinels: SentinelObserver, view: View, known: NodeRecor
       'send a hello to',
       node,
     );
-  if (role === 'sentinel' || sentinel.clockChangedMs >= link.infoMs) return;
+  if (role === 'sentinel' || sameClock.sinceMs(sentinel) >= link.infoMs) return;
   const lastMs = Math.max(link.infoMs, knownSinceMs, sentinel.blockedUntilMs);
   const dueMs = Math.min(
     lastMs + INFO_PERIOD_MS,
@@ -75,17 +77,17 @@ function checkReconnection(
   const dueMs = Math.max(Math.min(commandsDueMs, hellosDueMs), knownSinceMs);
   if (dueMs > sentinel.nowMs || sentinel.isInTilt || link.end === null) return;
   // The silence counts from a time that was read from the old clock.
-  if (sentinel.clockChangedMs > link.pongMs) return;
+  if (sameClock.sinceMs(sentinel) > link.pongMs) return;
   // After a switch, the master's entry keeps the last reconnection time of the old one (S-SWITCH-3).
-  if (sentinel.clockChangedMs !== NEVER && link.connectedMs < knownSinceMs) return;
+  if (sameClock.sinceMs(sentinel) !== NEVER && link.connectedMs < knownSinceMs) return;
   // An attempt at the former address of a pod belongs to no node.
   if (sentinel.linkTo('').connectedMs > link.connectedMs) return;
   if (
-    sentinel.clockChangedMs <
+    sameClock.sinceMs(sentinel) <
     (role === 'sentinel' ? link.connectedMs : Math.min(link.connectedMs, link.subscribedMs))
   )
     scope.assert(
-      sentinel.nowMs - Math.max(dueMs, sentinel.responsiveSinceMs) <= RECONNECT_PERIOD_MS + 2 * TICK_MS,
+      sentinel.nowMs - Math.max(dueMs, steadyNode.sinceMs(sentinel)) <= RECONNECT_PERIOD_MS + 2 * TICK_MS,
       () => `${sentinel.node} kept a silent connection to ${node}`,
     );
 }
@@ -107,8 +109,8 @@ function checkLowerLimits(scope: PropertyScope): void {
       // Times within one tick differ by its disk writes.
       if (
         atMs - sinceMs < periodMs - TICK_MS &&
-        !link.isAmbiguous &&
-        Math.max(sentinel.responsiveSinceMs, known.knownSinceMs) < sinceMs
+        oneEntry.holds(link) &&
+        Math.max(steadyNode.sinceMs(sentinel), known.knownSinceMs) < sinceMs
       )
         scope.assertAtLeast(atMs - sinceMs, periodMs, `${sentinel.node} ${what} ${node} too soon`);
     };
@@ -133,9 +135,7 @@ export const sentinelKeepsPeriods = defineProperty({
   name: 'sentinel-keeps-periods',
   statement:
     'A Sentinel sends INFO and hello messages at their periods, replaces connections that are silent or have old credentials, and does nothing more often than it should.',
-  assumptions: [
-    'the Sentinel is not paused, blocked or in TILT mode, and its clock does not jump; a period counts from the last reply',
-  ],
+  preconditions: [trackedSentinel, oneEntry, sameClock, steadyNode],
   parameters: ['down-after-milliseconds'],
   formula: `INFO: 10 s, or 1 s for a replica without a master link or during ODOWN or a failover; hello: 2 s; reconnection: 1 s; each within one ${TICK_TEXT}`,
   exercisedWhen: 'a Sentinel was connected to a node',
@@ -160,7 +160,7 @@ export const sentinelKeepsPeriods = defineProperty({
     });
     sentinels.always((view) => {
       for (const known of view.master.nodes.values()) {
-        if (known.link.isAmbiguous) continue;
+        if (!oneEntry.holds(known.link)) continue;
         checkRequests(sentinels, view, known);
         checkReconnection(scope, view, known);
       }

@@ -1,7 +1,9 @@
 /** Properties of TILT mode: when it begins and how long it lasts (S-TILT-1..3). */
 import type { SentinelState } from '../../../models/sentinel/index.ts';
+import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
-import type { ProcessChange } from '../../definition/interferenceTracker.ts';
+import type { InterferenceTracker, ProcessChange } from '../../definition/interferenceTracker.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 import { MIN_TICK_MS, TICK_TEXT, TICK_US } from '../../records/tickTolerance.ts';
 import {
   eventWallUs,
@@ -10,20 +12,30 @@ import {
   sentinelStateOf,
 } from '../../world/clusterQueries.ts';
 
+const fastLookups: Precondition<[Scenario]> = {
+  name: 'fast-lookups',
+  text: 'No DNS fault makes lookups slow. They block a Sentinel like a pause, and so do hundreds of failed ones.',
+  holds: ({ timeline }) => !timeline.some(({ verb }) => verb.do === 'names' && verb.afterUs),
+};
+
+const singleFault: Precondition<[InterferenceTracker, process: number, sinceUs: number]> = {
+  name: 'single-fault',
+  text: 'No other pause, restart or clock jump hits the Sentinel meanwhile, because two of them can cancel out.',
+  holds: (interference, process, sinceUs) => interference.isFreeSince(process, sinceUs),
+};
+
 export const tiltLasts = defineProperty({
   name: 'tilt-lasts',
   statement:
     'TILT mode ends tilt-period after its last trigger, never earlier, and promptly if the Sentinel is undisturbed.',
-  assumptions: ['time is measured on the Sentinel’s wall clock; the Sentinel keeps monitoring its masters'],
-  formula: `tilt-period (30 s) ≤ time since the last +tilt ≤ tilt-period + ${TICK_TEXT}`,
+  preconditions: [singleFault, fastLookups],
+  formula: `tilt-period (30 s) ≤ time since the last +tilt ≤ tilt-period + ${TICK_TEXT}, on the Sentinel’s clock`,
   exercisedWhen: 'TILT mode ended or reached the limit',
   rules: ['S-TILT-1', 'S-TILT-2', 'S-TILT-3'],
   check(scope) {
     const { cluster, interference, lookAt } = scope;
     /** Wall-clock time of the last `+tilt`, by Sentinel incarnation. */
     const lastTiltUs = new Map<number, number>();
-    // Slow lookups can block a Sentinel for longer than TILT lasts, which is a disturbance like a pause.
-    const hasSlowLookups = cluster.scenario.timeline.some(({ verb }) => verb.do === 'names' && verb.afterUs);
     scope.on(['+tilt', '-tilt', '-monitor'], (_, raw) => {
       const { event, process, atUs, node } = raw;
       const incarnationId = incarnationIdOf(cluster, raw);
@@ -41,9 +53,9 @@ export const tiltLasts = defineProperty({
       lookAt(atUs + periodUs + TICK_US + 1, () => {
         const isUndisturbed =
           isIncarnationRunning(cluster, process, incarnationId) &&
-          interference.isFreeSince(process, atUs) &&
+          singleFault.holds(interference, process, atUs) &&
           cluster.world.state.processes[process]!.busyUntilUs < atUs + periodUs;
-        if (isUndisturbed && !hasSlowLookups && lastTiltUs.get(incarnationId) === wallUs)
+        if (isUndisturbed && fastLookups.holds(cluster.scenario) && lastTiltUs.get(incarnationId) === wallUs)
           scope.fail(`${node} did not leave TILT mode in time`);
       });
     });
@@ -67,9 +79,6 @@ function checkTiltEntry(scope: PropertyScope): void {
   const { cluster, interference, lookAt } = scope;
   const enteredUs = new Map<number, number>();
   const { redis, sentinels } = cluster.scenario.deployment;
-  /** Several slow DNS lookups in a row block a Sentinel like a SIGSTOP, and can also cause TILT. */
-  let isDnsSlow = false;
-  /** So can hundreds of failed ones. */
   const failedLookupUs = new Map<number, number>();
   scope.on('resolve-failed', (_, { process, atUs }) => failedLookupUs.set(process, atUs));
   const expectTilt = (process: number, nowUs: number) => {
@@ -78,7 +87,7 @@ function checkTiltEntry(scope: PropertyScope): void {
     lookAt(nowUs + TICK_US + 1, () => {
       if (
         !isIncarnationRunning(cluster, process, incarnationId) ||
-        !interference.isFreeSince(process, nowUs + 1) ||
+        !singleFault.holds(interference, process, nowUs + 1) ||
         interference.lastTouches(process)[0] !== cause
       )
         return;
@@ -99,13 +108,12 @@ function checkTiltEntry(scope: PropertyScope): void {
     if ((failedLookupUs.get(process) ?? -Infinity) >= sinceUs) return;
     // Deferred, because the `+tilt` caused by SIGCONT is emitted before the action is recorded.
     lookAt(atUs + 1, () => {
-      if (!isDnsSlow && interference.isFreeSince(process, sinceUs))
+      if (fastLookups.holds(cluster.scenario) && interference.isFreeSince(process, sinceUs))
         scope.fail(`${node} entered TILT mode without a pause or clock jump`);
     });
   });
   scope.afterAction(() => {
     const { nowUs } = cluster.world;
-    isDnsSlow ||= [...cluster.world.state.lostNames.values()].some((us) => us > 0);
     for (let process = redis.length; process < redis.length + sentinels.length; process++) {
       const changes = interference.lastTouches(process);
       const state = cluster.world.state.processes[process]!.state as SentinelState | null;
@@ -119,10 +127,7 @@ export const tiltForAReason = defineProperty({
   name: 'tilt-for-a-reason',
   statement:
     'A Sentinel enters TILT mode exactly when its clock jumps back, or a pause or forward jump exceeds tilt-trigger.',
-  assumptions: [
-    'no other fault hits the Sentinel during the pause or within one timer tick, because the two could cancel out',
-    'DNS lookups are instant (slow or failed ones in a row also trigger TILT mode)',
-  ],
+  preconditions: [singleFault, fastLookups],
   formula: `tilt-trigger (2 s) + ${TICK_TEXT}; for a backward jump, more than one ${TICK_TEXT}`,
   exercisedWhen: 'a Sentinel entered TILT mode or should have',
   rules: ['S-TILT-1', 'S-TIMER-2', 'S-TIMER-6'],

@@ -66,10 +66,8 @@ export const sameDataAtTheSameOffset = defineProperty({
   name: 'same-data-at-the-same-offset',
   dependsOnSettings: true,
   statement: 'Two servers with the same replication ID and offset have the same data.',
-  assumptions: [
-    'key counts are compared every 2 s, and all data at one random time and at the end',
-    'replicas are read-only and keys do not expire',
-  ],
+  formula:
+    'key counts are compared every 2 s, and all data at one random time and at the end; writes to a writable replica violate it',
   exercisedWhen: 'two servers had the same replication ID and offset',
   rules: ['R-OFF-5', 'R-PROMOTE-1', 'R-PSYNC-1', 'R-FULL-4'],
   check(scope) {

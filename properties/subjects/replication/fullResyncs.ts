@@ -119,13 +119,11 @@ export const fullSyncForAReason = defineProperty({
   name: 'full-sync-for-a-reason',
   statement:
     'A replica that knows its offset gets a full resync only if the master’s replication IDs or backlog do not cover it.',
-  assumptions: [
-    'a replica keeps its replication ID and offset after a lost link, a demotion, or a restart from an RDB file without AOF; it replicates from a master, not from another replica',
-  ],
   parameters: ['repl-backlog-size', 'appendonly'],
   formula:
     'a partial resync needs the master’s replication ID (or its previous ID, with offset ≤ offset at promotion), and replica offset ≥ master offset − bytes in the backlog',
-  exercisedWhen: 'a replica that knew its offset started a full resync',
+  exercisedWhen:
+    'a replica started a full resync from a master, and knew its offset from a lost link, a demotion or an RDB file',
   rules: [
     'R-PSYNC-1',
     'R-BKLG-1',

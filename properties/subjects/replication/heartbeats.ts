@@ -6,6 +6,7 @@ import { awaitsRdb } from '../../../models/redis/replication/socketLoad.ts';
 import type { Replica } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
+import { sameClock, steadyNode } from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
@@ -43,7 +44,7 @@ function assertActed(
   limitMs: number,
   what: string,
 ): void {
-  const elapsedMs = server.nowMs - Math.max(sinceMs, server.responsiveSinceMs);
+  const elapsedMs = server.nowMs - Math.max(sinceMs, steadyNode.sinceMs(server));
   if (elapsedMs >= 0) scope.assertAtMost(elapsedMs, limitMs, () => `${server.node} did not ${what} in time`);
 }
 
@@ -68,7 +69,7 @@ function checkReplica(scope: PropertyScope, server: ServerRecord): void {
     const { link, config } = stateOf(server)!;
     const sinceMs = Math.max(readMs(link.connection), syncedMs);
     if (event === 'full-resync-done') syncedMs = atMs;
-    else if (server.clockChangedMs < sinceMs)
+    else if (sameClock.sinceMs(server) < sinceMs)
       scope.assertAtLeast(
         atMs - sinceMs,
         1000 * config.replTimeoutSec,
@@ -87,14 +88,17 @@ function checkReplica(scope: PropertyScope, server: ServerRecord): void {
     const lastSentMs = Math.max(sentMs(connection), sinceMs);
     if (phase === 'connected') assertActed(scope, server, lastSentMs, CRON_MS, 'send an ACK');
     const silentFromMs = Math.max(readMs(connection), sinceMs);
-    if (server.clockChangedMs < silentFromMs - 1000)
+    if (sameClock.sinceMs(server) < silentFromMs - 1000)
       assertActed(scope, server, silentFromMs, latestMs(config.replTimeoutSec), 'give up its silent master');
     if (load?.kind !== 'sync' || !isOpen(server.process.ends[connection] ?? null)) return;
     // A loading server runs only in its progress callbacks, and a load from the socket has none without input.
     if (awaitsRdb(state) && server.nowMs - readMs(connection) > 1000) withoutInputMs = server.nowMs;
     const earliestMs = Math.max(lastSentMs, withoutInputMs) + 1000;
     const dueUs = callbackAfter(load, Math.max(load.startedUs, scope.zeroUs + 1000 * earliestMs));
-    if (dueUs + 1000 * CRON_MS < scope.cluster.world.nowUs && server.isSteadyFor(server.nowMs - lastSentMs))
+    if (
+      dueUs + 1000 * CRON_MS < scope.cluster.world.nowUs &&
+      steadyNode.holds(server, server.nowMs - lastSentMs)
+    )
       scope.fail(`${server.node} sent no sign of life while it loaded`);
   });
 }
@@ -111,7 +115,7 @@ function checkMaster(scope: PropertyScope, server: ServerRecord): void {
     const sinceMs = Math.min(
       ...replicas.map(({ connection }) => Math.max(readMs(connection), onlineMs(connection))),
     );
-    if (server.clockChangedMs < sinceMs && replicas.every(({ phase }) => phase !== 'wait-end'))
+    if (sameClock.sinceMs(server) < sinceMs && replicas.every(({ phase }) => phase !== 'wait-end'))
       scope.assertAtLeast(
         atMs - sinceMs,
         1000 * config.replTimeoutSec,
@@ -136,7 +140,7 @@ function checkMaster(scope: PropertyScope, server: ServerRecord): void {
           'signal a waiting replica',
         );
       const silentFromMs = Math.max(readMs(connection), sinceMs);
-      if (server.clockChangedMs >= silentFromMs - 1000) continue;
+      if (sameClock.sinceMs(server) >= silentFromMs - 1000) continue;
       if (phase === 'online')
         assertActed(scope, server, silentFromMs, latestMs(config.replTimeoutSec), 'give up a silent replica');
       if (child === null && (phase === 'wait-start' || phase === 'wait-end'))
@@ -159,7 +163,7 @@ function checkPings(scope: PropertyScope, server: ServerRecord): void {
     // It has waited in the output buffer.
     if (items.length > 1) interruptedMs = Math.max(interruptedMs, atMs);
     const { config } = stateOf(server)!;
-    if (Math.max(interruptedMs, server.responsiveSinceMs) < pingMs)
+    if (Math.max(interruptedMs, steadyNode.sinceMs(server)) < pingMs)
       scope.assertAtLeast(
         atMs - pingMs,
         900 * config.replPingReplicaPeriodSec,
@@ -215,7 +219,7 @@ export const replicationKeepsPeriods = defineProperty({
   name: 'replication-keeps-periods',
   statement:
     'Replicas send ACKs and masters send PINGs at their periods, and both send newlines during a full resync. Each gives up a silent peer after repl-timeout, never earlier.',
-  assumptions: ['the times count from the server’s last pause, long wait, load, clock jump or CONFIG SET'],
+  preconditions: [sameClock, steadyNode],
   parameters: ['repl-ping-replica-period', 'repl-timeout', 'repl-diskless-sync-delay'],
   formula: 'a second of a period may take 1.3 s; repl-timeout ≤ silence ≤ repl-timeout + 2.3 s',
   exercisedWhen: 'a replica was connected',

@@ -2,6 +2,7 @@
 import type { RedisState } from '../../../models/redis/state.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { onMessage } from '../../records/messages.ts';
+import { sameClock, steadyNode } from '../../records/preconditions.ts';
 import { NEVER } from '../../records/processRecord.ts';
 import type { ServerRecord } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
@@ -61,7 +62,7 @@ function checkBacklogLifetime(scope: PropertyScope, server: ServerRecord): void 
         state.replId !== last.replId,
         `${server.node} freed its backlog, but kept its replication ID`,
       );
-      if (Math.max(server.clockChangedMs, server.disturbedMs) < usedMs)
+      if (Math.max(sameClock.sinceMs(server), server.disturbedMs) < usedMs)
         scope.assertAtLeast(
           server.nowMs - usedMs,
           1000 * (state.config.replBacklogTtlSec || Infinity),
@@ -76,6 +77,7 @@ export const historyIsKept = defineProperty({
   name: 'history-is-kept',
   statement:
     'A server asks to resync from where its data is, until it discards that data. It frees its backlog only after repl-backlog-ttl as a master without replicas, and then takes a new replication ID.',
+  preconditions: [sameClock, steadyNode],
   parameters: ['repl-backlog-ttl'],
   exercisedWhen: 'a server asked for a partial resync, or freed its backlog',
   rules: ['R-RSM-3', 'R-CACHE-1', 'R-CACHE-3', 'R-DEMOTE-1', 'R-BKLG-4', 'R-FULL-8'],

@@ -57,9 +57,6 @@ export const inStepWithItsMaster = defineProperty({
   name: 'in-step-with-its-master',
   statement:
     'A connected replica has its master’s replication ID, has applied all it received, and is never ahead. Every backlog ends at its server’s offset.',
-  assumptions: [
-    'the state is checked once a second; data in flight, awaiting retransmission, or unread by a paused or busy process does not count as received',
-  ],
   formula:
     'replica offset ≤ master offset, and equal when no data is in flight; offset = first byte of the backlog + its length − 1',
   exercisedWhen: 'a replica was connected with no data in flight',

@@ -62,8 +62,7 @@ function checkBacklogSize(scope: PropertyScope, server: ServerRecord): void {
 export const partialResyncIfCovered = defineProperty({
   name: 'partial-resync-if-covered',
   statement:
-    'A resync is partial exactly if the histories match and the backlog covers the gap. A full backlog holds repl-backlog-size bytes.',
-  assumptions: ['the backlog may be larger while it holds the output buffer of a replica'],
+    'A resync is partial exactly if the histories match and the backlog covers the gap. A full backlog holds repl-backlog-size bytes, and more only for a replica’s output buffer.',
   parameters: ['repl-backlog-size'],
   formula:
     'partial ⇔ (same ID, or the previous ID up to the promotion) and 0 ≤ master offset − replica offset ≤ bytes in the backlog',
@@ -108,10 +107,9 @@ function checkOutputLimit(scope: PropertyScope, server: ServerRecord): void {
 export const outputBufferWithinLimit = defineProperty({
   name: 'output-buffer-within-limit',
   statement: 'The output buffer of a connected replica never stays above client-output-buffer-limit.',
-  assumptions: ['a growing buffer is checked once a second, without the 4 MB that the kernel may hold'],
   parameters: ['client-output-buffer-limit', 'repl-backlog-size'],
   formula:
-    'buffer < hard limit (since Redis 7.0 at least repl-backlog-size), and above the soft limit for at most its seconds + 3',
+    'buffer without the kernel’s 4 MB < hard limit (since Redis 7.0 at least repl-backlog-size), and above the soft limit for at most its seconds + 3',
   exercisedWhen: 'the output buffer of a replica grew for a second, which needs a load',
   rules: ['R-OBUF-1', 'R-OBUF-3'],
   check: onEachServer(checkOutputLimit),
@@ -156,7 +154,6 @@ export const onlyDeliveredData = defineProperty({
   name: 'only-delivered-data',
   statement:
     'A replica has only what was delivered to it, and a paused one is sent no more than its connection holds.',
-  assumptions: ['offsets are compared once a second, on connections whose handshake the checker has seen'],
   formula: 'replica offset ≤ offset of the handshake + bytes received; bytes sent to a paused replica ≤ 4 MB',
   exercisedWhen: 'a replica resynced or was paused',
   rules: ['R-OFF-3', 'R-FLOW-1'],

@@ -2,6 +2,7 @@ import { entryOf } from '../../../models/connectionTable.ts';
 import type { End } from '../../../models/network/connection.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { onMessage } from '../../records/messages.ts';
+import { sameClock } from '../../records/preconditions.ts';
 import { type ServerRecord, serverRecordsOf } from '../../records/serverRecord.ts';
 import { onEachServer, stateOf } from './onEachServer.ts';
 
@@ -23,7 +24,7 @@ function checkInfo(scope: PropertyScope, server: ServerRecord): void {
     const seconds = replica.master_link_down_since_seconds;
     if (isUp || linkLostMs === null)
       assertField(seconds === (isUp ? null : -1), 'master_link_down_since_seconds');
-    else if (server.clockChangedMs < linkLostMs)
+    else if (sameClock.sinceMs(server) < linkLostMs)
       assertField(
         seconds !== null && Math.abs(1000 * seconds - (atMs - linkLostMs)) <= 1000,
         'master_link_down_since_seconds',
@@ -35,9 +36,7 @@ export const truthfulInfo = defineProperty({
   name: 'truthful-info',
   statement:
     'INFO gives the true role, link state, time without a link, offset and priority, by which Sentinel selects a replica.',
-  assumptions: [
-    'the time is −1 until the server has lost a link; the offset of a replica without a backlog is not checked',
-  ],
+  preconditions: [sameClock],
   exercisedWhen: 'a server answered INFO',
   rules: ['R-INFO-1', 'R-CACHE-2', 'R-OFF-4'],
   check: onEachServer(checkInfo),
@@ -84,9 +83,6 @@ export const truthfulWait = defineProperty({
   name: 'truthful-wait',
   statement:
     'WAIT never reports more replicas than have the client’s last write, nor fewer than have acknowledged it.',
-  assumptions: [
-    'a replica counts even if it has failed since its ACK; the write is SET, DEL or RPUSH, outside a transaction',
-  ],
   exercisedWhen: 'a master answered WAIT after a write',
   rules: ['R-WAIT-2', 'R-WAIT-3', 'R-ACK-3'],
   check: checkWait,

@@ -75,8 +75,7 @@ function checkShutdown(scope: PropertyScope): void {
 export const shutdownWaits = defineProperty({
   name: 'shutdown-waits',
   statement:
-    'On shutdown a server waits up to shutdown-timeout for its replicas to catch up. A waiting master accepts no writes.',
-  assumptions: ['the shutdown is not SHUTDOWN NOW, and the server is not loading data (R-SHUT-1)'],
+    'On shutdown without NOW, a server that is not loading waits up to shutdown-timeout for its replicas to catch up. A waiting master accepts no writes.',
   parameters: ['shutdown-timeout'],
   formula:
     'every replica has acknowledged the server’s offset, or shutdown-timeout has passed on the server’s wall clock',

@@ -4,9 +4,10 @@ import { isNumeric } from '../../../models/network/address.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../../models/sentinel/config.ts';
 import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
 import type { Instance, SentinelState } from '../../../models/sentinel/state.ts';
-import { hasContainer } from '../../../src/simulation/run/scriptedNodes.ts';
 import { defineProperty } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 import { observeSentinels, onSentinelMessage, sentinelRecordsOf } from '../../records/observeSentinels.ts';
+import { noStartScript, trackedSentinel } from '../../records/preconditions.ts';
 import type { SentinelRecord } from '../../records/sentinelRecord.ts';
 import { instancesOf } from '../../world/clusterQueries.ts';
 
@@ -94,16 +95,20 @@ function differencesOf(state: SentinelState, file: SentinelConfig, withEpoch: Re
   ];
 }
 
+const savedFile: Precondition<[SentinelRecord]> = {
+  name: 'saved-file',
+  text: 'The Sentinel has rewritten its config file since its last failed rewrite or SENTINEL RESET.',
+  holds: (sentinel) => !sentinel.isFileStale,
+};
+
 export const restartRemembers = defineProperty({
   name: 'restart-remembers',
   statement:
     'A Sentinel that restarts at any time keeps its ID, epochs, votes, settings, masters, replicas and peers.',
-  assumptions: [
-    'memory and config file are compared after each change and each start',
-    'not checked from a failed rewrite or SENTINEL RESET until the next rewrite, or where a container’s script can replace the file',
-    'a configuration epoch that arrives with an unchanged address is not saved (S-HELLO-10)',
-  ],
-  exercisedWhen: 'a Sentinel without a start script restarted, or changed its state',
+  preconditions: [trackedSentinel, savedFile, noStartScript],
+  formula:
+    'memory = config file after each change and each start; a configuration epoch that arrives with an unchanged address is not saved (S-HELLO-10)',
+  exercisedWhen: 'a Sentinel restarted, or changed its state',
   rules: ['S-VOTE-5', 'S-VOTE-6', 'S-PERSIST-3', 'S-PERSIST-4', 'S-PERSIST-5', 'S-PERSIST-7'],
   check(scope) {
     observeSentinels(scope);
@@ -112,9 +117,9 @@ export const restartRemembers = defineProperty({
       const withEpoch = due.get(sentinel)!;
       due.delete(sentinel);
       if (
-        !sentinel.isKnown ||
-        sentinel.isFileStale ||
-        hasContainer(scope.cluster.scenario.deployment, sentinel.node)
+        !trackedSentinel.holds(sentinel) ||
+        !savedFile.holds(sentinel) ||
+        !noStartScript.holds(scope.cluster.scenario.deployment, sentinel.node)
       )
         return;
       const differences = differencesOf(

@@ -2,8 +2,10 @@
 
 import type { RedisState } from '../../../models/redis/index.ts';
 import type { Keyspace } from '../../../models/redis/keyspace.ts';
-import { hasContainer } from '../../../src/simulation/run/scriptedNodes.ts';
+import type { ActionName } from '../../../src/domain/scenario/actionTable.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
+import { noStartScript } from '../../records/preconditions.ts';
 import { serverRecordsOf } from '../../records/serverRecord.ts';
 import { forEachServer } from '../../world/clusterQueries.ts';
 import { createRestartDetector, type Restart, targetMatcher } from './restartTracking.ts';
@@ -17,13 +19,27 @@ function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
   return one?.host === other?.host && one?.port === other?.port;
 }
 
+const sameFiles: Precondition<[PropertyScope, node: string, replacedBy: readonly ActionName[]]> = {
+  name: 'same-files',
+  text: 'No restored backup or re-created container replaces the server’s files.',
+  holds(scope, node, replacedBy) {
+    const { timeline } = scope.cluster.scenario;
+    const targets = timeline.flatMap(({ verb }) =>
+      replacedBy.includes(verb.do) && 'target' in verb ? [verb.target] : [],
+    );
+    return !targetMatcher(scope, targets)(node);
+  },
+};
+
+const savedRole: Precondition<[isUnsaved: boolean]> = {
+  name: 'saved-role',
+  text: 'A Sentinel made the last change of the role, and the disk had room. An operator’s REPLICAOF is not saved.',
+  holds: (isUnsaved) => !isUnsaved,
+};
+
 function checkRole(scope: PropertyScope): void {
   const { scenario } = scope.cluster;
   const servers = serverRecordsOf(scope);
-  const isRecreated = targetMatcher(
-    scope,
-    scenario.timeline.flatMap(({ verb }) => (verb.do === 'recreate' ? [verb.target] : [])),
-  );
   const withUnsavedRole = new Set<string>();
   scope.on('role-changed', ({ node }, { process }) => {
     if (servers[process]!.isSavingRole) withUnsavedRole.delete(node);
@@ -32,9 +48,9 @@ function checkRole(scope: PropertyScope): void {
   const checkRestart = ({ process, node, before, after }: Restart) => {
     const isWritable = before.configFile === 'writable';
     if (
-      hasContainer(scenario.deployment, node) ||
-      isRecreated(node) ||
-      (isWritable && withUnsavedRole.delete(node))
+      !noStartScript.holds(scenario.deployment, node) ||
+      !sameFiles.holds(scope, node, ['recreate']) ||
+      (isWritable && !savedRole.holds(withUnsavedRole.delete(node)))
     )
       return;
     scope.markExercised();
@@ -53,10 +69,7 @@ export const restartKeepsTheRole = defineProperty({
   name: 'restart-keeps-the-role',
   statement:
     'A server restarts in its last role, or in its configured role if it cannot rewrite its config file.',
-  assumptions: [
-    'not checked after a role change by an operator or with a full disk, which the config file may lack',
-    'not checked for a server in a pod or with a start script, which chooses its role',
-  ],
+  preconditions: [noStartScript, sameFiles, savedRole],
   exercisedWhen: 'a server restarted',
   rules: ['R-ROLE-6', 'R-LOSS-5', 'R-LOSS-14'],
   check: checkRole,
@@ -201,12 +214,6 @@ function checkData(scope: PropertyScope): void {
   const { cluster } = scope;
   const { network, machines, processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
-  const isRestored = targetMatcher(
-    scope,
-    cluster.scenario.timeline.flatMap(({ verb }) =>
-      verb.do === 'restore' || verb.do === 'recreate' ? [verb.target] : [],
-    ),
-  );
   const persisted = redis.map(() => new PersistedData());
   const clockOffsetsUs = machines.map(({ clockOffsetUs }) => clockOffsetUs);
   const checkRestart = ({ process, node, before, after }: Restart) => {
@@ -214,8 +221,8 @@ function checkData(scope: PropertyScope): void {
     const size = data.guaranteedSize(before, after);
     data.recordRestart(after, size);
     if (
-      isRestored(node) ||
-      hasContainer(cluster.scenario.deployment, node) ||
+      !sameFiles.holds(scope, node, ['recreate', 'restore']) ||
+      !noStartScript.holds(cluster.scenario.deployment, node) ||
       size.keys + size.populated === 0
     )
       return;
@@ -268,14 +275,10 @@ export const restartKeepsTheData = defineProperty({
   name: 'restart-keeps-the-data',
   statement:
     'A restarted server has every key in its AOF (after power loss, every fsynced key) or last RDB file. RDB files include the replication ID and offset.',
-  assumptions: [
-    'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write, for a file from before an eviction, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
-    'fsyncs are fast (R-AOF-2)',
-    'not checked for a server in a pod or with a start script, whose files may not survive',
-  ],
+  preconditions: [noStartScript, sameFiles],
   parameters: ['appendonly', 'appendfsync', 'save'],
   formula:
-    'power loss may lose the last 2 s of writes with appendfsync everysec, and none with always; an RDB file (save, full resync or shutdown) may lack the last 1 s before it',
+    'power loss may lose the last 2 s of writes with appendfsync everysec, and none with always; an RDB file (save, full resync or shutdown) may lack the last 1 s before it; no key is certain from the load of a full resync until the first AOF (R-AOF-6), after a failed AOF write, in a file from before an eviction, or with everysec after the clock was set back (R-AOF-3)',
   exercisedWhen: 'a server restarted with data on its disk',
   rules: ['R-AOF-2', 'R-AOF-3', 'R-AOF-6', 'R-AOF-7', 'R-AOF-9', 'R-RDB-1', 'R-RDB-2', 'R-RST-1', 'R-SHUT-3'],
   check: checkData,

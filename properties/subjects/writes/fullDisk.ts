@@ -51,10 +51,8 @@ function checkDisk(scope: PropertyScope): void {
 
 export const fullDiskTakesNoWrites = defineProperty({
   name: 'full-disk-takes-no-writes',
-  statement: 'After a failed save or AOF write, a master accepts no writes while its disk is full.',
-  assumptions: [
-    'the state is checked once a second; the master has an AOF, or a save point and stop-writes-on-bgsave-error',
-  ],
+  statement:
+    'After a failed save or AOF write, a master accepts no writes while its disk is full, unless stop-writes-on-bgsave-error is off or it has no save point.',
   parameters: ['save', 'stop-writes-on-bgsave-error', 'appendonly'],
   exercisedWhen: 'a master’s disk was still full 1 s after a failed save or AOF write',
   rules: ['R-RDB-3', 'R-AOF-5'],

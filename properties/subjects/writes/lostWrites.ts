@@ -10,15 +10,23 @@ import { findLostWrites, type LostWrite } from '../../../src/domain/runResult/lo
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { createEndpointResolver } from '../../../src/simulation/run/addressResolution.ts';
+import type { Cluster } from '../../../src/simulation/run/cluster.ts';
 import { lossContextOf } from '../../../src/simulation/run/lossContext.ts';
 import { firstMaster } from '../../../src/simulation/run/masterGroups.ts';
 import { processOf, rootsByServer, singleMaster } from '../../../src/simulation/run/nodeRoles.ts';
 import { formatTime, pluralize } from '../../../src/util/text/format.ts';
 import { toMs } from '../../../src/util/time.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 
-const ONE_MASTER_ASSUMPTION =
-  'the deployment has one group, which ends with one running master that has loaded its data';
+const oneFinalMaster: Precondition<[Cluster, master: string | null]> = {
+  name: 'one-final-master',
+  text: 'The deployment has one group, which ends with one running master that has loaded its data.',
+  holds: (cluster, master) =>
+    master !== null &&
+    new Set(rootsByServer(cluster).values()).size === 1 &&
+    (processOf(cluster, master).state as RedisState).load === null,
+};
 
 /** The lost writes of one client. `client` holds all its acknowledgements. */
 interface ClientLoss {
@@ -40,10 +48,8 @@ function lossesOf(scope: PropertyScope, run: RunDocument, isUnbroken: boolean): 
 function findLosses(scope: PropertyScope, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
   const { cluster, zeroUs } = scope;
   const master = singleMaster(cluster, firstMaster(cluster.scenario.deployment));
-  // With several replication groups, the only live master may not be the one that the clients wrote to.
-  if (master === null || new Set(rootsByServer(cluster).values()).size > 1) return null;
-  const masterState = processOf(cluster, master).state as RedisState;
-  if (masterState.load !== null) return null;
+  if (!oneFinalMaster.holds(cluster, master)) return null;
+  const masterState = processOf(cluster, master!).state as RedisState;
   const clients = cluster.scenario.clients.flatMap(({ name }) => {
     const state = cluster.processByName.has(name) ? processOf(cluster, name).state : null;
     return state === null ? [] : [state as ClientState];
@@ -53,7 +59,7 @@ function findLosses(scope: PropertyScope, run: RunDocument, isUnbroken: boolean)
   // with at least as many keys as acknowledged writes has lost none.
   if (isUnbroken && masterState.keyspace.map.size >= acknowledged)
     return clients.map((client) => ({ client, lost: [] }));
-  const history = lossContextOf(cluster, zeroUs, run, master);
+  const history = lossContextOf(cluster, zeroUs, run, master!);
   return clients.map((client) => ({
     client,
     lost: findLostWrites(client, (key) => hasKey(masterState, key), history),
@@ -183,10 +189,7 @@ export const lossesAreClassified = defineProperty({
   name: 'losses-are-classified',
   statement:
     'Every lost write has a known cause. After its first lost write, a server loses all writes until it is demoted, restarted, resynchronised or stopped.',
-  assumptions: [
-    ONE_MASTER_ASSUMPTION,
-    'an acknowledgement can be in flight for up to the client’s timeout, so it may arrive after a demotion',
-  ],
+  preconditions: [oneFinalMaster],
   formula:
     'isolated-master: from the partition, for at most min-replicas-max-lag + 2.2 s if min-replicas-to-write is set (see fenced-in-time); old-master-still-writable: from another server’s promotion until this one is demoted or stops; not-replicated: writes not yet sent to a replica when the master stopped; restarted-with-older-data, replica-restarted and power-loss: writes since the last state on disk; demoted: until the demotion, while there is a second master, such as after an aborted promotion',
   exercisedWhen: 'an acknowledged write was lost',
@@ -214,7 +217,7 @@ export const lossesAreClassified = defineProperty({
 export const noLostWrite = defineProperty({
   name: 'no-lost-write',
   statement: 'Every acknowledged write is on the final master.',
-  assumptions: [ONE_MASTER_ASSUMPTION],
+  preconditions: [oneFinalMaster],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag', 'appendonly', 'save'],
   exercisedWhen: 'a write was acknowledged, and the run ended with one master',
   rules: ['R-ACKW-1', 'R-LOSS-1', 'R-LOSS-3'],

@@ -2,6 +2,7 @@
 
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
 import { isOpen, onMessage } from '../../records/messages.ts';
+import { steadyNode } from '../../records/preconditions.ts';
 import {
   observeServers,
   RECOUNT_INTERVAL_MS,
@@ -23,11 +24,9 @@ function refusingServers(scope: PropertyScope): ReadonlySet<string> {
 export const acknowledgedWithGoodReplicas = defineProperty({
   name: 'acknowledged-with-good-replicas',
   statement: 'A master accepts no writes while it counts fewer good replicas than min-replicas-to-write.',
-  assumptions: [
-    'a good replica is online, and its last ACK is at most min-replicas-max-lag whole seconds old; the count can be up to 1 s of the server’s running time old (R-MINREP-2)',
-  ],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
-  formula: 'good replicas ≥ min-replicas-to-write',
+  formula:
+    'good replicas ≥ min-replicas-to-write; a good replica is online, and its last ACK is at most min-replicas-max-lag whole seconds old',
   exercisedWhen: 'a master began to refuse writes',
   rules: ['R-MINREP-1', 'R-MINREP-2', 'R-MINREP-3'],
   check(scope) {
@@ -48,7 +47,7 @@ export const acknowledgedWithGoodReplicas = defineProperty({
 export const fencedInTime = defineProperty({
   name: 'fenced-in-time',
   statement: 'With min-replicas-to-write, a master that stops receiving ACKs refuses writes in time.',
-  assumptions: ['the master was not paused and its clock did not jump within the limit (R-MINREP-11)'],
+  preconditions: [steadyNode],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
   formula:
     'min-replicas-max-lag + 2.2 s from the whole second of the last required ACK (1 s of rounding, 1 s until the next count, 0.2 s of cron delay)',
@@ -58,7 +57,11 @@ export const fencedInTime = defineProperty({
     const servers = observeServers(scope);
     const checkLag = (server: ServerRecord, atMs: number) => {
       const lagMs = server.required === 0 ? 0 : server.lagMs(atMs);
-      if (lagMs >= maxLagMs(server) && Number.isFinite(lagMs) && server.isSteadyFor(RECOUNT_INTERVAL_MS))
+      if (
+        lagMs >= maxLagMs(server) &&
+        Number.isFinite(lagMs) &&
+        steadyNode.holds(server, RECOUNT_INTERVAL_MS)
+      )
         scope.assertAtMost(
           lagMs,
           maxLagMs(server) + RECOUNT_INTERVAL_MS,
@@ -80,9 +83,9 @@ export const refusedForAReason = defineProperty({
   name: 'refused-for-a-reason',
   statement:
     'A master refuses writes with -NOREPLICAS only if it had too few good replicas at its last count.',
-  assumptions: ['the count can be up to 1.2 s of the server’s running time old (R-MINREP-2)'],
+  preconditions: [steadyNode],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
-  formula: 'good replicas < min-replicas-to-write',
+  formula: 'good replicas < min-replicas-to-write, by a count that is at most 1.2 s old',
   exercisedWhen: 'a master began to refuse writes',
   rules: ['R-MINREP-1', 'R-MINREP-2', 'R-MINREP-3', 'R-MINREP-4', 'R-ROLE-1'],
   check(scope) {
@@ -104,7 +107,7 @@ export const refusedForAReason = defineProperty({
     servers.onWrite('refused', (server, atMs) =>
       assertTooFew(
         server,
-        server.isSteadyFor(RECOUNT_INTERVAL_MS) ? server.countGood(atMs, RECOUNT_INTERVAL_MS) : 0,
+        steadyNode.holds(server, RECOUNT_INTERVAL_MS) ? server.countGood(atMs, RECOUNT_INTERVAL_MS) : 0,
       ),
     );
   },

@@ -2,18 +2,19 @@
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { rootsByServer } from '../../../src/simulation/run/nodeRoles.ts';
 import { defineProperty, type PropertyScope } from '../../definition/defineProperty.ts';
+import type { Precondition } from '../../definition/precondition.ts';
 import { runningServers } from '../../world/clusterQueries.ts';
 
-/** True if the timeline changes roles manually with REPLICAOF or SLAVEOF. */
-function hasManualRoleChange({ timeline }: Scenario): boolean {
-  return timeline.some(
-    ({ verb }) => verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? ''),
-  );
-}
+const noManualRoles: Precondition<[Scenario]> = {
+  name: 'no-manual-roles',
+  text: 'No operator sends REPLICAOF.',
+  holds: ({ timeline }) =>
+    !timeline.some(({ verb }) => verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '')),
+};
 
 function checkSplitBrain(scope: PropertyScope): void {
   const { cluster } = scope;
-  if (hasManualRoleChange(cluster.scenario)) return;
+  if (!noManualRoles.holds(cluster.scenario)) return;
   const groups = rootsByServer(cluster);
   const checkWritable = () => {
     const writable = new Map<string, string>();
@@ -37,7 +38,7 @@ function checkSplitBrain(scope: PropertyScope): void {
 export const oneWritableMaster = defineProperty({
   name: 'one-writable-master',
   statement: 'At most one server in a group accepts writes at a time (no split brain).',
-  assumptions: ['a paused process accepts no writes', 'no operator sends REPLICAOF'],
+  preconditions: [noManualRoles],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag'],
   exercisedWhen: 'a server changed its role',
   rules: ['R-LOSS-3', 'R-LOSS-5', 'R-SENT-3', 'S-ROLE-5'],

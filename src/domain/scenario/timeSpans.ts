@@ -12,7 +12,7 @@ const FAILOVER_MARGIN_MS = 20_000;
 export const MAX_FAULT_MS = 600_000;
 /** From the end of down-after-milliseconds until an undisputed leader has promoted a replica. */
 export const PROMOTION_MS = 3000;
-const MIN_RUN_MS = 60_000;
+export const MIN_RUN_MS = 60_000;
 
 const downAfterMs = (deployment: Deployment): number => maxMasterSetting(deployment, 'downAfterMs');
 const failoverTimeoutMs = (deployment: Deployment): number =>
@@ -140,10 +140,14 @@ export function sleepMs(words: readonly unknown[]): number {
   return 1000 * Number(/^debug sleep (\d*\.?\d+)$/i.exec(words.join(' '))?.[1] ?? 0);
 }
 
+/** How long a command makes its server hold back the commands of clients. */
+function clientPauseMs(words: readonly string[]): number {
+  return Number(/^(?:client pause|failover\b.* timeout) (\d+)/i.exec(words.join(' '))?.[1] ?? 0);
+}
+
 export function entryEndUs({ atUs, verb }: TimelineEntry): number {
-  return (
-    atUs + (verb.do === 'command' ? Math.round(1000 * sleepMs(verb.words)) : (actionDurationUs(verb) ?? 0))
-  );
+  if (verb.do !== 'command') return atUs + (actionDurationUs(verb) ?? 0);
+  return atUs + Math.round(1000 * (sleepMs(verb.words) + clientPauseMs(verb.words)));
 }
 
 /** A rolling restart gives each node at least this long, in which the Sentinels exchange a hello. */
@@ -177,14 +181,22 @@ export function defaultDurationUs(scenario: Scenario, awaited: Recovery = 'timel
   return Math.max(1000 * MIN_RUN_MS, endUs + 1000 * recoveryMs(scenario, awaited, endUs / 1000));
 }
 
+/** When the last action has ended, and the platform has had the time for its work on all of them. */
+export function settledMs(scenario: Scenario): number {
+  const { timeline } = scenario;
+  const lastMs = Math.ceil(Math.max(0, ...timeline.map(entryEndUs)) / 1000);
+  return lastMs + Math.max(0, ...timeline.map((entry) => platformWorkMs(entry, scenario)));
+}
+
 /** Long enough for the `convergence` property, unless that takes over `maxMs`. */
 export function convergenceDurationUs(scenario: Scenario, maxMs = MAX_FAULT_MS): number {
   const { timeline, deployment } = scenario;
   const lastMs = Math.ceil(Math.max(0, ...timeline.map(entryEndUs)) / 1000);
   const limitMs = Math.max(maxMs - lastMs, WAITS_MS.extended(deployment));
-  const repairMs = Math.max(0, ...timeline.map((entry) => platformWorkMs(entry, scenario)));
   return (
     1000 *
-    (lastMs + repairMs + resyncWaitMs(scenario, lastMs) + Math.min(limitMs, convergenceMs(deployment) + 1000))
+    (settledMs(scenario) +
+      resyncWaitMs(scenario, lastMs) +
+      Math.min(limitMs, convergenceMs(deployment) + 1000))
   );
 }

@@ -3,18 +3,17 @@
  */
 
 import fc from 'fast-check';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
+import { MIN_RUN_MS, RANDOM_WINDOW_MS } from '../../domain/scenario/timeSpans.ts';
 import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
 import { runPlans } from './faultTimelines.ts';
 import { networkArbitrary, networkOf } from './networks.ts';
 import { type ArbitraryRun, type ClusterOrigin, clusterOriginOf, printableRun } from './printableRun.ts';
-import { type RunConstraints, withRandomFaults } from './randomRun.ts';
+import { hasRepairedPhase, type RunConstraints, withRandomFaults } from './randomRun.ts';
 import type { TopologyConstraints } from './topologies.ts';
-import { deploymentOf } from './variations.ts';
+import { type DeploymentDraft, deploymentDraftOf } from './variations.ts';
 import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 
 export type { RunConstraints };
@@ -40,10 +39,11 @@ function toScenario(parts: GeneratedParts): Scenario {
 
 /**
  * Generates a run. The seed, network, clients and faults are generated independently of the deployment, so
- * they stay unchanged while the deployment shrinks.
+ * they stay unchanged while the deployment shrinks. A run that is long enough for the liveness properties gets a
+ * cluster that can recover.
  */
 function runArbitrary(
-  deployments: fc.Arbitrary<Deployment>,
+  deployments: fc.Arbitrary<DeploymentDraft>,
   constraints: RunConstraints,
   origin: ClusterOrigin,
 ): fc.Arbitrary<ArbitraryRun> {
@@ -64,10 +64,19 @@ function runArbitrary(
     deployment: deployments,
     faults: runPlans(fitted),
   });
-  return fc.noBias(choices).map(({ faults, deployment, load, seed, network: networkDraft }) => {
+  return fc.noBias(choices).map(({ faults: drawn, deployment: draft, load, seed, network: networkDraft }) => {
+    const recoverable = draft('recoverable');
+    const mustRecover =
+      durationMs === undefined
+        ? constraints.heals || hasRepairedPhase(recoverable, drawn)
+        : durationMs > MIN_RUN_MS;
+    const deployment = mustRecover ? recoverable : draft('any');
+    const faults = mustRecover ? drawn : { ...drawn, quietRank: Infinity };
+    // Packet loss limits the throughput of a connection, and a replica that is slower than the load never catches up.
+    const hasLoad = (deployment.conditions?.loadBytesPerSecond ?? 0) > 0;
     const clients = buildClients(deployment, load);
     const plan = {
-      network: networkOf(deployment, networkDraft),
+      network: networkOf(deployment, networkDraft, mustRecover && hasLoad),
       clients,
       dataset: datasetOf(load),
     };
@@ -87,10 +96,14 @@ function runArbitrary(
 export function runOf(target: ClusterTarget, constraints: RunConstraints = {}): fc.Arbitrary<ArbitraryRun> {
   const prepared = loadTarget(target, 'runOf');
   const { deployment } = prepared.scenario;
-  return runArbitrary(fc.constant(deployment), constraints, clusterOriginOf(prepared));
+  return runArbitrary(
+    fc.constant(() => deployment),
+    constraints,
+    clusterOriginOf(prepared),
+  );
 }
 
 /** Runs with a random topology, configuration, network, clients, timeline and seed. */
 export function clusterOf(constraints: ClusterConstraints = {}): fc.Arbitrary<ArbitraryRun> {
-  return runArbitrary(deploymentOf(constraints), constraints, { kind: 'arbitrary' });
+  return runArbitrary(deploymentDraftOf(constraints), constraints, { kind: 'arbitrary' });
 }

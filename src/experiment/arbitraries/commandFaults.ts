@@ -15,8 +15,8 @@ import { pickSetting, SENTINEL_VALUES, SERVER_VALUES } from './settingValues.ts'
 const MAX_SLEEP_MS = 8000;
 const MAX_WAIT_US = 120_000_000;
 
-/** The first rows of `SERVER_VALUES` matter most to a failover, so they get half of the commands. */
-const MAIN_SERVER_VALUES = SERVER_VALUES.slice(0, 6);
+/** A fault changes one setting of each. The first rows matter most to a failover. */
+const SERVER_VALUE_GROUPS = [SERVER_VALUES.slice(0, 2), SERVER_VALUES.slice(2, 6), SERVER_VALUES.slice(6)];
 const SAVE_COMMANDS = [['BGSAVE'], ['BGREWRITEAOF'], ['SAVE'], ['CONFIG', 'REWRITE']] as const;
 const CLIENT_TYPES = ['normal', 'replica', 'master', 'pubsub'] as const;
 const SIMULATED_FAILURES = ['crash-after-election', 'crash-after-promotion'] as const;
@@ -119,7 +119,12 @@ const BUILDERS = {
   },
   handover({ draft, aim, server, otherServer, send }) {
     const forced = otherServer !== null && draft.extra % 3 === 2 ? ['TO', ...otherServer, 'FORCE'] : [];
-    return [send(aim ? server : ['@master'], 'FAILOVER', ...forced, 'TIMEOUT', String(draft.forMs))];
+    const target = aim || draft.node % 3 === 0 ? server : ['@master'];
+    return [
+      send(target, 'FAILOVER', ...forced, 'TIMEOUT', String(draft.forMs)),
+      // A server must refuse this while it waits for its replica.
+      ...(draft.other % 3 === 0 ? [send(target, 'REPLICAOF', 'NO', 'ONE')] : []),
+    ];
   },
   shutdown({ draft, server, serverNode, send, restart }) {
     const now = isVersionAtLeast(serverNode.server, '7.0') ? ['NOW'] : [];
@@ -149,16 +154,12 @@ const BUILDERS = {
     return [entryAt(draft.atMs, { do: 'redis-cli', target: server, ...invocation })];
   },
   'config-set'({ draft, targets, server, isForAll, send }) {
-    const setting = pickSetting(draft.other % 2 === 0 ? MAIN_SERVER_VALUES : SERVER_VALUES, draft.extra);
-    // With a priority of 0 everywhere, no failover could follow.
-    return [
-      send(
-        isForAll && setting[0] !== 'replica-priority' ? targets.servers : server,
-        'CONFIG',
-        'SET',
-        ...setting,
-      ),
-    ];
+    return SERVER_VALUE_GROUPS.map((values, index) => {
+      const setting = pickSetting(values, draft.extra + index * draft.other);
+      // With a priority of 0 everywhere, no failover could follow.
+      const target = isForAll && setting[0] !== 'replica-priority' ? targets.servers : server;
+      return send(target, 'CONFIG', 'SET', ...setting);
+    });
   },
   'bad-auth'({ server, serverNode, undo, send }) {
     const [name, wrong, right] = wrongCredentialOf(serverNode);
@@ -175,7 +176,10 @@ const BUILDERS = {
     const target = isForAll ? targets.sentinels : sentinel;
     const set = ['SENTINEL', 'SET', master.name];
     if (draft.other % 6 === 4 && master.authPass === '') return [send(target, ...set, 'auth-pass', '')];
-    if (draft.other % 6 < 5) return [send(target, ...set, ...pickSetting(SENTINEL_VALUES, draft.extra))];
+    if (draft.other % 6 < 5)
+      return [draft.extra, draft.pick].map((pick) =>
+        send(target, ...set, ...pickSetting(SENTINEL_VALUES, pick)),
+      );
     // Every server refuses to change its role meanwhile.
     const rename = [...set, 'rename-command', 'SLAVEOF'];
     return [

@@ -120,6 +120,11 @@ const WEIGHTED_STEPS: readonly (readonly [weight: number, FailoverStep])[] = [
   [2, { events: ['+failover-state-wait-promotion'], target: 'replica', peer: 'successor', kinds: [...CUTS, 'bad-auth', 'client-pause'], length: 'failover' }],
   [2, { events: ['+slave-reconf-sent', '+slave-reconf-inprog', '+convert-to-slave'], target: 'subject', peer: 'emitter', kinds: [...OUTAGES, ...CUTS, ...ON_SERVER] }],
   [1, { events: ['+failover-state-wait-promotion'], target: 'replica', peer: 'emitter', kinds: CUTS, length: 'failover' }],
+  [2, { events: ['+failover-state-wait-promotion'], target: 'replica', kinds: ['replicaof'] }],
+  // A setting changes before the failover, or a command reaches a server in the role that it has just left.
+  [2, { events: null, target: 'master', kinds: ['config-set', 'replicaof'] }],
+  [2, { events: null, target: 'sentinel', kinds: ['set'] }],
+  [2, { events: ['role-changed'], target: 'emitter', kinds: ['wait', 'handover', 'replicaof', 'config-set'] }],
   // An operator demotes the master without Sentinel.
   [3, { events: ['+failover-end'], target: 'successor', peer: 'replica', kinds: ['replicaof', 'handover'], withinMs: 5000 }],
   // Replication under the new master.

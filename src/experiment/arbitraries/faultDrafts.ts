@@ -17,8 +17,15 @@ export interface FaultDraft {
 }
 
 const MAX_PICK = 9999;
-/** Generated more often than other kinds, because most properties concern what follows a master crash. */
-const FAVORED_KIND: FaultKind = 'kill-master';
+/** Most properties concern what follows a master crash, and the other kinds each stand for many commands. */
+const KIND_FACTORS: Readonly<Record<string, number>> = {
+  'kill-master': 4,
+  'config-set': 4,
+  set: 3,
+  replicaof: 2,
+  wait: 2,
+  handover: 2,
+} satisfies Partial<Record<FaultKind, number>>;
 
 /** A time from 0 to `maxMs` that shrinks to whole seconds, then to zero. */
 function timeMsArbitrary(maxMs: number): fc.Arbitrary<number> {
@@ -51,7 +58,7 @@ export function faultKindOf<Kind extends string>(
   kinds: readonly Kind[],
 ): Kind {
   const kindWeights = kinds.map(
-    (kind, index) => weights[index % weights.length]! * (kind === FAVORED_KIND ? 4 : 1),
+    (kind, index) => weights[index % weights.length]! * (KIND_FACTORS[kind] ?? 1),
   );
   const sum = kindWeights.reduce((all, weight) => all + weight, 0);
   if (sum === 0) return kinds[Math.floor((pick * kinds.length) / (MAX_PICK + 1))]!;

@@ -19,7 +19,7 @@ import {
   withoutGroups,
 } from './faultKinds.ts';
 import { type FaultAim, US_PER_MS } from './faultTargets.ts';
-import { healingEntries, withNestedNetworkChanges } from './healing.ts';
+import { withNestedNetworkChanges, withRepairs } from './healing.ts';
 
 export { FAULT_KINDS, type FaultKind } from './faultKinds.ts';
 
@@ -98,7 +98,7 @@ export interface RunPlan {
   readonly repairStep: number | null;
   /** All faults end. */
   readonly heals: boolean;
-  /** From 0 to 99. The runs with the lowest have a quiet phase. */
+  /** From 0 to 99. The runs with the lowest end in a repaired phase. */
   readonly quietRank: number;
 }
 
@@ -123,9 +123,9 @@ export function runPlans(constraints: FaultConstraints): fc.Arbitrary<RunPlan> {
     fc.record({
       isUnattended: fc.noShrink(fc.constantFrom(false, false, kinds === undefined)),
       weights: fc.noShrink(fc.tuple(...ALL_KINDS.map(() => fc.constantFrom(0, 0, 1, 1, 3)))),
-      // Shrinks towards no quiet phase before the faults shrink, so that their many attempts are short.
+      // Shrinks towards no repaired phase before the faults shrink, so that their many attempts are short.
       quietRank: fc.integer({ min: -99, max: 0 }).map((rank) => rank + 99),
-      heals: heals === undefined ? fc.boolean() : fc.constant(heals),
+      heals: heals === undefined ? fc.constantFrom(false, false, true) : fc.constant(heals),
       hasFailover: fc.constantFrom(false, true, true, true),
       repairStep: fc.oneof({ withCrossShrink: true }, { weight: 5, arbitrary: fc.constant(null) }, pick),
       drafts: fc.array(fault, { minLength: minFaults, maxLength: maxFaults, size: 'max' }),
@@ -195,10 +195,12 @@ export class FaultBuilder {
     return this.drafts.flatMap((draft) => this.randomFault(draft));
   }
 
-  /** Sorts the faults, and adds the repairs of a run that heals. */
-  complete(faults: readonly TimelineEntry[]): TimelineEntry[] {
-    const sorted = withNestedNetworkChanges(faults.toSorted((a, b) => a.atUs - b.atUs));
-    return this.plan.heals ? [...sorted, ...healingEntries(sorted)] : sorted;
+  /** Sorts the faults, and adds the repairs of a run that heals or ends in a repaired phase. */
+  complete(faults: readonly TimelineEntry[], isRepaired = false): TimelineEntry[] {
+    const sorted = faults.toSorted((a, b) => a.atUs - b.atUs);
+    return withNestedNetworkChanges(
+      this.plan.heals || isRepaired ? withRepairs(sorted, this.#deployment) : sorted,
+    );
   }
 
   #weightOf(kind: FaultKind): number {

@@ -38,7 +38,10 @@ export const networkArbitrary: fc.Arbitrary<NetworkDraft> = fc.record({
   }),
 });
 
-export function networkOf(deployment: Deployment, { everywhere, between }: NetworkDraft): NetworkPlan {
+export function networkOf(deployment: Deployment, draft: NetworkDraft, isLossless: boolean): NetworkPlan {
+  const loss = isLossless && { lossPerMillion: 0 };
+  const { between } = draft;
+  const everywhere = { ...draft.everywhere, ...loss };
   const { nodes } = faultTargetsOf(deployment);
   if (between === null) return { ...everywhere, overrides: [] };
   const pair: NetworkPlan['overrides'][number]['between'] = [
@@ -47,6 +50,6 @@ export function networkOf(deployment: Deployment, { everywhere, between }: Netwo
   ];
   return {
     ...everywhere,
-    overrides: [{ ...between.conditions, between: pair }],
+    overrides: [{ ...between.conditions, ...loss, between: pair }],
   };
 }

@@ -1,5 +1,6 @@
-/** The one generator of random runs: it gives a scenario its faults, their repairs and a quiet phase. */
+/** The one generator of random runs: it gives a scenario its faults, their repairs and the time to recover. */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import {
   convergenceDurationUs,
@@ -17,14 +18,21 @@ export interface RunConstraints extends FaultConstraints {
   readonly atEvents?: boolean;
 }
 
-/** The longer a quiet phase takes, the fewer runs have one, so that the mean run stays short. */
-const QUIET_PERCENT = { min: 15, max: 80 };
+/** The longer a repaired phase takes, the fewer runs have one, so that the mean run stays short. */
+const QUIET_PERCENT = { min: 15, max: 60 };
 const MEAN_QUIET_MS = 200_000;
 const MAX_QUIET_MS = 7_200_000;
 
-function hasQuietPhase({ deployment }: Scenario, { quietRank }: RunPlan): boolean {
+export function hasRepairedPhase(deployment: Deployment, { quietRank }: RunPlan): boolean {
   const percent = (100 * MEAN_QUIET_MS) / convergenceMs(deployment);
   return quietRank < Math.max(QUIET_PERCENT.min, Math.min(QUIET_PERCENT.max, percent));
+}
+
+/** A repaired phase tests most when the master is still missing, so in half of them the first fault has no end. */
+function withLastingFirstFault(plan: RunPlan): RunPlan {
+  const [first, ...others] = plan.drafts;
+  if (first === undefined || first.extra % 2 === 1) return plan;
+  return { ...plan, repairStep: null, drafts: [{ ...first, staysDown: true }, ...others] };
 }
 
 /** Without `durationMs`, the result lasts at least as long as `base`. */
@@ -35,14 +43,16 @@ export function withRandomFaults(
   constraints: RunConstraints,
 ): Scenario {
   const { durationMs, atEvents = true, heals } = constraints;
-  const builder = new FaultBuilder(base.deployment, plan, constraints);
+  const isLong = durationMs === undefined && hasRepairedPhase(base.deployment, plan);
+  const builder = new FaultBuilder(base.deployment, isLong ? withLastingFirstFault(plan) : plan, constraints);
   const aimed = atEvents && plan.hasFailover ? faultsAtFailover(base, seed, builder) : null;
-  const timeline = [...base.timeline, ...builder.complete(aimed ?? builder.randomFaults())];
+  const faults = builder.complete(aimed ?? builder.randomFaults(), isLong && heals !== false);
+  const timeline = [...base.timeline, ...faults];
   // Sorted like a scenario file, so that a saved run replays the same.
   const scenario = { ...base, timeline: timeline.sort((a, b) => a.atUs - b.atUs) };
   if (durationMs !== undefined) return { ...scenario, durationUs: Math.round(1000 * durationMs) };
   const durationUsOf = (each: Scenario) => {
-    if (hasQuietPhase(base, plan)) return convergenceDurationUs(each, MAX_QUIET_MS);
+    if (isLong) return convergenceDurationUs(each, MAX_QUIET_MS);
     return heals ? convergenceDurationUs(each) : defaultDurationUs(each);
   };
   return { ...scenario, ...extendedRunLength(scenario, durationUsOf) };

@@ -35,7 +35,7 @@ export const SERVER_VALUES: SettingValues = [
   ['loading-process-events-interval-bytes', '65536', '1000000000'],
 ];
 
-/** Only for config files: most versions lack them, or they could stop a user's cluster for good. */
+/** Only for config files: most versions lack them, or they could stop a user's cluster permanently. */
 export const SERVER_FILE_VALUES: SettingValues = [
   ['repl-rdb-channel', 'no'],
   ['replica-full-sync-buffer-limit', '64kb'],
@@ -51,6 +51,14 @@ export const SENTINEL_VALUES: SettingValues = [
   ['parallel-syncs', '2', '1', '10'],
   ['master-reboot-down-after-period', '1000', '10000', '0'],
 ];
+
+/** A value of one of these can keep a real cluster from recovering, as with a resync loop or one failover after another. */
+export const LIMITING_SETTINGS: ReadonlySet<string> = new Set([
+  ...['down-after-milliseconds', 'failover-timeout', 'quorum', 'rename-command'],
+  ...['repl-timeout', 'repl-ping-replica-period', 'timeout'],
+  ...['client-output-buffer-limit', 'replica-full-sync-buffer-limit', 'maxmemory', 'maxclients'],
+  ...['masterauth', 'masteruser'],
+]);
 
 /** Any whole number selects a setting and one of its values. */
 export function pickSetting(table: SettingValues, pick: number): [name: string, value: string] {

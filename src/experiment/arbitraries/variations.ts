@@ -2,13 +2,20 @@
 
 import fc from 'fast-check';
 import { applyChange, applyNodeChange } from '../../domain/deployment/changes/changes.ts';
-import type { Deployment, RunConditions } from '../../domain/deployment/deployment.ts';
+import { MASTER_SETTINGS } from '../../domain/deployment/config/masterSettings.ts';
+import { type Deployment, maxMasterSetting, type RunConditions } from '../../domain/deployment/deployment.ts';
 import { supportsName } from '../../domain/deployment/versions/versionSupport.ts';
 import { faultTargetsOf, pickWrapping } from './faultTargets.ts';
-import { pickSetting, SENTINEL_VALUES, SERVER_FILE_VALUES, SERVER_VALUES } from './settingValues.ts';
+import {
+  LIMITING_SETTINGS,
+  pickSetting,
+  SENTINEL_VALUES,
+  SERVER_FILE_VALUES,
+  SERVER_VALUES,
+} from './settingValues.ts';
 import { commonDeploymentOf, type TopologyConstraints } from './topologies.ts';
 
-/** Valkey 9.1 is left out, because it is known to violate a protocol property. */
+/** The versions with a `violates` in the version table are left out. */
 const VERSIONS = [
   'redis:7.2',
   'redis:6.2',
@@ -39,7 +46,17 @@ function withWorkload(deployment: Deployment, conditions: RunConditions): Deploy
   return { ...deployment, conditions: { ...deployment.conditions, ...conditions } };
 }
 
-type Variation = (deployment: Deployment, pick: number, constraints: TopologyConstraints) => Deployment;
+type Variation = (
+  deployment: Deployment,
+  pick: number,
+  options: TopologyConstraints & { readonly mustRecover: boolean },
+) => Deployment;
+
+/** For a variation that can keep a real cluster from recovering. */
+const limiting =
+  (variation: Variation): Variation =>
+  (deployment, pick, options) =>
+    options.mustRecover ? deployment : variation(deployment, pick, options);
 
 const version: Variation = (deployment, pick) =>
   set(
@@ -48,13 +65,23 @@ const version: Variation = (deployment, pick) =>
     pick % 2 ? 'yes' : 'no',
   );
 
-const serverSetting: Variation = (deployment, pick) => {
+const serverSetting: Variation = (deployment, pick, { mustRecover }) => {
   const node = pick % 4 === 3 ? pickWrapping(deployment.redis, pick >> 12).name : undefined;
-  return set(deployment, ...pickSetting([...SERVER_VALUES, ...SERVER_FILE_VALUES], pick >> 2), node);
+  const [name, value] = pickSetting([...SERVER_VALUES, ...SERVER_FILE_VALUES], pick >> 2);
+  if (mustRecover && LIMITING_SETTINGS.has(name)) return deployment;
+  // Sentinels that the servers refuse never learn of each other, and each then elects itself.
+  const minClients = 2 * deployment.sentinels.length + deployment.redis.length + 3;
+  return set(
+    deployment,
+    name,
+    name === 'maxclients' ? String(Math.max(Number(value), minClients)) : value,
+    node,
+  );
 };
 
-const oneSentinelSetting: Variation = (deployment, pick, { downAfterMs, failoverTimeoutMs }) => {
+const oneSentinelSetting: Variation = (deployment, pick, { downAfterMs, failoverTimeoutMs, mustRecover }) => {
   const [name, value] = pickSetting(SENTINEL_VALUES, pick);
+  if (mustRecover && LIMITING_SETTINGS.has(name)) return deployment;
   const isStated =
     (name === 'down-after-milliseconds' && downAfterMs) || (name === 'failover-timeout' && failoverTimeoutMs);
   if (isStated || deployment.sentinels.length === 0) return deployment;
@@ -68,7 +95,7 @@ const rebootPeriod: Variation = (deployment, pick) =>
 const shortReplicationTimers: Variation = (deployment, pick) => {
   const pinging = set(deployment, 'repl-ping-replica-period', '1');
   return set(
-    set(pinging, 'repl-timeout', String(2 + (pick % 7))),
+    set(pinging, 'repl-timeout', String(1 + (pick % 8))),
     'repl-backlog-ttl',
     pickWrapping(['3600', '1', '5'], pick),
   );
@@ -77,15 +104,18 @@ const shortReplicationTimers: Variation = (deployment, pick) => {
 const wait: Variation = (deployment, pick) =>
   withWorkload(deployment, { waitReplicas: pickWrapping([1, 1, 2], pick) });
 
-const load: Variation = (deployment, pick) =>
-  withWorkload(
-    set(
-      deployment,
-      'client-output-buffer-limit',
-      `replica ${pickWrapping(['12mb 0 0', '0 2mb 2', '32mb 8mb 5'], pick)}`,
-    ),
-    { loadBytesPerSecond: pickWrapping([MB / 64, MB, 2 * MB, 4 * MB], pick) },
-  );
+const lowBufferLimit: Variation = limiting((deployment, pick) =>
+  set(
+    deployment,
+    'client-output-buffer-limit',
+    `replica ${pickWrapping(['12mb 0 0', '0 2mb 2', '32mb 8mb 5'], pick)}`,
+  ),
+);
+
+const load: Variation = (deployment, pick, options) =>
+  withWorkload(lowBufferLimit(deployment, pick, options), {
+    loadBytesPerSecond: pickWrapping([MB / 64, MB, 2 * MB, 4 * MB], pick),
+  });
 
 /** A server then loads or saves for seconds, so that other faults can meet it in that state. */
 const slowSnapshots: Variation = (deployment, pick) =>
@@ -105,12 +135,23 @@ const chainedReplica: Variation = (deployment) => {
   return set(deployment, 'replicaof', `${upstream!.name} ${upstream!.config.port}`, others.at(-1)!.name);
 };
 
+/** A leader then waits for that server until a timeout: to promote it, or with a free slot to reconfigure it. */
 const refusesReplicaof: Variation = (deployment, pick) =>
   ['SLAVEOF', 'REPLICAOF'].reduce(
     (changed, command) =>
       set(changed, 'rename-command', `${command} ""`, pickWrapping(deployment.redis, pick).name),
-    deployment,
+    set(deployment, 'parallel-syncs', pickWrapping(['2', '1', '3'], pick >> 8)),
   );
+
+/** Timers of a few ticks, and a failover-timeout that is shorter than one INFO period. */
+const shortSentinelTimers: Variation = (deployment, pick, { downAfterMs, failoverTimeoutMs }) => {
+  const watching = downAfterMs
+    ? deployment
+    : set(deployment, 'down-after-milliseconds', pickWrapping(['300', '100', '50'], pick));
+  return failoverTimeoutMs || pick % 2 === 0
+    ? watching
+    : set(watching, 'failover-timeout', pickWrapping(['800', '300', '100'], pick >> 8));
+};
 
 const passwords: Variation = (deployment) =>
   ['requirepass', 'masterauth', 'auth-pass'].reduce(
@@ -131,8 +172,8 @@ const announcesHostnames: Variation = (deployment) => ({
 });
 
 /** Containers on one Docker network, which may get another address when they restart. */
-const dynamicAddresses: Variation = (deployment, pick, constraints) => ({
-  ...(pick % 2 === 0 ? deployment : announcesHostnames(deployment, pick, constraints)),
+const dynamicAddresses: Variation = (deployment, pick, options) => ({
+  ...(pick % 2 === 0 && !options.mustRecover ? deployment : announcesHostnames(deployment, pick, options)),
   containers: true,
   boxes: new Map(),
   wiring: {
@@ -153,26 +194,46 @@ const unwritableConfig: Variation = (deployment, pick) => {
   };
 };
 
+/** One failover can cause the next below this (examples/surprises/endless-failovers.yaml). */
+const MIN_DOWN_AFTER_MS = 1000;
+/** Below this, an attempt can time out before the reply to INFO confirms its promotion. */
+const MIN_FAILOVER_TIMEOUT_MS = 1500;
+
+function withRecoverableTimers(deployment: Deployment, stated: TopologyConstraints): Deployment {
+  const raise = (each: Deployment, field: 'downAfterMs' | 'failoverTimeoutMs', minMs: number): Deployment =>
+    stated[field] || maxMasterSetting(each, field) >= minMs
+      ? each
+      : set(each, MASTER_SETTINGS[field].name, String(minMs));
+  return raise(
+    raise(deployment, 'downAfterMs', MIN_DOWN_AFTER_MS),
+    'failoverTimeoutMs',
+    MIN_FAILOVER_TIMEOUT_MS,
+  );
+}
+
 /** The version comes first, because it decides which directives exist. */
 const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
   [40, version],
-  [20, shortReplicationTimers],
+  [45, limiting(shortReplicationTimers)],
   [25, wait],
   [13, load],
   [20, slowSnapshots],
   ...[60, 60, 50, 50, 40, 40].map((percent) => [percent, serverSetting] as const),
-  [15, oneSentinelSetting],
+  [20, limiting(shortSentinelTimers)],
+  [25, oneSentinelSetting],
   [15, rebootPeriod],
   [12, chainedReplica],
-  [10, refusesReplicaof],
+  [35, limiting(refusesReplicaof)],
   [10, passwords],
   [6, announcesHostnames],
   [10, dynamicAddresses],
-  [5, unwritableConfig],
+  [12, limiting(unwritableConfig)],
 ];
 
-/** Deployments that shrink to few nodes, no host groups and common settings. */
-export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrary<Deployment> {
+/** Builds one drawn deployment: with all its variations, or without those that can keep a real cluster from recovering. */
+export type DeploymentDraft = (settings: 'any' | 'recoverable') => Deployment;
+
+export function deploymentDraftOf(constraints: TopologyConstraints): fc.Arbitrary<DeploymentDraft> {
   const picks = VARIATIONS.map(([percent]) =>
     fc.oneof(
       { withCrossShrink: true },
@@ -182,11 +243,18 @@ export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrar
   );
   return fc
     .noBias(fc.tuple(fc.tuple(...picks), commonDeploymentOf(constraints)))
-    .map(([drawn, common]) =>
-      drawn.reduce<Deployment>(
+    .map(([drawn, common]) => (settings) => {
+      const options = { ...constraints, mustRecover: settings === 'recoverable' };
+      const first = options.mustRecover ? withRecoverableTimers(common, constraints) : common;
+      return drawn.reduce<Deployment>(
         (deployment, pick, index) =>
-          pick === null ? deployment : VARIATIONS[index]![1](deployment, pick, constraints),
-        { ...common, isRandom: true },
-      ),
-    );
+          pick === null ? deployment : VARIATIONS[index]![1](deployment, pick, options),
+        { ...first, isRandom: true },
+      );
+    });
+}
+
+/** Deployments that shrink to few nodes, no host groups and common settings. */
+export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrary<Deployment> {
+  return deploymentDraftOf(constraints).map((draft) => draft('any'));
 }

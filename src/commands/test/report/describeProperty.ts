@@ -1,7 +1,7 @@
 /** The full description of one protocol property, shown when the user asks for it by name. */
 
-import { PRECONDITIONS } from '../../../../properties/definition/preconditions.ts';
 import type { Property } from '../../../../properties/definition/property.ts';
+import { PRECONDITIONS } from '../../../../properties/definition/runPreconditions.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 
 const LABEL_WIDTH = 16;

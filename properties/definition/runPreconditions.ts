@@ -5,15 +5,16 @@
 
 import type { EventName } from '../../models/events.ts';
 import { isReadOnlyCommand } from '../../models/redis/syntax/readOnlyCommands.ts';
-import type { Deployment, RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
+import type { SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { actionRowOf, isAbruptEnd } from '../../src/domain/scenario/actionTable.ts';
 import {
   type Action,
   type NetworkPlan,
   type Scenario,
   startsNodes,
+  type TimelineEntry,
 } from '../../src/domain/scenario/scenario.ts';
-import { convergenceMs } from '../../src/domain/scenario/timeSpans.ts';
+import { convergenceMs, entryEndUs, minDurationUs } from '../../src/domain/scenario/timeSpans.ts';
 import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
 
 export const PRECONDITIONS = {
@@ -21,38 +22,39 @@ export const PRECONDITIONS = {
   unattended:
     'Until the first command that does more than read, full disk or DNS fault. Every Sentinel must be able to write its config file. With container scripts, until one restarts a Sentinel, or a pod or container begins to stop or restarts.',
   calm: 'Until the first action other than a crash, host down or start. The network must lose no packets. On pods, until a pod or container begins to stop or restarts.',
-  healed: 'After all faults are repaired and the cluster has had time to converge.',
+  healed: 'The run lasts until the cluster has had time to converge after the last action.',
 } as const;
 
-export type Precondition = keyof typeof PRECONDITIONS;
+export type RunPrecondition = keyof typeof PRECONDITIONS;
 
 function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
 }
 
-function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
+function haveWritableConfigs(nodes: readonly SentinelNode[]): boolean {
   return nodes.every(({ configFile }) => configFile === 'writable');
 }
 
-/** True if every node restarts from the config file that it has written. */
-export function keepsConfigFiles({ kubernetes, redis, sentinels }: Deployment): boolean {
-  return kubernetes === undefined && haveWritableConfigs([...redis, ...sentinels]);
+/** The entries of the timeline, without the commands that only read. */
+export function changingEntriesOf({ timeline }: Scenario): TimelineEntry[] {
+  return timeline.filter(({ verb }) => verb.do !== 'command' || !isReadOnlyCommand(verb.words));
 }
 
-function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {
-  const endsUs = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
-  return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * convergenceMs(deployment);
+function hasTimeToConverge(scenario: Scenario): boolean {
+  const { deployment, timeline } = scenario;
+  const endsUs = timeline.map(entryEndUs);
+  return (
+    timeline.length > 0 && minDurationUs(scenario) - Math.max(...endsUs) >= 1000 * convergenceMs(deployment)
+  );
 }
 
 /**
  * Time at which the precondition stops holding, in microseconds after time zero. 0 if it never holds,
  * infinity if it holds throughout.
  */
-export function preconditionEndUs(precondition: Precondition, scenario: Scenario): number {
+export function preconditionEndUs(precondition: RunPrecondition, scenario: Scenario): number {
   const { network, deployment } = scenario;
-  const timeline = scenario.timeline.filter(
-    ({ verb }) => verb.do !== 'command' || !isReadOnlyCommand(verb.words),
-  );
+  const timeline = changingEntriesOf(scenario);
   const firstActionUs = (breaksPrecondition: (verb: Action) => boolean) =>
     timeline.find(({ verb }) => breaksPrecondition(verb))?.atUs ?? Number.POSITIVE_INFINITY;
   // A start script may write a new config file, without the Sentinel's id and epoch.
@@ -84,7 +86,7 @@ export const POD_SCRIPT_EVENTS: ReadonlySet<EventName> = new Set([
 
 /** Returns the events that end the precondition during a run, which the scenario alone does not tell. */
 export function eventsThatEnd(
-  precondition: Precondition,
+  precondition: RunPrecondition,
   { deployment }: Scenario,
 ): ReadonlySet<EventName> | null {
   const isAffected = precondition === 'unattended' || precondition === 'calm';

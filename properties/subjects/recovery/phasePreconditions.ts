@@ -1,0 +1,149 @@
+/**
+ * What the liveness properties need at the end of a run. Each is about what faults and commands have left behind.
+ * None excuses a setting of the deployment's own files that keeps it from recovering.
+ */
+
+import { getDirectives } from '../../../models/redis/config/directives.ts';
+import { writeDenial } from '../../../models/redis/refuse.ts';
+import { RECONF_SLAVES } from '../../../models/sentinel/flags.ts';
+import { LIMITING_SETTINGS } from '../../../src/experiment/arbitraries/settingValues.ts';
+import type { Precondition } from '../../definition/precondition.ts';
+import type { RepairedPhase, Server, Voter } from './repairedPhase.ts';
+
+type PhasePrecondition = Precondition<[phase: RepairedPhase]>;
+
+/** The masters that the Sentinels with the highest configuration epoch report. */
+function newestMastersOf({ voters }: RepairedPhase): string[] {
+  const epoch = Math.max(...voters.map(({ master }) => master.configEpoch));
+  return [
+    ...new Set(voters.filter(({ master }) => master.configEpoch === epoch).map((each) => each.announced)),
+  ];
+}
+
+function needsFailover(phase: RepairedPhase): boolean {
+  return !newestMastersOf(phase).every((master) =>
+    phase.servers.some(({ name, state }) => name === master && state.config.replicaof === null),
+  );
+}
+
+export const connectedMajority: PhasePrecondition = {
+  name: 'connected-majority',
+  text: 'A majority of the Sentinels run, and a quorum if a failover is needed. With the servers and clients that they reach, they form the connected set. No network, DNS or disk fault stays within it, and no other node reaches a part of it.',
+  holds(phase) {
+    const { cluster, group, voters, members, isSeparate } = phase;
+    const { machines, lostNames } = cluster.world.state;
+    return (
+      isSeparate &&
+      2 * voters.length > group.sentinels.length &&
+      !(needsFailover(phase) && voters.some(({ master }) => voters.length < master.quorum)) &&
+      lostNames.size === 0 &&
+      members.every(({ machine }) => machines[machine]!.diskWritable)
+    );
+  },
+};
+
+/** S-SELECT-1. INFO rounds the time without a link to whole seconds. */
+function isEligible({ name, state }: Server, voter: Voter, { history, nowMs }: RepairedPhase): boolean {
+  const lostForMs = state.link.phase === 'connected' ? 0 : nowMs - (history.linkLostMs.get(name) ?? nowMs);
+  return (
+    state.config.replicaof !== null &&
+    state.config.replicaPriority > 0 &&
+    lostForMs + 1000 < voter.downForMs(voter.master) + 10 * voter.master.downAfterMs
+  );
+}
+
+export const eligibleReplica: PhasePrecondition = {
+  name: 'eligible-replica',
+  text: 'The set has the master, or a replica with a priority above 0 that lost its link at most 10 × down-after-milliseconds before each Sentinel marked the master as down (S-SELECT-1).',
+  holds: (phase) =>
+    !needsFailover(phase) ||
+    phase.servers.some(
+      (server) =>
+        !newestMastersOf(phase).includes(server.name) &&
+        phase.voters.every((voter) => isEligible(server, voter, phase)),
+    ),
+};
+
+export const roomForWrites: PhasePrecondition = {
+  name: 'room-for-writes',
+  text: 'The set has enough replicas for min-replicas-to-write and WAIT. No memory is full, and no server still refuses writes after a failed save.',
+  holds: ({ cluster, servers }) =>
+    servers.length > (cluster.scenario.workload?.waitReplicas ?? 0) &&
+    servers.every(({ state }) => {
+      const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
+      const hasReplicas = minReplicasMaxLagSec === 0 || minReplicasToWrite < servers.length;
+      return hasReplicas && !state.isFull && writeDenial(state) === null;
+    }),
+};
+
+function hasConfiguredSettings({ cluster, group, servers, voters }: RepairedPhase): boolean {
+  const { redis, sentinels } = cluster.scenario.deployment;
+  const isServerUnchanged = ({ name, state }: Server): boolean => {
+    const { config } = redis.find((node) => node.name === name)!;
+    return [...LIMITING_SETTINGS].every(
+      (setting) => String(getDirectives(state.config, setting)) === String(getDirectives(config, setting)),
+    );
+  };
+  const isSentinelUnchanged = ({ name, state, master }: Voter): boolean => {
+    const { config } = sentinels.find((node) => node.name === name)!;
+    const file = config.masters.find((each) => each.name === group.name);
+    return (
+      state.announcePort === config.announcePort &&
+      (['downAfterMs', 'failoverTimeoutMs', 'authUser', 'authPass'] as const).every(
+        (key) => master[key] === file?.[key],
+      ) &&
+      JSON.stringify(master.renamedCommands ?? {}) === JSON.stringify(file?.renamedCommands)
+    );
+  };
+  return servers.every(isServerUnchanged) && voters.every(isSentinelUnchanged);
+}
+
+export const commandsUndone: PhasePrecondition = {
+  name: 'commands-undone',
+  text: 'No command has left a timeout, limit, password, command name or announced port different from the files, and no FAILOVER command still waits.',
+  holds: (phase) =>
+    !phase.cluster.scenario.timeline.some(({ verb }) => verb.do === 'command' || verb.do === 'redis-cli') ||
+    (hasConfiguredSettings(phase) && phase.servers.every(({ state }) => state.failover.phase === 'none')),
+};
+
+export const nodesKnown: PhasePrecondition = {
+  name: 'nodes-known',
+  text: 'No Sentinel lacks a node of the set because of SENTINEL RESET or REMOVE, a failed lookup, a full disk, or an address that another node has taken.',
+  holds: ({ history, voters, servers }) =>
+    voters.every(
+      ({ name, master, hasReusedAddress, entriesOf }) =>
+        !hasReusedAddress &&
+        (!history.mayHaveLostEntries ||
+          (2 * voters.length > master.sentinelIds.length + 1 &&
+            [...voters, ...servers].every((node) => node.name === name || entriesOf(node.name).length > 0))),
+    ),
+};
+
+export const noConflictingLeaders: PhasePrecondition = {
+  name: 'no-conflicting-leaders',
+  text: 'Overlapping failovers have not left two masters with one configuration epoch (S-HELLO-10), and no leader waits for a promoted replica that has failed (S-RECONF-8).',
+  holds(phase) {
+    const masters = newestMastersOf(phase);
+    const isStuck = ({ master, announced }: Voter): boolean =>
+      master.failoverState === RECONF_SLAVES &&
+      masters.includes(announced) &&
+      !phase.servers.some(({ name }) => name === announced);
+    return (masters.length === 1 || phase.history.epochChanges < 2) && !phase.voters.some(isStuck);
+  },
+};
+
+export const noSplitVote: PhasePrecondition = {
+  name: 'no-split-vote',
+  text: 'No vote splits after the last action. Any number of votes in a row can, so no limit would hold.',
+  holds: ({ history, fromMs }) => history.splitVoteMs < fromMs,
+};
+
+export const PHASE_PRECONDITIONS: readonly PhasePrecondition[] = [
+  connectedMajority,
+  eligibleReplica,
+  roomForWrites,
+  commandsUndone,
+  nodesKnown,
+  noConflictingLeaders,
+  noSplitVote,
+];
