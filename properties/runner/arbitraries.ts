@@ -1,6 +1,7 @@
 /** The arbitraries as the library exports them: they take any target, and check their constraints. */
 
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
+import { parseServerName } from '../../src/domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { RANDOM_WINDOW_MS } from '../../src/domain/scenario/timeSpans.ts';
@@ -67,6 +68,10 @@ const TOPOLOGY: OptionChecks<topologies.TopologyConstraints> = {
   sentinels: aRange,
   downAfterMs: listOf(aWholeNumber(1), false),
   failoverTimeoutMs: listOf(aWholeNumber(1), false),
+  servers: listOf(
+    expecting('a version such as valkey:9.1', (value) => parseServerName(String(value)) !== null),
+    false,
+  ),
 };
 
 /** Without a bound, fast-check draws billions of nodes, so an invalid topology cannot be a mere warning. */
@@ -76,8 +81,8 @@ function onRandomCluster<Value>(
   checks: Record<string, ValueCheck>,
   build: () => Value,
 ): Value {
-  const { masters, replicas, sentinels } = constraints ?? {};
-  checkOptions(caller, { masters, replicas, sentinels }, TOPOLOGY);
+  const { masters, replicas, sentinels, servers } = constraints ?? {};
+  checkOptions(caller, { masters, replicas, sentinels, servers }, TOPOLOGY);
   return withLenientOptions(caller, constraints, { ...TOPOLOGY, ...checks }, build);
 }
 

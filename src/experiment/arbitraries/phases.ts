@@ -54,11 +54,12 @@ export function phasedClusterOf({
   masters,
   replicas,
   sentinels,
+  servers,
   downAfterMs = [1000],
   failoverTimeoutMs = [3000],
   ...phases
 }: PhaseConstraints & TopologyConstraints = {}): fc.Arbitrary<ArbitraryRun> {
-  const topology = { masters, replicas, sentinels };
+  const topology = { masters, replicas, sentinels, servers };
   const defined = Object.fromEntries(Object.entries(topology).filter(([, range]) => range !== undefined));
   return clusterOf({ ...defined, downAfterMs, failoverTimeoutMs, ...constraintsOf(phases) });
 }

@@ -32,6 +32,8 @@ export interface TopologyConstraints {
   readonly downAfterMs?: readonly number[];
   /** The values to choose from for `failover-timeout`. Default: 500 ms to 3 min. */
   readonly failoverTimeoutMs?: readonly number[];
+  /** The versions to choose from, such as `valkey:9.1`. Default: those from Redis 6.2 on that satisfy every property. */
+  readonly servers?: readonly string[];
 }
 
 const NO_POSITION = { file: '(arbitrary)', line: 1, column: 1 };

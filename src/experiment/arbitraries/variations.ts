@@ -15,15 +15,10 @@ import {
 } from './settingValues.ts';
 import { commonDeploymentOf, type TopologyConstraints } from './topologies.ts';
 
-/** The versions with a `violates` in the version table are left out. */
+/** Besides the default. Valkey 9.1 and later violate `odown-needs-quorum` (examples/surprises/old-reports.yaml). */
 const VERSIONS = [
-  'redis:7.2',
-  'redis:6.2',
-  'redis:7.4',
-  'redis:8.2',
-  'redis:8.8',
-  'valkey:8.1',
-  'valkey:9.0',
+  ...['7.2', '6.2', '7.4', '8.0', '8.2', '8.4', '8.6', '8.8', '8.10'].map((series) => `redis:${series}`),
+  ...['7.2', '8.0', '8.1', '9.0'].map((series) => `valkey:${series}`),
 ];
 const PASSWORD = 'password-of-a-random-cluster';
 const MB = 1024 * 1024;
@@ -58,11 +53,11 @@ const limiting =
   (deployment, pick, options) =>
     options.mustRecover ? deployment : variation(deployment, pick, options);
 
-const version: Variation = (deployment, pick) =>
+const version: Variation = (deployment, pick, { servers = VERSIONS }) =>
   set(
-    set(deployment, 'server', pickWrapping(VERSIONS, pick)),
+    set(deployment, 'server', pickWrapping(servers, pick)),
     'dual-channel-replication-enabled',
-    pick % 2 ? 'yes' : 'no',
+    (pick >> 8) % 2 ? 'yes' : 'no',
   );
 
 const serverSetting: Variation = (deployment, pick, { mustRecover }) => {
@@ -213,7 +208,7 @@ function withRecoverableTimers(deployment: Deployment, stated: TopologyConstrain
 
 /** The version comes first, because it decides which directives exist. */
 const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
-  [40, version],
+  [55, version],
   [45, limiting(shortReplicationTimers)],
   [25, wait],
   [13, load],
@@ -234,12 +229,14 @@ const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
 export type DeploymentDraft = (settings: 'any' | 'recoverable') => Deployment;
 
 export function deploymentDraftOf(constraints: TopologyConstraints): fc.Arbitrary<DeploymentDraft> {
-  const picks = VARIATIONS.map(([percent]) =>
-    fc.oneof(
-      { withCrossShrink: true },
-      { weight: 100 - percent, arbitrary: fc.constant(null) },
-      { weight: percent, arbitrary: fc.noShrink(fc.nat()) },
-    ),
+  const picks = VARIATIONS.map(([percent, variation]) =>
+    variation === version && constraints.servers
+      ? fc.noShrink(fc.nat())
+      : fc.oneof(
+          { withCrossShrink: true },
+          { weight: 100 - percent, arbitrary: fc.constant(null) },
+          { weight: percent, arbitrary: fc.noShrink(fc.nat()) },
+        ),
   );
   return fc
     .noBias(fc.tuple(fc.tuple(...picks), commonDeploymentOf(constraints)))

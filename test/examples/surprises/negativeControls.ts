@@ -29,6 +29,12 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
     to: 'by: 1s',
     breaks: ['event +tilt', 'downtime at least 29s at most 36s'],
   },
+  'endless-failovers': {
+    change: 'down-after 1 s',
+    from: 'mymaster 200',
+    to: 'mymaster 1000',
+    breaks: ['failovers at least 3'],
+  },
   'failover-behind-sentinels-back': {
     change: 'SENTINEL FAILOVER',
     from: '[r1, FAILOVER]',
@@ -104,6 +110,12 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
     change: 'min-replicas-to-write 1',
     ...insertAfter('- appendonly yes', 'min-replicas-to-write 1'),
     breaks: ['lost writes of pinned at least 450 at most 600'],
+  },
+  'old-reports': {
+    change: 'Valkey 9.0',
+    from: 'valkey:9.1',
+    to: 'valkey:9.0',
+    breaks: ['failovers at least 1'],
   },
   'one-replica-too-many': {
     change: 'min-replicas-to-write 1',

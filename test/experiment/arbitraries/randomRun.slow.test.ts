@@ -78,7 +78,7 @@ test('faults follow the steps of a failover, and leaders meet replicas with diff
 test('random clusters vary the version, the workload and the timers', () => {
   const deployments = sample(deploymentOf(), 300);
   const valuesOf = (read) => new Set(deployments.map(read)).size;
-  expect(valuesOf(({ redis }) => JSON.stringify(redis[0].server))).toBe(8);
+  expect(valuesOf(({ redis }) => JSON.stringify(redis[0].server))).toBe(14);
   expect(valuesOf(({ conditions }) => conditions?.waitReplicas)).toBe(3);
   for (const field of ['hz', 'replTimeoutSec', 'replBacklogTtlSec', 'shutdownTimeoutSec', 'maxclients'])
     expect(
