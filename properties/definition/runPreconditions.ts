@@ -16,6 +16,7 @@ import {
 } from '../../src/domain/scenario/scenario.ts';
 import { convergenceMs, entryEndUs, minDurationUs } from '../../src/domain/scenario/timeSpans.ts';
 import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
+import type { PreconditionText } from './precondition.ts';
 
 export const PRECONDITIONS = {
   always: 'Under any fault or command.',
@@ -26,6 +27,17 @@ export const PRECONDITIONS = {
 } as const;
 
 export type RunPrecondition = keyof typeof PRECONDITIONS;
+
+/** All that a property declares, beginning with the part of a run in which it is checked. */
+export function preconditionsOf({
+  arena,
+  preconditions = [],
+}: {
+  readonly arena: RunPrecondition;
+  readonly preconditions?: readonly PreconditionText[];
+}): PreconditionText[] {
+  return [...(arena === 'always' ? [] : [{ name: arena, text: PRECONDITIONS[arena] }]), ...preconditions];
+}
 
 function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);

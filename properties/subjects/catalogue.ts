@@ -52,6 +52,20 @@ import { lossesAreClassified, noLostWrite } from './writes/lostWrites.ts';
 import { acknowledgedWithGoodReplicas, fencedInTime, refusedForAReason } from './writes/minReplicas.ts';
 import { oneWritableMaster } from './writes/splitBrain.ts';
 
+/** What an operator relies on. The other properties that hold check single steps of the protocols, or the simulator. */
+export const guarantees: readonly Property[] = [
+  writesResume,
+  convergence,
+  odownNeedsQuorum,
+  electionNeedsMajority,
+  oneLeaderAnEpoch,
+  onePromotionAConfigEpoch,
+  fencedInTime,
+  truthfulWait,
+  sameDataAtTheSameOffset,
+  restartKeepsTheData,
+];
+
 export const catalogue: readonly Property[] = [
   sdownWithin,
   pingsInTime,

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Property } from '../../properties/definition/property.ts';
-import { PRECONDITIONS } from '../../properties/definition/runPreconditions.ts';
-import { catalogue } from '../../properties/subjects/catalogue.ts';
+import { PRECONDITIONS, preconditionsOf } from '../../properties/definition/runPreconditions.ts';
+import { catalogue, guarantees } from '../../properties/subjects/catalogue.ts';
 import { describeProperty } from '../../src/commands/test/report/describeProperty.ts';
 
 const PAGE = 'docs/reference/properties.md';
@@ -13,29 +13,53 @@ const page = readFileSync(PAGE, 'utf8');
 
 /** One table row per property. `sentinelsim test --property NAME --about` prints the details. */
 function propertyTable(properties: readonly Property[]): string[] {
+  const namesOf = (property) =>
+    preconditionsOf(property)
+      .map(({ name }) => name)
+      .join(', ') || 'none';
   return [
-    '| Property | Statement | Precondition |',
+    '| Property | Statement | [Preconditions](#preconditions) |',
     '|---|---|---|',
-    ...properties.map(({ name, statement, arena }) => `| ${name} | ${statement} | ${arena} |`),
+    ...properties.map((property) => `| ${property.name} | ${property.statement} | ${namesOf(property)} |`),
   ];
 }
 
+const declared = new Map(catalogue.flatMap(preconditionsOf).map(({ name, text }) => [name, text]));
+
 const CATALOGUE_TABLES = [
-  '| Precondition | When the property is checked |',
-  '|---|---|',
-  ...Object.entries(PRECONDITIONS).map(([name, meaning]) => `| ${name} | ${meaning} |`),
+  '## Guarantees',
   '',
-  '## Properties that no random run has violated',
+  'These are what an operator relies on.',
   '',
-  ...propertyTable(catalogue.filter(({ holds }) => holds)),
+  ...propertyTable(guarantees),
   '',
   '## Properties that real Sentinel violates',
   '',
   ...propertyTable(catalogue.filter(({ holds }) => !holds)),
   '',
+  '## Checks of single steps',
+  '',
+  'These show that the models follow the protocols, and that the simulator is deterministic.',
+  '',
+  ...propertyTable(catalogue.filter((property) => property.holds && !guarantees.includes(property))),
+  '',
+  '## Preconditions',
+  '',
+  'Where a precondition is false, that node, step or run is not checked. It then does not count as exercised.',
+  '',
+  '| Precondition | Meaning |',
+  '|---|---|',
+  ...[...declared].map(([name, text]) => `| ${name} | ${text} |`),
+  '',
+  'A property of your own can name one of these as its `precondition`:',
+  '',
+  '| `precondition` | When the property is checked |',
+  '|---|---|',
+  ...Object.entries(PRECONDITIONS).map(([name, meaning]) => `| ${name} | ${meaning} |`),
+  '',
 ].join('\n');
 
-test('docs/reference/properties.md lists every property verbatim and in catalogue order (UPDATE_GOLDEN=1 regenerates it)', () => {
+test('docs/reference/properties.md lists every property with its preconditions (UPDATE_GOLDEN=1 regenerates it)', () => {
   const [introduction, rest] = page.split(BEGIN);
   const expected = `${introduction}${BEGIN}${CATALOGUE_TABLES}${rest!.slice(rest!.indexOf(END))}`;
   if (process.env.UPDATE_GOLDEN === '1') writeFileSync(PAGE, expected);
@@ -54,15 +78,19 @@ test('names are unique, and only properties that do not hold have a counterexamp
   for (const { holds, counterexample } of catalogue) expect(counterexample === undefined).toBe(holds);
 });
 
-test("--about prints a property's statement, formula, assumptions, witness, precondition and rules", () => {
+test("--about prints a property's statement, formula, preconditions, witness and rules", () => {
   const property = catalogue.find(({ name }) => name === 'fenced-in-time')!;
   for (const part of [
     property.statement,
     property.formula!,
     ...property.assumptions,
     property.witness,
-    PRECONDITIONS.always,
     'R-CLK-1',
   ])
     expect(describeProperty(property).replace(/\s+/g, ' ')).toContain(part);
+});
+
+test('a built-in property assumes nothing but its preconditions, and each name has one meaning', () => {
+  for (const { assumptions, preconditions = [] } of catalogue)
+    expect(assumptions).toEqual(preconditions.map(({ name }) => declared.get(name)));
 });

@@ -5,43 +5,49 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkRun, defineProperty } from '../../properties/index.ts';
-import { majoritySideOf, obstaclesOf } from '../../properties/subjects/recovery/majoritySide.ts';
-import { masterGroupsOf } from '../../src/simulation/run/masterGroups.ts';
+import { PHASE_PRECONDITIONS } from '../../properties/subjects/recovery/phasePreconditions.ts';
+import { onRepairedPhase } from '../../properties/subjects/recovery/repairedPhase.ts';
+import { parseScenario } from '../../src/index.ts';
 import { propertiesNamed } from './propertiesNamed.ts';
 
 const FOLDER = 'test/properties/exceptions';
 const recorded = JSON.parse(readFileSync(`${FOLDER}/recordedGaps.json`, 'utf8'));
 
-function check(name) {
-  let obstacles = [];
+function check(name, edit = (text) => text) {
+  let unmet = [];
   const observer = defineProperty({
-    name: 'obstacles',
+    name: 'unmet',
     check: (scope) =>
-      scope.atEnd(() => {
-        obstacles = obstaclesOf(
-          scope,
-          majoritySideOf(scope, masterGroupsOf(scope.cluster.scenario.deployment)[0]),
-        );
+      onRepairedPhase(scope, (phase) => {
+        unmet = PHASE_PRECONDITIONS.filter((each) => !each.holds(phase)).map((each) => each.name);
       }),
   });
-  const { document, judgements } = checkRun(`${FOLDER}/${name}.yaml`, 1, [
-    ...propertiesNamed('writes-resume'),
-    observer,
-  ]);
+  const scenario = parseScenario(edit(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8')));
+  const { document, judgements } = checkRun(scenario, 1, [...propertiesNamed('writes-resume'), observer]);
   const [fromMs, untilMs] = document.clients[0].gaps.at(-1);
   for (const real of recorded[name]) {
     // One write interval, and one count of the good replicas.
     expect(Math.abs(real[0] - fromMs)).toBeLessThan(1500);
     expect([real[1], untilMs]).toEqual([document.durationMs, document.durationMs]);
   }
-  return { obstacles, violation: judgements[0].verdict.violation };
+  return { unmet, ...judgements[0].verdict };
 }
 
-test.each(Object.keys(recorded).filter((name) => name !== 'refused-commands'))(
-  '%s: writes never resume, as on real servers, and the assumption says why',
-  (name) => expect(check(name)).toEqual({ obstacles: expect.arrayContaining([name]), violation: null }),
-);
+test.each([
+  ['partial-partition', 'connected-majority'],
+  ['too-few-sentinels', 'nodes-known'],
+  ['stuck-leader', 'no-conflicting-leaders'],
+  ['no-eligible-replica', 'eligible-replica'],
+  ['refused-writes', 'room-for-writes'],
+])('%s: writes never resume, as on real servers, and %s is false', (name, precondition) => {
+  expect(check(name)).toEqual({
+    unmet: expect.arrayContaining([precondition]),
+    violation: null,
+    witnessed: false,
+  });
+});
 
-test('a command that the user’s own files disable is no excuse', () => {
-  expect(check('refused-commands').violation).toMatch(/still reports r1 as the master/);
+test.each(['', '\n  isRandom: true'])('a command that the files disable is no excuse, with %j', (line) => {
+  const { violation } = check('refused-commands', (text) => text.replace('topology:', `topology:${line}`));
+  expect(violation).toMatch(/app had no write acknowledged, although s1, s2, s3, r2, r3 were connected/);
 });

@@ -14,15 +14,22 @@ import { propertiesNamed } from './propertiesNamed.ts';
 const properties = catalogue.filter(({ holds }) => holds);
 
 test('random clusters exercise every property, and violate none', () => {
-  assertProperty(properties, clusterOf(), {
+  const { exercised } = assertProperty(properties, clusterOf(), {
     numRuns: 300,
     mustReach: ['second-election', 'split-vote', 'tilt'],
   });
+  expect(Math.min(exercised['writes-resume'], exercised.convergence)).toBeGreaterThan(90);
 });
 
 test('most phased runs of random clusters are judged for convergence', () => {
   const { exercised } = assertProperty(propertiesNamed('convergence'), phasedClusterOf(), { numRuns: 30 });
   expect(exercised.convergence).toBeGreaterThan(15);
+});
+
+test('the liveness properties are exercised on pods', () => {
+  const liveness = propertiesNamed('writes-resume', 'convergence');
+  const { exercised } = assertProperty(liveness, runOf('example:kubernetes'), { numRuns: 8 });
+  expect(Object.keys(exercised)).toHaveLength(2);
 });
 
 test('a Compose project violates no property that holds with any settings', () => {

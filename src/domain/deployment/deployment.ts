@@ -209,7 +209,7 @@ export interface RunConditions extends DataWorkload {
 }
 
 export interface Deployment {
-  /** Its settings were drawn at random, so real servers need not recover with them. */
+  /** Its settings were drawn at random. No verdict depends on this. */
   readonly isRandom?: true;
   readonly name: string;
   readonly redis: readonly RedisNode[];

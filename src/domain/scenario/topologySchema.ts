@@ -201,7 +201,7 @@ export const topologySchema = lazy(() =>
     ),
     isRandom: optionalKey(
       z.literal(true),
-      'Written for a cluster of `clusterOf`. The properties of recovery then skip a group whose settings prevent it.',
+      'Written for a cluster of `clusterOf`. It changes neither a run nor a verdict.',
     ),
     hosts: optionalKey(
       nodeGroupsSchema('host'),

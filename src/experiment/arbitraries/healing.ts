@@ -13,7 +13,6 @@ import { actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.t
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { isChainedReplica, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import { monitorsOf } from '../runner/elections.ts';
 import { entryAt, faultTargetsOf, US_PER_MS } from './faultTargets.ts';
 import { LIMITING_SETTINGS } from './settingValues.ts';
 
@@ -54,7 +53,8 @@ function nodesOf(target: Target, deployment: Deployment): string[] {
 /** True if each group can elect a leader, promote a replica and accept writes without these nodes. */
 function canDoWithout(lost: readonly string[], deployment: Deployment): boolean {
   return masterGroupsOf(deployment).every((group) => {
-    const quorum = Math.max(...monitorsOf(deployment, group).map((monitor) => monitor.quorum));
+    const monitors = deployment.sentinels.flatMap(({ config }) => config.masters);
+    const quorum = Math.max(...monitors.filter(({ name }) => name === group.name).map((each) => each.quorum));
     const servers = deployment.redis.filter(
       ({ name }) =>
         group.servers.includes(name) && !lost.includes(name) && !isChainedReplica(deployment, name),

@@ -10,7 +10,7 @@ const scenariosOf = (constraints) =>
   sample(runOf(cluster, { atEvents: false, ...constraints }), 200).map(({ prepared }) => prepared.scenario);
 const stays = ({ verb }) => verb.forUs === null;
 
-test('every default run has a fault, most end in a quiet phase, and in some a fault stays', () => {
+test('every default run has a fault, most end in a repaired phase, and there only an outage that the cluster can do without stays', () => {
   const scenarios = scenariosOf({});
   expect(scenarios.filter(({ timeline }) => timeline.length === 0)).toEqual([]);
   const quiet = scenarios.filter(
@@ -18,7 +18,14 @@ test('every default run has a fault, most end in a quiet phase, and in some a fa
       durationUs - Math.max(...timeline.map(entryEndUs)) >= 1000 * convergenceMs(deployment),
   );
   expect(quiet.length).toBeGreaterThan(100);
-  expect(quiet.some(({ timeline }) => timeline.some(stays))).toBe(true);
+  const staying = quiet.map(({ timeline }) => timeline.filter(stays).map(({ verb }) => verb));
+  expect(new Set(staying.flat().map((verb) => verb.do))).toEqual(new Set(['isolate', 'pause']));
+  // Writes need two of the three servers, and an election two of the three Sentinels.
+  for (const verbs of staying)
+    for (const nodes of [[cluster.master, ...cluster.replicas], cluster.sentinels])
+      expect(nodes.filter((node) => verbs.some(({ target }) => target.includes(node))).length).toBeLessThan(
+        2,
+      );
 });
 
 test('stated options hold, also for faults at the steps of a failover', () => {

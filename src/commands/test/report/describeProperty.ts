@@ -1,25 +1,25 @@
 /** The full description of one protocol property, shown when the user asks for it by name. */
 
 import type { Property } from '../../../../properties/definition/property.ts';
-import { PRECONDITIONS } from '../../../../properties/definition/runPreconditions.ts';
+import { preconditionsOf } from '../../../../properties/definition/runPreconditions.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 
 const LABEL_WIDTH = 16;
 
-/** A few lines of plain text: the property's statement, precondition, time limit, assumptions and rules. */
+/** A few lines of plain text: the property's statement, time limit, preconditions and rules. */
 export function describeProperty(property: Property): string {
-  const { name, statement, arena, assumptions, parameters, formula, witness, rules, counterexample } =
-    property;
+  const { name, statement, parameters, formula, witness, rules, counterexample } = property;
   const rows: readonly (readonly [string, string | undefined])[] = [
     [
       'Real Sentinel',
       counterexample === undefined ? 'satisfies it' : 'violates it, although users often expect it',
     ],
-    ['Precondition', `${arena}: ${PRECONDITIONS[arena]}`],
     ['Limit', formula],
     ['Depends on', parameters.join(', ')],
     ['Exercised when', witness],
-    ['Assumes', assumptions.join('; ')],
+    ...preconditionsOf(property).map(
+      ({ name, text }, index) => [index === 0 ? 'Preconditions' : '', `${name}: ${text}`] as const,
+    ),
     ['Rules', rules.join(', ')],
   ];
   const filledRows = rows.filter(([, text]) => text !== undefined && text !== '');
