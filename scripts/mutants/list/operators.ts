@@ -86,6 +86,13 @@ export const operatorMutants: readonly Mutant[] = [
   ]),
   ...mutantsOf('sentinel/roles.ts', [
     {
+      id: 'disobedient-master-demoted-late',
+      find: 'waitMs: 4 * periods.publishMs',
+      replace: 'waitMs: 8 * periods.publishMs',
+      rule: 'S-ROLE-5',
+      wrong: 'a second master is demoted after 16 s instead of 8 s',
+    },
+    {
       id: 'disobedient-any-promotion-counts',
       find: '(instance.flags & PROMOTED) === 0 || ',
       replace: '',
