@@ -133,7 +133,9 @@ export function headlineOf(
   const [next = ''] = paragraphs;
   const fits = wrapKeepingUnits(next, width).length === 1;
   const showsNext = failure !== '' || (shown.length === 1 && cut === '' && (fits || reason !== ''));
-  const lines = [...shown.map((line) => paint.bold(line)), ...(showsNext ? [briefLine(next, width)] : [])];
+  // The fault follows with the whole text, so that the line need not break off.
+  const second = briefLine(next, width).replace(/ when .{10,} …$/, ' (see below).');
+  const lines = [...shown.map((line) => paint.bold(line)), ...(showsNext ? [second] : [])];
   return {
     lines: lines.map((line, index) => (index === 0 ? prefix : indent) + line),
     rest: [...(cut === '' ? [] : [cut]), ...paragraphs.slice(Number(showsNext && fits))],

@@ -78,7 +78,7 @@ test.each(['run', 'test --runs 2'])(
 
 test('test suggests check without the fault, which check does not take', async () => {
   const { err } = await cli('test example:redis-ha --fault "crash @master" --runs 1');
-  expect(err).toContain('sentinelsim check example:redis-ha)');
+  expect(err).toContain('sentinelsim check example:redis-ha\n');
 });
 
 test.each([

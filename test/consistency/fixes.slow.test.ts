@@ -59,7 +59,10 @@ const fixesOn = (screen: string): string[] =>
   (screen.match(/^Fix: .*(?:\n {9}[^ …].*)*/gm) ?? []).map((each) => oneLine(each).slice(5));
 
 function expectEffect(printed: string, before, after): void {
-  const lost = /lost writes (\S+) → ([\w,]+)/.exec(printed)?.slice(1) ?? [before.lost, before.lost];
+  const compared = printed
+    .replace(/lost writes (\S+) afterwards/, 'lost writes unknown → $1')
+    .replace('lost writes cannot be counted afterwards', `lost writes ${before.lost} → unknown`);
+  const lost = /lost writes (\S+) → ([\w,]+)/.exec(compared)?.slice(1) ?? [before.lost, before.lost];
   expect(lost, printed).toEqual([before.lost, after.lost]);
   const [, old = 'none', now = 'none'] =
     /write downtime (.*?) → (none|.*? (?:s|min))(?:;|\.(?: |$))/.exec(printed) ?? [];
@@ -72,7 +75,9 @@ async function expectTrueHeadline(args: readonly string[], screen: string, resul
   const promotions = result.failovers.filter(({ promotedAt }) => promotedAt !== null);
   const masters = result.final.filter(({ role }) => role === 'master');
   expect(headline).toContain(`Lost writes: ${lost}`);
-  if (downtime !== 'none') expect(headline).toContain(`Write downtime: ${downtime}`);
+  // With several clients, only the row has the downtimes.
+  if (downtime !== 'none' && result.clients.filter((each) => !each.measuresLossOnly).length === 1)
+    expect(headline).toContain(`Write downtime: ${downtime}`);
   expect(/No failover/.test(headline), headline).toBe(promotions.length === 0);
   if (/data set is lost/.test(headline)) {
     const [{ lost: loss }] = result.clients;

@@ -115,7 +115,7 @@ test('the removal of a safety setting comes with alternatives, its measured cost
   expect(after).toBeGreaterThan(5 * before);
   expect(flat((await tested(file, ...args)).out)).toMatch(
     new RegExp(
-      `subscribe.* as a trade-off: Remove .* lost writes from ${before} to ${after}.* allow no-write-fence`,
+      `subscribe.* as a trade-off: Remove .* lost writes from ${before} to ${after}.* allow=no-write-fence`,
     ),
   );
 });

@@ -42,7 +42,7 @@ test('test finds a fix for a threshold', async () => {
 
 test('test says that it found no fix', async () => {
   expect(await runTest('example:basic', '--require', 'downtime within 1s')).toMatch(
-    /Fix None was found in \d+ runs/,
+    /Fix None was found in \d+ trial runs/,
   );
 });
 
@@ -101,7 +101,7 @@ test('the command that test suggests writes the repair that test has tried, and 
 test('a cause describes the files as written', async () => {
   const text = await runTest(passingProject({ sentinels: 1, quorum: 1 }));
   expect(text).toMatch(
-    /Cause only \S+ monitors .* Fix Run three .* The tested edit: Add 2 Sentinels\. Set the quorum to 2/,
+    /Cause Only \S+ monitors .* Fix Run three .* The tested edit: Add 2 Sentinels\. Set the quorum to 2/,
   );
   expect(text).not.toContain('1 of 3');
 });

@@ -50,7 +50,7 @@ describe('built-in checks under single faults', () => {
   it('1 master, 2 replicas, 3 sentinels: survives all faults, and an isolated master loses writes', async () => {
     const { findingOf, text } = await runChecks({ replicas: 2, sentinels: 3 });
     expect(text).toMatch(
-      /^PASS {2}Recovers from each single fault\. Worst of \d+ runs: \d+\.\d s of write downtime, \d+ lost writes/,
+      /^PASS {2}Recovers from each single fault \(\d+ runs\)\.\n\n +Write downtime +\d+\.\d s at worst.*Lost writes +\d+ at worst/s,
     );
     expect(findingOf('takes-over').worst!.value).toBeGreaterThan(5000);
     expect(findingOf('lost-writes').counterexample!.prepared.scenario.timeline.at(-1)!.verb.do).toBe(
@@ -64,7 +64,7 @@ describe('built-in checks under single faults', () => {
     expect(text).toMatch(
       /^FAIL {2}No failover happens when a1 crashes, .*: writes resume only when the fault ends/,
     );
-    expect(text).toMatch(/✗ Write downtime/);
+    expect(text).toMatch(/✗ Failover +no failover happens/);
   });
 
   it('1 master without replicas, 3 sentinels: no failover happens', async () => {

@@ -23,12 +23,12 @@ test('a likely split vote that breaks a threshold is a WARN, and its saved run r
   expect([status, to - from]).toEqual([1, splitVote.downtimeMs]);
 });
 
-test('a rare one passes, and the headline names the threshold', async () => {
+test('a rare one passes, and only the row of the election names it', async () => {
   const { out } = await testBasic(...LIMIT);
   expect(out).toMatch(
-    /^PASS .* Worst of 1 run: .*\n +A tied leader election would take 4\d.*, over your limit/,
+    /^PASS [^\n]*\n\n.*a split vote would take 4\d[^\n]*, over your limit/s,
   );
-  expect(out).toMatch(/! Split vote +20 s +4\d\.\d s .*failover-timeout\n.* at 0.05 ms latency \(95 % CI/);
+  expect((await testBasic(...LIMIT, '--verbose')).out).toMatch(/! Split vote +20 s +4\d\.\d s .*failover-timeout\n.* at 0.05 ms latency \(95 % CI/);
 });
 
 test('a lower failover-timeout meets the threshold', async () => {

@@ -78,13 +78,13 @@ test('a resync that starts over fails the test, with its cause and a tried fix',
 
 test.each(['test', 'run'])('%s waits for a server that needs minutes to load', async (command) => {
   expect(
-    await report(command, ['maxmemory=0', 'data=12gb'], ...(command === 'test' ? fewRuns() : [])),
+    await report(command, ['maxmemory=0', 'data=12gb'], ...(command === 'test' ? [...fewRuns(), '--verbose'] : [])),
   ).toMatch(/^0 .*data 12 GB.*no load.*loading-speed/);
 });
 
-test('a PASS says that the cluster was empty and idle', async () => {
+test('a PASS says that the cluster had no data or load', async () => {
   expect(await report('test', [], ...fewRuns())).toMatch(
-    /^0 PASS.*empty and idle \(--change data=.* --change load=/,
+    /^0 PASS.*no data or load/,
   );
 });
 

@@ -36,7 +36,7 @@ test('a failed operation leads a WARN, breaks no threshold, and can be replayed'
   const { status, out } = await runTest(OVERWRITTEN, ['--require', 'downtime within 60s'], cwd);
   expect(status).toBe(0);
   expect(out).toMatch(/^WARN {2}Writes do not resume after a failover and then a restart of all containers/);
-  expect(out).toMatch(/Cause +each start overwrites the config file of s1.*compose.yaml:17.*Tried: it/s);
+  expect(out).toMatch(/Cause +Each start overwrites the config file of s1.*compose.yaml:17.*Tried: it/s);
   const replay = await runCli(/^Replay +sentinelsim (.*)/m.exec(out)[1].split(' '), { cwd });
   expect(replay.out).toMatch(/^FAIL {2}Writes do not resume/);
   expect(readFileSync(join(cwd, 'found/.gitignore'), 'utf8')).toBe('*\n');
@@ -94,7 +94,7 @@ test('a script that waits for the first master is named as the cause', async () 
     'exec redis-sentinel',
     'until redis-cli -h r1 role | grep -q master; do sleep 5; done; $&',
   );
-  expect((await runTest(projectOf(waiting))).out).toMatch(/Cause +the start script of s1 .*Tried: /s);
+  expect((await runTest(projectOf(waiting))).out).toMatch(/Cause +The start script of s1 .*Tried: /s);
 });
 
 test('anonymous volumes lose persisted data, but a cache may come back empty', () => {

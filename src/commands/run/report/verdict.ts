@@ -71,7 +71,10 @@ export function verdictSection(
     .filter(({ text }) => text !== named[0]?.text)
     .map(({ text }) => `Caution: ${text}`);
   const notes = [...details, ...unstated];
-  const { lines, rest } = headlineOf({ verdict, result: sentence, knownFailures, notes }, paint);
+  const uncautioned = knownFailures.filter(
+    ({ text }, index) => index === 0 || !cautions.some((each) => each.text === text),
+  );
+  const { lines, rest } = headlineOf({ verdict, result: sentence, knownFailures: uncautioned, notes }, paint);
   const paragraphs = rest.filter(
     (text) => !rest.some((other) => other.startsWith(`Caution: ${text.slice(0, -1)}`)),
   );
@@ -149,7 +152,7 @@ function leadingTexts(
   const stopped = writers.flatMap(({ name, hasOpenOutage }) => (hasOpenOutage ? name : []));
   const isPartial =
     worst?.text === OUTCOME_TEXTS['writes-stop'] && stopped.length > 0 && stopped.length < writers.length;
-  const worstText = isPartial ? `${worst.text} for ${formatList(stopped)}` : worst?.text;
+  const worstText = isPartial ? `${worst.text} for the client${stopped.length > 1 ? 's' : ''} ${formatList(stopped)}` : worst?.text;
   const clauses = [worst?.outcome === 'writes-stop' && outlook ? null : worstText, outlook];
   const texts = clauses.flatMap((clause) => (clause ? `${capitalize(clause)}.` : []));
   if (!problemWithoutFaults) return texts;

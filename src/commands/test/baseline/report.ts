@@ -9,6 +9,7 @@ import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { ChangedLines } from './changedLines.ts';
 import type { Tested } from './compareTests.ts';
@@ -38,11 +39,12 @@ const STATUSES: Readonly<Record<Difference['status'], readonly [mark: string, te
   same: [' ', ''],
 };
 const MAX_CHANGED_LINES = 6;
+const MAIN_FIGURES = ['Write downtime', 'Lost writes'];
 
 const changedText = ({ text, at }: ChangedLines): string =>
   at.length === 0 ? text : `${text} (${linesText(at)})`;
 
-const tableOf = ({ differences }: BaselineResult): string[][] => [
+const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[][] => [
   ['  Worst run', 'Baseline', 'Now', ''],
   ...differences.map(({ label, status, before, after }) => [
     `${STATUSES[status][0]} ${label}`,
@@ -68,17 +70,24 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
   const changed = changedLines.flatMap((each, index) =>
     labelledText(index === 0 ? 'Changed' : '', changedText(each)),
   );
-  const [head, ...rows] = alignColumns(tableOf(comparison), 3).map((line) => line.trimEnd());
-  const footer = footerLines({ assumptions, alsoAssumes: [method], next: [next] });
+  const isVerbose = maxLines === Infinity;
+  const differences = comparison.differences.filter(
+    ({ status, label }) => isVerbose || status !== 'same' || MAIN_FIGURES.includes(label),
+  );
+  const unchanged = comparison.differences.length - differences.length;
+  const [head, ...rows] = alignColumns(tableOf({ differences }), 3).map((line) => line.trimEnd());
+  const isBrief = !isVerbose && verdict === 'PASS';
+  const footer = footerLines({ assumptions, isBrief, alsoAssumes: [method], next: [next] });
   const body = [
     ...lines,
     '',
     ...(changed.length === 0
       ? []
-      : [...clampLines(changed, maxLines === Infinity ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH), '']),
+      : [...clampLines(changed, isVerbose ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH), '']),
     ...(rollout.length === 0 ? [] : [...labelledText('Deploy', rollout.join(' ')), '']),
     paint.dim(head!),
     ...rows,
+    ...(unchanged === 0 ? [] : [`  ${pluralize(unchanged, 'other result is', 'other results are')} unchanged (--verbose).`]),
     '',
     ...noteLines(rest),
   ];
