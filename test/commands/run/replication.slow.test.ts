@@ -78,14 +78,16 @@ test('a resync that starts over fails the test, with its cause and a tried fix',
 
 test.each(['test', 'run'])('%s waits for a server that needs minutes to load', async (command) => {
   expect(
-    await report(command, ['maxmemory=0', 'data=12gb'], ...(command === 'test' ? [...fewRuns(), '--verbose'] : [])),
+    await report(
+      command,
+      ['maxmemory=0', 'data=12gb'],
+      ...(command === 'test' ? [...fewRuns(), '--verbose'] : []),
+    ),
   ).toMatch(/^0 .*data 12 GB.*no load.*loading-speed/);
 });
 
 test('a PASS says that the cluster had no data or load', async () => {
-  expect(await report('test', [], ...fewRuns())).toMatch(
-    /^0 PASS.*no data or load/,
-  );
+  expect(await report('test', [], ...fewRuns())).toMatch(/^0 PASS.*no data or load/);
 });
 
 test('look shows the replication IDs and the backlog of a promoted replica', () => {

@@ -47,7 +47,7 @@ function goalWordings(study: FaultStudy, [full, brief]: Scope): string[] {
 }
 
 function goalText({ require }: FaultStudy): string {
-  if (require.length === 0) return 'the checks of test';
+  if (require.length === 0) return 'the recovery and data checks';
   return require.length <= 2 ? quoted(require) : `all ${require.length} thresholds`;
 }
 

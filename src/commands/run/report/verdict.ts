@@ -152,7 +152,9 @@ function leadingTexts(
   const stopped = writers.flatMap(({ name, hasOpenOutage }) => (hasOpenOutage ? name : []));
   const isPartial =
     worst?.text === OUTCOME_TEXTS['writes-stop'] && stopped.length > 0 && stopped.length < writers.length;
-  const worstText = isPartial ? `${worst.text} for the client${stopped.length > 1 ? 's' : ''} ${formatList(stopped)}` : worst?.text;
+  const worstText = isPartial
+    ? `${worst.text} for the client${stopped.length > 1 ? 's' : ''} ${formatList(stopped)}`
+    : worst?.text;
   const clauses = [worst?.outcome === 'writes-stop' && outlook ? null : worstText, outlook];
   const texts = clauses.flatMap((clause) => (clause ? `${capitalize(clause)}.` : []));
   if (!problemWithoutFaults) return texts;

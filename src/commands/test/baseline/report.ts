@@ -87,7 +87,9 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
     ...(rollout.length === 0 ? [] : [...labelledText('Deploy', rollout.join(' ')), '']),
     paint.dim(head!),
     ...rows,
-    ...(unchanged === 0 ? [] : [`  ${pluralize(unchanged, 'other result is', 'other results are')} unchanged (--verbose).`]),
+    ...(unchanged === 0
+      ? []
+      : [`  ${pluralize(unchanged, 'other result is', 'other results are')} unchanged (--verbose).`]),
     '',
     ...noteLines(rest),
   ];
