@@ -76,6 +76,12 @@ test.each(['run', 'test --runs 2'])(
   },
 );
 
+test('test reports the named fault as it is, and says that it tested no other', async () => {
+  const question = 'test example:basic --fault "down host-1" --runs 2 --require';
+  expect((await cli(`${question} "downtime within 3s"`)).out).toMatch(/^FAIL .* the host of redis-1 is down/);
+  expect((await cli(`${question} "downtime within 30s"`)).out).toMatch(/^PASS .*No other fault/);
+});
+
 test('test suggests check without the fault, which check does not take', async () => {
   const { err } = await cli('test example:redis-ha --fault "crash @master" --runs 1');
   expect(err).toContain('sentinelsim check example:redis-ha\n');

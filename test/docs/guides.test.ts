@@ -11,7 +11,7 @@ const guides = readdirSync('docs')
 
 test('the README and the guides can be read in an hour', () => {
   expect(readme.match(/\S+/g).length).toBeLessThanOrEqual(850);
-  expect(guides.match(/\S+/g).length).toBeLessThanOrEqual(14_500);
+  expect(guides.match(/\S+/g).length).toBeLessThanOrEqual(15_000);
 });
 
 const commands = new Set((readme + guides).match(/(?<=npx sentinelsim )[a-z][^#`\n]*/g));

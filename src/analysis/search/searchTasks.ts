@@ -194,6 +194,9 @@ function shrink(plan: EvaluablePlan, task: ShrinkTask): Counterexample {
   if (isNamedFaultRun(index)) return counted(unshrunk(plan, task));
   if (plan.space.kind === 'single')
     return minValue === null ? withOtherSeedsOfCase(plan, unshrunk(plan, task)) : unshrunk(plan, task);
+  // The report and its replay command must show the fault that `--fault` names, and no simpler one.
+  if (plan.space.kind === 'around' && plan.space.base.reading?.fault !== undefined && !hasRandomFaults(plan))
+    return counted(unshrunk(plan, task), generateRun(plan, index));
   // A missing failover, for one, is also missing without the fault that should have caused it.
   if (
     checkIndex >= plan.questions.length + plan.properties.length &&

@@ -180,7 +180,7 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
     verdict === null
       ? costTexts(document).toSpliced(leadsWithCost ? 2 : 0, 0, outcome.text)
       : [
-          ...expectationsText(document, tests),
+          ...expectationsText(document),
           ...(podFailure === null ? [] : [capitalize(podFailure)]),
           outcome.text,
         ];
@@ -213,7 +213,7 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
   );
 }
 
-function expectationsText(document: RunDocument, tests: readonly MasterVerdict[]): string[] {
+function expectationsText(document: RunDocument): string[] {
   const checks = runChecksOf(document, []);
   const total = pluralize(checks.length, 'expectation');
   const count = (wanted: CheckStatus) => checks.filter(({ status }) => status === wanted).length;
@@ -221,7 +221,7 @@ function expectationsText(document: RunDocument, tests: readonly MasterVerdict[]
   if (count('failed') === 1) return [`"${failed!.text}" is not met.`];
   if (count('failed') > 0) return [`${count('failed')} of ${total} failed.`];
   if (count('unexercised') > 0) return [`${count('unexercised')} of ${total} could not be measured.`];
-  if (tests.length > 0 || checks.length === 0) return [];
+  if (checks.length === 0) return [];
   return [checks.length === 1 ? `"${checks[0]!.text}" is met.` : `The run meets its ${total}.`];
 }
 
