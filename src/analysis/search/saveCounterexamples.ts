@@ -97,6 +97,11 @@ function isReplayedByTarget(space: RandomFaultSpace, finding: SearchFinding): bo
   const isBuiltIn = finding.check.property === null && finding.check.requirement === null;
   return (
     space.kinds.length === 0 &&
+    // Shrinking may have left out some of its faults.
+    !(
+      hasFailed(finding) &&
+      finding.counterexample!.prepared.scenario.timeline.length < space.base.scenario.timeline.length
+    ) &&
     !finding.check.requirement?.faults &&
     (space.hasOwnClients || space.base.isDeployment) &&
     !(isBuiltIn && hasFailed(finding))

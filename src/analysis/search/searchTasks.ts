@@ -9,7 +9,7 @@ import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import { cachedJudge, type Judge, withTimeline } from '../../experiment/shrinking/failingRun.ts';
 import { type OtherSeeds, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../experiment/shrinking/shrinkCounterexample.ts';
-import { simplestRun } from '../../experiment/shrinking/simplestRun.ts';
+import { simplestRun, withoutNeedlessFaults } from '../../experiment/shrinking/simplestRun.ts';
 import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { memoize } from '../../util/memoize.ts';
@@ -154,10 +154,15 @@ function withOnlyCheck(plan: EvaluablePlan, checkIndex: number): EvaluablePlan {
 
 type ShrinkTask = SearchTask & { do: 'shrink' };
 
-function unshrunk(plan: EvaluablePlan, { index, checkIndex }: ShrinkTask): Counterexample {
+function verdictsAt(plan: EvaluablePlan, index: number): Pick<JudgedRun, 'run' | 'verdicts'> {
   const latest = latestRuns.get(plan);
   const { run, verdicts } = latest?.index === index ? latest : judgeRunAt(plan, index);
   latestRuns.set(plan, { index, run, verdicts });
+  return { run, verdicts };
+}
+
+function unshrunk(plan: EvaluablePlan, { index, checkIndex }: ShrinkTask): Counterexample {
+  const { run, verdicts } = verdictsAt(plan, index);
   const { violation, violatedAtMs } = verdicts[checkIndex]!;
   const shrinks = plan.space.kind === 'single' || isNamedFaultRun(index) ? 0 : null;
   return { checkIndex, index, shrinks, violation, violatedAtMs, seed: run.seed, prepared: run.prepared };
@@ -166,10 +171,11 @@ function unshrunk(plan: EvaluablePlan, { index, checkIndex }: ShrinkTask): Count
 /** One single fault often fails several checks, which then share its runs with other seeds. */
 const repeatedCasesOf = memoize((_: EvaluablePlan) => new Map<number, RepeatedCase>());
 
-/** A single fault is minimal, and its run has the length that its checks need. */
+/** A single fault is already minimal. */
 function withOtherSeedsOfCase(plan: EvaluablePlan, found: Counterexample): Counterexample {
   const cases = repeatedCasesOf(plan);
-  if (!cases.has(found.index)) cases.set(found.index, repeatCase(found, plan));
+  if (!cases.has(found.index))
+    cases.set(found.index, repeatCase(found, plan, verdictsAt(plan, found.index).verdicts));
   const { saved, otherSeeds } = cases.get(found.index)!;
   return { ...found, saved, otherSeeds: otherSeeds[found.checkIndex]! };
 }
@@ -183,6 +189,19 @@ function judgeOf(fullPlan: EvaluablePlan, { checkIndex, minValue }: ShrinkTask):
     // The text of a built-in check states how long the cluster has had to recover, which an earlier end must not change.
     return violation === null ? null : { violation, violatedAtMs, isTextExact: plan.questions.length > 0 };
   });
+}
+
+function shrunkRunOf(
+  drawn: ArbitraryRun,
+  judge: Judge,
+  plan: SearchPlan,
+  { minValue }: ShrinkTask,
+): ArbitraryRun {
+  // The user's own faults keep their nodes and times.
+  if (plan.space.kind === 'around' && !hasRandomFaults(plan))
+    return withoutNeedlessFaults(drawn, judge, { keepsRepairs: true });
+  // A worst run is only an illustration.
+  return minValue === null ? shrinkCounterexample(drawn, judge) : simplestRun(drawn, judge);
 }
 
 function shrink(plan: EvaluablePlan, task: ShrinkTask): Counterexample {
@@ -213,9 +232,7 @@ function shrink(plan: EvaluablePlan, task: ShrinkTask): Counterexample {
   );
   const drawn = details.counterexample?.[0];
   if (drawn === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);
-  // The user's own timeline keeps its nodes and its length, and a worst run is only an illustration.
-  const isRewritten = minValue === null && (plan.space.kind === 'clusters' || hasRandomFaults(plan));
-  const run = isRewritten ? shrinkCounterexample(drawn, judge) : simplestRun(drawn, judge);
+  const run = shrunkRunOf(drawn, judge, plan, task);
   const { violation = null, violatedAtMs } = minValue === null ? judge(run)! : {};
   const { prepared, seed } = run;
   const found = { checkIndex, index, shrinks: details.numShrinks, violation, violatedAtMs, seed };

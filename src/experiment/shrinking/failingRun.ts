@@ -18,8 +18,8 @@ export interface Failure {
 export type Judge = (run: ArbitraryRun) => Failure | null;
 
 /** Many attempts repeat a run, for example if they shrink a choice that no fault uses. */
-export function cachedJudge(judge: Judge): Judge {
-  const knownOf = memoize((_: Scenario['deployment']) => new Map<string, Failure | null>());
+export function cachedJudge<Verdict>(judge: (run: ArbitraryRun) => Verdict): (run: ArbitraryRun) => Verdict {
+  const knownOf = memoize((_: Scenario['deployment']) => new Map<string, Verdict>());
   return (run) => {
     const { deployment, ...rest } = run.prepared.scenario;
     const known = knownOf(deployment);

@@ -18,6 +18,7 @@ import {
   isRepairEntry,
   namesOf,
   shiftedFrom,
+  withEarlierStart,
   withLength,
   withTargets,
 } from './timelineEdits.ts';
@@ -140,5 +141,7 @@ export function portableRun(run: ArbitraryRun, judge: Judge): ArbitraryRun {
     }
     if (best === current) break;
   }
-  return best;
+  // Before these edits, an earlier start may have missed the timers of the own seed.
+  const earlier = withEarlierStart(timelineOf(best)).map((timeline) => withTimeline(best, timeline));
+  return earlier.find((each) => failsToo(each) && missesOf(each, misses.length) !== null) ?? best;
 }

@@ -55,6 +55,8 @@ export function shortestRun(run: ArbitraryRun, judge: Judge, options: ShrinkOpti
     if (failure === null || !isSameFailure(failure, judge(run)!)) return false;
     if (isJudgedAtEnd && isCutShort(shorter)) return false;
     if (smallerFailingRun(shorter, judge, options) !== null) return false;
+    // An exact text that stays the same does not depend on the end of the run.
+    if (failure.isTextExact) return true;
     let differences = 0;
     const differs = (seed: number) =>
       (judge({ ...shorter, seed }) === null) !== (judge({ ...run, seed }) === null);

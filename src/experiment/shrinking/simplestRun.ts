@@ -11,7 +11,7 @@ import {
   isRepairEntry,
   mayEnd,
   namesOf,
-  shiftedFrom,
+  withEarlierStart,
   withLength,
   withTargets,
 } from './timelineEdits.ts';
@@ -61,8 +61,7 @@ function wholeSecondsNear(us: number, upFirst = false): number[] {
 
 /** The timeline with an earlier start, one target less, or a time in whole seconds. */
 function* simplerTimelines(timeline: Entries): Generator<Entries> {
-  const idleUs = Math.floor((timeline[0]?.atUs ?? 0) / SECOND_US) * SECOND_US;
-  if (idleUs > 0) yield shiftedFrom(timeline, 0, -idleUs);
+  yield* withEarlierStart(timeline);
   for (const [index, entry] of timeline.entries()) {
     for (const name of isRepairEntry(entry) ? [] : namesOf(entry)) {
       const fewer = withTargets(entry, (target) =>

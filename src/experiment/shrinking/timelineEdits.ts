@@ -3,6 +3,7 @@
 import { isRepair, meaningOf, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { targetsOf } from '../../simulation/run/timeline.ts';
+import { SECOND_US } from '../../util/time.ts';
 
 export type Entries = readonly TimelineEntry[];
 
@@ -42,3 +43,9 @@ export const withLength = (entry: TimelineEntry, forUs: number | null): Timeline
 /** Moves the entry at `index` and all later ones. */
 export const shiftedFrom = (timeline: Entries, index: number, byUs: number): Entries =>
   timeline.map((entry, position) => (position < index ? entry : { ...entry, atUs: entry.atUs + byUs }));
+
+/** The timeline without the whole seconds before its first entry, if there are any. */
+export function withEarlierStart(timeline: Entries): Entries[] {
+  const idleUs = Math.floor((timeline[0]?.atUs ?? 0) / SECOND_US) * SECOND_US;
+  return idleUs > 0 ? [shiftedFrom(timeline, 0, -idleUs)] : [];
+}
