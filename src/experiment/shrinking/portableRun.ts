@@ -7,6 +7,7 @@ import type { EventName } from '../../../models/events.ts';
 import { actionDurationUs, type TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { SENTINEL_EVENTS } from '../arbitraries/failoverSteps.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
@@ -27,7 +28,7 @@ import {
 const MAX_TUNING_RUNS = 400;
 /** An edit must make one of so many seeds fail that did not. */
 const SCREENING_SEEDS = 4;
-/** An entry is tried after each of the last so many kinds of event before it. */
+/** An entry is tried after each of the last so many events before it. */
 const EVENTS_PER_ENTRY = 3;
 const AWAITED_EVENTS: readonly EventName[] = [...SENTINEL_EVENTS, '+convert-to-slave', '+tilt', '-tilt'];
 
@@ -37,18 +38,23 @@ function* afterEvents(run: ArbitraryRun): Generator<Entries> {
   const simulation = new Simulation(run.prepared, run.seed);
   const timed = simulation.timeline.entries;
   simulation.runTo(Math.min(simulation.endUs - 1, Math.max(0, ...timed.map(({ atUs }) => atUs))));
-  const events = simulation.recorder.announcements.filter(({ event }) => AWAITED_EVENTS.includes(event));
+  // An entry waits from the action before the event on, so only the first event of each kind after an action counts.
+  const events = firstOfEach(
+    simulation.recorder.announcements.flatMap(({ event, atUs }) => {
+      const eventUs = atUs - simulation.zeroUs;
+      const fromUs = timed.findLast((entry) => entry.atUs < eventUs)?.atUs;
+      return fromUs !== undefined && AWAITED_EVENTS.includes(event) ? { event, eventUs, fromUs } : [];
+    }),
+    ({ event, fromUs }) => `${event} ${fromUs}`,
+  );
   for (const [index, entry] of timeline.entries()) {
-    if (index === 0 || entry.after !== undefined) continue;
-    const earlier = timed.findLast(({ atUs }) => atUs < entry.atUs);
-    const sinceUs = timeline.slice(0, index).some(({ after }) => after) ? earlier?.atUs : timeline[0]!.atUs;
-    const preceding = events
-      .map(({ event, atUs }) => ({ event, atUs: atUs - simulation.zeroUs }))
-      .filter(({ atUs }) => atUs > (sinceUs ?? 0) && atUs < entry.atUs)
-      .filter(({ event }, position, all) => all.findIndex((each) => each.event === event) === position);
-    for (const { event, atUs } of preceding.reverse().slice(0, EVENTS_PER_ENTRY))
-      for (const delayUs of new Set([0, 1000 * Math.floor((entry.atUs - atUs) / 1000)]))
-        yield timeline.with(index, { ...entry, atUs: timeline[index - 1]!.atUs, after: { event, delayUs } });
+    const preceding = entry.after ? [] : events.filter(({ eventUs }) => eventUs < entry.atUs);
+    for (const { event, eventUs, fromUs } of preceding.slice(-EVENTS_PER_ENTRY).reverse()) {
+      // After an entry that waits itself, the time differs from seed to seed.
+      const atUs = timeline.findLast((each) => each.atUs <= fromUs)!.atUs;
+      for (const delayUs of new Set([0, 1000 * Math.floor((entry.atUs - eventUs) / 1000)]))
+        yield timeline.with(index, { ...entry, atUs, after: { event, delayUs } });
+    }
   }
 }
 
