@@ -59,6 +59,13 @@ test('the likely cause of lost data names the server that restarted', async () =
   expect(screen).toMatch(/Likely cause: redis-[23] has no AOF/);
 });
 
+test('run says where the time goes if a limit on the downtime is missed', async () => {
+  const flags = ['--fault', 'partition @master for 40s', '--require', 'downtime within 3s'];
+  expect(await screenOf('run', 'example:basic', ...flags)).toMatch(
+    /Longest part of the downtime: detection.* lower down-after/,
+  );
+});
+
 test('all four commands give one line and one fix', async () => {
   const path = folderWith(({ sentinels }) => remove(sentinels, 'sentinel auth-pass'));
   for (const command of ['check', 'test', 'run', 'explain']) {

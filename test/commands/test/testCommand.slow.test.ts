@@ -165,7 +165,9 @@ it('--quiet prints nothing for a passing deployment, but still saves its worst r
 
 it('--laws ends with a command that continues the search on the next seeds', async () => {
   const { out: text } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
-  expect(text).toMatch(/Next +sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/);
+  expect(text).toMatch(
+    /Next +--verbose · sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/,
+  );
 });
 
 it('--about describes a property and needs no deployment', async () => {

@@ -16,6 +16,7 @@ import {
   gapsEndingAfter,
   isWriter,
   longestOutageMs,
+  writeDowntimeOf,
 } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { OUTCOME_TEXTS } from '../../../domain/verdict/outcomes.ts';
@@ -26,6 +27,7 @@ import {
   type Verdict,
   verdictFields,
 } from '../../../domain/verdict/verdict.ts';
+import { downtimeCauseOf } from '../../../simulation/run/downtimeCause.ts';
 import { proxyClientName } from '../../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
@@ -164,6 +166,21 @@ function leadingTexts(
   ];
 }
 
+/** The fixes of a run may all aim at its lost writes, so a missed limit on the downtime gets its own cause. */
+function missedDowntimeTexts(
+  document: RunDocument,
+  checks: readonly RunCheck[],
+  { deployment }: ReportContext,
+): string[] {
+  const downtime = writeDowntimeOf(document);
+  const isMissed = checks.some(({ status, text }) => status === 'failed' && text.startsWith('downtime'));
+  if (!isMissed || !downtime?.gap || downtime.isOpen || deployment === undefined) return [];
+  const { text, ms, remedy } = downtimeCauseOf(document, downtime.client, downtime.gap, deployment);
+  return [
+    `Longest part of the downtime: ${text} (${formatDowntime(ms)}).${remedy && ` To shorten it, ${remedy} (not tried).`}`,
+  ];
+}
+
 /** A longer reason would push the figures out of the two lines of a headline. */
 const MAX_LEADING_REASON = 120;
 
@@ -188,6 +205,7 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
     ...(context.exhaustedResources ?? []),
     ...scopeTexts(verdict, context),
     ...unexercisedTexts(checks),
+    ...missedDowntimeTexts(document, checks, context),
     ...outcome.details,
     ...likelyCauseTexts(context.likelyCause),
     ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
