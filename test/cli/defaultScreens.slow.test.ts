@@ -51,12 +51,11 @@ test('run and test show the downtime of each client', async () => {
 });
 
 test('the likely cause of lost data names the server that restarted', async () => {
-  const faults = ['crash redis-1 for 20s', 'crash @master at 60s for 500ms'].flatMap((each) => [
-    '--fault',
-    each,
-  ]);
+  const faults = ['crash redis-1 for 20s', 'pause redis-2 for 20s', 'crash redis-3 at 60s for 500ms'].flatMap(
+    (each) => ['--fault', each],
+  );
   const screen = await screenOf('run', 'example:basic', '--change', 'appendonly=no', ...faults);
-  expect(screen).toMatch(/Likely cause: redis-[23] has no AOF/);
+  expect(screen).toMatch(/Likely cause: redis-3 has no AOF/);
 });
 
 test('run says where the time goes if a limit on the downtime is missed', async () => {
