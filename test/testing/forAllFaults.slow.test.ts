@@ -33,6 +33,7 @@ test('a failure shrinks to one fault, is explained, replays and opens in the lab
   const { message, replay, file, cause } = error;
   expect(replay).toMatchObject({ apps: ['a', 'b'], timeline: [{ cut: expect.anything() }] });
   expect(message).toContain(`(seed ${replay.seed}):\n  { at: '1s', cut: `);
+  expect(replay.timeline[0].cut.flat()).toContain('@master');
   expect(message).toContain('Failover of mymaster');
   expect(message).toContain(`sentinelsim lab ${file}`);
   await expect(withCluster('examples/redis-ha', replay, oneHolder)).rejects.toThrow(cause.message);
@@ -42,6 +43,20 @@ test('a failure shrinks to one fault, is explained, replays and opens in the lab
   const { trace, phases } = recordedRunView(loadDocumentInput(file, null).told);
   expect(trace.document.actions[0].do).toBe('cut');
   expect(phases).not.toBeNull();
+});
+
+test('a fault is long enough for other seeds, and the report counts those that fail', async () => {
+  const hasNoFailover = async (cluster) => {
+    await cluster.sleep('15s');
+    return cluster.result().failovers.every(({ promotedAt }) => promotedAt === null);
+  };
+  const options = { kinds: ['pause-master'], until: '0s', maxFaults: 1, out: newFolder() };
+  const { message, replay } = await forAllFaults(options, hasNoFailover).catch((thrown) => thrown);
+  let failed = 0;
+  for (let seed = 1; seed <= 20; seed++)
+    if (!(await withCluster({ ...replay, seed }, hasNoFailover))) failed++;
+  expect(message).toContain(`It fails again with ${failed} of 20 other seeds.`);
+  expect(failed).toBeGreaterThanOrEqual(18);
 });
 
 test('a correct body passes every run, each with faults of its own', async () => {

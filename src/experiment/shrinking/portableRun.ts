@@ -4,7 +4,7 @@
  */
 
 import type { EventName } from '../../../models/events.ts';
-import { actionDurationUs, type TimelineEntry } from '../../domain/scenario/scenario.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { firstOfEach } from '../../util/sorted.ts';
@@ -17,10 +17,10 @@ import { withOwnEnd, withRoles } from './roleTargets.ts';
 import {
   type Entries,
   isRepairEntry,
+  lengthened,
   namesOf,
   shiftedFrom,
   withEarlierStart,
-  withLength,
   withTargets,
 } from './timelineEdits.ts';
 
@@ -63,10 +63,7 @@ function* withMargins(run: ArbitraryRun): Generator<Entries> {
   const { timeline, deployment } = run.prepared.scenario;
   const failoverUs = SECOND_US * Math.ceil(promptFailoverMs(deployment) / 1000);
   for (const byUs of [2 * SECOND_US, failoverUs]) {
-    const longer = (entry: TimelineEntry) => {
-      const forUs = actionDurationUs(entry.verb);
-      return forUs === null ? entry : withLength(entry, forUs + byUs);
-    };
+    const longer = (entry: TimelineEntry) => lengthened(entry, byUs);
     for (const [index, entry] of timeline.entries()) {
       if (longer(entry) !== entry) yield timeline.with(index, longer(entry));
       if (index === 0 || entry.after !== undefined) continue;

@@ -2,12 +2,13 @@
 
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { faultTargetsOf } from '../../experiment/arbitraries/faultTargets.ts';
 import { timelineOf } from '../../experiment/shrinking/failingRun.ts';
-import { type OtherSeeds, reportedSeeds } from '../../experiment/shrinking/otherSeeds.ts';
+import { type OtherSeeds, reportedSeeds, tuningSeeds } from '../../experiment/shrinking/otherSeeds.ts';
 import { withRoles } from '../../experiment/shrinking/roleTargets.ts';
 import { smallerTimelines } from '../../experiment/shrinking/simplestRun.ts';
-import type { Entries } from '../../experiment/shrinking/timelineEdits.ts';
+import { type Entries, lengthened } from '../../experiment/shrinking/timelineEdits.ts';
 import type { FailedRun } from './counterexample.ts';
 
 interface DrawnFailure {
@@ -37,7 +38,13 @@ export async function shrinkFailedRun(
   drawn: DrawnFailure,
   failureOf: (seed: number, timeline: Entries) => Promise<FailedRun | null>,
 ): Promise<{ readonly failed: FailedRun; readonly otherSeeds: OtherSeeds }> {
+  const { deployment } = drawn.prepared.scenario;
   let { timeline, failed } = drawn;
+  const countFailures = async (seeds: readonly number[], entries: Entries): Promise<number> => {
+    let count = 0;
+    for (const seed of seeds) if ((await failureOf(seed, entries)) !== null) count++;
+    return count;
+  };
   const takeFirstFailing = async (candidates: Iterable<Entries>): Promise<boolean> => {
     for (const candidate of candidates) {
       const failure = await failureOf(drawn.seed, candidate);
@@ -48,13 +55,16 @@ export async function shrinkFailedRun(
     return false;
   };
   const leaveOutFaults = async () => {
-    const { deployment } = drawn.prepared.scenario;
     while (await takeFirstFailing(smallerTimelines(timeline, deployment, { keepsRepairs: true })));
   };
   await leaveOutFaults();
   if (await takeFirstFailing([timelineWithRoles(drawn, timeline)])) await leaveOutFaults();
+  // fast-check stops at the shortest fault that fails with one seed.
+  const tuning = tuningSeeds(drawn.seed);
+  const count = await countFailures(tuning, timeline);
+  const longer = timeline.map((entry) => lengthened(entry, 1000 * promptFailoverMs(deployment)));
+  const isBetter = count < tuning.length && (await countFailures(tuning, longer)) > count;
+  if (isBetter && (await takeFirstFailing([longer]))) await leaveOutFaults();
   const seeds = reportedSeeds(drawn.seed);
-  let count = 0;
-  for (const seed of seeds) if ((await failureOf(seed, timeline)) !== null) count++;
-  return { failed, otherSeeds: { failed: count, tried: seeds.length } };
+  return { failed, otherSeeds: { failed: await countFailures(seeds, timeline), tried: seeds.length } };
 }

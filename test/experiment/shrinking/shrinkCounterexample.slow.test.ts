@@ -1,10 +1,14 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { cachedJudge } from '../../../src/experiment/shrinking/failingRun.ts';
 import { reportedSeeds, tryOtherSeeds, tuningSeeds } from '../../../src/experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { simplestRun } from '../../../src/experiment/shrinking/simplestRun.ts';
-import { parseScenario, simulate } from '../../../src/index.ts';
+import { parseScenario, prepare, simulate } from '../../../src/index.ts';
+import { runCli } from '../../support/cli.ts';
 
 function runWith(entries, duration = '60s') {
   const text = `deployment: { path: "example:basic", change: { down-after-milliseconds: 1000 } }
@@ -92,3 +96,23 @@ test('a check of progress is not cut to a length at which a sound cluster fails 
   expect(entriesOf(run)).toHaveLength(2);
   expect(run.prepared.scenario.durationUs).toBe(31_000_000);
 });
+
+test.each([
+  ['random faults', ['--property', 'no-lost-write', '--faults', 'partition', '--runs', '20'], 60_000_000],
+  ['a single fault', ['--change', 'quorum=4', '--runs', '2'], 100_000_000],
+])(
+  'test saves a short run of %s, which fails with as many other seeds as it says',
+  async (_, args, maxUs) => {
+    const out = mkdtempSync(join(tmpdir(), 'shrinking-'));
+    onTestFinished(() => rmSync(out, { recursive: true }));
+    const { out: json } = await runCli(['test', 'example:basic', ...args, '--json', '--out', out]);
+    const { file, seed, otherSeeds } = JSON.parse(json).laws.find(
+      ({ verdict }) => verdict === 'falsified',
+    ).counterexample;
+    const saved = prepare(file);
+    const failed = reportedSeeds(seed).filter((each) => simulate(saved, each).verdict === 'FAIL').length;
+    expect(otherSeeds).toEqual({ failed, tried: 20 });
+    expect(failed).toBeGreaterThanOrEqual(15);
+    expect(saved.scenario.durationUs).toBeLessThanOrEqual(maxUs);
+  },
+);
