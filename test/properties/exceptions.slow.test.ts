@@ -51,3 +51,24 @@ test.each(['', '\n  isRandom: true'])('a command that the files disable is no ex
   const { violation } = check('refused-commands', (text) => text.replace('topology:', `topology:${line}`));
   expect(violation).toMatch(/app had no write acknowledged, although s1, s2, s3, r2, r3 were connected/);
 });
+
+test.each([
+  [
+    'Sentinels that refuse each other',
+    (text) =>
+      text
+        .replace('6379 2', '6379 1')
+        .replace('s2: *sentinel', 's2: [*sentinel, requirepass two]')
+        .replace('s3: *sentinel', 's3: [*sentinel, requirepass three]'),
+  ],
+  [
+    'replicas that announce an unknown name',
+    (text) => text.replaceAll('replicaof r1 6379', 'replicaof r1 6379, replica-announce-ip nowhere'),
+  ],
+])('%s are no excuse either', (_, edit) => {
+  const sound = readFileSync(`${FOLDER}/refused-commands.yaml`, 'utf8').replace(/, 'rename-command .*'/, '');
+  const verdictOf = (text) =>
+    checkRun(parseScenario(text), 1, propertiesNamed('writes-resume')).judgements[0].verdict;
+  expect(verdictOf(sound)).toMatchObject({ violation: null, witnessed: true });
+  expect(verdictOf(edit(sound)).violation).toMatch(/app had no write acknowledged/);
+});

@@ -34,12 +34,15 @@ function roleProblemsOf({ cluster, group, servers, voters }: RepairedPhase): str
   return problems;
 }
 
-function entryProblemsOf({ history, servers, voters }: RepairedPhase): string[] {
+function entryProblemsOf({ cluster, history, servers, voters }: RepairedPhase): string[] {
+  const wasToggled = cluster.scenario.timeline.some(
+    ({ verb }) => verb.do === 'command' && /announce-hostnames/i.test(verb.words.join()),
+  );
   return voters.flatMap(({ name, state, entriesOf, downForMs }) =>
     [...voters, ...servers].flatMap((node) => {
       const count = entriesOf(node.name).filter((entry) => downForMs(entry) <= MAX_GAP_MS).length;
       // S-HOST-4, S-HOST-7: a hostname and an address can be two entries.
-      const mayRepeat = history.mayHaveLostEntries || state.announceHostnames;
+      const mayRepeat = history.mayHaveLostEntries || state.announceHostnames || wasToggled;
       return node.name === name || count === 1 || (count > 1 && mayRepeat)
         ? []
         : `${name} has ${count} working entries for ${node.name}`;
@@ -67,7 +70,8 @@ function checkConvergence(
 const SHARED_FIELDS = {
   precondition: 'healed',
   parameters: ['down-after-milliseconds', 'failover-timeout', 'min-replicas-to-write'],
-  formula: '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action',
+  formula:
+    '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action; each Sentinel has a working entry for each node, and a second only after announcing hostnames or a failed lookup',
   exercisedWhen: 'the run had faults, and lasted beyond the limit',
 } as const;
 

@@ -9,7 +9,7 @@ export interface GroupHistory {
   epochChanges: number;
   splitVoteMs: number;
   tiltEndMs: number;
-  /** True after SENTINEL RESET or REMOVE, a failed lookup, or a rewrite of sentinel.conf that a full disk prevented. */
+  /** True after SENTINEL RESET or REMOVE, a lookup that a fault made fail, or a rewrite of sentinel.conf that a full disk prevented. */
   mayHaveLostEntries: boolean;
   /** When each server lost its link to a master, unless it has restarted or been promoted since. */
   readonly linkLostMs: Map<string, number>;
@@ -37,7 +37,13 @@ export function observeHistory({ on, cluster }: PropertyScope, group: MasterGrou
   on('-tilt', ({ atMs }) => {
     history.tiltEndMs = atMs;
   });
-  on(['+reset-master', '-monitor', 'resolve-failed', 'config-not-saved'], ({ event }, { process }) => {
+  // A name that fails before time zero is a mistake in the files.
+  const wrongNames = new Set<string>();
+  on('resolve-failed', ({ atMs }, { message }) => {
+    if (atMs < 0) wrongNames.add(message);
+    history.mayHaveLostEntries ||= !wrongNames.has(message);
+  });
+  on(['+reset-master', '-monitor', 'config-not-saved'], ({ event }, { process }) => {
     const { diskWritable } = world.state.machines[world.state.processes[process]!.machine]!;
     history.mayHaveLostEntries ||= event !== 'config-not-saved' || !diskWritable;
   });

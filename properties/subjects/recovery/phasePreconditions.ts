@@ -1,6 +1,6 @@
 /**
- * What the liveness properties need at the end of a run. Each is about what faults and commands have left behind.
- * None excuses a setting of the deployment's own files that keeps it from recovering.
+ * What the liveness properties need at the end of a run. The set must have what their statements name: enough
+ * Sentinels and replicas. The other preconditions are about what faults and commands have left behind.
  */
 
 import { getDirectives } from '../../../models/redis/config/directives.ts';
@@ -108,7 +108,7 @@ export const commandsUndone: PhasePrecondition = {
 
 export const nodesKnown: PhasePrecondition = {
   name: 'nodes-known',
-  text: 'No Sentinel lacks a node of the set because of SENTINEL RESET or REMOVE, a failed lookup, a full disk, or an address that another node has taken.',
+  text: 'No Sentinel lacks a node of the set because of SENTINEL RESET or REMOVE, a name that stopped resolving, a full disk, or an address that another node has taken.',
   holds: ({ history, voters, servers }) =>
     voters.every(
       ({ name, master, hasReusedAddress, entriesOf }) =>
@@ -134,8 +134,15 @@ export const noConflictingLeaders: PhasePrecondition = {
 
 export const noSplitVote: PhasePrecondition = {
   name: 'no-split-vote',
-  text: 'No vote splits after the last action. Any number of votes in a row can, so no limit would hold.',
-  holds: ({ history, fromMs }) => history.splitVoteMs < fromMs,
+  text: 'No vote splits after the last action among Sentinels that answer each other. Any number of votes in a row can, so no limit would hold.',
+  holds: ({ history, fromMs, voters }) =>
+    history.splitVoteMs < fromMs ||
+    (voters.every((voter) =>
+      voters.every(
+        (peer) => peer === voter || voter.entriesOf(peer.name).every((entry) => voter.downForMs(entry) > 0),
+      ),
+    ) &&
+      voters.length > 1),
 };
 
 export const PHASE_PRECONDITIONS: readonly PhasePrecondition[] = [
