@@ -12,12 +12,20 @@ import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { summaryOf } from '../../src/library/runSummary.ts';
 import { judgeExpectation } from '../../src/simulation/run/evaluateExpectations.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
+import { withEventTimes } from '../../src/simulation/run/simulation.ts';
 import { formatMs } from '../../src/util/text/format.ts';
+import { missingEventText, withRecordedTimes } from './recordedTimes.ts';
 import { replayCheck } from './replayCheck.ts';
 
 export interface RecordingVerdict {
   readonly answer: 'SAME FAILURE' | 'NOT REPRODUCED' | 'CANNOT TELL';
   readonly reason: string;
+}
+
+/** A run result, and the scenario with the times at which its entries acted in that run. */
+interface TimedRun {
+  readonly document: RunDocument;
+  readonly scenario: Scenario;
 }
 
 export const isCounterexample = ({ property, name }: Scenario): boolean =>
@@ -42,14 +50,10 @@ export async function findProperty(
 }
 
 /** Null if the simulated run meets the expectations, so that they do not state its failure. */
-function byExpectations(
-  scenario: Scenario,
-  simulated: RunDocument,
-  real: RunDocument,
-): RecordingVerdict | null {
-  const results = scenario.expect
-    .filter((each) => !judgeExpectation(each, simulated, scenario).held)
-    .map((each) => ({ text: each.text, ...judgeExpectation(each, real, scenario) }));
+function byExpectations(simulated: TimedRun, real: TimedRun): RecordingVerdict | null {
+  const results = real.scenario.expect
+    .filter((each) => !judgeExpectation(each, simulated.document, simulated.scenario).held)
+    .map((each) => ({ text: each.text, ...judgeExpectation(each, real.document, real.scenario) }));
   if (results.length === 0) return null;
   const known = results.filter(({ needs }) => needs === undefined);
   const failed = known.filter(({ held }) => !held);
@@ -60,25 +64,20 @@ function byExpectations(
   return { answer: known.length === results.length ? 'NOT REPRODUCED' : 'CANNOT TELL', reason };
 }
 
-function byProperty(
-  property: Property,
-  scenario: Scenario,
-  simulated: RunDocument,
-  real: RunDocument,
-): RecordingVerdict {
-  const prepared = prepareScenario(scenario);
-  const verdict = replayCheck(property, prepared, simulated)?.violation
-    ? replayCheck(property, prepared, real)
-    : null;
+function byProperty(property: Property, simulated: TimedRun, real: TimedRun): RecordingVerdict {
+  const replay = ({ scenario, document }: TimedRun) =>
+    replayCheck(property, prepareScenario(scenario), document);
+  const verdict = replay(simulated)?.violation ? replay(real) : null;
+  const { text } = comparisonOf(simulated.document, real.document);
   if (verdict === null)
     return {
       answer: 'CANNOT TELL',
-      reason: `logs and clients do not show what ${property.name} checks. ${comparisonOf(simulated, real).text}`,
+      reason: `logs and clients do not show what ${property.name} checks. ${text}`,
     };
   return verdict.violation === null
     ? {
         answer: 'NOT REPRODUCED',
-        reason: `${property.name} ${verdict.witnessed ? 'holds' : 'was not exercised'}. ${comparisonOf(simulated, real).text}`,
+        reason: `${property.name} ${verdict.witnessed ? 'holds' : 'was not exercised'}. ${text}`,
       }
     : { answer: 'SAME FAILURE', reason: `${property.name} is violated: ${verdict.violation}` };
 }
@@ -143,8 +142,20 @@ export function verdictsOn(
   scenario: Scenario,
   property: Property | undefined,
 ): (real: RunDocument) => RecordingVerdict {
-  const simulated = simulate(prepareScenario(scenario), scenario.seed ?? 1).document;
-  return (real) =>
-    byExpectations(scenario, simulated, real) ??
-    (property === undefined ? byOutcome(simulated, real) : byProperty(property, scenario, simulated, real));
+  const seed = scenario.seed ?? 1;
+  const timed = withEventTimes(prepareScenario(scenario), seed);
+  const simulated = {
+    document: simulate(prepareScenario(scenario), seed).document,
+    scenario: timed.scenario,
+  };
+  return (document) => {
+    const real = { document, scenario: withRecordedTimes(scenario, document) };
+    const { answer, reason } =
+      byExpectations(simulated, real) ??
+      (property === undefined
+        ? byOutcome(simulated.document, document)
+        : byProperty(property, simulated, real));
+    const missing = missingEventText(scenario, document);
+    return { answer, reason: missing === null ? reason : `${missing}; ${reason}` };
+  };
 }

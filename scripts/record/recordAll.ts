@@ -12,6 +12,7 @@ import type { RecordRequest } from './arguments.ts';
 import { findProperty, isCounterexample, verdictsOn } from './counterexampleVerdict.ts';
 import { hasLoopbackAddresses } from './loopbackNetwork.ts';
 import { canCreateNamespaces } from './namespaceNetwork.ts';
+import { missingEventText } from './recordedTimes.ts';
 import { type RecordingContext, recordRun } from './recordRun.ts';
 import { findBinaries, versionMismatch } from './redisBinaries.ts';
 import { unrecordedSettings } from './toRunResult.ts';
@@ -67,7 +68,11 @@ export async function recordAll(
       }
       log(`seed ${seed}: recorded, ${document.events.length} events`);
       const verdict = verdictOn?.(document);
-      if (verdict === undefined) return;
+      if (verdict === undefined) {
+        const missing = missingEventText(scenario, document);
+        if (missing !== null) log(`seed ${seed}: warning: ${missing}`);
+        return;
+      }
       if (verdict.answer === 'SAME FAILURE') allPassed = false;
       // A verdict is a result, so --quiet keeps it.
       process.stderr.write(`seed ${seed}: ${verdict.answer}: ${verdict.reason}\n`);

@@ -3,6 +3,7 @@
 import { recordedArgsOf } from '../../src/domain/runResult/actions/actionDescriptions.ts';
 import type { RespJson, RunAction } from '../../src/domain/runResult/runDocument.ts';
 import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { waitingGroupsOf } from '../../src/simulation/run/awaitedEvents.ts';
 import { toMs } from '../../src/util/time.ts';
 import { nowUs, waitUntil } from './clock.ts';
 import { sendRequest } from './controlSocket.ts';
@@ -65,25 +66,24 @@ export class TimelineRunner {
     };
     // As in the simulation, each entry begins to wait once the one before has acted.
     const runAwaiting = async (
-      [entry, ...later]: readonly TimelineEntry[],
+      [group, ...later]: readonly TimelineEntry[][],
       actedUs: number,
     ): Promise<unknown> => {
-      if (entry === undefined) return;
+      if (group === undefined) return;
+      const entry = group[0]!;
       const span = {
         fromUs: this.#zeroUs + Math.max(entry.atUs, actedUs),
         untilUs: this.#zeroUs + durationUs,
       };
       const eventUs = await waitForLoggedEvent(this.#cluster.logPaths, entry.after!.event, span, interrupted);
+      // `missingEventText` reports this.
       if (eventUs === null) return;
       const atUs = eventUs - this.#zeroUs + entry.after!.delayUs;
-      return Promise.all([runSteps([{ atUs, verb: entry.verb }]), runAwaiting(later, atUs)]);
+      return Promise.all([runSteps(group.map(({ verb }) => ({ atUs, verb }))), runAwaiting(later, atUs)]);
     };
     await Promise.all([
       runSteps(entries.filter(({ after }) => after === undefined)),
-      runAwaiting(
-        entries.filter(({ after }) => after !== undefined),
-        -Infinity,
-      ),
+      runAwaiting(waitingGroupsOf(entries), -Infinity),
     ]);
   }
 

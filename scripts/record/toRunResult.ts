@@ -9,6 +9,7 @@ import { clientProcessNames } from '../../src/simulation/run/cluster.ts';
 import { evaluateExpectations } from '../../src/simulation/run/evaluateExpectations.ts';
 import { toRunEvents } from '../../src/simulation/run/eventRecorder.ts';
 import type { LoggedEvent } from './logEvents.ts';
+import { withRecordedTimes } from './recordedTimes.ts';
 import type { RecordingPlan } from './recordingPlan.ts';
 
 /**
@@ -81,7 +82,7 @@ export function buildRecordedDocument(
     final,
     unmodelled: unrecordedSettings(scenario),
   };
-  return { ...run, expectations: evaluateExpectations(scenario, run) };
+  return { ...run, expectations: evaluateExpectations(withRecordedTimes(scenario, run), run) };
 }
 
 /** Lists the scenario settings that a recording cannot reproduce. */

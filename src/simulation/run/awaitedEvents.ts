@@ -30,23 +30,57 @@ function runToEvent(trial: Trial, name: string, fromUs: number): number | null {
   return eventUs === null ? null : Math.max(eventUs, trial.nowUs) + 1;
 }
 
-/**
- * The entries wait one after the other. One whose event does not come keeps its `after`, and so do the later ones.
- * @param trial a new simulation of the other entries
- */
-export function timeAwaitedEntries(timeline: readonly TimelineEntry[], trial: Trial): TimelineEntry[] {
+/** `heal: all` after a `partition` is read, and saved, as a `heal` and a `rejoin`. */
+const isRestOfHeal = (entry: TimelineEntry, previous: TimelineEntry): boolean =>
+  previous.verb.do === 'heal' &&
+  previous.verb.groups === null &&
+  entry.verb.do === 'rejoin' &&
+  entry.atUs === previous.atUs &&
+  entry.after?.event === previous.after?.event &&
+  entry.after?.delayUs === previous.after?.delayUs;
+
+/** The entries that wait for an event, in order. Those of a group share one wait. */
+export function waitingGroupsOf(timeline: readonly TimelineEntry[]): TimelineEntry[][] {
+  const groups: TimelineEntry[][] = [];
+  for (const entry of timeline.filter(({ after }) => after !== undefined)) {
+    const last = groups.at(-1);
+    if (last !== undefined && isRestOfHeal(entry, last.at(-1)!)) last.push(entry);
+    else groups.push([entry]);
+  }
+  return groups;
+}
+
+/** The entries wait one after the other. One whose event does not come keeps its `after`, and so do the later ones. */
+export function timeEntries(
+  timeline: readonly TimelineEntry[],
+  endUs: number,
+  nextEventUs: (name: string, fromUs: number) => number | null,
+  onTimed?: (entry: TimelineEntry) => void,
+): TimelineEntry[] {
   let actedUs = -Infinity;
-  const timed = timeline.map((entry) => {
-    const { atUs, verb, after } = entry;
-    if (after === undefined) return entry;
-    const eventUs = runToEvent(trial, after.event, Math.max(atUs, actedUs));
-    if (eventUs === null) {
-      actedUs = trial.endUs;
-      return { ...entry, atUs: Math.max(atUs, actedUs) };
+  const timed = new Map<TimelineEntry, TimelineEntry>();
+  for (const group of waitingGroupsOf(timeline)) {
+    const { atUs, after } = group[0]!;
+    const eventUs = nextEventUs(after!.event, Math.max(atUs, actedUs));
+    actedUs = eventUs === null ? endUs : eventUs + after!.delayUs;
+    for (const entry of group) {
+      const { verb } = entry;
+      timed.set(
+        entry,
+        eventUs === null ? { ...entry, atUs: Math.max(atUs, endUs) } : { atUs: actedUs, verb },
+      );
+      if (eventUs !== null) onTimed?.({ atUs: actedUs, verb });
     }
-    actedUs = eventUs + after.delayUs;
-    trial.add({ atUs: actedUs, verb });
-    return { atUs: actedUs, verb };
-  });
-  return timed.sort((a, b) => a.atUs - b.atUs);
+  }
+  return timeline.map((entry) => timed.get(entry) ?? entry).sort((a, b) => a.atUs - b.atUs);
+}
+
+/** @param trial a new simulation of the entries that do not wait */
+export function timeAwaitedEntries(timeline: readonly TimelineEntry[], trial: Trial): TimelineEntry[] {
+  return timeEntries(
+    timeline,
+    trial.endUs,
+    (name, fromUs) => runToEvent(trial, name, fromUs),
+    (entry) => trial.add(entry),
+  );
 }

@@ -52,3 +52,20 @@ test('without the check, the outcomes are compared', () => {
   expect(answersOf(scenarioOf('8s'))).toEqual(DECIDED);
   expect(answersOf(scenarioOf('10ms'))).toEqual(UNKNOWN);
 });
+
+test('an entry that waits counts with its recorded time, and an event that did not come is named', () => {
+  const waiting = (pause) =>
+    parseScenario(
+      `deployment: example:basic
+duration: 30s
+timeline: [{ at: 0s, pause: sentinel-1, for: 3s }, { at: 0s, pause: "@master", for: ${pause}, after: +tilt }]
+expect: [{ failover: false }]`,
+      'saved.yaml',
+    );
+  const verdictOn = verdictsOn(waiting('9s'), undefined);
+  expect(verdictOn(simulate(prepareScenario(waiting('1s')), 2).document).answer).toBe('NOT REPRODUCED');
+  expect(verdictOn(recordings[1])).toEqual({
+    answer: 'CANNOT TELL',
+    reason: expect.stringContaining('no node logged +tilt'),
+  });
+});

@@ -41,3 +41,13 @@ test('an unknown event, a delay without one, and an injected entry that waits ar
     'only the timeline of a scenario file',
   );
 });
+
+test('heal: all ends a partition at the one event that it waits for', () => {
+  const run = prepared('at: 0s, partition: redis-1', 'at: 0s, heal: all, after: +promoted-slave');
+  const { actions, failovers } = simulate(run, 1).document;
+  const t = expect.closeTo(failovers[0].promotedAt, 1);
+  expect(actions.slice(1)).toMatchObject([
+    { do: 'heal', t },
+    { do: 'rejoin', t },
+  ]);
+});
