@@ -14,6 +14,8 @@ import {
   originOfDrawnRun,
 } from '../../src/experiment/arbitraries/printableRun.ts';
 import { cachedJudge, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
+import { failureSiteOf } from '../../src/experiment/shrinking/failureSite.ts';
+import { LENGTH_SAMPLE } from '../../src/experiment/shrinking/faultLengths.ts';
 import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
@@ -107,7 +109,11 @@ const NOT_REPEATED =
 const errorOf = (outcome: ReturnType<fc.IProperty<unknown>['run']>): unknown => Object(outcome).error;
 
 /** A predicate that takes one value of `runOf` or `clusterOf` can also judge an edited run. */
-function reportOnDrawnValue(property: fc.IProperty<unknown>, values: unknown, folder?: string): string[] {
+function reportOnDrawnValue(
+  property: fc.IProperty<unknown>,
+  { counterexample: values, errorInstance, seed }: fc.RunDetails<unknown>,
+  folder?: string,
+): string[] {
   const [drawn, ...others] = Array.isArray(values) ? values.filter(isDrawnRun) : [];
   if (drawn === undefined || others.length > 0) return [];
   const judge: Judge = (run) => {
@@ -117,12 +123,17 @@ function reportOnDrawnValue(property: fc.IProperty<unknown>, values: unknown, fo
     if (outcome === null || fc.PreconditionFailure.isFailure(outcome)) return null;
     const error = errorOf(outcome);
     if (isCheckError(error)) throw error;
+    if (failureSiteOf(error) !== failureSiteOf(errorInstance)) return null;
     return { violation: error instanceof Error ? error.message.split('\n')[0]! : String(error) };
   };
   // The runs of `propertiesOf` carry their expectations, and are not drawn at random.
   if (originOfDrawnRun(drawn).expect !== undefined)
     return judge({ ...drawn }) === null ? [] : [`It ${otherSeedsText(tryOtherSeeds(drawn, judge))}.`];
-  const { failure, text } = shrinkAndSave(drawn, judge, { keepsRepairs: true, folder });
+  const sample = fc
+    .sample(property, { ...LENGTH_SAMPLE, seed })
+    .flat()
+    .filter(isDrawnRun);
+  const { failure, text } = shrinkAndSave(drawn, judge, { sample, folder });
   return [escapeLine(`The smallest run that was found fails with: ${failure.violation}`), text];
 }
 
@@ -130,6 +141,7 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
   checkOptions('assertProperty', options, OPTIONS);
   const reached = zeroSituationCounts();
   let failedRuns: StartedRun[] = [];
+  let site: string | undefined;
   const observed: fc.IProperty<unknown> = Object.create(property);
   observed.run = (values) => {
     const [failure, started] = collectRuns(() => property.run(values));
@@ -137,7 +149,12 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     if (isCheckError(error)) throw error;
     if (failure === null)
       for (const name of new Set(started.flatMap(({ run }) => situationsOf(run.result())))) reached[name]++;
-    else if (!fc.PreconditionFailure.isFailure(failure)) failedRuns = started;
+    else if (!fc.PreconditionFailure.isFailure(failure)) {
+      site ??= failureSiteOf(error);
+      // A smaller run in which something else fails would hide the failure that was found.
+      if (failureSiteOf(error) !== site) return null;
+      failedRuns = started;
+    }
     return failure;
   };
   const details = fc.check(observed, parametersOf(options));
@@ -148,9 +165,7 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
       saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),
     );
     const reports =
-      saved.length > 0
-        ? [NOT_REPEATED, ...saved]
-        : reportOnDrawnValue(property, details.counterexample, options.out);
+      saved.length > 0 ? [NOT_REPEATED, ...saved] : reportOnDrawnValue(property, details, options.out);
     throw new Error(
       [details.errorInstance ?? [], fc.defaultReportMessage(details), reports].flat().join('\n'),
       { cause: details.errorInstance },
@@ -227,9 +242,14 @@ function assertOnDrawnRuns(
         cause: details.errorInstance,
       });
     const { name } = violated.property;
-    // A user's check may rely on the repairs that its generator always adds.
-    const keepsRepairs = !catalogue.includes(violated.property);
-    const { failure, text } = shrinkAndSave(run, violated.judge, { name, keepsRepairs, folder: options.out });
+    const draws = catalogue.includes(violated.property)
+      ? undefined
+      : fc.sample(runs, { ...LENGTH_SAMPLE, seed: details.seed });
+    const { failure, text } = shrinkAndSave(run, violated.judge, {
+      name,
+      sample: draws,
+      folder: options.out,
+    });
     throw new Error(
       `${escapeLine(`${name} is violated after ${sample}: ${failure.violation}`)}\n${text}`,
       failure.cause === undefined ? {} : { cause: failure.cause },

@@ -7,10 +7,16 @@ import {
   printableRun,
   scenarioText,
 } from '../../src/experiment/arbitraries/printableRun.ts';
-import { cachedJudge, type Failure, type Judge } from '../../src/experiment/shrinking/failingRun.ts';
+import {
+  cachedJudge,
+  type Failure,
+  type Judge,
+  timelineOf,
+} from '../../src/experiment/shrinking/failingRun.ts';
+import { longestFaultsOf } from '../../src/experiment/shrinking/faultLengths.ts';
 import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
-import type { ShrinkOptions } from '../../src/experiment/shrinking/simplestRun.ts';
+import { failsWithoutFaults, type ShrinkOptions } from '../../src/experiment/shrinking/simplestRun.ts';
 import {
   type CounterexampleMetadata,
   counterexampleText,
@@ -49,7 +55,9 @@ export function saveCounterexample(
   }
 }
 
-interface SaveOptions extends ShrinkOptions {
+interface SaveOptions {
+  /** Other draws of the generator, if the check is the user's own. It may hold only for runs like these. */
+  readonly sample?: readonly ArbitraryRun[] | undefined;
   /** That of the property. A fast-check predicate has none. */
   readonly name?: string;
   readonly folder: string | undefined;
@@ -59,7 +67,7 @@ interface SaveOptions extends ShrinkOptions {
 export function shrinkAndSave(
   drawn: ArbitraryRun,
   judge: Judge,
-  { name, folder, ...options }: SaveOptions,
+  { name, folder, sample }: SaveOptions,
 ): { readonly failure: Failure; readonly text: string } {
   // A check that fails on one run may throw on another, such as one without a failover.
   const errors = new Set<string>();
@@ -89,12 +97,23 @@ export function shrinkAndSave(
     };
     return { failure, text: fileOf(drawn, failure) };
   }
-  const run = shrinkCounterexample(drawn, tolerant, options);
+  const options: ShrinkOptions =
+    sample === undefined
+      ? {}
+      : { keepsRepairs: true, maxLengthsUs: longestFaultsOf([drawn, ...sample].map(timelineOf)) };
+  const staysAsDrawn =
+    sample !== undefined && timelineOf(drawn).length > 0 && failsWithoutFaults(drawn, tolerant);
+  const run = staysAsDrawn ? drawn : shrinkCounterexample(drawn, tolerant, options);
+  const needs = staysAsDrawn
+    ? 'It also fails without any fault, so its faults are saved as they were drawn. It'
+    : timelineOf(run).length === 0
+      ? 'It needs no fault at all, and'
+      : 'It needs each of its faults, and';
   const failure = tolerant(run)!;
   const otherSeeds = otherSeedsText(tryOtherSeeds(run, tolerant));
   const notes = [...errors].slice(0, 1).map((text) => escapeLine(`While it was shrunk: ${text}`));
   return {
     failure,
-    text: [`It needs each of its faults, and ${otherSeeds}.`, ...notes, fileOf(run, failure)].join('\n'),
+    text: [`${needs} ${otherSeeds}.`, ...notes, fileOf(run, failure)].join('\n'),
   };
 }

@@ -4,6 +4,8 @@ import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { entryValue } from '../domain/scenario/timelineSyntax.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { FAULT_GROUPS, type FaultGroup, withoutGroups } from '../experiment/arbitraries/faultKinds.ts';
+import { failureSiteOf } from '../experiment/shrinking/failureSite.ts';
+import { LENGTH_SAMPLE, longestFaultsOf } from '../experiment/shrinking/faultLengths.ts';
 import type { ClusterTarget } from '../input/load/clusterTarget.ts';
 import { notCheckedIn } from '../library/notCheckedIn.ts';
 import {
@@ -24,7 +26,6 @@ import {
   drawableKinds,
 } from './faults/applicationFaults.ts';
 import { counterexampleError, type FailedRun, type Replay } from './faults/counterexample.ts';
-import { failureSiteOf } from './faults/failureSite.ts';
 import { shrinkFailedRun } from './faults/shrinkFailedRun.ts';
 import { ModelGapError } from './runtime/modelGaps.ts';
 import { type Body, type ClusterOptions, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';
@@ -152,8 +153,9 @@ async function search(
   if (smallest === null) throw aborted!.error;
   const { seed: runSeed } = (smallest as FailedRun).replay;
   const site = failureSiteOf((smallest as FailedRun).error);
+  const maxLengthsUs = longestFaultsOf(fc.sample(timelines, { ...LENGTH_SAMPLE, seed }));
   const { failed, otherSeeds } = await shrinkFailedRun(
-    { prepared, seed: runSeed, apps, timeline: details.counterexample![1], failed: smallest },
+    { prepared, seed: runSeed, apps, timeline: details.counterexample![1], failed: smallest, maxLengthsUs },
     async (otherSeed, timeline) => {
       if (otherSeed === runSeed) shrinkRuns++;
       const replay = replayOf(otherSeed, apps, timeline.map(entryValue));

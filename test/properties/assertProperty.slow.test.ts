@@ -101,3 +101,48 @@ test('the manual has the shares of every situation', () => {
   for (const [name, { meaning }] of Object.entries(SITUATIONS))
     expect(page).toContain(`| \`${name}\` | ${meaning} |`);
 });
+
+const pauses = runOf(cluster, {
+  kinds: ['pause'],
+  minFaults: 1,
+  maxFaults: 1,
+  durationMs: 6000,
+  untilMs: 1000,
+  atEvents: false,
+});
+const timelineOf = ({ prepared }) => prepared.scenario.timeline;
+
+test('a predicate is shrunk only to runs that fail at the same place', () => {
+  const property = fc.property(pauses, (run) => expect(timelineOf(run)[0].atUs).toBeLessThan(0));
+  expect(() => assertProperty(property, { seed: 1, out: temporaryFolder() })).toThrow(
+    /found fails with: expected .*\nIt needs each of its faults/,
+  );
+});
+
+test('a predicate that returns false is shrunk too', () => {
+  const property = fc.property(pauses, (run) => timelineOf(run).length === 0);
+  expect(() => assertProperty(property, { seed: 1, out: temporaryFolder() })).toThrow(
+    'It needs each of its faults',
+  );
+});
+
+test('a fault is saved no longer than its generator draws it', () => {
+  const out = temporaryFolder();
+  const calm = defineProperty({ name: 'calm', check: ({ on, fail }) => on('+odown', () => fail('ODOWN')) });
+  const short = pauses.filter((run) =>
+    timelineOf(run).every(({ verb }) => verb.forUs > 1e6 && verb.forUs <= 2e6),
+  );
+  expect(() => assertProperty(calm, short, { seed: 1, out })).toThrow('calm is violated');
+  const [{ verb }] = prepare(join(out, 'counterexample-calm.yaml')).scenario.timeline;
+  expect(verb.forUs).toBeLessThanOrEqual(2e6);
+});
+
+test('a failure that needs no fault is reported as such, and keeps the fault that was drawn', () => {
+  const failsOver = defineProperty({
+    name: 'fails-over',
+    check: ({ atEnd, assert }) => atEnd(({ summary }) => assert(summary.failovers > 0)),
+  });
+  expect(() => assertProperty(failsOver, pauses, { seed: 1, out: temporaryFolder() })).toThrow(
+    /It also fails without any fault.*pause: /s,
+  );
+});

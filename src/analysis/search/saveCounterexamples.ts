@@ -98,10 +98,7 @@ function isReplayedByTarget(space: RandomFaultSpace, finding: SearchFinding): bo
   return (
     space.kinds.length === 0 &&
     // Shrinking may have left out some of its faults.
-    !(
-      hasFailed(finding) &&
-      finding.counterexample!.prepared.scenario.timeline.length < space.base.scenario.timeline.length
-    ) &&
+    finding.counterexample!.prepared.scenario.timeline.length >= space.base.scenario.timeline.length &&
     !finding.check.requirement?.faults &&
     (space.hasOwnClients || space.base.isDeployment) &&
     !(isBuiltIn && hasFailed(finding))

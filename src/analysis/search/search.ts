@@ -62,6 +62,8 @@ export interface SearchSummary {
   readonly areFaultsTooShort: boolean;
   /** Completes "the run ends …", if the rest of the scenario's timeline could break a check. */
   readonly unfinishedPart: string | null;
+  /** Completes "the timeline needs …", if `@selected` named no node in a run. */
+  readonly missedSelection?: string;
   readonly timingDependence: TimingDependence | null;
   /** What any run assumed about a script that it could not simulate. */
   readonly scriptAssumptions: readonly string[];
@@ -293,6 +295,7 @@ export async function search(
       )
         ? tallies.unfinishedPart
         : null,
+      ...(tallies.missedSelection !== null && { missedSelection: tallies.missedSelection }),
       timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
       interrupted: stop.aborted,
@@ -310,13 +313,14 @@ export function isRequested({ requirement, property }: Check): boolean {
 const STATUSES = { held: 'passed', falsified: 'failed', 'not tested': 'unexercised' } as const;
 
 export function verdictOfSearch(
-  { findings, areFaultsTooShort, unfinishedPart }: SearchSummary,
+  { findings, areFaultsTooShort, unfinishedPart, missedSelection }: SearchSummary,
   knownFailures: readonly KnownFailure[],
 ): Verdict {
   const checks = findings.map(({ check, verdict }) => ({
     status: STATUSES[verdict],
     isRequested: isRequested(check),
   }));
-  if (areFaultsTooShort || unfinishedPart) checks.push({ status: 'unexercised', isRequested: true });
+  if (areFaultsTooShort || unfinishedPart || missedSelection)
+    checks.push({ status: 'unexercised', isRequested: true });
   return decideVerdict(checks, knownFailures);
 }

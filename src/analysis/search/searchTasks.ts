@@ -6,10 +6,15 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
-import { cachedJudge, type Judge, withTimeline } from '../../experiment/shrinking/failingRun.ts';
+import { cachedJudge, type Judge } from '../../experiment/shrinking/failingRun.ts';
 import { type OtherSeeds, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../experiment/shrinking/shrinkCounterexample.ts';
-import { simplestRun, withoutNeedlessFaults } from '../../experiment/shrinking/simplestRun.ts';
+import {
+  failsWithoutFaults,
+  simplestRun,
+  withoutNeedlessFaults,
+} from '../../experiment/shrinking/simplestRun.ts';
+import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { memoize } from '../../util/memoize.ts';
@@ -122,7 +127,10 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
       ...(plan.space.kind === 'around' &&
         (plan.space.kinds.length > 0
           ? { masterFault: masterFaultOf(document, run.prepared.scenario) }
-          : { unfinishedPart: unfinishedPartOf(document, run.prepared.scenario) })),
+          : {
+              unfinishedPart: unfinishedPartOf(document, run.prepared.scenario),
+              missedSelection: missedSelectionOf(document, run.prepared.scenario),
+            })),
       ...figures,
       ...(outcome && { caseOutcome: outcome }),
     };
@@ -209,21 +217,26 @@ function shrink(plan: EvaluablePlan, task: ShrinkTask): Counterexample {
   if (tries === 0) return unshrunk(plan, task);
   const judge = judgeOf(plan, task);
   const counted = (found: Counterexample, run: ArbitraryRun = found) =>
-    minValue === null ? { ...found, otherSeeds: tryOtherSeeds(run, judge) } : found;
+    minValue === null
+      ? { ...found, saved: run.prepared.scenario, otherSeeds: tryOtherSeeds(run, judge) }
+      : found;
   if (isNamedFaultRun(index)) return counted(unshrunk(plan, task));
   if (plan.space.kind === 'single')
     return minValue === null ? withOtherSeedsOfCase(plan, unshrunk(plan, task)) : unshrunk(plan, task);
-  // The report and its replay command must show the fault that `--fault` names, and no simpler one.
-  if (plan.space.kind === 'around' && plan.space.base.reading?.fault !== undefined && !hasRandomFaults(plan))
+  // The replay command of a `--fault`, or of a worst run, runs the user's whole timeline.
+  if (
+    plan.space.kind === 'around' &&
+    !hasRandomFaults(plan) &&
+    (minValue !== null || plan.space.base.reading?.fault !== undefined)
+  )
     return counted(unshrunk(plan, task), generateRun(plan, index));
-  // A missing failover, for one, is also missing without the fault that should have caused it.
   if (
     checkIndex >= plan.questions.length + plan.properties.length &&
     plan.requirements[0]!.appliesToEveryRun
   ) {
     const run = generateRun(plan, index);
     if (judge(run) === null) return unshrunk(plan, task);
-    if (judge(withTimeline(run, [])) !== null) return counted(unshrunk(plan, task), run);
+    if (failsWithoutFaults(run, judge)) return counted(unshrunk(plan, task), run);
   }
   const runs = fc.limitShrink(runArbitraryOf(plan, index), tries);
   const details = fc.check(

@@ -26,6 +26,8 @@ export interface RunOutcome {
   readonly masterFault?: MasterFault;
   /** For a run of the scenario's own timeline: what its duration cuts short. */
   readonly unfinishedPart?: string | null;
+  /** For such a run: what it needs if `@selected` named no node. */
+  readonly missedSelection?: string | null;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */
@@ -83,6 +85,7 @@ export class Tallies {
   readonly reached = zeroSituationCounts();
   readonly masterFaults = new Set<MasterFault>();
   unfinishedPart: string | null = null;
+  missedSelection: string | null = null;
   readonly #tallies: CheckTally[];
   readonly #values: Measurement[][];
   #runs = 0;
@@ -112,6 +115,7 @@ export class Tallies {
     for (const name of outcome.reached ?? []) this.reached[name]++;
     this.masterFaults.add(outcome.masterFault ?? 'none');
     this.unfinishedPart ??= outcome.unfinishedPart ?? null;
+    this.missedSelection ??= outcome.missedSelection ?? null;
     this.#runs++;
     this.#simulatedMs += outcome.simulatedMs;
     outcome.verdicts.forEach((verdict, checkIndex) => {

@@ -139,10 +139,9 @@ export const PARAMETERS = {
       timeline.flatMap(({ verb }) => (verb.do === 'clock' ? verb.byUs / 1000 : []))[0] ?? null,
     write: (scenario, value) => ({
       ...scenario,
-      timeline: scenario.timeline.map(({ atUs, verb }) => ({
-        atUs,
-        verb: verb.do === 'clock' ? { ...verb, byUs: 1000 * value } : verb,
-      })),
+      timeline: scenario.timeline.map((entry) =>
+        entry.verb.do === 'clock' ? { ...entry, verb: { ...entry.verb, byUs: 1000 * value } } : entry,
+      ),
     }),
   },
   'min-replicas': {

@@ -39,6 +39,7 @@ import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../d
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type RunWithThresholds, withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
+import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { withEventTimes } from '../../simulation/run/simulation.ts';
@@ -187,6 +188,8 @@ function printOmissions(prepared: PreparedRun, { document }: RunResult, output: 
   const unfinished = unfinishedPartOf(document, scenario);
   const texts = [...new Set(rejectedCommandTexts(document.actions))].slice(0, MAX_WARNING_LINES);
   if (unfinished !== null) texts.push(`The run ends ${unfinished}. Set a longer duration.`);
+  const missed = missedSelectionOf(document, scenario);
+  if (missed !== null) texts.push(`The timeline needs ${missed}.`);
   if (scenario.property !== undefined && document.expectations.length === 0)
     texts.push(
       `${scenario.property} is not checked: only a single run checks a property, and only a built-in one.`,

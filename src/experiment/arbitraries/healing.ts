@@ -157,6 +157,6 @@ export function withNestedNetworkChanges(sorted: readonly TimelineEntry[]): Time
     if (verb.do !== 'network' || verb.forUs === null) return entry;
     const endUs = Math.min(atUs + verb.forUs, ...endsUs.filter((us) => us > atUs + 1).map((us) => us - 1));
     endsUs.push(endUs);
-    return { atUs, verb: { ...verb, forUs: endUs - atUs } };
+    return { ...entry, verb: { ...verb, forUs: endUs - atUs } };
   });
 }

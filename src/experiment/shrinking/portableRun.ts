@@ -12,12 +12,12 @@ import { SECOND_US } from '../../util/time.ts';
 import { SENTINEL_EVENTS } from '../arbitraries/failoverSteps.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { type Judge, timelineOf, withDuration, withTimeline } from './failingRun.ts';
+import { type FaultLengthsUs, lengthened } from './faultLengths.ts';
 import { tuningSeeds } from './otherSeeds.ts';
 import { withOwnEnd, withRoles } from './roleTargets.ts';
 import {
   type Entries,
   isRepairEntry,
-  lengthened,
   namesOf,
   shiftedFrom,
   withEarlierStart,
@@ -59,11 +59,11 @@ function* afterEvents(run: ArbitraryRun): Generator<Entries> {
 }
 
 /** A fault lasts longer, or an entry and all later ones come later. */
-function* withMargins(run: ArbitraryRun): Generator<Entries> {
+function* withMargins(run: ArbitraryRun, maxLengthsUs?: FaultLengthsUs): Generator<Entries> {
   const { timeline, deployment } = run.prepared.scenario;
   const failoverUs = SECOND_US * Math.ceil(promptFailoverMs(deployment) / 1000);
   for (const byUs of [2 * SECOND_US, failoverUs]) {
-    const longer = (entry: TimelineEntry) => lengthened(entry, byUs);
+    const longer = (entry: TimelineEntry) => lengthened(entry, byUs, maxLengthsUs);
     for (const [index, entry] of timeline.entries()) {
       if (longer(entry) !== entry) yield timeline.with(index, longer(entry));
       if (index === 0 || entry.after !== undefined) continue;
@@ -78,12 +78,10 @@ function* withMargins(run: ArbitraryRun): Generator<Entries> {
 
 const LATER_ROLES = [
   { kind: 'redis', role: '@selected', event: '+selected-slave' },
-  { kind: 'redis', role: '@replicas', event: null },
   { kind: 'sentinels', role: '@leader', event: '+elected-leader' },
-  { kind: 'sentinels', role: '@sentinels', event: null },
 ] as const;
 
-/** A fault may hit a node before the seed gives it its role. It then waits for the role, or hits all candidates. */
+/** A fault may hit a node before the seed gives it its role. It then waits for the role. */
 function* withLaterRoles(run: ArbitraryRun): Generator<Entries> {
   const { timeline, deployment } = run.prepared.scenario;
   for (const [index, entry] of timeline.entries()) {
@@ -93,7 +91,7 @@ function* withLaterRoles(run: ArbitraryRun): Generator<Entries> {
       const fault = withTargets(entry, (target) => [
         ...new Set(target.map((name) => (isOfKind(name) ? role : name))),
       ]);
-      const waiting = event && { atUs: timeline[0]!.atUs, after: { event, delayUs: 0 } };
+      const waiting = { atUs: timeline[0]!.atUs, after: { event, delayUs: 0 } };
       yield withOwnEnd(timeline, index, { ...fault, ...waiting }, namesOf(entry));
     }
   }
@@ -102,7 +100,7 @@ function* withLaterRoles(run: ArbitraryRun): Generator<Entries> {
 const lastEndUs = (timeline: Entries): number => Math.max(0, ...timeline.map(entryEndUs));
 
 /** `run` must fail, and so does the result. */
-export function portableRun(run: ArbitraryRun, judge: Judge): ArbitraryRun {
+export function portableRun(run: ArbitraryRun, judge: Judge, maxLengthsUs?: FaultLengthsUs): ArbitraryRun {
   const seeds = tuningSeeds(run.seed);
   let runsLeft = MAX_TUNING_RUNS;
   const passes = ({ prepared }: ArbitraryRun, seed: number) => {
@@ -129,7 +127,11 @@ export function portableRun(run: ArbitraryRun, judge: Judge): ArbitraryRun {
   }
   while (misses.length > 0 && runsLeft > 0) {
     const current = best;
-    for (const timeline of [...withMargins(current), ...afterEvents(current), ...withLaterRoles(current)]) {
+    for (const timeline of [
+      ...withMargins(current, maxLengthsUs),
+      ...afterEvents(current),
+      ...withLaterRoles(current),
+    ]) {
       if (runsLeft <= 0 || misses.length === 0) break;
       // The time that the cluster gets after the last action stays the same.
       const addedUs = Math.max(0, lastEndUs(timeline) - lastEndUs(timelineOf(current)));

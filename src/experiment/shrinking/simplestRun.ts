@@ -6,6 +6,7 @@ import { SECOND_US } from '../../util/time.ts';
 import { faultTargetsOf } from '../arbitraries/faultTargets.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { type Judge, timelineOf, withTimeline } from './failingRun.ts';
+import type { FaultLengthsUs } from './faultLengths.ts';
 import {
   type Entries,
   isRepairEntry,
@@ -19,6 +20,8 @@ import {
 export interface ShrinkOptions {
   /** A fault that ends must still end, because the check may demand progress only of a repaired cluster. */
   readonly keepsRepairs?: boolean;
+  /** No edit may make a fault longer than this. Default: no limit. */
+  readonly maxLengthsUs?: FaultLengthsUs;
 }
 
 /** Leaving out has no limit. */
@@ -83,6 +86,10 @@ function firstFailing(run: ArbitraryRun, timelines: Iterable<Entries>, judge: Ju
   }
   return null;
 }
+
+/** A missing failover, for one, is also missing without the fault that should have caused it, so its faults must stay. */
+export const failsWithoutFaults = (run: ArbitraryRun, judge: Judge): boolean =>
+  judge(withTimeline(run, [])) !== null;
 
 /** Null if no entry can be left out. */
 export function smallerFailingRun(

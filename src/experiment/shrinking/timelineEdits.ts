@@ -1,12 +1,7 @@
 /** Queries and edits of single timeline entries, for shrinking. */
 
 import { isRepair, meaningOf, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
-import {
-  type Action,
-  actionDurationUs,
-  type Target,
-  type TimelineEntry,
-} from '../../domain/scenario/scenario.ts';
+import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { targetsOf } from '../../simulation/run/timeline.ts';
 import { SECOND_US } from '../../util/time.ts';
 
@@ -44,12 +39,6 @@ export const withLength = (entry: TimelineEntry, forUs: number | null): Timeline
   ...entry,
   verb: { ...entry.verb, forUs } as Action,
 });
-
-/** An entry without a duration stays as it is. */
-export function lengthened(entry: TimelineEntry, byUs: number): TimelineEntry {
-  const forUs = actionDurationUs(entry.verb);
-  return forUs === null ? entry : withLength(entry, forUs + byUs);
-}
 
 /** Moves the entry at `index` and all later ones. */
 export const shiftedFrom = (timeline: Entries, index: number, byUs: number): Entries =>

@@ -17,6 +17,7 @@ import { groupBy } from '../../util/sorted.ts';
 import { evaluateBuiltInChecks, timeToSyncOf } from './builtInChecks.ts';
 import { healthProblemsOf } from './clusterHealth.ts';
 import { describeUnhealthyState } from './finalState.ts';
+import { missedSelectionOf } from './missedTargets.ts';
 import { canBreakLater, unfinishedPartOf } from './unfinishedTimeline.ts';
 
 type EvaluatedRun = Omit<RunDocument, 'expectations'>;
@@ -70,6 +71,8 @@ function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario
   const { timeline, durationUs, clients } = scenario;
   if (timeline.length > 0 && timeline.every(({ atUs }) => atUs > durationUs))
     return 'a longer duration, because the run ends before its first action';
+  const missed = missedSelectionOf(run, scenario);
+  if (missed !== null) return missed;
   const unfinished = canBreakLater(expectation) ? unfinishedPartOf(run, scenario) : null;
   if (unfinished !== null) return `a longer duration, because the run ends ${unfinished}`;
   if (expectation.kind === 'fullResyncs' && canBreakLater(expectation) && isResyncPending(run, scenario))

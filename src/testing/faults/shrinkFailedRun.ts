@@ -5,10 +5,11 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { faultTargetsOf } from '../../experiment/arbitraries/faultTargets.ts';
 import { timelineOf } from '../../experiment/shrinking/failingRun.ts';
+import { type FaultLengthsUs, lengthened } from '../../experiment/shrinking/faultLengths.ts';
 import { type OtherSeeds, reportedSeeds, tuningSeeds } from '../../experiment/shrinking/otherSeeds.ts';
 import { withRoles } from '../../experiment/shrinking/roleTargets.ts';
 import { smallerTimelines } from '../../experiment/shrinking/simplestRun.ts';
-import { type Entries, lengthened } from '../../experiment/shrinking/timelineEdits.ts';
+import type { Entries } from '../../experiment/shrinking/timelineEdits.ts';
 import type { FailedRun } from './counterexample.ts';
 
 interface DrawnFailure {
@@ -18,6 +19,7 @@ interface DrawnFailure {
   readonly apps: readonly string[];
   readonly timeline: Entries;
   readonly failed: FailedRun;
+  readonly maxLengthsUs: FaultLengthsUs;
 }
 
 /** The roles come from a simulation without the body, in which idle clients stand for its hosts. */
@@ -62,7 +64,9 @@ export async function shrinkFailedRun(
   // fast-check stops at the shortest fault that fails with one seed.
   const tuning = tuningSeeds(drawn.seed);
   const count = await countFailures(tuning, timeline);
-  const longer = timeline.map((entry) => lengthened(entry, 1000 * promptFailoverMs(deployment)));
+  const longer = timeline.map((entry) =>
+    lengthened(entry, 1000 * promptFailoverMs(deployment), drawn.maxLengthsUs),
+  );
   const isBetter = count < tuning.length && (await countFailures(tuning, longer)) > count;
   if (isBetter && (await takeFirstFailing([longer]))) await leaveOutFaults();
   const seeds = reportedSeeds(drawn.seed);

@@ -197,6 +197,11 @@ faults: { drill: { scenario: ./drill.yaml, perYear: 12 } }
     expect(inputErrorOf(() => studyOf(file))).toMatch(
       /drill\.yaml:2:21: error: now: unknown target redis-sentinel-5/,
     );
+    writeFileSync(
+      join(dirname(file), 'drill.yaml'),
+      'timeline: [{ at: 1s, kill: "@master", after: +odown }]',
+    );
+    expect(() => studyOf(file)).toThrow('cannot wait for an event');
     writeDrill('@master');
     expect(studyOf(file).faults.at(-1)).toMatchObject({ name: 'drill', perYear: 12, basis: 'yours' });
   });

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { createSearchTaskHandler } from '../../../src/analysis/search/searchTasks.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { cachedJudge } from '../../../src/experiment/shrinking/failingRun.ts';
 import { reportedSeeds, tryOtherSeeds, tuningSeeds } from '../../../src/experiment/shrinking/otherSeeds.ts';
@@ -9,6 +10,7 @@ import { shrinkCounterexample } from '../../../src/experiment/shrinking/shrinkCo
 import { simplestRun } from '../../../src/experiment/shrinking/simplestRun.ts';
 import { parseScenario, prepare, simulate } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function runWith(entries, duration = '60s') {
   const text = `deployment: { path: "example:basic", change: { down-after-milliseconds: 1000 } }
@@ -116,3 +118,50 @@ test.each([
     expect(saved.scenario.durationUs).toBeLessThanOrEqual(maxUs);
   },
 );
+
+test('a fault is not widened to all nodes of its kind', () => {
+  const judge = cachedJudge((run) => {
+    const { args } = simulate(run.prepared, run.seed).document.actions[0] ?? { args: [] };
+    return args.includes(`sentinel-${1 + (run.seed % 3)}`) ? { violation: 'hit' } : null;
+  });
+  const run = shrinkCounterexample(runWith(['at: 0s, kill: sentinel-2'], '1s'), judge);
+  expect(entriesOf(run)).toEqual([{ at: '0s', kill: 'sentinel-2' }]);
+});
+
+function scenarioFile(text) {
+  const file = join(temporaryFolder(), 'own.yaml');
+  writeFileSync(
+    file,
+    `deployment: example:basic\nclients: [{ name: app, write: 200ms }]\nduration: 30s\n${text}`,
+  );
+  return file;
+}
+
+test.each([['run'], ['test', '--runs', '1']])(
+  '%s does not pass a fault of @selected before any selection',
+  async (command, ...args) => {
+    const file = scenarioFile(
+      'timeline: [{ at: 1s, crash: "@selected" }]\nexpect: [{ lostWrites: { atMost: 0 } }]',
+    );
+    const { out } = await runCli([command, file, ...args]);
+    expect(out).toMatch(/^INCONCLUSIVE.*needs after: \+selected-slave/s);
+  },
+);
+
+test('the worst run of an own timeline is the whole timeline, which its replay command runs', () => {
+  const base = prepare(
+    scenarioFile('timeline: [{ at: 0s, pause: sentinel-3, for: 100ms }, { at: 1s, crash: "@master" }]'),
+  );
+  const plan = {
+    space: { kind: 'around', base, kinds: [], maxFaults: 0, hasOwnClients: true },
+    seed: 1,
+    questions: [],
+    properties: [],
+    requirements: [
+      { expectation: { kind: 'downtime', client: null, atLeastUs: null, atMostUs: 20e6 }, percentile: null },
+    ],
+  };
+  const task = { do: 'shrink', index: 0, checkIndex: 0, minValue: 1000, tries: 10 };
+  const { found } = createSearchTaskHandler(plan, undefined)(task);
+  expect(found.prepared.scenario.timeline).toEqual(base.scenario.timeline);
+});

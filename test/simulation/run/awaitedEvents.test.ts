@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { PARAMETERS } from '../../../src/commands/lab/parameters.ts';
 import { defineCluster, parseScenario, simulate } from '../../../src/index.ts';
 import { withEventTimes } from '../../../src/simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../../src/simulation/run/unfinishedTimeline.ts';
@@ -50,4 +51,9 @@ test('heal: all ends a partition at the one event that it waits for', () => {
     { do: 'heal', t },
     { do: 'rejoin', t },
   ]);
+});
+
+test('a lab parameter keeps the event that an entry waits for', () => {
+  const { scenario } = prepared('at: 0s, crash: redis-2, after: +odown');
+  expect(PARAMETERS['clock-jump'].write(scenario, 500).timeline).toEqual(scenario.timeline);
 });

@@ -160,7 +160,7 @@ function delayedStart(timeline: readonly TimelineEntry[], node: string, atMs: nu
   const by =
     verb.do === 'start'
       ? { atUs: 1000 * toMs, verb }
-      : { atUs, verb: { ...verb, forUs: 1000 * toMs - atUs } };
+      : { ...entry, verb: { ...verb, forUs: 1000 * toMs - atUs } };
   return { nodes: verb.target, entry: { index, by } };
 }
 

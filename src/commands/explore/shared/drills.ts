@@ -49,6 +49,11 @@ export function loadDrill(
       found: scenario,
       expected: 'a scenario file with a timeline',
     });
+  if (timeline.some(({ after }) => after !== undefined))
+    addError(problems, scenarioAt, 'the timeline of a yearly fault cannot wait for an event', {
+      found: scenario,
+      hint: 'replace after by a time in at',
+    });
   const forMs = durationUs / 1000;
   const length = { kind: 'uniform', fromMs: forMs, toMs: forMs } as const;
   return { ...drill, mishap: 'drill', per: 'cluster', length, timeline };

@@ -78,6 +78,8 @@ function actionEvents(context: EventContext, action: RunAction): StoryEvent[] {
 
 function actionTexts(context: EventContext, action: RunAction): string[] {
   if (action.do === 'command') return [`${action.args[0]} receives ${commandText(action)}`];
+  if (action.args.length === 0 && action.do !== 'heal' && action.do !== 'network')
+    return [`The ${action.do} hits no node`];
   const description = describeAction(action);
   const nodes = action.args.filter((arg): arg is string => typeof arg === 'string' && isNode(context, arg));
   if (nodes.length === 0) return [capitalize(description)];

@@ -172,9 +172,10 @@ export function searchJunit(
   );
   if (operations?.results.every(({ runs, failure }) => runs > 0 && failure === null))
     cases.push({ name: SURVIVES_RESTARTS, status: 'passed' });
-  if (search.areFaultsTooShort || search.unfinishedPart)
+  const isIncomplete = Boolean(search.unfinishedPart ?? search.missedSelection);
+  if (search.areFaultsTooShort || isIncomplete)
     cases.push({
-      name: search.unfinishedPart ? 'the timeline runs to its end' : 'a fault of the master is detected',
+      name: isIncomplete ? 'the timeline runs to its end' : 'a fault of the master is detected',
       status: 'failed',
       message: inconclusiveText(search),
       details: '',

@@ -51,7 +51,9 @@ export function inconclusiveText({
   runs,
   areFaultsTooShort,
   unfinishedPart,
+  missedSelection,
 }: SearchSummary): string {
+  if (missedSelection) return `The timeline needs ${missedSelection}.`;
   if (unfinishedPart) return `The run ends ${unfinishedPart}. Lengthen or remove the scenario's duration.`;
   const untested = findings.flatMap(({ check, verdict }) => (verdict === 'not tested' ? check : []));
   if (areFaultsTooShort && !untested.some(isRequested))
