@@ -58,6 +58,8 @@ test.each([
     (text) =>
       text
         .replace('6379 2', '6379 1')
+        .replace('s1: &sentinel', 's1:\n      - requirepass one\n      - &sentinel')
+        .replaceAll('      - sentinel ', '        - sentinel ')
         .replace('s2: *sentinel', 's2: [*sentinel, requirepass two]')
         .replace('s3: *sentinel', 's3: [*sentinel, requirepass three]'),
   ],
