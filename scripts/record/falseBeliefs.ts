@@ -31,7 +31,9 @@ const atMostOneFailover: Check = ({ on, assert }) => {
 };
 
 const briefDowntime: Check = ({ atEnd, assert }) =>
-  atEnd(({ summary: { downtimeMs } }) => assert(downtimeMs <= 10_000, `writes stop for ${downtimeMs} ms`));
+  atEnd(({ summary: { downtimeMs } }) =>
+    assert(downtimeMs <= 10_000, `writes stop for ${Math.round(downtimeMs)} ms`),
+  );
 
 const noFullResync: Check = ({ atEnd, assert }) =>
   atEnd(({ result }) => assert(countResyncs(result).full === 0, 'a replica needs a full resync'));

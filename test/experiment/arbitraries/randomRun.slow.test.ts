@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterOf, deploymentOf, phasedRunOf, runOf } from '../../../properties/index.ts';
-import { convergenceMs, entryEndUs } from '../../../src/domain/scenario/timeSpans.ts';
+import { convergenceMs, entryEndUs, minDurationUs } from '../../../src/domain/scenario/timeSpans.ts';
 import { defineCluster, parseScenario, Simulation, simulate } from '../../../src/index.ts';
 
 const cluster = defineCluster({ downAfter: '1s', failoverTimeout: '3s' });
@@ -14,8 +14,9 @@ test('every default run has a fault, most end in a repaired phase, and there onl
   const scenarios = scenariosOf({});
   expect(scenarios.filter(({ timeline }) => timeline.length === 0)).toEqual([]);
   const quiet = scenarios.filter(
-    ({ timeline, durationUs, deployment }) =>
-      durationUs - Math.max(...timeline.map(entryEndUs)) >= 1000 * convergenceMs(deployment),
+    (each) =>
+      minDurationUs(each) - Math.max(...each.timeline.map(entryEndUs)) >=
+      1000 * convergenceMs(each.deployment),
   );
   expect(quiet.length).toBeGreaterThan(100);
   const staying = quiet.map(({ timeline }) => timeline.filter(stays).map(({ verb }) => verb));
