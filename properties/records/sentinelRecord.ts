@@ -267,6 +267,8 @@ export class SentinelRecord extends ProcessRecord {
     master.reports.clear();
     for (const node of nodes)
       if (!this.views.some((view) => view.master.nodes.has(node))) this.links.delete(node);
+      // Another master shares the link, but Sentinel discards the replies to what the forgotten entry has sent.
+      else this.linkTo(node).isAmbiguous ||= this.linkTo(node).pendingCount > 0;
     this.#setMaster(master, master.node, master.address, atMs);
     if (!isRemoved) return;
     this.forgottenEpoch = Math.max(this.forgottenEpoch, this.epoch);

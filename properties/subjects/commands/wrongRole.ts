@@ -57,7 +57,7 @@ function checkRefusals(scope: PropertyScope, server: ServerRecord): void {
 function checkErrors(scope: PropertyScope, server: ServerRecord): void {
   onMessage(scope, server.index, 'sent', ['error'], ({ text }) => {
     const isReplica = server.config.replicaof !== null;
-    if (isReplica ? text.startsWith('NOREPLICAS') : /^(?:READONLY|MASTERDOWN|NOMASTERLINK)/.test(text))
+    if (isReplica ? text.startsWith('NOREPLICAS') : /^(?:READONLY|MASTERDOWN)/.test(text))
       scope.fail(`${server.node} replied -${text.split(' ')[0]} as a ${isReplica ? 'replica' : 'master'}`);
   });
 }

@@ -90,8 +90,10 @@ export const sdownWithin = defineProperty({
           continue;
         const wrongRoleMs = (role === 'master' ? link.replicaSinceMs : null) ?? Infinity;
         if (role === 'master' && (master.sdown.value || sameClock.sinceMs(sentinel) >= wrongRoleMs)) continue;
+        // Sentinel notes the role only after it has looked up the replicas of that INFO.
+        const roleNotedMs = Math.max(wrongRoleMs, sentinel.blockedUntilMs);
         const sinceMs = Math.max(
-          Math.min(link.unansweredSinceMs ?? Infinity, wrongRoleMs + WRONG_ROLE_MS),
+          Math.min(link.unansweredSinceMs ?? Infinity, roleNotedMs + WRONG_ROLE_MS),
           knownSinceMs,
         );
         if (scope.nowMs() - sinceMs > downAfterMs)
