@@ -21,7 +21,8 @@ function crashedText({ master, isPod }: MasterVerdict): string {
 }
 
 export function fixText({ at, fix }: PermanentProblem): string {
-  return `Fix (${lineText(at)}): ${fix}`;
+  // A bare option would read as the fix, although it is the mistake.
+  return `Fix (${at.file.startsWith('--') ? 'instead of ' : ''}${lineText(at)}): ${fix}`;
 }
 
 export const likelyCauseTexts = (cause: PermanentProblem | null = null): string[] =>
