@@ -116,7 +116,7 @@ function fixText(
       : []),
     remaining.length === 0
       ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : untried}`
-      : `Tried, but no fix was found for ${formatList(remaining)}.${untried}`,
+      : `Tried, but ${remaining.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(remaining)}.${untried}`,
   ].join(' ');
 }
 

@@ -39,7 +39,11 @@ function clientText(
 const MAX_LISTED_CLIENTS = 3;
 
 function clientItems(clients: readonly AssumedClient[], isBrief: boolean): string[] {
-  const texts = [...new Set(clients.map((each) => clientText(each, isBrief)))];
+  const all = [...new Set(clients.map((each) => clientText(each, isBrief)))];
+  // A client without a write rate adds nothing to one of its kind that has a rate.
+  const texts = all.filter(
+    (text) => !all.some((other) => other.replace(/, \S+ writes\/s$/, '') === text && other !== text),
+  );
   if (texts.length <= MAX_LISTED_CLIENTS) return texts;
   return [`${texts.length} kinds of client`, ...new Set(clients.flatMap(({ library }) => library ?? []))];
 }
@@ -92,23 +96,22 @@ function podTimingItems({ podTimings }: Assumptions, isBrief: boolean): string[]
 /** From this size on, a snapshot takes long enough for its speeds to matter. */
 const LARGE_DATA_BYTES = 10_000_000;
 
-/** Each has the name by which `--change` and `--vary` set it. */
 function workloadItems({ workload }: Assumptions, isBrief: boolean): string[] {
   if (workload === undefined) return [];
   const { dataBytes, loadBytesPerSecond: load } = workload;
   if (dataBytes === 0 && load === 0)
     return [
-      `no data or load${isBrief ? '' : ` (try --change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`}`,
+      `no initial data or other load${isBrief ? '' : ` (try --change data=${SETTINGS.data!.example} --change load=${SETTINGS.load!.example})`}`,
     ];
+  const { compressionRatio } = workload;
+  const compression = compressionRatio === 1 ? 'uncompressed' : `compressed ${compressionRatio}:1`;
   const speeds = [
-    `compression ${workload.compressionRatio}`,
-    `saving-speed ${formatBytes(workload.savingBytesPerSecond)}/s`,
-    `loading-speed ${formatBytes(workload.loadingBytesPerSecond)}/s`,
+    `RDB files are ${compression}, saved at ${formatBytes(workload.savingBytesPerSecond)}/s and loaded at ${formatBytes(workload.loadingBytesPerSecond)}/s`,
   ];
   const isLarge = dataBytes >= LARGE_DATA_BYTES;
   return [
-    dataBytes === 0 ? 'no data' : `data ${formatBytes(dataBytes)}`,
-    load === 0 ? 'no load' : `load ${formatBytes(load)}/s`,
+    dataBytes === 0 ? 'no initial data' : `data ${formatBytes(dataBytes)}`,
+    load === 0 ? 'no other load' : `load ${formatBytes(load)}/s`,
     ...(isLarge || load > 0 ? [`bandwidth ${formatBytes(workload.bandwidthBytesPerSecond)}/s`] : []),
     ...(isLarge && !isBrief ? speeds : []),
   ];

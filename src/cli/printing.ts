@@ -183,13 +183,13 @@ export interface Progress {
 
 /**
  * Starts a progress bar that is full after `runs` runs or after `timeMs`, whichever comes first.
- * @param bound `up to ` if the command may need fewer runs
+ * @param bound `up to ` if the command may need fewer runs, `about ` if it may also add some
  */
 export function startProgress(
   output: Output,
   runs: number,
   timeMs: number | null = null,
-  bound: '' | 'up to ' = '',
+  bound: '' | 'up to ' | 'about ' = '',
 ): Progress {
   if (output.err.isTTY !== true) return { update: () => {}, printAbove: () => {}, clear: () => {} };
   const startedAt = performance.now();

@@ -60,6 +60,7 @@ const fixesOn = (screen: string): string[] =>
 
 function expectEffect(printed: string, before, after): void {
   const compared = printed
+    .replace(/stays? at ([\d.,]*\d)/g, '$1 → $1')
     .replace(/lost writes (\S+) afterwards/, 'lost writes unknown → $1')
     .replace('lost writes cannot be counted afterwards', `lost writes ${before.lost} → unknown`);
   const lost = /lost writes (\S+) → ([\w,]+)/.exec(compared)?.slice(1) ?? [before.lost, before.lost];

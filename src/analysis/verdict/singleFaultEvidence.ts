@@ -18,7 +18,7 @@ function failureOf(
   { kind, nodes, master, isAfterFailover }: SingleFaultCase,
   violation: string,
 ): KnownFailure {
-  const fault = `${kind.replaceAll('-', ' ')} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
+  const fault = `${kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
   return {
     source: 'run',
     code: 'test-fails',

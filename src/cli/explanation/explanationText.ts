@@ -92,10 +92,10 @@ function partsByPriority(blocks: readonly Block[]): (readonly [Block, Part])[] {
 
 function blockLines(block: Block, shown: ReadonlySet<Part>, paint: Paint, clock: Clock): string[] {
   const title = titleLines(block.finding, paint);
-  // A milestone needs no reason in a summary.
+  // A milestone needs no reason in a summary, and the id of a rule says nothing without the glossary.
   const steps = block.finding.steps
     .filter((each) => shown.has(each))
-    .map((each) => (each.importance === 'high' ? each : { ...each, because: '' }));
+    .map((each) => ({ ...each, rule: null, because: each.importance === 'high' ? each.because : '' }));
   const notes = block.notes.filter((each) => shown.has(each));
   return [
     ...(title.length > MAX_TITLE_LINES ? [...title.slice(0, MAX_TITLE_LINES - 1), '…'] : title),

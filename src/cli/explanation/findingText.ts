@@ -1,10 +1,12 @@
 /** Formats one finding of `explain`: its title, steps and notes, 100 columns wide. */
+
 import { type Finding, type Step, stepSentence } from '../../analysis/explain/explanation.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { headlineOf } from '../screen.ts';
+import { forScreen } from '../screenWording.ts';
 import type { Clock } from './logCoverageText.ts';
 
 /** A labelled sentence below the steps of a finding. */
@@ -69,7 +71,7 @@ export function bodyLines(
   const row = (label: string, text: string) =>
     withLabelColumn(
       label.padStart(width),
-      wrapKeepingUnits(text, PAGE_WIDTH - width - GAP.length),
+      wrapKeepingUnits(forScreen(text), PAGE_WIDTH - width - GAP.length),
       width + GAP.length,
     );
   return [

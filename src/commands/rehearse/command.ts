@@ -46,7 +46,8 @@ export async function rehearseCommand(request: RehearseRequest, { output }: Comm
   if (json) printText(output, rehearsalJson(rehearsal));
   else if (md) printText(output, rehearsalMarkdown(rehearsal));
   else {
-    const command = rehearsal.startsAsWritten ? 'shell' : 'check';
+    // A step can fail because of the configuration, and only `check` names that cause.
+    const command = rehearsal.startsAsWritten && rehearsalVerdictOf(rehearsal) !== 'FAIL' ? 'shell' : 'check';
     const nextCommand = suggestedCommand(command, {
       ...options,
       file: rehearsal.files,

@@ -154,7 +154,10 @@ async function testOnce(
         interrupted,
       ),
     ).finally(progress.clear);
-  const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
+  const progress =
+    request.runs === undefined
+      ? startProgress(output, runs, timeMs, plan.space.kind === 'single' ? 'about ' : '')
+      : startProgress(output, runs);
   const onFailure = (finding: SearchFinding) => {
     progress.clear();
     const line = earlyFailureLine(

@@ -46,7 +46,7 @@ export function countResyncs({ events, fullResyncs }: ResyncRun): { partial: num
 
 export function resyncCountText(partial: number, full: number): string {
   const fullText = full === 0 ? 'no full resync' : pluralize(full, 'full resync');
-  return partial === 0 ? fullText : `${partial} partial, ${fullText}`;
+  return partial === 0 ? fullText : `${pluralize(partial, 'partial resync')} and ${fullText}`;
 }
 
 /** The one whose cause is most worth knowing. */

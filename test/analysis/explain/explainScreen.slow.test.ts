@@ -63,7 +63,7 @@ it('hundreds of findings with very long titles still fit one screen, which count
   expect(text).toMatch(/--verbose shows \d{3} more findings/);
 });
 
-it('a failover: the verdict comes first, and the screen has the fix and says how to look up a rule', () => {
+it('a failover: the verdict comes first, and the screen has the fix; only --verbose has rule IDs', () => {
   const { out, err } = runExplain('examples/redis-ha', '--change', 'down-after-milliseconds=8s');
   expectOneScreen(out + err);
   expect(out).toMatch(
@@ -72,7 +72,8 @@ it('a failover: the verdict comes first, and the screen has the fix and says how
   expect(oneLine(out)).toMatch(
     /Lower down-after-milliseconds from 8 s to 4 s: .*Trade-off: .*false failovers/,
   );
-  expect(out).toContain('sentinelsim explain --glossary S-SDOWN-5');
+  expect(out).not.toContain('S-SDOWN-5');
+  expect(runExplain('examples/redis-ha', '--verbose').out).toMatch(/sentinelsim explain --glossary S-/);
   expect(out).toContain('sentinelsim explore examples/redis-ha --change down-after-milliseconds=8s');
 });
 

@@ -41,7 +41,7 @@ describe('text output', () => {
     expect(out).toContain(
       's1/sentinel.conf:1:1  error  hostname-not-resolved\n  > sentinel monitor m r1 6379 2',
     );
-    expect(out).toMatch(/Fix: Use fixed IP.*resolve-hostnames.*\(--fix\)/s);
+    expect(out).toMatch(/Fix: Use fixed IP.*resolve-hostnames.*\(automatic\s+with\s+--fix\)/s);
     expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
   });
 
@@ -55,7 +55,7 @@ describe('text output', () => {
     const { out } = await check('examples/redis-ha');
     expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
     expect(out.match(/ {2}warning {2}/g)).toHaveLength(6);
-    expect(out).toContain('(--unsafe-fixes)');
+    expect(out).toMatch(/\(automatic\s+with\s+--unsafe-fixes\)/);
   });
 
   test('counts the findings that do not fit, and --verbose shows them all', async () => {

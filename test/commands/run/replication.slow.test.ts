@@ -37,7 +37,7 @@ test('no full resync holds exactly if the backlog covers the partition', async (
   expect(await withBacklog('64mb')).toMatch(
     /^FAIL.*1 full resync \(redis-2: it missed more than repl-backlog-size/,
   );
-  expect(await withBacklog('128mb')).toMatch(/^PASS.*1 partial, no full resync/);
+  expect(await withBacklog('128mb')).toMatch(/^PASS.*1 partial resync and no full resync/);
 });
 
 test('in sync within includes catching up, and needs a fault that ends', async () => {
@@ -83,11 +83,11 @@ test.each(['test', 'run'])('%s waits for a server that needs minutes to load', a
       ['maxmemory=0', 'data=12gb'],
       ...(command === 'test' ? [...fewRuns(), '--verbose'] : []),
     ),
-  ).toMatch(/^0 .*data 12 GB.*no load.*loading-speed/);
+  ).toMatch(/^0 .*data 12 GB.*no other load.*loaded at/);
 });
 
-test('a PASS says that the cluster had no data or load', async () => {
-  expect(await report('test', [], ...fewRuns())).toMatch(/^0 PASS.*no data or load/);
+test('a PASS says that the cluster had no initial data or other load', async () => {
+  expect(await report('test', [], ...fewRuns())).toMatch(/^0 PASS.*no initial data or other load/);
 });
 
 test('look shows the replication IDs and the backlog of a promoted replica', () => {

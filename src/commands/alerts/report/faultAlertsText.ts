@@ -23,7 +23,7 @@ function summaryOf(undetected: readonly FaultVerdict[], { faults }: AlertVerdict
         : 'any alert firing';
     const names = formatList(
       undetected.map(
-        ({ fault }) => displayNameOf(fault.name) + (undetected.length === 1 ? ` (${fault.text})` : ''),
+        ({ fault }) => displayNameOf(fault.name) + (undetected.length <= 2 ? ` (${fault.text})` : ''),
       ),
     );
     return {
@@ -50,7 +50,7 @@ function cellsOf(verdict: FaultVerdict, verdicts: AlertVerdicts): readonly strin
   const start = [displayNameOf(fault.name), fault.text, downtimeText(verdict)];
   if (first === null || firstS === null) return [...start, 'never', 'none'];
   const when = isAlerted(verdict, verdicts)
-    ? `${firstS[1]} s / ${firstS[2]} s`
+    ? `${verdicts.runs === 1 ? '' : `${firstS[1]} s / `}${firstS[2]} s`
     : `in ${told} of ${verdicts.runs} runs`;
   return [...start, when, first];
 }
@@ -145,7 +145,10 @@ export function faultAlertsText(
       tableHead,
       rows: rows.map((lines, index) => (index < undetected.length ? lines.map(view.paint.red) : lines)),
       rowNoun: 'fault',
-      legend: 'Time to alert is the median / maximum of the runs. Write downtime is the maximum.',
+      legend:
+        verdicts.runs === 1
+          ? 'Time to alert counts from the start of the fault.'
+          : 'Time to alert is the median / maximum of the runs. Write downtime is the maximum.',
       lists: [...alertUsefulnessLists(verdicts), { label: 'Faults', names: [], details: descriptions }],
     },
     view,

@@ -78,7 +78,7 @@ export function findingLines(
   const paragraph = (text: string) => (isCompact ? shorten(wrapKeepingUnits(text)) : wrapKeepingUnits(text));
   const source = level === 'verbose' ? quotedLine(readLineAt(at), message) : '';
   const again = finding.repeats.some((each) => each.fix !== fix) ? ' Do likewise at the other places.' : '';
-  const fixText = `Fix: ${fix}${again}${fixFlag === null ? '' : ` (${fixFlag})`}`;
+  const fixText = `Fix: ${fix}${again}${fixFlag === null ? '' : ` (automatic with ${fixFlag})`}`;
   const fixLines = (): readonly string[] => {
     if (finding.causedBy !== undefined) return paragraph(`A consequence of ${finding.causedBy.id}, above.`);
     if (advice.length === 0) return paragraph(fixText);

@@ -37,7 +37,7 @@ async function verdictText(revision: Revision, trials: Trials): Promise<string> 
   const reasons = verdict === 'WARN' ? knownFailures.map(({ code }) => code) : failedTitlesOf(result.summary);
   // The lost writes of a test that has stopped early cannot be compared with those of a whole one.
   const costs = worstCostsOf(result.summary).slice(0, isOpen ? 1 : undefined);
-  return `${verdict}${reasons.length === 0 ? '' : ` (${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${costs.join(', ')}.`;
+  return `${verdict}${reasons.length === 0 ? '' : ` (${verdict === 'WARN' ? '' : 'not met: '}${[...new Set(reasons)].join(', ')})`}. Worst of ${pluralize(result.summary.runs, 'run')}: ${costs.join(', ')}.`;
 }
 
 async function costTexts(base: Revision, revision: Revision, trials: Trials): Promise<string[]> {

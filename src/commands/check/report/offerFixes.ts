@@ -13,7 +13,7 @@ import { DEFAULT_TEST, testSetupOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
-import { instructionsFor } from '../../../input/lint/repairs/steps.ts';
+import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../input/lint/repairs/steps.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
 import { pathKind, requireText } from '../../../util/parsing/readFiles.ts';
@@ -53,6 +53,7 @@ function instructionLines({ context }: Revision, { context: repaired, repairs }:
       ...listLines(`  ${index + 1}.`, text),
       ...commands.map((each) => `       ${each}`),
     ]),
+    ...wrap(`Note: ${OWN_CONFIG_CAVEAT}`, PAGE_WIDTH),
   ];
 }
 

@@ -12,17 +12,19 @@ import type { ComparedMeasure } from '../compareRuns.ts';
 const INDENT = '  ';
 const GAP = 2;
 
-/** The parts of a measure keep their names in JSON, and have these in text. */
-const PART_LABELS: Readonly<Record<string, string>> = {
-  first: 'first seen',
-  last: 'last seen',
-  gaps: 'write outages',
+const CLIENT_LABELS: Readonly<Record<string, string>> = {
+  gaps: 'number of write outages',
   'longest gap': 'longest write downtime',
   lost: 'lost writes',
 };
 
+/** A measure keeps its subject and part in JSON, and has this name in text. */
 function labelOf({ subject, part }: ComparedMeasure): string {
-  return `${subject.replace(/^at the end /, 'final state ')}, ${PART_LABELS[part] ?? part}`;
+  if (part === 'nodes') return `nodes with the final state "${subject.replace(/^at the end /, '')}"`;
+  if (part in CLIENT_LABELS) return `${CLIENT_LABELS[part]} of ${subject}`;
+  const [, client, error] = /^(client \S+) (.+)$/.exec(subject) ?? [];
+  const [noun, owner] = client === undefined ? [`${subject} event`, ''] : [`${error} error`, ` of ${client}`];
+  return part === 'count' ? `number of ${noun}s${owner}` : `time of the ${part} ${noun}${owner}`;
 }
 
 /** Formats a value without its unit: seconds as `5.056`, counts as `2,418`. */

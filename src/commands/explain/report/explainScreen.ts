@@ -48,10 +48,9 @@ export function explainScreen(
     const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, text, true)];
     return [text, ...outcome, '', ...footer].join('\n');
   }
-  // The footer names a rule that the summary shows, so the summary leaves room for the longest footer.
-  const footerLength = footerOf(explanation, input, `[${LONGEST_RULE_ID}]`).length;
-  const lines = summaryLines(findings, maxLines - outcome.length - footerLength - 1, paint);
-  return [...lines, ...outcome, '', ...footerOf(explanation, input, lines.join('\n'))].join('\n');
+  const footer = footerOf(explanation, input, '');
+  const lines = summaryLines(findings, maxLines - outcome.length - footer.length - 1, paint);
+  return [...lines, ...outcome, '', ...footer].join('\n');
 }
 
 /** The replayed fixes follow all findings, so that the best comes first. */
@@ -62,8 +61,6 @@ function withoutFixes(explanation: Explanation, texts: readonly string[]): Expla
   }));
   return { ...explanation, findings };
 }
-
-const LONGEST_RULE_ID = 'S-XXXXXXXXXX-99';
 
 function scenarioRow({ scenario, about, source, basis }: Explanation): string[] {
   const items = [scenario, about, basis === 'simulation' ? source : ''];

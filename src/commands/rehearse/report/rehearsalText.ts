@@ -79,7 +79,7 @@ function failedStepLines(report: RehearsalReport, step: StepReport, limits: Limi
       .slice(0, limits.findings)
       .flatMap(({ line, what }) => [
         ...indentedLines(`line ${line}: ${runbookLineOf(report, line)}`, limits.quoteLines).map(paint.dim),
-        ...indentedLines(what, limits.resultLines).map(paint.red),
+        ...indentedLines(`Result: ${what}`, limits.resultLines).map(paint.red),
       ]),
     ...(hidden > 0 ? indentedLines(`and ${pluralize(hidden, 'more problem')} in this step`, 1) : []),
     '',

@@ -99,7 +99,7 @@ function finalSyncText(document: RunDocument, deployment: Deployment | undefined
   );
   if (absent.length > 0) return `; ${formatList(absent)} still down or paused at the end`;
   const atMs = inSyncAtMs(document);
-  return atMs > 0 ? `; in sync at ${formatDowntime(atMs)}` : '';
+  return atMs > 0 ? `; replicas are in sync at ${formatDowntime(atMs)}` : '';
 }
 
 function replicationFigures(document: RunDocument, deployment: Deployment | undefined): Figure[] {

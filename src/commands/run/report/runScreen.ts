@@ -1,8 +1,11 @@
 /** The default screen of a run: verdict, key figures, failed checks, the decisive events and warnings. */
 
 import { createEventContext } from '../../../analysis/explain/eventContext.ts';
+import type { TriedFix } from '../../../analysis/explain/explanation.ts';
+import { sizeOf } from '../../../analysis/explain/fixes/figures.ts';
 import { fixBlocks } from '../../../cli/explanation/fixLines.ts';
 import { footerLines } from '../../../cli/footer.ts';
+import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { runChecksOf, unmetChecksOf } from '../../../simulation/run/runChecks.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
@@ -32,6 +35,8 @@ export function runScreenText(
     ...configWarningsOf(context, false),
     ...(context.furtherWarnings?.() ?? []),
   ];
+  const unmet = unmetChecksOf(runChecksOf(document, context.tests));
+  const missesOnlyDowntime = unmet.length > 0 && unmet.every(({ text }) => text.startsWith('downtime'));
   const sections = [
     runVerdictSection(document, context, paint),
     fixedSection(keyFigureLines(document, context, forecasts !== null)),
@@ -39,7 +44,7 @@ export function runScreenText(
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
     storySection(events),
     warningsSection('Warnings', warnings, paint),
-    fixesSection(context),
+    fixesSection(context, missesOnlyDowntime ? shortensDowntime : undefined),
     fixedSection(footer === undefined ? [] : footerLines(footer)),
   ];
   return fitSections(sections, maxLines);
@@ -53,9 +58,16 @@ function failedChecksSection(document: RunDocument, { tests }: ReportContext, pa
   return { entries, moreLine: moreLineFor('failed check') };
 }
 
-export function fixesSection(context: ReportContext): Section {
+const shortensDowntime = ({ effects }: TriedFix): boolean =>
+  effects.some(
+    ({ figure, before, after }) =>
+      figure === 'downtimeMs' && compareFigure(sizeOf(before), sizeOf(after), 'ms') === 'better',
+  );
+
+/** `isRelevant` leaves out the fixes that do not address the failure. */
+export function fixesSection(context: ReportContext, isRelevant = (_: TriedFix) => true): Section {
   const { fixes = [], failedTries = 0 } = context.fixes?.() ?? {};
-  const entries = fixBlocks(fixes, failedTries).map((lines, index) => ({
+  const entries = fixBlocks(fixes.filter(isRelevant), failedTries).map((lines, index) => ({
     lines,
     rank: index < 2 ? RANK.failure : RANK.medium,
   }));

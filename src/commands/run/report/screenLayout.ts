@@ -1,4 +1,5 @@
 /** Fits the sections of a report on one screen, by leaving out the least important entries. */
+import { forScreen } from '../../../cli/screenWording.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 
 /** How important an entry is. `always` entries are shown even if the screen overflows. */
@@ -14,7 +15,7 @@ export interface Section {
   readonly heading?: readonly string[];
   readonly entries: readonly Entry[];
   /** Returns the line that counts the entries that were left out. */
-  readonly moreLine?: (count: number) => string;
+  readonly moreLine?: (count: number, isAnyShown: boolean) => string;
 }
 
 /** A section that is always shown in full. */
@@ -23,13 +24,18 @@ export function fixedSection(lines: readonly string[]): Section {
 }
 
 /** Returns a `moreLine` such as `2 more warnings (--verbose)`. */
-export function moreLineFor(noun: string, indent = 2): (count: number) => string {
-  return (count) => `${' '.repeat(indent)}… ${count} more ${noun}${count === 1 ? '' : 's'} (--verbose)`;
+export function moreLineFor(noun: string, indent = 2): NonNullable<Section['moreLine']> {
+  return (count, isAnyShown) =>
+    `${' '.repeat(indent)}… ${count} ${isAnyShown ? 'more ' : ''}${noun}${count === 1 ? '' : 's'} (--verbose)`;
 }
 
 /** Wraps text after a prefix, with the following lines indented to match. */
 export function hangingLines(prefix: string, text: string): string[] {
-  return withLabelColumn(prefix, wrapKeepingUnits(text, PAGE_WIDTH - prefix.length), prefix.length);
+  return withLabelColumn(
+    prefix,
+    wrapKeepingUnits(forScreen(text), PAGE_WIDTH - prefix.length),
+    prefix.length,
+  );
 }
 
 export function sectionLines(
@@ -39,7 +45,7 @@ export function sectionLines(
   if (entries.length === 0) return [];
   const shown = entries.filter(isShown);
   const hidden = entries.length - shown.length;
-  const more = hidden > 0 && moreLine !== undefined ? [moreLine(hidden)] : [];
+  const more = hidden > 0 && moreLine !== undefined ? [moreLine(hidden, shown.length > 0)] : [];
   return [...(shown.length === 0 ? [] : heading), ...shown.flatMap(({ lines }) => lines), ...more];
 }
 

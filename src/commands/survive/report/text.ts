@@ -43,7 +43,7 @@ function reasonLines(rows: readonly TableRow[], index: number): string[] {
   const isSame = (row?: TableRow) => row?.why === why && row.isSingle === isSingle;
   if (why === null || isSame(rows[index + 1])) return [];
   const count = index - rows.slice(0, index).findLastIndex((row) => !isSame(row));
-  const scope = count === 1 ? '' : count === 2 ? 'Both: ' : `All ${count}: `;
+  const scope = count === 1 ? '' : count === 2 ? 'In both cases: ' : `In all ${count} cases: `;
   return wrap(scope + why, PAGE_WIDTH - MARK_WIDTH - GAP);
 }
 

@@ -1,5 +1,6 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
+import { forScreen } from '../../../cli/screenWording.ts';
 import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
 import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
@@ -105,7 +106,7 @@ function formatTimeline(lines: readonly TimelineLine[], paint: Paint, timeText =
     .sort((a, b) => a.at - b.at)
     .flatMap(({ at, kind, text }) => {
       const label = `  ${timeText(at).padStart(TIME_WIDTH)}  ${(kind === 'then' ? '' : kind).padEnd(KIND_WIDTH)}`;
-      const wrapped = withLabelColumn(label, wrap(text, PAGE_WIDTH - width), width);
+      const wrapped = withLabelColumn(label, wrap(forScreen(text), PAGE_WIDTH - width), width);
       return kind === 'fault' || kind === 'repair' ? wrapped.map(paint.bold) : wrapped;
     });
 }

@@ -101,7 +101,7 @@ function footerOf(
       ...unreadOptionItems(base.scenario),
       ...(isBrief
         ? []
-        : [...(localClient ? [`a second client (${localClient.name}) ${place}`] : []), method]),
+        : [...(localClient ? [`"${localClient.name}" is a second client, ${place}`] : []), method]),
     ],
     dependence: timingDependence,
     next,

@@ -7,13 +7,21 @@ import { splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
+import { forScreen } from '../../../cli/screenWording.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { fullResyncText, lostLoadText, resyncCountText } from '../../../domain/metrics/resyncs.ts';
+import { operationText, platformOf } from '../../../domain/scenario/operations.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
-import { formatBytes, formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
+import {
+  formatBytes,
+  formatExactMs,
+  formatList,
+  formatNumber,
+  pluralize,
+} from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 
@@ -209,16 +217,17 @@ function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean):
   };
 }
 
-function operationsRow({ results }: OperationResults): Row {
+function operationsRow({ results }: OperationResults, deployment: Deployment): Row {
   const total = results.reduce((sum, { runs }) => sum + runs, 0);
   const head = { label: 'Restarts', setting: pluralize(total, 'run') };
-  const namesOf = (some: typeof results) => [...new Set(some.map(({ operation }) => operation))].join(', ');
+  const namesOf = (some: typeof results) =>
+    formatList([...new Set(some.map(({ operation }) => operationText(operation, platformOf(deployment))))]);
   const failed = results.filter(({ failure }) => failure !== null);
   const untried = results.filter(({ runs }) => runs === 0);
   if (failed.length > 0) return { ...head, mark: '✗', texts: [`not survived: ${namesOf(failed)}`] };
   return untried.length > 0
     ? { ...head, mark: '·', texts: [`not checked: ${namesOf(untried)}`] }
-    : { ...head, mark: '✓', texts: [`all at once or rolling; ${plannedDowntimeText(results)}`] };
+    : { ...head, mark: '✓', texts: [`${plannedDowntimeText(results)} in a full or rolling restart`] };
 }
 
 function subjectRow(cause: OutageCause, { search, deployment }: SubjectFacts, isBrief: boolean): Row {
@@ -235,21 +244,22 @@ export function detailedSubjectRows(facts: SubjectFacts): Row[] {
   return [
     ...CAUSES.map((cause) => subjectRow(cause, facts, false)),
     replicationRow(facts, false),
-    ...(facts.operations ? [operationsRow(facts.operations)] : []),
+    ...(facts.operations ? [operationsRow(facts.operations, facts.deployment)] : []),
     ...(facts.splitVote ? [splitVoteRow(facts.splitVote)] : []),
   ];
 }
 
 function withSplitVote(election: Row, splitVote: SplitVote): Row {
-  const [time, count] = [splitVoteTimeText(splitVote), splitVoteCountText(splitVote)];
-  const risk = `a split vote would take ${time}, over your limit; ${count} split`;
+  const cost = `a split vote would stop writes for ${splitVoteTimeText(splitVote)}`;
+  const frequency = `${formatNumber(splitVote.splitVotes)} of ${pluralize(splitVote.elections, 'separately simulated election')} split`;
+  const risk = [`${cost}, over your limit`, frequency];
   if (splitVote.breaks.length === 0)
     return election.mark === '✓'
-      ? { ...election, texts: [`${election.texts[0]}; a split vote (${count}) would take ${time}`] }
+      ? { ...election, texts: [`${election.texts[0]}; ${cost}`, frequency] }
       : election;
   return election.mark === '✓'
-    ? { ...election, mark: '!', texts: [risk] }
-    : { ...election, texts: [...election.texts, risk] };
+    ? { ...election, mark: '!', texts: risk }
+    : { ...election, texts: [...election.texts, ...risk] };
 }
 
 /** Restarts get a row only if they fail, or stop writes for longer than any fault. */
@@ -267,7 +277,7 @@ export function briefSubjectRows(facts: SubjectFacts): Row[] {
     }),
     // The failed check of the recovery has its own row.
     ...[replicationRow(facts, true)].filter(({ mark }) => mark !== '✗'),
-    ...(operations && showsRestarts ? [operationsRow(operations)] : []),
+    ...(operations && showsRestarts ? [operationsRow(operations, facts.deployment)] : []),
   ];
   return rows.map(({ setting: _, ...row }) => row);
 }
@@ -282,7 +292,7 @@ export function formatRows(rows: readonly Row[], paint: Paint): string[][] {
   return rows.map(({ mark, label, setting = '', texts }) => {
     const head = `${colours[mark](mark)} ${label.padEnd(LABEL_WIDTH)}${setting.padEnd(settingWidth)}`;
     return texts
-      .flatMap((text) => wrapKeepingUnits(text, PAGE_WIDTH - indent))
+      .flatMap((text) => wrapKeepingUnits(forScreen(text), PAGE_WIDTH - indent))
       .map((line, row) => (row === 0 ? head : ' '.repeat(indent)) + line);
   });
 }

@@ -69,8 +69,9 @@ export function instructionsFor(
       has('new-nodes'),
       'Run each new node on another host than the others of its kind, and add new Sentinels to the clients.',
     ),
-    {
-      text: 'A node that keeps its own copy of its config does not read the edits. Give it the new values with SENTINEL SET, or with CONFIG SET and CONFIG REWRITE.',
-    },
   ];
 }
+
+/** Applies to all the instructions. */
+export const OWN_CONFIG_CAVEAT =
+  'A node that keeps its own copy of its config does not read the edits. Give it the new values with SENTINEL SET, or with CONFIG SET and CONFIG REWRITE.';

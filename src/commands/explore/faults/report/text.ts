@@ -75,7 +75,7 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: extentItems(answer),
-    next: [example?.command ?? '--html report.html'],
+    next: [example?.command ?? '--html report.html (writes a report with charts)'],
   });
   // Two blank lines, the heads, and a legend of up to two lines.
   const freeLines = maxLines - head.length - footer.length - 5;
