@@ -80,7 +80,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     const { status, out } = await compare([write('late.json', late)], { verbose: true });
     expect(status).toBe(1);
     expect(out).toMatch(
-      /measures differ.*\n.*\n {2}\+sdown slave, first seen +7\.\d{3} s .* 6\/6 +5\.\d{3} s .* 20\/20/,
+      /measures differ.*\n.*\n {2}time of the first \+sdown slave event\s+7\.\d{3} s .* 6\/6 +5\.\d{3} s .* 20\/20/,
     );
     expect(out).toMatch(/values differ: KS p \d+e-\d, no allowed shift helps; Fisher p 1\.00/);
     expect(out).toMatch(/^FAIL .* \(9\d\.\d %; 97 % required\)/);
@@ -90,7 +90,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
   test('--all lists the agreeing measures with their values', async () => {
     const { out } = await compare([real], { all: true });
     expect(out).toContain(' measures agree. ');
-    expect(out).toMatch(/\+sdown slave, count +3 +6\/6 +3 +20\/20/);
+    expect(out).toMatch(/number of \+sdown slave events\s+3 +6\/6 +3 +20\/20/);
   });
 
   test('--json prints one document with every measure', async () => {
@@ -168,7 +168,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(lines.length).toBeLessThanOrEqual(30);
     expect(lines.filter((line) => line.length > 100 && !line.includes('sentinelsim explain'))).toEqual([]);
     expect(out).toMatch(/and \d+ more \(--verbose shows all\).*\nAssumes {2}Redis.*\nNext {5}--verbose/s);
-    expect((await compare([odd], { verbose: true })).out).toContain(`${longName}-39, count`);
+    expect((await compare([odd], { verbose: true })).out).toContain(`${longName}-39 events`);
   });
 
   test('a scenario without recordings is a usage error', () => {
