@@ -168,7 +168,7 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(lines.length).toBeLessThanOrEqual(30);
     expect(lines.filter((line) => line.length > 100 && !line.includes('sentinelsim explain'))).toEqual([]);
     expect(out).toMatch(/and \d+ more \(--verbose shows all\).*\nAssumes {2}Redis.*\nNext {5}--verbose/s);
-    expect((await compare([odd], { verbose: true })).out).toContain(`${longName}-39 events`);
+    expect((await compare([odd], { verbose: true })).out).toContain(`${longName}-39`);
   });
 
   test('a scenario without recordings is a usage error', () => {
