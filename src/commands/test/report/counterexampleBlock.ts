@@ -1,6 +1,5 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
-import { forScreen } from '../../../cli/screenWording.ts';
 import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
 import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
@@ -17,6 +16,7 @@ import {
   withoutPreparation,
 } from '../../../cli/faultSummary.ts';
 import { percentileText } from '../../../cli/measuredValues.ts';
+import { forScreen } from '../../../cli/screenWording.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
