@@ -29,7 +29,7 @@ test('reduces findings of check to one line, with a command that has the load op
     "The configuration has warnings. See: sentinelsim check 'my folder' --file more.yml",
   ]);
   const many = Array.from({ length: 20 }, (_, index) => note('', `a-long-rule-id-${index}`));
-  expect(printedLines(many)[0]).toMatch(/ and 18 more \(all: sentinelsim check/);
+  expect(printedLines(many)).toEqual(["The configuration has warnings. See: sentinelsim check 'my folder'"]);
 });
 
 test('prints three other notes and counts the rest, unless verbose', () => {
