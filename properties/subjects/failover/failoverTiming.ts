@@ -159,7 +159,9 @@ export const promotedSoon = defineProperty({
       // A Sentinel sends nothing to a replica while it lacks one of its two connections.
       if (step.value === '+selected-slave' && isOpen(link.subscription) && link.subscribedMs < step.sinceMs)
         sentinels.assertNotOverdue(sentinel, step.sinceMs, 0, 'send REPLICAOF NO ONE');
-      if (step.value !== '+failover-state-wait-promotion') return;
+      // After a jump back, the next INFO waits until the clock has caught up with the last one.
+      if (step.value !== '+failover-state-wait-promotion' || sameClock.sinceMs(sentinel) >= link.infoMs)
+        return;
       const limitMs =
         FAST_INFO_PERIOD_MS + TICK_MS + 2 * network.roundTripMs(sentinel.machine, replica.machine);
       sentinels.assertNotOverdue(sentinel, step.sinceMs, limitMs, `confirm the promotion of ${selected}`);
