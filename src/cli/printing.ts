@@ -115,7 +115,6 @@ export function printBriefDiagnostics(
   );
 }
 
-/** One line of rule ids. Those that do not fit are counted; `check` lists them all. */
 /**
  * Prints a deployment's diagnostics to stderr, in at most five lines unless `isVerbose` is set. Those that
  * `sentinelsim check` also reports are reduced to one line that suggests it. Returns what it printed.

@@ -19,7 +19,12 @@ import {
   POD_KINDS,
   withoutGroups,
 } from '../experiment/arbitraries/faultKinds.ts';
-import { withTestClients, withWritingClient } from '../experiment/faults/testClients.ts';
+import {
+  withClientsBesideMasters,
+  withTestClients,
+  withWritingClient,
+} from '../experiment/faults/testClients.ts';
+import { withoutFaultOptions } from '../experiment/requirements/namedFaults.ts';
 import { collectRequirements, projectThresholdsOf } from '../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../experiment/runner/applications.ts';
 import { type PlanningOptions, singleFaultCases } from '../experiment/runner/singleFaults.ts';
@@ -143,6 +148,17 @@ export function propertiesThatHold(): PropertyInfo[] {
   return catalogue.filter(({ holds }) => holds).map(toSearchProperty);
 }
 
+/** `--fault` must not take from a deployment the clients that its other runs have without it. */
+function withClientsFor(prepared: PreparedRun, hasRandomFaults: boolean): PreparedRun {
+  if (!hasTimeline(prepared)) return withTestClients(prepared);
+  const base = withWritingClient(prepared);
+  if (!prepared.isDeploymentWithFaults) return base;
+  return {
+    ...(hasRandomFaults ? withClientsBesideMasters(base) : base),
+    namedFaultClients: withTestClients(withoutFaultOptions(prepared)).scenario.clients,
+  };
+}
+
 /**
  * Chooses the search space. Faults are random if `--faults`, `--max-faults` or a property is given. Otherwise
  * a scenario with a timeline runs as written, and any other target gets each single fault in turn.
@@ -154,15 +170,15 @@ function searchSpaceOf(
 ): Exclude<SearchPlan['space'], { kind: 'clusters' }> {
   const { faults, maxFaults } = request;
   const hasProperties = checksProperties(request);
-  const withClients = hasTimeline(prepared) ? withWritingClient : withTestClients;
+  const isRandom = hasProperties || faults !== undefined || maxFaults !== undefined;
   // A threshold is measured on the same clients with and without properties.
   const keepsClients = hasProperties && request.require.length === 0 && prepared.scenario.clients.length > 0;
   const base = withClientLibraries(
-    keepsClients ? prepared : withClients(prepared),
+    keepsClients ? prepared : withClientsFor(prepared, isRandom && faults?.trim() !== NO_FAULTS),
     requestedApplications(request, prepared),
   );
-  const hasOwnClients = base === prepared;
-  if (!hasProperties && faults === undefined && maxFaults === undefined) {
+  const hasOwnClients = base.scenario === prepared.scenario;
+  if (!isRandom) {
     if (hasTimeline(prepared)) return { kind: 'around', base, kinds: [], maxFaults: 0, hasOwnClients };
     const turns = isAdaptive(request) && turnsFor(collectRequirements(base, request.require));
     return { kind: 'single', base, ...singleFaultCases(base, request.seed, { ...turns, onPlanning }) };

@@ -179,10 +179,10 @@ export const splitVoteCountText = ({ splitVotes, elections }: SplitVote): string
 
 /** For a split vote that breaks a threshold. */
 export const brokenThresholdText = (splitVote: SplitVote): string =>
-  `A tied leader election would take ${splitVoteTimeText(splitVote)}, over your limit; ${splitVoteCountText(splitVote)} tied.`;
+  `A split vote would take ${splitVoteTimeText(splitVote)}, over your limit; ${splitVoteCountText(splitVote)} had one.`;
 
 export function splitVoteFailures(splitVote: SplitVote | null): KnownFailure[] {
   if (!splitVote?.breaks.length || splitVote.splitVotes / splitVote.elections <= TOLERATED_RATE) return [];
-  const text = `${brokenThresholdText(splitVote)} Such a split vote breaks "${splitVote.breaks[0]}", and costs less with a lower failover-timeout.`;
+  const text = `${brokenThresholdText(splitVote)} It breaks "${splitVote.breaks[0]}", and costs less with a lower failover-timeout.`;
   return [{ source: 'run', code: 'split-vote', text }];
 }

@@ -1,6 +1,7 @@
 /** `--fault` and `--require`, which mean the same in every command that takes them. */
 
 import type { Command } from 'commander';
+import { type Output, printToStderr } from '../printing.ts';
 import { collectRepeated } from './deploymentOptions.ts';
 
 export interface RequireOption {
@@ -27,4 +28,14 @@ export function addQuestionOptions(command: Command): Command {
 /** Converts the thresholds back to arguments, for a suggested command. */
 export function requireArgs({ require = [] }: RequireOption): readonly string[] {
   return require.flatMap((text) => ['--require', text]);
+}
+
+/** For a `mode` of a command that only looks something up. */
+export function warnOfUnusedQuestion(
+  output: Output,
+  { fault, require }: RequireOption & { readonly fault?: readonly string[] },
+  mode: string,
+): void {
+  if (fault?.length || require?.length)
+    printToStderr(output, `warning: ${mode} simulates nothing, so --fault and --require have no effect.`);
 }

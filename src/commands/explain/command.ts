@@ -8,7 +8,7 @@ import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
-import { requireArgs } from '../../cli/options/questionOptions.ts';
+import { requireArgs, warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { SCREEN_LINES } from '../../cli/screen.ts';
@@ -68,6 +68,7 @@ export async function explainCommand(request: ExplainRequest, host: CommandHost)
 export function explainTarget(request: ExplainRequest, output: Output): ExplainOutcome {
   const { target, glossary, seed, json } = request;
   if (target === undefined) {
+    warnOfUnusedQuestion(output, request, '--glossary');
     const word = typeof glossary === 'string' ? glossary : '';
     const id = asRuleId(word);
     if (id === null) printEvents(word, json, output);

@@ -7,7 +7,6 @@ import {
   withNamedFault,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
-import { withClientLibraries } from '../../experiment/runner/applications.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import type { RunRequest } from './arguments.ts';
 
@@ -26,9 +25,6 @@ export function prepareRun(request: RunRequest): RunWithThresholds & { readonly 
     throw new UsageError(
       'error: the built-in failover test judges thresholds only for the generic client.\nFix: Add --fault "crash @master for 30s", or use sentinelsim test --client.',
     );
-  const prepared =
-    request.fault === undefined
-      ? loaded
-      : withClientLibraries(loaded, requestedApplications(request, loaded));
-  return { ...withThresholds(prepared, request.require), request };
+  const applications = request.fault === undefined ? [] : requestedApplications(request, loaded);
+  return { ...withThresholds(loaded, request.require, applications), request };
 }

@@ -24,7 +24,7 @@ import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts
 import { brokenClusterText, failureText } from '../../cli/faultSummary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
-import { requireArgs } from '../../cli/options/questionOptions.ts';
+import { requireArgs, warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import type { Progress } from '../../cli/printing.ts';
 import {
   type Output,
@@ -72,6 +72,7 @@ import { searchReportText } from './report/testReport.ts';
 export async function testCommand(request: TestRequest, host: CommandHost): Promise<number> {
   const { output } = host;
   if (request.about) {
+    warnOfUnusedQuestion(output, request, '--about');
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }

@@ -1,6 +1,6 @@
 /** A loaded scenario that is ready to simulate. */
 import type { LoadOptions } from '../deployment/loadOptions.ts';
-import type { Scenario } from './scenario.ts';
+import type { ClientPlan, Scenario } from './scenario.ts';
 
 export interface PreparedRun {
   readonly scenario: Scenario;
@@ -9,6 +9,10 @@ export interface PreparedRun {
    * restarts the master, then runs and is checked step by step.
    */
   readonly isDeployment: boolean;
+  /** Set if the input was a deployment, and `--fault` has replaced the built-in failover test. */
+  readonly isDeploymentWithFaults?: true;
+  /** The clients for thresholds that name their fault, if those of the scenario depend on `--fault`. */
+  readonly namedFaultClients?: readonly ClientPlan[];
   readonly path: string;
   /** The options with which the deployment was loaded, such as `--set` and `--change`. */
   readonly reading?: LoadOptions;

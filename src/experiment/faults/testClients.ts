@@ -73,6 +73,17 @@ export function withTestClients(base: PreparedRun): PreparedRun {
   return { ...base, scenario: { ...scenario, clients } };
 }
 
+/** For random faults beside those of `--fault`: any of them may be a partition. */
+export function withClientsBesideMasters(base: PreparedRun): PreparedRun {
+  const { scenario } = base;
+  if (scenario.clients.some(({ measuresLossOnly }) => measuresLossOnly)) return base;
+  const beside = genericClients(scenario).filter(({ measuresLossOnly }) => measuresLossOnly);
+  return {
+    ...base,
+    scenario: { ...scenario, clients: withAddedClients(scenario, beside.map(startingEarly)) },
+  };
+}
+
 /**
  * For a scenario that runs with its own timeline. It is returned unchanged unless no client writes, or a node
  * restarts, which can lose earlier data.

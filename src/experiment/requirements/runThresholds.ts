@@ -10,6 +10,7 @@ import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { withWritingClient } from '../faults/testClients.ts';
+import { type Application, withClientLibraries } from '../runner/applications.ts';
 import { underNamedFaults } from './namedFaults.ts';
 import { parseRequirement, requireOption } from './parseRequirement.ts';
 import { assertNotYearly, readRequirementsFor } from './requirements.ts';
@@ -47,7 +48,12 @@ const expecting = (base: PreparedRun, expect: readonly Expectation[]): PreparedR
  * As in `test`, a scenario in which no client writes gets a generic client, if a threshold needs one.
  * @throws InputError if a threshold is invalid, or one run cannot judge it.
  */
-export function withThresholds(loaded: PreparedRun, texts: readonly string[] = []): RunWithThresholds {
+export function withThresholds(
+  target: PreparedRun,
+  texts: readonly string[] = [],
+  applications: readonly Application[] = [],
+): RunWithThresholds {
+  const loaded = withClientLibraries(target, applications);
   if (texts.length === 0) return { prepared: loaded, namedRuns: [] };
   assertFitOneRun(texts);
   const hasWriter = loaded.scenario.clients.some(({ writeUs }) => writeUs !== null);
@@ -60,11 +66,16 @@ export function withThresholds(loaded: PreparedRun, texts: readonly string[] = [
   const base = added.some(({ kind }) => kind === 'refused' || thresholdNamed(kind)?.takesClient)
     ? withWriter
     : loaded;
+  // The clients of a deployment depend on the fault, so they get their libraries afterwards.
+  const runUnder = (faults: readonly string[]): PreparedRun =>
+    target.isDeploymentWithFaults
+      ? withClientLibraries(underNamedFaults(target, faults), applications)
+      : underNamedFaults(withWriter, faults);
   const own = base.scenario.expect.filter(({ text }) => !added.some((each) => each.text === text));
   return {
     prepared: expecting(base, [...own, ...added]),
     namedRuns: requirements.flatMap(({ faults, expectation }) =>
-      faults ? expecting(underNamedFaults(withWriter, faults), [expectation]) : [],
+      faults ? expecting(runUnder(faults), [expectation]) : [],
     ),
   };
 }

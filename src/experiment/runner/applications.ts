@@ -14,7 +14,7 @@ import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseLibrary } from '../../domain/scenario/conditionSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { LibraryPlan } from '../../domain/scenario/scenario.ts';
+import type { ClientPlan, LibraryPlan } from '../../domain/scenario/scenario.ts';
 
 export interface Application {
   /** The name shown in reports. */
@@ -68,12 +68,15 @@ export function withClientLibraries(
   applications: readonly Application[],
 ): PreparedRun {
   if (applications.length === 0) return prepared;
-  const { scenario } = prepared;
-  const clients = scenario.clients.flatMap((client) =>
+  const { scenario, namedFaultClients } = prepared;
+  const copiesOf = (client: ClientPlan): ClientPlan[] =>
     applications.map(({ library }, index) => {
       const uniqueName = `${client.name}-${library.like.replace('@', '-')}-${index + 1}`;
       return { ...client, name: applications.length === 1 ? client.name : uniqueName, library };
-    }),
-  );
-  return { ...prepared, scenario: { ...scenario, clients } };
+    });
+  return {
+    ...prepared,
+    ...(namedFaultClients && { namedFaultClients: namedFaultClients.flatMap(copiesOf) }),
+    scenario: { ...scenario, clients: scenario.clients.flatMap(copiesOf) },
+  };
 }

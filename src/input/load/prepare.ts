@@ -48,6 +48,7 @@ function load(path: string, options: LoadOptions): PreparedRun {
   return {
     scenario: fault.length === 0 ? scenario : withOnlyFaults(scenario, fault),
     isDeployment: fault.length === 0,
+    ...(fault.length > 0 && { isDeploymentWithFaults: true }),
     path: loaded.path,
     reading: loaded.options,
   };

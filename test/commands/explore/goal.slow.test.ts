@@ -82,14 +82,14 @@ test('repeats only the faults that came near a threshold', async () => {
   expect(new Set(space.cases.map(({ kind }) => kind))).toEqual(new Set(['partition']));
 });
 
-test('lowers a failover-timeout with which a tied election costs many times the goal', async () => {
+test('lowers a failover-timeout with which a split vote costs many times the goal', async () => {
   const { out } = await explored(
     ['failover within 9s when crash @master'],
     '--change',
     'failover-timeout=3m',
     '--md',
   );
-  expect(out).toMatch(/^\*\*PASS: Set failover-timeout to 10 s.*tied leader election takes at least 6 min/s);
+  expect(out).toMatch(/^\*\*PASS: Set failover-timeout to 10 s.*split vote takes at least 6 min/s);
 });
 
 test('the nearest result meets the first threshold, whichever that is', async () => {

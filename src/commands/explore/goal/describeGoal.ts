@@ -116,9 +116,7 @@ function tieSentences({ before, prepared, splitVote, knownFailures }: GoalResult
   const isWarnedOf = knownFailures.some(({ code }) => code === 'split-vote');
   return [
     ...(isLowered
-      ? [
-          `With the present failover-timeout, a tied leader election takes at least ${formatDowntime(tieMsOf(old))}.`,
-        ]
+      ? [`With the present failover-timeout, a split vote takes at least ${formatDowntime(tieMsOf(old))}.`]
       : []),
     ...(splitVote?.breaks.length && !isWarnedOf ? [brokenThresholdText(splitVote)] : []),
   ];

@@ -53,7 +53,7 @@ export interface GoalResult extends Tuning {
   readonly knownFailures: readonly KnownFailure[];
   /** What `check` reports only after the edits. */
   readonly newFindings: readonly LintFinding[];
-  /** The cost of a tied election with the result, if that meets the goal. */
+  /** The cost of a split vote with the result, if that meets the goal. */
   readonly splitVote: SplitVote | null;
   readonly runs: number;
 }

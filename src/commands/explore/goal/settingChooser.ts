@@ -18,12 +18,12 @@ import {
 import { type Choice, limitOfCheck, type Probes } from './probes.ts';
 import type { Tunable } from './tunables.ts';
 
-/** A tied election may cost this many times the strictest limit on time. */
+/** A split vote may cost this many times the strictest limit on time. */
 const MAX_TIE_FACTOR = 4;
 /** With less, a slow promotion is aborted. */
 const SHORT_FAILOVER_TIMEOUT_MS = 10_000;
 
-/** The least write downtime after a tied election: Sentinel tries again after twice the failover-timeout. */
+/** The least write downtime after a split vote: Sentinel tries again after twice the failover-timeout. */
 export function tieMsOf(deployment: Deployment): number {
   const canTie = masterGroupsOf(deployment).some((group) => electionFaultsOf(deployment, group).length > 0);
   const msOf = (setting: 'downAfterMs' | 'failoverTimeoutMs') => maxMasterSetting(deployment, setting);
@@ -75,7 +75,7 @@ export class SettingChooser {
     return choice;
   }
 
-  /** The runs of a test rarely have a tied election, so no probe asks for a shorter failover-timeout. */
+  /** The runs of a test rarely have a split vote, so no probe asks for a shorter failover-timeout. */
   async withShorterTie(choice: Choice, checks: readonly Check[]): Promise<Choice> {
     const timeLimitsMs = checks
       .filter((check) => ['downtime', 'failover'].includes(subjectOf(check)))

@@ -63,7 +63,8 @@ export function prepareConfiguration(
     const loaded = load(source, settings);
     if (fault.length === 0) return loaded;
     if (!loaded.isDeployment) return { ...loaded, scenario: withFaults(loaded.scenario, fault) };
-    return { ...loaded, isDeployment: false, scenario: withOnlyFaults(loaded.scenario, fault) };
+    const scenario = withOnlyFaults(loaded.scenario, fault);
+    return { ...loaded, isDeployment: false, isDeploymentWithFaults: true, scenario };
   } catch (error) {
     if (!isInputError(error)) throw error;
     throw toInputError(
