@@ -59,7 +59,13 @@ function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
   return conditions.length === 0 ? `Tried: ${runs}.` : `Not tried, but ${runs} ${formatList(conditions)}.`;
 }
 
-function causeText({ repairs, suspect, downtimeCause, seeksCause }: FailureAdvice): string | undefined {
+function causeText({
+  repairs,
+  suspect,
+  downtimeCause,
+  outageCause,
+  seeksCause,
+}: FailureAdvice): string | undefined {
   const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
   const asClause = (cause: string) =>
     cause === downtimeCause?.text
@@ -75,6 +81,7 @@ function causeText({ repairs, suspect, downtimeCause, seeksCause }: FailureAdvic
   if (shown !== '') return isShown ? shown : `${shown}. Not confirmed by a replay: ${remaining.join('; ')}`;
   if (downtimeCause !== null && isShown) return asClause(downtimeCause.text);
   if (!isShown) return `None was confirmed by a replay. ${suspicion}`;
+  if (outageCause !== undefined) return outageCause;
   return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
 }
 

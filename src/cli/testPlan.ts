@@ -25,7 +25,7 @@ import {
   withWritingClient,
 } from '../experiment/faults/testClients.ts';
 import { withoutFaultOptions } from '../experiment/requirements/namedFaults.ts';
-import { collectRequirements, projectThresholdsOf } from '../experiment/requirements/requirements.ts';
+import { collectRequirements, projectThresholdsOfTest } from '../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../experiment/runner/applications.ts';
 import { type PlanningOptions, singleFaultCases } from '../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
@@ -212,11 +212,12 @@ export function buildSearchPlan(
   const properties = propertiesToCheck(request, prepared);
   const space = searchSpaceOf(request, prepared, onPlanning);
   const { base } = space;
+  const stated = projectThresholdsOfTest(base);
   const isOwnTimeline = space.kind === 'around' && space.kinds.length === 0 && hasTimeline(base);
   return {
     space,
     seed: request.seed,
-    ...([...projectThresholdsOf(base), ...settings.require].some(isRestartRequirement) && {
+    ...([...stated, ...settings.require].some(isRestartRequirement) && {
       requiresRestarts: true,
     }),
     questions: checksProperties(request)
@@ -226,6 +227,6 @@ export function buildSearchPlan(
     requirements:
       checksProperties(request) && request.require.length === 0
         ? []
-        : collectRequirements(base, request.require, { isOwnTimeline }),
+        : collectRequirements(base, request.require, { isOwnTimeline, stated }),
   };
 }

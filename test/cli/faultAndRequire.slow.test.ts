@@ -1,8 +1,9 @@
 /** `--fault` and `--require` mean the same in `run`, `test`, `explore` and `explain`. */
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
 import { runCli } from '../support/cli.ts';
 
@@ -92,6 +93,7 @@ test.each([
   ['explain example:basic --require "survives restarts"', /sentinelsim test/],
   ['run example:basic --require "downtime within 9m a year"', /no year is simulated/],
   ['run example:basic --client ioredis --require "downtime within 9s"', /Add --fault/],
+  ['run example:basic --trace messages --require "downtime within 1s"', /--trace .* --require/],
   ['test example:basic --faults "crash @master"', /--fault "crash @master"/],
   ['explain sentinel.log --fault "crash @master"', /--fault does not apply to logs.*Name the deployment/s],
   ['explain stored.json --require "no failover"', /--require does not apply to a stored run result/],
@@ -101,4 +103,69 @@ test.each([
   const { status, err } = await cli(line);
   expect(status).toBe(2);
   expect(err).toMatch(message);
+});
+
+const NO_LOSS = '--require "lostWrites atMost 0 when partition @master for 30s"';
+const flat = ({ out }) => out.replace(/\s+/g, ' ');
+
+test.each(['run', 'explain', 'test --runs 1'])(
+  '%s measures the same for a threshold with its own fault, whatever else is asked',
+  async (command) => {
+    const figures = [];
+    for (const more of ['', '--fault "crash sentinel-1 for 5s"', '--require "failovers atMost 9"']) {
+      const { status, out } = await cli(`${command} example:basic ${NO_LOSS} ${more} --json`);
+      expect(status, more).toBe(1);
+      const { expectations, thresholds, checks } = JSON.parse(out);
+      const judged = (thresholds ?? expectations ?? checks).find((each) =>
+        (each.text ?? each.expect ?? each.name).includes(' when '),
+      );
+      figures.push(judged.observed ?? judged.worst.value);
+    }
+    expect(figures[0]).toBeTruthy();
+    expect(figures).toEqual([figures[0], figures[0], figures[0]]);
+  },
+);
+
+test('random partitions beside a --fault lose the writes of a client beside the master', async () => {
+  const question = '--fault "crash sentinel-1 for 1s" --faults partition --require "lostWrites atMost 5"';
+  expect(flat(await cli(`test example:basic ${question} --runs 10`))).toMatch(/^FAIL .*neighbour/);
+});
+
+test('test names the faults that its thresholds add to --fault', async () => {
+  const thresholds = '--require "survives restarts" --require "no failover when pause @master for 1s"';
+  const text = flat(await cli(`test ${CRASH} ${thresholds} --runs 2`));
+  expect(text).toMatch(/in 2 runs in which .* Separate runs tested "pause @master for 1s" and restarts\./);
+  expect(text).not.toContain('No other fault');
+});
+
+test('the thresholds of the project hold under test --fault, and a scenario says that they do not', async () => {
+  const folder = join(cwd, 'project');
+  cpSync(new URL('../../examples/recommended', import.meta.url), folder, { recursive: true });
+  const compose = parse(readFileSync(join(folder, 'compose.yaml'), 'utf8'), { merge: true });
+  compose['x-sentinelsim'].require = ['downtime within 1s'];
+  writeFileSync(join(folder, 'compose.yaml'), stringify(compose));
+  writeFileSync(join(cwd, 'own.yaml'), 'deployment: project\ntimeline: [{ at: 0s, crash: "@master" }]\n');
+  const limited = await cli('test project --fault "crash @master" --runs 1');
+  expect(flat(limited)).toMatch(/^FAIL .*downtime within 1s/);
+  expect(flat(await cli('test own.yaml --runs 1'))).toContain('x-sentinelsim.require were not applied');
+  const study = 'explore project --fault "crash @master" --vary quorum=1,2 --runs 1';
+  expect((await cli(`${study} --require "downtime within 1m"`)).status).toBe(0);
+});
+
+test('test shows the outage that fails the check, and its cause', async () => {
+  const faults = '--fault "crash @master for 30s" --fault "crash redis-1,redis-2,redis-3 at 70s"';
+  const text = flat(await cli(`test example:basic ${faults} --fault "crash @sentinels at 60s" --runs 1`));
+  expect(text).toMatch(/effect app had [^.]*\.\d s, until the end of the run/);
+  expect(text).toContain('Cause Every Redis server of mymaster is down');
+});
+
+test('run gives the figure of a threshold that has a separate run', async () => {
+  const threshold = '--require "downtime within 9s when pause @master for 2s"';
+  expect(flat(await cli(`run ${CRASH} ${threshold}`))).toMatch(/A separate run measured [12]\.\d+ s/);
+  expect(flat(await cli(`run example:basic ${threshold}`))).not.toContain('separate run');
+});
+
+test('a look-up says that it judges no threshold', async () => {
+  for (const line of ['explain --glossary odown', 'test --about --property no-lost-write'])
+    expect((await cli(`${line} --require "no failover"`)).err).toContain('--require have no effect');
 });

@@ -14,6 +14,8 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { simulateCost } from '../check/simulateCost.ts';
+import { outcomeOfCheck } from '../search/checkAdvice.ts';
+import { lastingOutageCauseOf } from '../search/counterexampleCauses.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
@@ -55,6 +57,8 @@ export interface FailureAdvice {
   readonly hasOtherCause: boolean;
   /** True if a built-in check fails, for which replays can show a cause. */
   readonly seeksCause: boolean;
+  /** Why writes never resume in a failing run. Only looked for if no repair or replay has shown a cause. */
+  readonly outageCause?: string | undefined;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -98,6 +102,15 @@ function downtimeCauseIn({ summary }: TestResult): DowntimeCause | null {
   return run && failed.every(({ check }) => check.requirement !== null)
     ? downtimeCauseOfRun(run.prepared, run.seed)
     : null;
+}
+
+function outageCauseIn({ summary }: TestResult): string | undefined {
+  const stopped = summary.findings.find(
+    ({ verdict, check }) => verdict === 'falsified' && outcomeOfCheck(check) === 'writes-stop',
+  );
+  return (
+    (stopped?.counterexample && lastingOutageCauseOf(stopped.check, stopped.counterexample)) ?? undefined
+  );
 }
 
 const keepsData = ({ move, operations }: Repair): boolean =>
@@ -247,6 +260,7 @@ export async function adviseOnFailure(
     suspect,
     hasOtherCause:
       suspect === null ? result !== null && !concernsDataLoss(repairs, findings) : isShownByReplay(suspect),
+    outageCause: suspect === null && (repairs.length === 0 || !isCure) ? outageCauseIn(before) : undefined,
     seeksCause: failedChecksOf(before).some((name) => before.plan.questions.includes(name)),
   };
 }

@@ -2,6 +2,7 @@
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { isThresholdName, THRESHOLDS } from '../../domain/scenario/thresholdTable.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { Evidence } from '../explain/evidence.ts';
 import { explainRun } from '../explain/explain.ts';
@@ -27,8 +28,8 @@ function isRelevant({ requirement, name }: Check, { kind, outcome }: Cause): boo
 }
 
 /**
- * The causes that are relevant to a check. Reasons for a missing failover are included only if no failover
- * happened.
+ * The causes that are relevant to a check. Reasons for a missing failover are left out if there was a failover,
+ * unless a later outage lasts to the end of the run. A client's longest outage precedes its other ones.
  */
 export function findRelevantCauses(
   check: Check,
@@ -36,8 +37,34 @@ export function findRelevantCauses(
   loadFiles?: Evidence['loadFiles'],
 ): Cause[] {
   const all = explainRun(prepared, seed, loadFiles).findings;
-  const isPromoted = all.some(({ kind }) => kind === 'failover');
-  return all.filter((cause) => isRelevant(check, cause) && !(isPromoted && cause.kind === 'no-failover'));
+  const isOvercome = ({ kind, at, until }: Cause) =>
+    kind === 'no-failover' &&
+    all.some((each) => each.kind === 'failover' && (until !== null || each.at >= at));
+  return withLongestOutageFirst(all.filter((cause) => isRelevant(check, cause) && !isOvercome(cause)));
+}
+
+const isOutage = ({ kind }: Cause): boolean => kind === 'refused-writes' || kind === 'waited';
+
+/** An outage that lasts to the end of the run counts as the longest. */
+function withLongestOutageFirst(causes: Cause[]): Cause[] {
+  const first = causes.find(isOutage);
+  if (first === undefined) return causes;
+  const lengthOf = ({ at, until }: Cause) => (until ?? Infinity) - at;
+  const longest = causes
+    .filter((each) => isOutage(each) && each.subject === first.subject)
+    .reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
+  return causes.filter((each) => each !== longest).toSpliced(causes.indexOf(first), 0, longest);
+}
+
+/** Why writes never resume in a failing run, as far as the run itself shows it. A clause, or null. */
+export function lastingOutageCauseOf(check: Check, counterexample: Counterexample): string | null {
+  const { document, causes } = explainCounterexample(check, counterexample, undefined);
+  const down = document.final.flatMap((view) => ('down' in view ? view.node : []));
+  const groups = masterGroupsOf(counterexample.prepared.scenario.deployment);
+  const lost = groups.find(({ servers }) => servers.every((name) => down.includes(name)));
+  if (lost !== undefined)
+    return `every Redis server of ${lost.name} is down at the end of the run, so none can accept writes`;
+  return causes.find(({ kind, until }) => kind === 'no-failover' && until === null)?.title ?? null;
 }
 
 export interface ExplainedCounterexample {

@@ -37,7 +37,11 @@ import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scena
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
-import { type RunWithThresholds, withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
+import {
+  type RunWithThresholds,
+  separateThresholdsOf,
+  withNamedRuns,
+} from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
@@ -168,7 +172,12 @@ async function runOnce(
     printPodFailures(podFailures(evidence), output);
   } else if (!request.quiet) {
     const reload: Reload = (change) => prepareRun(withFurtherChanges(request, change)).prepared;
-    const context = { ...analyseRun(request, prepared, result, requested, evidence, reload), replay, speed };
+    const context = {
+      ...analyseRun(request, prepared, result, requested, evidence, reload),
+      replay,
+      speed,
+      separateThresholds: separateThresholdsOf(prepared, namedRuns),
+    };
     if (request.verbose) {
       let separator = '';
       for (const paragraph of reportParagraphs(document, context, output)) {

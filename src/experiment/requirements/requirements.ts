@@ -19,7 +19,7 @@ import { requireText } from '../../util/parsing/readFiles.ts';
 import { child, itemsOf, readYaml, toPlain } from '../../util/parsing/yamlTree.ts';
 import { withTestClients } from '../faults/testClients.ts';
 import { limitOf, type Requirement } from './evaluateRequirement.ts';
-import { underNamedFaults } from './namedFaults.ts';
+import { underNamedFaults, withoutFaultOptions } from './namedFaults.ts';
 import { parseRequirement, requireOption } from './parseRequirement.ts';
 
 /**
@@ -66,6 +66,8 @@ interface RequirementScope {
   readonly isOwnTimeline?: boolean;
   /** Without a file, the scenario's thresholds are checked too, but a printed counterexample lacks them. */
   readonly hasFile?: boolean;
+  /** The thresholds of the project, if not those of `projectThresholdsOf`. */
+  readonly stated?: readonly string[];
 }
 
 /** Under other faults than those for which they were written, only upper limits make sense. */
@@ -139,6 +141,10 @@ export function projectThresholdsOf(base: PreparedRun): string[] {
   return stated.map(({ text }) => text);
 }
 
+/** `test` also holds a deployment to them under `--fault`. `explore` adds its faults after loading, and does not. */
+export const projectThresholdsOfTest = (base: PreparedRun): string[] =>
+  projectThresholdsOf(base.reading?.fault?.length ? withoutFaultOptions(base) : base);
+
 export const isYearlyThreshold = (text: string): boolean => parseRequirement(text)?.isYearly === true;
 
 /** The thresholds from a scenario's `expect` list, then those of the project, then those in `texts`. */
@@ -149,7 +155,9 @@ export function collectRequirements(
 ): Requirement[] {
   assertNotYearly(texts);
   const all = [
-    ...projectThresholdsOf(base).filter((text) => !isYearlyThreshold(text) && !isRestartRequirement(text)),
+    ...(scope.stated ?? projectThresholdsOf(base)).filter(
+      (text) => !isYearlyThreshold(text) && !isRestartRequirement(text),
+    ),
     ...texts,
   ];
   const requirements = [

@@ -92,6 +92,14 @@ export function withNamedFault<Request extends LoadOptions & { readonly require?
     : request;
 }
 
+/** The thresholds whose runs have other faults than `prepared`. */
+export function separateThresholdsOf(prepared: PreparedRun, namedRuns: readonly PreparedRun[]): string[] {
+  const faultsOf = ({ scenario }: PreparedRun) => JSON.stringify(scenario.timeline);
+  return namedRuns
+    .filter((each) => faultsOf(each) !== faultsOf(prepared))
+    .flatMap(({ scenario }) => scenario.expect.map(({ text }) => text));
+}
+
 const judgeNamedRuns = (namedRuns: readonly PreparedRun[], seed: number): RunExpectation[] =>
   namedRuns.flatMap((each) => simulate(each, seed).document.expectations);
 

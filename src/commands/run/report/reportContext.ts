@@ -47,6 +47,8 @@ export interface ReportContext {
   readonly fixes?: () => FoundFixes | null;
   /** Set if the stated duration ends the run during a write outage that would end later. */
   readonly outlook?: string | null;
+  /** The thresholds that were judged in a run with another fault than the reported one. */
+  readonly separateThresholds?: readonly string[];
   readonly footer?: Footer;
 }
 

@@ -170,10 +170,13 @@ function leadingTexts(
 function missedDowntimeTexts(
   document: RunDocument,
   checks: readonly RunCheck[],
-  { deployment }: ReportContext,
+  { deployment, separateThresholds = [] }: ReportContext,
 ): string[] {
   const downtime = writeDowntimeOf(document);
-  const isMissed = checks.some(({ status, text }) => status === 'failed' && text.startsWith('downtime'));
+  const isMissed = checks.some(
+    ({ status, text }) =>
+      status === 'failed' && text.startsWith('downtime') && !separateThresholds.includes(text),
+  );
   if (!isMissed || !downtime?.gap || downtime.isOpen || deployment === undefined) return [];
   const { text, ms, remedy } = downtimeCauseOf(document, downtime.client, downtime.gap, deployment);
   return [
@@ -202,6 +205,7 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
           outcome.text,
         ];
   const notes = [
+    ...separateRunTexts(checks, context),
     ...(context.exhaustedResources ?? []),
     ...scopeTexts(verdict, context),
     ...unexercisedTexts(checks),
@@ -229,6 +233,16 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
     context,
     paint,
   );
+}
+
+/** The other figures of the report do not belong to these thresholds. */
+function separateRunTexts(checks: readonly RunCheck[], { separateThresholds = [] }: ReportContext): string[] {
+  const figures = checks
+    .filter(({ text, status }) => status !== 'unexercised' && separateThresholds.includes(text))
+    .map(({ text, observed }) => `${observed} for "${text}"`);
+  if (figures.length === 0) return [];
+  const subject = figures.length === 1 ? 'A separate run' : 'Separate runs';
+  return [`${subject} measured ${formatList(figures)}. The other figures here are from the main run.`];
 }
 
 function expectationsText(document: RunDocument): string[] {

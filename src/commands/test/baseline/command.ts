@@ -30,7 +30,7 @@ import { parseRequirement } from '../../../experiment/requirements/parseRequirem
 import {
   collectRequirements,
   isYearlyThreshold,
-  projectThresholdsOf,
+  projectThresholdsOfTest,
 } from '../../../experiment/requirements/requirements.ts';
 import { writableRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
@@ -183,7 +183,7 @@ async function compare(
     );
   const after = await runTest(request, base, plan, '', host);
   // A threshold may name a node that the baseline lacks.
-  const require = [...projectThresholdsOf(base), ...request.require].filter(
+  const require = [...projectThresholdsOfTest(base), ...request.require].filter(
     (text) =>
       !isYearlyThreshold(text) &&
       (!parseRequirement(text)?.when ||

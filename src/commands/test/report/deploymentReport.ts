@@ -12,9 +12,10 @@ import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
+import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { outcomeRankOf } from '../../../domain/verdict/outcomes.ts';
 import { isStartFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
-import { capitalize, pluralize } from '../../../util/text/format.ts';
+import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { failedRows, figureRows, passedRow } from './checkRows.ts';
 import { checkTableLines } from './checkTable.ts';
@@ -28,24 +29,36 @@ const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFinding[] =
     .filter(({ verdict }) => verdict === 'falsified')
     .sort((a, b) => outcomeRankOf(outcomeOfCheck(a.check)) - outcomeRankOf(outcomeOfCheck(b.check)));
 
-function coveredFaultsText({ space }: SearchPlan): string {
+function coveredFaultsText({ space }: SearchPlan, isAll: boolean): string {
   if (space.kind !== 'around') return '';
   if (space.kinds.length > 0)
     return ` with random faults${space.kinds.length > MAX_NAMED_KINDS ? '' : ` (${space.kinds.join(', ')})`}`;
   const { isDeployment, reading, scenario } = space.base;
   if (!isDeployment && !reading?.fault?.length) return " of the scenario's timeline";
-  return ` in which ${faultSummary(scenario)}. No other fault was tested`;
+  return ` in which ${faultSummary(scenario)}${isAll ? '. No other fault was tested' : ''}`;
+}
+
+/** The faults that thresholds bring with them, and that have runs of their own. */
+function separateFaultsOf({ plan, operations }: DeploymentReportContext): string[] {
+  const named = plan.requirements.flatMap(({ faults }) => (faults ? `"${faults.join(' and ')}"` : []));
+  return [...new Set(named), ...(operations?.results.some(({ runs }) => runs > 0) ? ['restarts'] : [])];
 }
 
 function verdictText(
-  { findings, runs }: SearchSummary,
-  { plan, isComplete, operations }: DeploymentReportContext,
+  { findings, runs, coveredRuns }: SearchSummary,
+  context: DeploymentReportContext,
 ): string {
+  const { plan, isComplete, operations } = context;
   const [failed] = failedWorstFirst(findings);
   if (failed !== undefined) return `${capitalize(brokenClusterText(plan) ?? failureText(failed, plan))}.`;
   const { space } = plan;
-  if (space.kind !== 'single' || !isComplete || space.untriedMasters.length > 0)
-    return `No check failed in ${pluralize(runs, space.kind === 'single' ? 'single-fault run' : 'run')}${coveredFaultsText(plan)}.`;
+  if (space.kind !== 'single') {
+    const separate = separateFaultsOf(context);
+    const further = separate.length === 0 ? '' : ` Separate runs tested ${formatList(separate)}.`;
+    return `No check failed in ${pluralize(coveredRuns, 'run')}${coveredFaultsText(plan, further === '')}.${further}`;
+  }
+  if (!isComplete || space.untriedMasters.length > 0)
+    return `No check failed in ${pluralize(runs, 'single-fault run')}.`;
   const survivesRestarts = operations?.results.every((each) => each.runs > 0 && each.failure === null);
   return `Recovers from each single fault${survivesRestarts ? ', and from restarts' : ''} (${pluralize(runs, 'run')}).`;
 }
@@ -61,6 +74,11 @@ function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult
 const adviceOnFinding = ({ check, counterexample }: SearchFinding) =>
   adviceOn(check, counterexample!.prepared.scenario);
 
+function omitsProjectThresholds({ space }: SearchPlan): boolean {
+  if (space.kind !== 'around' || space.base.isDeploymentWithFaults) return false;
+  return hasTimeline(space.base) && Boolean(space.base.scenario.deployment.require?.length);
+}
+
 /** How to accept a loss of data. Without a failure, what the test left out. */
 function verdictNotes({ findings }: SearchSummary, context: ReportContext): string[] {
   const [failed] = failedWorstFirst(findings);
@@ -73,6 +91,11 @@ function verdictNotes({ findings }: SearchSummary, context: ReportContext): stri
   return [
     ...(needsFastDns
       ? ['Not checked: slow DNS, which can prevent a failover. sentinelsim run --verbose tries it.']
+      : []),
+    ...(omitsProjectThresholds(context.plan)
+      ? [
+          "The thresholds of x-sentinelsim.require were not applied to this scenario's timeline. Pass them with --require.",
+        ]
       : []),
     ...(questions.includes('keeps-data')
       ? []
