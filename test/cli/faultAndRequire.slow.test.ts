@@ -115,8 +115,8 @@ test.each(['run', 'explain', 'test --runs 1'])(
     for (const more of ['', '--fault "crash sentinel-1 for 5s"', '--require "failovers atMost 9"']) {
       const { status, out } = await cli(`${command} example:basic ${NO_LOSS} ${more} --json`);
       expect(status, more).toBe(1);
-      const { expectations, thresholds, checks } = JSON.parse(out);
-      const judged = (thresholds ?? expectations ?? checks).find((each) =>
+      const { expectations, thresholds, laws } = JSON.parse(out);
+      const judged = (thresholds ?? expectations ?? laws).find((each) =>
         (each.text ?? each.expect ?? each.name).includes(' when '),
       );
       figures.push(judged.observed ?? judged.worst.value);
@@ -155,7 +155,7 @@ test('the thresholds of the project hold under test --fault, and a scenario says
 test('test shows the outage that fails the check, and its cause', async () => {
   const faults = '--fault "crash @master for 30s" --fault "crash redis-1,redis-2,redis-3 at 70s"';
   const text = flat(await cli(`test example:basic ${faults} --fault "crash @sentinels at 60s" --runs 1`));
-  expect(text).toMatch(/effect app had [^.]*\.\d s, until the end of the run/);
+  expect(text).toMatch(/effect No failover .* Between 70\.0+ s and the end of the run/);
   expect(text).toContain('Cause Every Redis server of mymaster is down');
 });
 

@@ -64,7 +64,8 @@ export function lastingOutageCauseOf(check: Check, counterexample: Counterexampl
   const lost = groups.find(({ servers }) => servers.every((name) => down.includes(name)));
   if (lost !== undefined)
     return `every Redis server of ${lost.name} is down at the end of the run, so none can accept writes`;
-  return causes.find(({ kind, until }) => kind === 'no-failover' && until === null)?.title ?? null;
+  const obstacle = causes.find(({ kind, until }) => kind === 'no-failover' && until === null)?.obstacle;
+  return obstacle ? `the master is not replaced: ${obstacle}` : null;
 }
 
 export interface ExplainedCounterexample {
