@@ -103,7 +103,7 @@ function fixText(
   const untried = fix === undefined ? '' : ` ${evidence ? `${fix} ${evidence}` : `Not tried: ${fix}`}`;
   if (result === null)
     return fix === undefined
-      ? `None was found in ${pluralize(searchRuns, 'trial run')}.${remedy || ' sentinelsim explain tries further changes.'}`
+      ? `None was found in ${pluralize(searchRuns, 'trial run')} with other settings.${remedy || ' sentinelsim explain tries further changes.'}`
       : `${fix} ${evidence ?? '(Not tried.)'}`;
   const remaining = failedTitlesOf(result.summary);
   const moves = repairs.flatMap(({ move }) => move ?? []);

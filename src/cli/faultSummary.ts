@@ -75,7 +75,7 @@ export function faultSummary(scenario: Scenario): string {
   const duration = formatExactMs((second.atUs - first.atUs) / 1000);
   if (scenario.deployment.kubernetes !== undefined && (first.verb.do === 'kill' || first.verb.do === 'stop'))
     return `${text} and replaced after ${duration}`;
-  return first.verb.do === 'kill' ? `${text}, with a restart after ${duration}` : `${text} for ${duration}`;
+  return first.verb.do === 'kill' ? `${text} and restarts after ${duration}` : `${text} for ${duration}`;
 }
 
 /** The failover before time zero that a counterexample starts from, if any. */

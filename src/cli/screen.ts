@@ -13,7 +13,6 @@ import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';
 import { linesText } from './positionText.ts';
-import { forScreen } from './screenWording.ts';
 
 /** Without `--verbose`, stdout and stderr of a command together have at most this many lines, besides progress. */
 export const SCREEN_LINES = 30;
@@ -27,7 +26,7 @@ export function fittingWording(...wordings: readonly string[]): string {
 
 /** One line for a failure that is shown before the report, which has the details. */
 export function earlyFailureLine(text: string): string {
-  const full = `Found a failure: ${forScreen(text)}`;
+  const full = `Found a failure: ${text}`;
   const wordings = [full, full.replace(/(?<= when .*): .*/, ''), full.replace(/ when .*/, '')];
   const fitting = wordings.find(({ length }) => length < PAGE_WIDTH) ?? wordings.at(-1)!;
   const [line, ...rest] = wrap(fitting, PAGE_WIDTH - 1);
@@ -122,14 +121,14 @@ export function headlineOf(
   // A failed operation changes places with the result.
   const [failure = '', ...more] =
     operation === undefined ? texts : [verdict === 'INCONCLUSIVE' ? '' : result, ...texts.slice(1)];
-  const [shown, cut] = splitToFit(forScreen(lead), width, failure === '' ? 2 : 1);
+  const [shown, cut] = splitToFit(lead, width, failure === '' ? 2 : 1);
   const paragraphs = [
     failure,
     more.join(' '),
     lead === result || operation ? '' : result,
     reason,
     ...notes,
-  ].flatMap((text) => (text === '' ? [] : forScreen(text)));
+  ].filter((text) => text !== '');
   const [next = ''] = paragraphs;
   const fits = wrapKeepingUnits(next, width).length === 1;
   const showsNext = failure !== '' || (shown.length === 1 && cut === '' && (fits || reason !== ''));

@@ -104,7 +104,7 @@ function copySteps([write]: LossGroup): Step[] {
     const { t, cause, from } = last.discard;
     const how =
       cause === 'full resync' ? `a full resync${from === null ? '' : ` from ${from}`}` : `a ${cause}`;
-    const which = holders.length === 0 ? 'the last copy' : 'its copy';
+    const which = holders.length === 0 ? 'the last copy of them' : 'its copy';
     steps.push(step(t, last.node, `discards ${which} in ${how}`));
   }
   if (holders.length > 0)

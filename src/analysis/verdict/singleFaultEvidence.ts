@@ -18,7 +18,7 @@ function failureOf(
   { kind, nodes, master, isAfterFailover }: SingleFaultCase,
   violation: string,
 ): KnownFailure {
-  const fault = `${kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
+  const fault = `${kind === 'host-down' ? 'loss of the host' : kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
   return {
     source: 'run',
     code: 'test-fails',

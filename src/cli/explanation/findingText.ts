@@ -6,7 +6,6 @@ import { capitalizeWord } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { headlineOf } from '../screen.ts';
-import { forScreen } from '../screenWording.ts';
 import type { Clock } from './logCoverageText.ts';
 
 /** A labelled sentence below the steps of a finding. */
@@ -71,7 +70,7 @@ export function bodyLines(
   const row = (label: string, text: string) =>
     withLabelColumn(
       label.padStart(width),
-      wrapKeepingUnits(forScreen(text), PAGE_WIDTH - width - GAP.length),
+      wrapKeepingUnits(text, PAGE_WIDTH - width - GAP.length),
       width + GAP.length,
     );
   return [

@@ -5,12 +5,11 @@ import { fixOptionsText, triedFixText } from '../../analysis/explain/fixes/fixTe
 import { capitalizeWord, pluralize } from '../../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { LABEL_WIDTH } from '../footer.ts';
-import { forScreen } from '../screenWording.ts';
 
 const WIDTH = PAGE_WIDTH - LABEL_WIDTH;
 
 function linesOf(fix: TriedFix): string[] {
-  const lines = wrapKeepingUnits(`${capitalizeWord(forScreen(triedFixText(fix)))}.`, WIDTH);
+  const lines = wrapKeepingUnits(`${capitalizeWord(triedFixText(fix))}.`, WIDTH);
   const options = fixOptionsText(fix);
   if (options === '') return lines;
   // The options are never wrapped, so that they can be copied.

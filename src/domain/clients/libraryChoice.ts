@@ -128,4 +128,4 @@ export function hasDefaultOptions(library: LibraryPlan): boolean {
 }
 
 export const howToStateOptions = (service: string): string =>
-  `State its real options under x-sentinelsim.clientOptions.${service} in the Compose file.`;
+  `State its real options under x-sentinelsim.clientOptions.${service} in the Compose file, and test again.`;

@@ -250,7 +250,7 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
   }
   if (problem !== null) {
     return {
-      violation: `the cluster does not recover: ${formatMs(run.durationMs - endMs)} after the fault ended, ${problem}`,
+      violation: `the cluster does not recover: even ${formatMs(run.durationMs - endMs)} after the fault ended, ${problem}`,
       ...(hasExtraMaster(run, facts.scenario.deployment) && { outcome: 'two-masters' as const }),
       witnessed: true,
     };

@@ -5,7 +5,6 @@ import { expect, it } from 'vitest';
 import { parseRuleCatalogue } from '../../../scripts/rules/catalogue.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { type Explanation, stepSentence } from '../../../src/analysis/explain/explanation.ts';
-import { forScreen } from '../../../src/cli/screenWording.ts';
 import { explainScreen } from '../../../src/commands/explain/report/explainScreen.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
@@ -44,7 +43,7 @@ it.each(EXAMPLES)(
         ...toChange.map(capitalize),
         ...steps.flatMap((step) => [stepSentence(step), step.because]),
       ];
-      for (const text of texts) expect(verbose).toContain(forScreen(oneLine(text)));
+      for (const text of texts) expect(verbose).toContain(oneLine(text));
     }
     for (const fix of explanation.findings.flatMap(({ toChange }) => toChange)) {
       if (fix.includes('down-after-milliseconds')) expect(fix).toContain('false failovers');

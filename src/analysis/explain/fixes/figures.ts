@@ -15,7 +15,7 @@ const FIGURES = {
   lostWrites: { label: 'lost writes', unit: 'count', format: formatNumber },
   strandedWrites: { label: 'writes only on the old master', unit: 'count', format: formatNumber },
   lostLoadBytes: { label: 'lost load', unit: 'count', format: formatBytes },
-  failedSteps: { label: 'failed test steps', unit: 'count', format: formatNumber },
+  failedSteps: { label: 'failed checks', unit: 'count', format: formatNumber },
   downtimeMs: { label: 'write downtime', unit: 'ms', format: formatDowntime },
   readDowntimeMs: { label: 'read downtime', unit: 'ms', format: formatDowntime },
   fullResyncs: { label: 'full resyncs', unit: 'count', format: formatNumber },
@@ -128,6 +128,8 @@ export function effectsText(effects: readonly Effect[]): string {
       const { label } = FIGURES[figure];
       if (after === null) return `${label} cannot be counted afterwards`;
       if (before === null) return `${label} ${valueText(figure, after)} afterwards`;
+      if (valueText(figure, before) === valueText(figure, after))
+        return `${label} ${valueText(figure, after)}, as before`;
       const values = `${valueText(figure, before)} → ${valueText(figure, after)}`;
       return `${label} ${values.replace(/^([\d.]+) s( → [\d.]+ s)$/, '$1$2')}`;
     });

@@ -68,6 +68,6 @@ export function findMissedGoals(run: StepRun, context: ClusterContext): StepFind
   }
   const wanted = wantedMasterOf(run.step, name, context);
   if (wanted === undefined || wanted === master) return [];
-  const what = `${master} becomes master, not ${wanted}. Fix: give ${wanted} the lowest replica-priority first`;
+  const what = `${master} becomes master, not ${wanted}. Fix: give ${wanted} the lowest replica-priority above 0 before the failover`;
   return [{ kind: 'promise', line, what, isMissedGoal: true }];
 }

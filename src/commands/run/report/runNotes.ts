@@ -173,7 +173,7 @@ function noReplicasNote(context: EventContext): RunNote | null {
     const cause = context.deployment && downtimeCauseOf(context.document, client, when, context.deployment);
     if (cause?.code === 'stale-client')
       return warning(
-        `${client.name} stayed on the replaced master for ${formatDowntime(cause.ms)}, which refused its writes.`,
+        `The client ${client.name} stayed on the replaced master for ${formatDowntime(cause.ms)}, which refused its writes.`,
         'R-MINREP-3',
       );
     return warning(

@@ -1,5 +1,4 @@
 /** Fits the sections of a report on one screen, by leaving out the least important entries. */
-import { forScreen } from '../../../cli/screenWording.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 
 /** How important an entry is. `always` entries are shown even if the screen overflows. */
@@ -31,11 +30,7 @@ export function moreLineFor(noun: string, indent = 2): NonNullable<Section['more
 
 /** Wraps text after a prefix, with the following lines indented to match. */
 export function hangingLines(prefix: string, text: string): string[] {
-  return withLabelColumn(
-    prefix,
-    wrapKeepingUnits(forScreen(text), PAGE_WIDTH - prefix.length),
-    prefix.length,
-  );
+  return withLabelColumn(prefix, wrapKeepingUnits(text, PAGE_WIDTH - prefix.length), prefix.length);
 }
 
 export function sectionLines(

@@ -5,7 +5,6 @@ import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { counterexampleSummary } from '../../../cli/faultSummary.ts';
 import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
-import { forScreen } from '../../../cli/screenWording.ts';
 import { asLowerBound, formatNumber } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
@@ -98,7 +97,7 @@ function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, mark:
   const figures = figuresOf(finding);
   const faultColumn = 2 + LABEL_WIDTH + 2 * (width + 1) + 2;
   const untested = verdict === 'not tested' ? untestedText(finding) : '';
-  const fault = counterexample === null ? untested : forScreen(counterexampleSummary(counterexample, plan));
+  const fault = counterexample === null ? untested : counterexampleSummary(counterexample, plan);
   const [head = '', ...rest] = wrapKeepingUnits(fault, PAGE_WIDTH - faultColumn);
   return [
     ...(label.length > LABEL_WIDTH

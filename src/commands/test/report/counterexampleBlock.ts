@@ -16,7 +16,6 @@ import {
   withoutPreparation,
 } from '../../../cli/faultSummary.ts';
 import { percentileText } from '../../../cli/measuredValues.ts';
-import { forScreen } from '../../../cli/screenWording.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
@@ -106,7 +105,7 @@ function formatTimeline(lines: readonly TimelineLine[], paint: Paint, timeText =
     .sort((a, b) => a.at - b.at)
     .flatMap(({ at, kind, text }) => {
       const label = `  ${timeText(at).padStart(TIME_WIDTH)}  ${(kind === 'then' ? '' : kind).padEnd(KIND_WIDTH)}`;
-      const wrapped = withLabelColumn(label, wrap(forScreen(text), PAGE_WIDTH - width), width);
+      const wrapped = withLabelColumn(label, wrap(text, PAGE_WIDTH - width), width);
       return kind === 'fault' || kind === 'repair' ? wrapped.map(paint.bold) : wrapped;
     });
 }

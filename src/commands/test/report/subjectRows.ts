@@ -7,7 +7,6 @@ import { splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../cli/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
-import { forScreen } from '../../../cli/screenWording.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { fullResyncText, lostLoadText, resyncCountText } from '../../../domain/metrics/resyncs.ts';
@@ -292,7 +291,7 @@ export function formatRows(rows: readonly Row[], paint: Paint): string[][] {
   return rows.map(({ mark, label, setting = '', texts }) => {
     const head = `${colours[mark](mark)} ${label.padEnd(LABEL_WIDTH)}${setting.padEnd(settingWidth)}`;
     return texts
-      .flatMap((text) => wrapKeepingUnits(forScreen(text), PAGE_WIDTH - indent))
+      .flatMap((text) => wrapKeepingUnits(text, PAGE_WIDTH - indent))
       .map((line, row) => (row === 0 ? head : ' '.repeat(indent)) + line);
   });
 }
