@@ -150,12 +150,29 @@ function checkDelivery(scope: PropertyScope, server: ServerRecord): void {
   });
 }
 
+/** A replica finds the end of a diskless transfer by its last bytes, so nothing may follow them before its ACK (R-FULL-9). */
+function checkHeldStream(scope: PropertyScope, server: ServerRecord): void {
+  const awaitingAck = new Set<End>();
+  onMessage(scope, server.index, 'sent', ['rdb-begin', 'stream'], (message, end) => {
+    if (message.kind === 'stream') {
+      if (awaitingAck.has(end)) scope.fail(`${server.node} streamed to a replica before its first ACK`);
+      return;
+    }
+    // With a second connection for the RDB, the stream flows meanwhile.
+    const replica = stateOf(server)!.replicas.find(({ connection }) => connection === end.id);
+    if (message.eofMarked && replica?.secondConnection === null) awaitingAck.add(end);
+  });
+  onMessage(scope, server.index, 'read', ['REPLCONF'], ({ option }, end) => {
+    if (option === 'ACK') awaitingAck.delete(end);
+  });
+}
+
 export const onlyDeliveredData = defineProperty({
   name: 'only-delivered-data',
   statement:
-    'A replica has only what was delivered to it, and a paused one is sent no more than its connection holds.',
+    'A replica has only what was delivered to it, and a paused one is sent no more than its connection holds. After a diskless resync, the stream waits for its first ACK.',
   formula: 'replica offset ≤ offset of the handshake + bytes received; bytes sent to a paused replica ≤ 4 MB',
   exercisedWhen: 'a replica resynced or was paused',
-  rules: ['R-OFF-3', 'R-FLOW-1'],
-  check: onEachServer(checkDelivery),
+  rules: ['R-OFF-3', 'R-FLOW-1', 'R-FULL-9'],
+  check: onEachServer(checkDelivery, checkHeldStream),
 });

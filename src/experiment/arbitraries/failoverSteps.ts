@@ -100,6 +100,7 @@ const WEIGHTED_STEPS: readonly (readonly [weight: number, FailoverStep])[] = [
   [2, { events: null, target: 'replica', peer: 'replica', kinds: ['config-set', 'bad-auth', 'replicaof'], length: 'failover' }],
   [1, { events: null, target: 'replica', peer: 'sentinels', kinds: [...OUTAGES, ...CUTS, 'link'] }],
   [2, { events: ['+sdown', '+odown'], target: 'replica', kinds: [...RESTARTS, 'shutdown', 'restore'], length: 'brief', needsRetry: true }],
+  [3, { events: null, target: 'replica', kinds: ['pause'], length: 'failover' }],
   // The master is busy or in trouble when it fails.
   [3, { events: null, target: 'master', kinds: ['disk', 'disk', 'wait', 'wait', 'save', 'client-pause', 'handover'], length: 'failover' }],
   [2, { events: ['+sdown', '+promoted-slave', '+failover-end'], target: 'successor', kinds: ['wait', 'disk'] }],

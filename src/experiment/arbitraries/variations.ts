@@ -99,18 +99,19 @@ const shortReplicationTimers: Variation = (deployment, pick) => {
 const wait: Variation = (deployment, pick) =>
   withWorkload(deployment, { waitReplicas: pickWrapping([1, 1, 2], pick) });
 
-const lowBufferLimit: Variation = limiting((deployment, pick) =>
-  set(
-    deployment,
-    'client-output-buffer-limit',
-    `replica ${pickWrapping(['12mb 0 0', '0 2mb 2', '32mb 8mb 5'], pick)}`,
-  ),
-);
+const load: Variation = (deployment, pick) =>
+  withWorkload(deployment, { loadBytesPerSecond: pickWrapping([MB / 64, MB, 2 * MB, 4 * MB], pick) });
 
-const load: Variation = (deployment, pick, options) =>
-  withWorkload(lowBufferLimit(deployment, pick, options), {
-    loadBytesPerSecond: pickWrapping([MB / 64, MB, 2 * MB, 4 * MB], pick),
-  });
+/** The output buffer of a replica then reaches its limit within a few seconds of a fault. */
+const overload: Variation = (deployment, pick) =>
+  withWorkload(
+    set(
+      deployment,
+      'client-output-buffer-limit',
+      `replica ${pickWrapping(['8mb 0 0', '0 1mb 1', '32mb 8mb 5'], pick)}`,
+    ),
+    { loadBytesPerSecond: pickWrapping([4 * MB, 6 * MB], pick >> 8) },
+  );
 
 /** A server then loads or saves for seconds, so that other faults can meet it in that state. */
 const slowSnapshots: Variation = (deployment, pick) =>
@@ -212,6 +213,7 @@ const VARIATIONS: readonly (readonly [percent: number, Variation])[] = [
   [45, limiting(shortReplicationTimers)],
   [25, wait],
   [13, load],
+  [35, limiting(overload)],
   [20, slowSnapshots],
   ...[60, 60, 50, 50, 40, 40].map((percent) => [percent, serverSetting] as const),
   [20, limiting(shortSentinelTimers)],
