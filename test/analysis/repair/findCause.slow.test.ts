@@ -44,12 +44,13 @@ test('finds a permission that the replicas lack', async () => {
   expect(await textOn(folder)).toMatch(/Cause .*lacks \+psync.*pass without passwords and ACLs/);
 });
 
-test('says that no cause was found if nothing cures the run', async () => {
+test('names what blocks the failover, and no fix, if nothing cures the run', async () => {
   const scenario = `deployment: example:basic
 duration: 150s
 timeline:
   - { at: 0s, crash: [sentinel-1, sentinel-2, sentinel-3, redis-1] }
 `;
   const { out } = await tested(`${writeFiles({ 'all.yaml': scenario })}/all.yaml`);
-  expect(out).toMatch(/^Cause +None was found/m);
+  expect(out).toMatch(/^Cause +The master is not replaced: .*could not detect/m);
+  expect(out).toMatch(/^Fix +None was found/m);
 });
