@@ -102,30 +102,49 @@ function settingRepairs(faults: readonly TimelineEntry[], deployment: Deployment
   return [...repairs.values()];
 }
 
+/** The nodes that this entry leaves down, and that no later entry starts. */
+function nodesLeftDown(
+  entry: TimelineEntry,
+  timeline: readonly TimelineEntry[],
+  deployment: Deployment,
+): string[] {
+  const started = timeline.flatMap(({ atUs, verb }) =>
+    verb.do === 'start' && atUs >= entry.atUs ? nodesOf(verb.target, deployment) : [],
+  );
+  return nodesOf(targetsLeftDown(entry), deployment).filter((node) => !started.includes(node));
+}
+
+/** The earliest crashes, pauses and partitions without an end that the cluster can do without, and their nodes. */
+function outagesThatStay(
+  endless: readonly TimelineEntry[],
+  deployment: Deployment,
+): { readonly staying: readonly TimelineEntry[]; readonly lost: readonly string[] } {
+  const staying: TimelineEntry[] = [];
+  const lost: string[] = [];
+  for (const entry of endless) {
+    const { verb } = entry;
+    if (!('target' in verb) || !(isEndedByStart(verb.do) || verb.do === 'pause' || verb.do === 'isolate'))
+      continue;
+    const nodes = nodesOf(verb.target, deployment);
+    if (!canDoWithout([...lost, ...nodes], deployment)) continue;
+    staying.push(entry);
+    lost.push(...nodes);
+  }
+  return { staying, lost };
+}
+
 /** Ends the faults once the last has begun, except for the outages that the cluster can do without. */
 export function withRepairs(sorted: readonly TimelineEntry[], deployment: Deployment): TimelineEntry[] {
-  const isStarted = (node: string, { atUs }: TimelineEntry): boolean =>
-    sorted.some(
-      (each) =>
-        each.verb.do === 'start' && each.atUs >= atUs && nodesOf(each.verb.target, deployment).includes(node),
-    );
-  const leftDownBy = (entry: TimelineEntry): string[] =>
-    nodesOf(targetsLeftDown(entry), deployment).filter((node) => !isStarted(node, entry));
-  const lost: string[] = [];
-  const staying = sorted.filter((entry) => {
-    const { verb } = entry;
-    const isOutage = isEndedByStart(verb.do)
-      ? leftDownBy(entry).length > 0
-      : (verb.do === 'pause' || verb.do === 'isolate') && hasNoEnd(entry);
-    const nodes = isOutage && 'target' in verb ? nodesOf(verb.target, deployment) : [];
-    return nodes.length > 0 && canDoWithout([...lost, ...nodes], deployment) && lost.push(...nodes) > 0;
-  });
+  const leavesNodesDown = (entry: TimelineEntry): boolean =>
+    nodesLeftDown(entry, sorted, deployment).length > 0;
+  const endless = sorted.filter(
+    (entry) => hasNoEnd(entry) || (isEndedByStart(entry.verb.do) && leavesNodesDown(entry)),
+  );
+  const { staying, lost } = outagesThatStay(endless, deployment);
   const faults = sorted.filter((entry) => !staying.includes(entry));
   // A fault without an end lasts long enough for a failover.
   const endsUs = sorted.map((entry) =>
-    hasNoEnd(entry) || (isEndedByStart(entry.verb.do) && leftDownBy(entry).length > 0)
-      ? entry.atUs + US_PER_MS * promptFailoverMs(deployment)
-      : entryEndUs(entry),
+    endless.includes(entry) ? entry.atUs + US_PER_MS * promptFailoverMs(deployment) : entryEndUs(entry),
   );
   const healMs = Math.ceil(Math.max(0, ...endsUs) / US_PER_MS);
   const ended = sorted.map((entry) =>
@@ -135,10 +154,7 @@ export function withRepairs(sorted: readonly TimelineEntry[], deployment: Deploy
   );
   const lateStops = faults.filter(({ verb }) => mayStopLate(verb)).flatMap(targetsLeftDown);
   // A Kubernetes node is started by its own name, because its pods may have moved.
-  const down = [
-    ...faults.filter((entry) => leftDownBy(entry).length > 0).flatMap(targetsLeftDown),
-    ...lateStops,
-  ]
+  const down = [...faults.filter(leavesNodesDown).flatMap(targetsLeftDown), ...lateStops]
     .flatMap((name) => (name.startsWith('@') ? faultTargetsOf(deployment).nodes : name))
     .filter((name) => !lost.includes(name));
   const startMs = healMs + (lateStops.length > 0 ? GRACE_MS : 0);
