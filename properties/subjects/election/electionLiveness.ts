@@ -128,7 +128,7 @@ export const switchFollowed = defineProperty({
   name: 'switch-followed',
   statement:
     'Once the leader confirms a promotion, every Sentinel that it reaches promptly switches to the new master.',
-  preconditions: [trackedSentinel, workingLink, noRival],
+  preconditions: [trackedSentinel, sameClock, workingLink, noRival],
   formula: `2 × ${TICK_TEXT} + round-trip time`,
   exercisedWhen: 'the leader could reach another Sentinel after a promotion',
   rules: ['S-PERIOD-7', 'S-HELLO-2', 'S-HELLO-10', 'S-SWITCH-1'],
@@ -144,6 +144,8 @@ export const switchFollowed = defineProperty({
       for (const { sentinel: peer, master } of connectedPeers(sentinels, view)) {
         // A hello waits for the reply to the last one (S-PERIOD-6).
         if (master.step.value !== null || view.sentinel.awaitsReplyFrom(peer.node)) continue;
+        // After a jump back, it waits until the clock has caught up with the last one.
+        if (sameClock.sinceMs(view.sentinel) >= view.master.nodes.get(peer.node)!.helloMs) continue;
         scope.at(atMs + 2 * TICK_MS + network.roundTripMs(view.sentinel.machine, peer.machine), () => {
           const { isConnected, connectedMs } = view.sentinel.linkTo(peer.node);
           const sinceMs = Math.max(connectedMs, workingLink.sinceMs(network, view.sentinel, peer));
