@@ -49,7 +49,7 @@ export function heldConditionsOf(
 }
 
 /** The page has no command line. */
-const withoutFlags = (item: string): string => item.replace(/ \(--[^)]*\)/, '');
+const withoutFlags = (item: string): string => item.replace(/ \((?:try )?--[^)]*\)/, '');
 
 export function analyzeRun(
   prepared: PreparedRun,

@@ -92,7 +92,7 @@ describe('test', () => {
         'a rolling update replaces the pods of db',
       ]),
     );
-    expect(summaries.join()).not.toMatch(/shut down|with a restart|host/);
+    expect(summaries.join()).not.toMatch(/shut down|and restarts|host/);
   });
 
   it.each([

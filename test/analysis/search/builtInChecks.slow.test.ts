@@ -62,7 +62,7 @@ describe('built-in checks under single faults', () => {
   it('1 master, 1 replica, 1 sentinel with quorum 2: the missing failover is reported first', async () => {
     const { text } = await runChecks({ replicas: 1, sentinels: 1 });
     expect(text).toMatch(
-      /^FAIL {2}No failover happens when a1 crashes, .*: writes resume only when the fault ends/,
+      /^FAIL {2}No failover happens when a1 crashes and restarts .*: writes resume only when the fault ends/,
     );
     expect(text).toMatch(/✗ Failover +no failover happens/);
   });

@@ -38,6 +38,8 @@ function stateOf({ cluster }, { name, kind }): Record<string, string[]> {
     quorum: [`${master.quorum}`],
     'down-after-milliseconds': [`${master.downAfterMs}`],
     'failover-timeout': [`${master.failoverTimeoutMs}`],
+    'parallel-syncs': [`${master.parallelSyncs}`],
+    'master-reboot-down-after-period': [`${master.masterRebootDownAfterMs}`],
     mark: members.filter(({ flags }) => flags & S_DOWN).map((each) => each.name),
   };
 }
