@@ -47,7 +47,13 @@ topology:
     box3:
       - a3
       - s3
-network: { latency: 50us, jitter: 0s, loss: 0, overrides: [ { between: [ s3, a2 ], latency: 50us, jitter: 5us, loss: 0 } ] }
+network:
+  {
+    latency: 50us,
+    jitter: 0s,
+    loss: 0,
+    overrides: [{ between: [s3, a2], latency: 50us, jitter: 5us, loss: 0 }],
+  }
 dataset: { keys: 1000, valueBytes: 100 }
 wait: "2"
 clients:

@@ -82,10 +82,16 @@ topology:
       - a3
       - b3
       - s3
-network: { latency: 5ms, jitter: 0s, loss: 0, overrides: [ { between: [ b1, s2 ], latency: 40ms, jitter: 4ms, loss: 0 } ] }
+network:
+  {
+    latency: 5ms,
+    jitter: 0s,
+    loss: 0,
+    overrides: [{ between: [b1, s2], latency: 40ms, jitter: 4ms, loss: 0 }],
+  }
 clients:
-  - { name: app, discover: [ s3 ], write: 200ms }
+  - { name: app, discover: [s3], write: 200ms }
 duration: 25s
 timeline:
-  - { at: 9937ms, command: [ s1, SENTINEL, RESET, mymaster ] }
+  - { at: 9937ms, command: [s1, SENTINEL, RESET, mymaster] }
   - { at: 24s, rejoin: a1 }

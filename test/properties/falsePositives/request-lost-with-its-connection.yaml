@@ -29,9 +29,9 @@ topology:
 network: { latency: 5ms, jitter: 500us, loss: 0 }
 load: 16kb/s
 clients:
-  - { name: app, discover: [ s2 ], write: 200ms }
+  - { name: app, discover: [s2], write: 200ms }
 duration: 15s
 timeline:
   - { at: 9215ms, kill: a1 }
-  - { at: 14227435us, command: [ a3, BGSAVE ] }
-  - { at: 14369370us, command: [ s2, CLIENT, KILL, TYPE, normal ] }
+  - { at: 14227435us, command: [a3, BGSAVE] }
+  - { at: 14369370us, command: [s2, CLIENT, KILL, TYPE, normal] }

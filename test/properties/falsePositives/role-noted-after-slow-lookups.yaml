@@ -135,18 +135,24 @@ topology:
       - c1
       - c3
       - s2
-network: { latency: 5ms, jitter: 0s, loss: 0, overrides: [ { between: [ c2, a3 ], latency: 50us, jitter: 0s, loss: 0 } ] }
+network:
+  {
+    latency: 5ms,
+    jitter: 0s,
+    loss: 0,
+    overrides: [{ between: [c2, a3], latency: 50us, jitter: 0s, loss: 0 }],
+  }
 clients:
   - { name: app, discover: sentinel, write: 200ms, timeout: 250ms }
   - { name: pinned, at: a1, connect: a1, write: 200ms, timeout: 250ms }
 duration: 47s
 timeline:
-  - { at: 5s, command: [ "@master", FAILOVER, TO, b1, "6379", FORCE, TIMEOUT, "500" ] }
-  - { at: 5s, command: [ "@master", REPLICAOF, NO, ONE ] }
-  - { at: 9718ms, command: [ s2, SENTINEL, REMOVE, third ] }
-  - { at: 16485ms, command: [ s2, SENTINEL, MONITOR, third, c1, "6379", "2" ] }
-  - { at: 16485ms, command: [ s2, SENTINEL, SET, third, down-after-milliseconds, "1000" ] }
-  - { at: 16485ms, command: [ s2, SENTINEL, SET, third, failover-timeout, "12000" ] }
+  - { at: 5s, command: ["@master", FAILOVER, TO, b1, "6379", FORCE, TIMEOUT, "500"] }
+  - { at: 5s, command: ["@master", REPLICAOF, NO, ONE] }
+  - { at: 9718ms, command: [s2, SENTINEL, REMOVE, third] }
+  - { at: 16485ms, command: [s2, SENTINEL, MONITOR, third, c1, "6379", "2"] }
+  - { at: 16485ms, command: [s2, SENTINEL, SET, third, down-after-milliseconds, "1000"] }
+  - { at: 16485ms, command: [s2, SENTINEL, SET, third, failover-timeout, "12000"] }
   - { at: 19817ms, pause: s1, for: 8653ms }
-  - { at: 22470ms, names: { unresolvable: [ a2 ], after: 800ms }, for: 6s }
-  - { at: 23072ms, command: [ a1, REPLICAOF, a3, "6379" ] }
+  - { at: 22470ms, names: { unresolvable: [a2], after: 800ms }, for: 6s }
+  - { at: 23072ms, command: [a1, REPLICAOF, a3, "6379"] }

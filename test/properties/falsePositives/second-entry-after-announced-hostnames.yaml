@@ -44,7 +44,13 @@ topology:
     s2: *lines1
     s3: *lines1
   isRandom: true
-network: { latency: 5ms, jitter: 0s, loss: 0, overrides: [ { between: [ a2, s1 ], latency: 5ms, jitter: 500us, loss: 0 } ] }
+network:
+  {
+    latency: 5ms,
+    jitter: 0s,
+    loss: 0,
+    overrides: [{ between: [a2, s1], latency: 5ms, jitter: 500us, loss: 0 }],
+  }
 dataset: { keys: 104858, valueBytes: 100 }
 compression: "1"
 savingSpeed: 4mb/s
@@ -53,6 +59,6 @@ clients:
   - { name: app, discover: sentinel, write: 200ms, timeout: 250ms, subscribe: true, password: secret-1 }
 duration: 246086ms
 timeline:
-  - { at: 1207ms, command: [ a1, FAILOVER, TO, a2, "6379", FORCE, TIMEOUT, "10664" ] }
-  - { at: 17086ms, command: [ s2, SENTINEL, CONFIG, SET, announce-hostnames, yes ] }
-  - { at: 36086ms, command: [ s2, SENTINEL, CONFIG, SET, announce-hostnames, no ] }
+  - { at: 1207ms, command: [a1, FAILOVER, TO, a2, "6379", FORCE, TIMEOUT, "10664"] }
+  - { at: 17086ms, command: [s2, SENTINEL, CONFIG, SET, announce-hostnames, yes] }
+  - { at: 36086ms, command: [s2, SENTINEL, CONFIG, SET, announce-hostnames, no] }

@@ -103,19 +103,19 @@ network: { latency: 50us, jitter: 5us, loss: 0.001 }
 dataset: { keys: 100000, valueBytes: 100 }
 wait: "2"
 clients:
-  - { name: app, discover: [ s3 ], write: 200ms, timeout: 250ms }
+  - { name: app, discover: [s3], write: 200ms, timeout: 250ms }
 duration: 375s
 timeline:
-  - { at: 4s, command: [ a1, BGSAVE ] }
-  - { at: 4560ms, command: [ [ s1, s2, s3 ], SENTINEL, SET, mymaster, quorum, "3" ] }
-  - { at: 4560ms, command: [ [ s1, s2, s3 ], SENTINEL, SET, mymaster, quorum, "1" ] }
+  - { at: 4s, command: [a1, BGSAVE] }
+  - { at: 4560ms, command: [[s1, s2, s3], SENTINEL, SET, mymaster, quorum, "3"] }
+  - { at: 4560ms, command: [[s1, s2, s3], SENTINEL, SET, mymaster, quorum, "1"] }
   - { at: 5s, kill: a1 }
   - { at: 5s, restore: { node: a1, backup: 0 } }
   - { at: 5s, pause: a1, for: 2384ms }
   - { at: 5527ms, start: a1 }
-  - { at: 11s, command: [ a2, DEBUG, SLEEP, "8" ] }
-  - { at: 16s, command: [ "@master", FAILOVER, TIMEOUT, "13048" ] }
-  - { at: 28s, cut: [ a1, a3 ], for: 9s }
+  - { at: 11s, command: [a2, DEBUG, SLEEP, "8"] }
+  - { at: 16s, command: ["@master", FAILOVER, TIMEOUT, "13048"] }
+  - { at: 28s, cut: [a1, a3], for: 9s }
   - { at: 30s, disk: { node: a2, full: true }, for: 7s }
   - { at: 48s, start: a2 }
-  - { at: 49s, command: [ [ s1, s2, s3 ], SENTINEL, SET, mymaster, quorum, "3" ] }
+  - { at: 49s, command: [[s1, s2, s3], SENTINEL, SET, mymaster, quorum, "3"] }
