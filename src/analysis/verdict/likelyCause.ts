@@ -21,7 +21,10 @@ export interface LikelyCause extends PermanentProblem {
 }
 
 /** The finding about a missing AOF names one server, and stands for the others of its group too. */
-function defectOfServer(finding: LintFinding, name: string | undefined): Pick<PermanentProblem, 'why' | 'at'> {
+function defectOfServer(
+  finding: LintFinding,
+  name: string | undefined,
+): Pick<PermanentProblem, 'why' | 'at'> {
   const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
   const server = group && serversOf(group).find((each) => nameOf(each) === name);
   if (!group || !server || (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!))
