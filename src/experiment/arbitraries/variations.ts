@@ -190,7 +190,7 @@ const unwritableConfig: Variation = (deployment, pick) => {
   };
 };
 
-/** One failover can cause the next below this (examples/surprises/endless-failovers.yaml). */
+/** Below this, failovers can follow each other without end (examples/surprises/endless-failovers.yaml). */
 const MIN_DOWN_AFTER_MS = 1000;
 /** Below this, an attempt can time out before the reply to INFO confirms its promotion. */
 const MIN_FAILOVER_TIMEOUT_MS = 1500;

@@ -30,9 +30,9 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
     breaks: ['event +tilt', 'downtime at least 29s at most 36s'],
   },
   'endless-failovers': {
-    change: 'down-after 1 s',
+    change: 'down-after 1.5 s',
     from: 'mymaster 200',
-    to: 'mymaster 1000',
+    to: 'mymaster 1500',
     breaks: ['failovers at least 3'],
   },
   'failover-behind-sentinels-back': {
