@@ -100,7 +100,7 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
     const result = await runBuiltCli(['test', url, ...args], { SENTINELSIM_REDIS_PASSWORD: SERVER_PASSWORD });
     expect(result.status).toBe(1);
     expect(result.out + result.err + textIn(out)).not.toMatch(/snt(?:\/|%2F)|srv-Pw|no reply/);
-    const [, downtime] = /"downtime within 1s of app" is not met in [^:]*: (\S+ s)/.exec(result.out);
+    const [, downtime] = /^✗ downtime within 1s of app$.*?failed writes in (\S+ s)/ms.exec(result.out);
     const [, replay] = /sentinelsim (run .*counterexample-downtime.*)/.exec(result.out);
     expect((await runBuiltCli(replay.split(' '))).out).toContain(`${downtime} (app)`);
   });
