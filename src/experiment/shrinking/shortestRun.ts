@@ -44,7 +44,7 @@ function isCutShort({ prepared, seed }: ArbitraryRun): boolean {
 }
 
 /**
- * `run` must fail, and have no needless fault. A shorter run must give the same verdicts and need the same faults:
+ * `run` must fail, and have no unnecessary fault. A shorter run must give the same verdicts and need the same faults:
  * otherwise it may fail only because it ends in the middle of a recovery.
  */
 export function shortestRun(run: ArbitraryRun, judge: Judge, options: ShrinkOptions): ArbitraryRun {

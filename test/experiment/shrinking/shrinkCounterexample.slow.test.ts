@@ -29,7 +29,7 @@ const eventsOf = ({ prepared, seed }, name) =>
 const failsIfKilled = (node) => (run) =>
   entriesOf(run).some(({ kill }) => kill === node) ? { violation: '' } : null;
 
-test('any number of needless faults is left out, and times become whole seconds', () => {
+test('any number of unnecessary faults is left out, and times become whole seconds', () => {
   const pauses = Array.from({ length: 200 }, (_, index) => `at: ${index}ms, pause: redis-2, for: 1s`);
   const run = runWith([...pauses, 'at: 4321ms, kill: redis-3']);
   expect(entriesOf(simplestRun(run, failsIfKilled('redis-3')))).toEqual([{ at: '0s', kill: 'redis-3' }]);
