@@ -1,11 +1,11 @@
 /** The arbitraries as the library exports them: they take any target, and check their constraints. */
 
+import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import { parseServerName } from '../../src/domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { RANDOM_WINDOW_MS } from '../../src/domain/scenario/timeSpans.ts';
-import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
 import * as clusters from '../../src/experiment/arbitraries/clusters.ts';
 import {
   FAULT_GROUPS,
@@ -95,7 +95,7 @@ function onTarget<Value>(
 ): Value {
   const prepared = loadTarget(target, caller);
   const { deployment } = prepared.scenario;
-  warnOfKnownFailures(notCheckedOf(deployment));
+  warnOfKnownFailures(gatherEvidence('assertions', { prepared }));
   return withLenientOptions(caller, constraints, checks, () => {
     const { kinds, minFaults } = constraints;
     const impossible = (kinds ?? []).filter(

@@ -1,12 +1,13 @@
 /** Exposes the property catalogue as fast-check properties of one deployment. */
 
 import fc from 'fast-check';
-import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
+import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import type { DeploymentProperty } from '../../src/library/deploymentProperties.ts';
+import { lazy } from '../../src/util/memoize.ts';
 import { expecting, isRecord, warnOnce } from '../../src/util/parsing/options.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
@@ -71,7 +72,7 @@ export function protocolPropertiesOf(
 ): DeploymentProperty[] {
   const prepared = loadTarget(target, 'protocolPropertiesOf');
   const runs = runOf(prepared, constraints);
-  const knownFailures = notCheckedOf(prepared.scenario.deployment);
+  const knownFailures = lazy(() => gatherEvidence('simulate', { prepared }));
   const properties = catalogue.filter(({ holds }) => holds);
   const pool = new RunPool(runs, properties);
   return properties.map((property) => ({
@@ -83,7 +84,9 @@ export function protocolPropertiesOf(
     get notApplicable() {
       return notApplicableText(property, pool);
     },
-    knownFailures,
+    get knownFailures() {
+      return knownFailures();
+    },
     property: pooledProperty(property, runs, pool),
   }));
 }

@@ -5,11 +5,11 @@ import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
+import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { asLowerBound, capitalize, capitalizeWord, formatList, pluralize } from '../util/text/format.ts';
-import { durationCell } from './measuredValues.ts';
 import { fileText } from './positionText.ts';
 import { labelledText } from './screen.ts';
 

@@ -1,6 +1,7 @@
 /** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
+import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { operationText, platformOf } from '../domain/scenario/operations.ts';
@@ -9,7 +10,6 @@ import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { groupBy } from '../util/sorted.ts';
 import { capitalize, capitalizeWord } from '../util/text/format.ts';
 import { placeText } from './adviceText.ts';
-import { durationCell } from './measuredValues.ts';
 
 export interface OperationRow {
   readonly mark: '✓' | '✗' | '·';

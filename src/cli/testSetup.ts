@@ -1,32 +1,19 @@
-/** How `test` and `check --fix` run the test, and what qualifies its verdict. */
+/** How `test` and `check --fix` run the test. */
 
 import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
-import type { TestResult, TestSetup } from '../analysis/repair/trials.ts';
-import type { OwnLibraryResult } from '../analysis/search/ownLibraries.ts';
-import { searchWithOwnLibraries } from '../analysis/search/ownLibraries.ts';
 import type { SearchOptions } from '../analysis/search/search.ts';
-import { verdictOfSearch } from '../analysis/search/search.ts';
 import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import { DEFAULT_RUNS } from '../analysis/search/sharedRuns.ts';
-import { splitVoteFailures, splitVoteOfSearch } from '../analysis/search/splitVote.ts';
-import { unboundedFailures } from '../analysis/search/unboundedFigures.ts';
-import { applicationFailures, withApplicationFailures } from '../analysis/verdict/applicationFailures.ts';
-import { libraryFailure } from '../analysis/verdict/clientFailures.ts';
-import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
-import { operationFailures, withOperationFailures } from '../analysis/verdict/operationFailures.ts';
+import type { TestSetup } from '../analysis/verdict/testDeployment.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../domain/scenario/workload.ts';
-import { startFailuresOf } from '../domain/verdict/notChecked.ts';
-import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { inProcessMsFor } from '../experiment/pool/workers.ts';
-import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
 import { isRefinement } from '../experiment/runner/singleFaults.ts';
-import { interruptibly } from '../util/interruptibly.ts';
 import { LIMITS } from '../util/limits.ts';
-import { currentFileOverrides, withFileOverrides } from '../util/parsing/readFiles.ts';
-import { failureText } from './faultSummary.ts';
+import type { CommandHost } from './command.ts';
 import { withTypicalFault } from './longWork.ts';
+import type { Progress } from './printing.ts';
 import type { TestSettings } from './testPlan.ts';
 import { buildSearchPlan, isAdaptive } from './testPlan.ts';
 
@@ -72,90 +59,21 @@ export function testSetupOf(
   progress: TestSetup['progress'],
   stop: AbortSignal,
 ): TestSetup {
-  const setup: TestSetup = {
+  return {
     planOf: (prepared) => buildSearchPlan(settings, prepared),
     optionsOf: (plan) => ({ ...searchOptionsOf(settings, plan, worker), progress }),
-    knownFailuresOf: async (revision, result) =>
-      (await qualifyResult(revision.prepared()!, result, setup, revision.files)).knownFailures,
     progress,
     stop,
   };
-  return setup;
 }
 
-const failoversOf = ({ space }: SearchPlan) =>
-  space.kind === 'single' ? [...new Set(space.cases.flatMap(({ failover }) => failover ?? []))] : [];
-
-/** In a cluster that fails a built-in check, the operations would mostly show that defect again. */
-function operationsOf(base: PreparedRun, { plan, summary }: TestResult): OperationResults | null {
-  const { space, seed, requiresRestarts } = plan;
-  const isSound = summary.findings.every(
-    ({ verdict, check }) => verdict !== 'falsified' || check.requirement !== null,
-  );
-  if (summary.interrupted || startFailuresOf(base.scenario.deployment).length > 0) return null;
-  if (!requiresRestarts && !(space.kind === 'single' && isSound)) return null;
-  return runOperations(base, seed, { failovers: failoversOf(plan) });
-}
-
-interface Qualifications {
-  readonly operations: OperationResults | null;
-  readonly ownLibraries: readonly OwnLibraryResult[];
-  readonly assessed: ReturnType<typeof splitVoteOfSearch>;
-  readonly knownFailures: readonly KnownFailure[];
-}
-
-/** `files` are the edited files, if the deployment was loaded from memory. */
-export async function qualifyResult(
-  base: PreparedRun,
-  { plan, summary }: TestResult,
-  { optionsOf, stop }: TestSetup,
-  files = currentFileOverrides(),
-): Promise<Qualifications> {
-  const hasPassed = !summary.interrupted && verdictOfSearch(summary, []) === 'PASS';
-  const ownLibraries = hasPassed
-    ? await searchWithOwnLibraries(
-        plan,
-        { ...optionsOf(plan), runs: summary.coveredRuns, timeMs: null },
-        stop,
-      )
-    : [];
-  const assessed = await interruptibly(() => splitVoteOfSearch(plan, summary));
-  const operations = await interruptibly(() => operationsOf(base, { plan, summary }));
-  const ofOperations =
-    operations === null ? [] : operationFailures(operations, base.scenario.deployment, plan.requiresRestarts);
-  const ofApplications =
-    plan.space.kind !== 'clusters' &&
-    !summary.interrupted &&
-    startFailuresOf(base.scenario.deployment).length === 0
-      ? await interruptibly(() =>
-          withFileOverrides(files, () => applicationFailures(base, failoversOf(plan), plan.seed)),
-        )
-      : [];
-  const scriptAssumptions = [...summary.scriptAssumptions, ...(operations?.scriptAssumptions ?? [])];
-  const failures = [
-    ...ownLibraries.flatMap(({ application, failure }) =>
-      failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
-    ),
-    ...unboundedFailures(plan.requirements, summary.figures.unbounded),
-    ...splitVoteFailures(assessed),
-    ...untriedMasterFailures(
-      base.scenario.deployment,
-      plan.space.kind === 'single' ? plan.space.untriedMasters : [],
-    ),
-  ];
-  const knownFailures =
-    hasPassed || (plan.space.kind === 'single' && !summary.interrupted)
-      ? await interruptibly(() =>
-          withFileOverrides(files, () => knownFailuresOf(base, { failures, scriptAssumptions })),
-        )
-      : startFailuresOf(base.scenario.deployment);
-  return {
-    operations,
-    ownLibraries,
-    assessed,
-    knownFailures: withApplicationFailures(
-      withOperationFailures(knownFailures, ofOperations),
-      ofApplications,
-    ),
-  };
+/** The setup of one part of the test, with a progress bar of its own. */
+export function setupWith(
+  progress: Progress,
+  label: string,
+  request: TestSettings & { readonly quiet?: boolean },
+  host: CommandHost,
+): TestSetup {
+  const update = (done: number, note?: string) => request.quiet || progress.update(done, label || note);
+  return testSetupOf(request, host.worker, update, host.interrupted);
 }

@@ -1,6 +1,7 @@
 /** A cluster that is defined in code. */
 
 import { lookUp } from '../../models/lookUp.ts';
+import { gatherEvidence } from '../analysis/verdict/evidence.ts';
 import type { Change } from '../domain/deployment/changes/changes.ts';
 import {
   applyNodeChange,
@@ -16,13 +17,12 @@ import { inConfigUnits } from '../domain/scenario/configUnits.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { withConditions } from '../domain/scenario/runConditions.ts';
 import { rateWarningsOf } from '../domain/scenario/unitWarnings.ts';
-import { notCheckedOf } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ClusterTarget, isPath, isTarget, loadTarget, pathOf } from '../input/load/clusterTarget.ts';
 import { prepare } from '../input/load/prepare.ts';
 import { deploymentScenarioOf } from '../simulation/run/failoverTest.ts';
 import { firstMaster } from '../simulation/run/masterGroups.ts';
-import { memoizeText } from '../util/memoize.ts';
+import { lazy, memoizeText } from '../util/memoize.ts';
 import type { Duration } from '../util/parsing/options.ts';
 import {
   aDuration,
@@ -83,7 +83,7 @@ export interface DefinedCluster {
   readonly master: string;
   readonly replicas: readonly string[];
   readonly sentinels: readonly string[];
-  /** The parts of the input that are not checked. */
+  /** What makes `sentinelsim run` say WARN, such as input that is not checked. Reading it may simulate runs. */
   readonly knownFailures: readonly KnownFailure[];
   /** What the functions that take the cluster as their target use. */
   readonly prepared: PreparedRun;
@@ -213,13 +213,16 @@ export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
   warnOfUnreachableQuorum(deployment);
   const master = firstMaster(deployment);
   const roots = replicationRootsOf(deployment);
+  const knownFailures = lazy(() => gatherEvidence('simulate', { prepared }));
   const cluster: DefinedCluster = {
     master,
     replicas: deployment.redis.flatMap(({ name }) =>
       name !== master && roots.get(name) === roots.get(master) ? name : [],
     ),
     sentinels: deployment.sentinels.map(({ name }) => name),
-    knownFailures: notCheckedOf(deployment),
+    get knownFailures() {
+      return knownFailures();
+    },
     prepared,
     start(startOptions = {}) {
       checkOptions('cluster.start', startOptions, { seed: aWholeNumber() });

@@ -5,15 +5,16 @@ import { adviceOn, howToExercise } from '../analysis/search/checkAdvice.ts';
 import { expectationsOf, originOfTarget } from '../analysis/search/saveCounterexamples.ts';
 import { type Check, titleOf } from '../analysis/search/searchPlan.ts';
 import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../analysis/search/sharedRuns.ts';
-import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
-import { failedOperationsOf, operationFailures } from '../analysis/verdict/operationFailures.ts';
+import { EVIDENCE, gatherEvidence } from '../analysis/verdict/evidence.ts';
+import { failedOperationsOf } from '../analysis/verdict/operationFailures.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
 import { projectThresholdsOf } from '../experiment/requirements/requirements.ts';
-import { runOperations } from '../experiment/runner/operationRuns.ts';
+import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
+import { failoversIn } from '../experiment/runner/singleFaults.ts';
 import { simulate } from '../simulation/run/simulate.ts';
 import { withEventTimes } from '../simulation/run/simulation.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
@@ -27,8 +28,8 @@ export interface DeploymentProperty {
   /** A plain title for the test, such as "A failed master is replaced". The package's properties all have one. */
   readonly title?: string;
   /**
-   * What makes `sentinelsim test` say WARN although the checks pass: errors of `check`, and what is not checked. The
-   * package's properties all have it. Reading it may simulate the runs.
+   * What makes `sentinelsim test` say WARN although the checks pass. The package's properties all have it.
+   * Reading it may simulate the runs.
    */
   readonly knownFailures?: readonly KnownFailure[];
   /** For `protocolPropertiesOf`: why a pass says nothing, or null if a run exercises it. Reading it may simulate runs. */
@@ -50,6 +51,7 @@ interface Suite {
   readonly listed: readonly Check[];
   /** Set if the scenario's duration cuts its timeline short. Completes "the run ends …". */
   readonly unfinishedPart: () => string | null;
+  readonly operations: () => OperationResults;
   readonly knownFailures: () => readonly KnownFailure[];
 }
 
@@ -119,8 +121,10 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
 }
 
 /** The routine operations have runs of their own, which are simulated once. */
-function restartPropertyOf({ target, knownFailures }: Suite, name: string): fc.IProperty<[ArbitraryRun]> {
-  const operations = lazy(() => runOperations(target, 1));
+function restartPropertyOf(
+  { target, operations, knownFailures }: Suite,
+  name: string,
+): fc.IProperty<[ArbitraryRun]> {
   const worstRun = fc.constant(null).map((): ArbitraryRun => {
     const failure = failedOperationsOf(operations())[0]?.failure;
     const { prepared, seed } = failure?.run ?? { prepared: target, seed: 1 };
@@ -130,7 +134,8 @@ function restartPropertyOf({ target, knownFailures }: Suite, name: string): fc.I
     });
   });
   return fc.property<[ArbitraryRun]>(worstRun, () => {
-    const [failure] = operationFailures(operations(), target.scenario.deployment, true);
+    const facts = { prepared: target, operations: operations(), requiresRestarts: true };
+    const [failure] = gatherEvidence('propertiesOf', facts, [EVIDENCE.operations]);
     if (failure)
       throw new Error(`${name}: ${failure.required === 'failed' ? '' : 'INCONCLUSIVE: '}${failure.text}`);
     warnOfKnownFailures(knownFailures());
@@ -143,7 +148,7 @@ export function deploymentPropertiesOf(
   required: readonly string[],
   protocol: ProtocolChecks,
 ): DeploymentProperty[] {
-  const { deployment, timeline } = target.scenario;
+  const { timeline } = target.scenario;
   const thresholds = required.filter((text) => !isRestartRequirement(text));
   const restarts = [...required, ...projectThresholdsOf(target)].find(isRestartRequirement);
   const singleFaults = new SharedRuns(target, 'single', thresholds, protocol);
@@ -152,13 +157,15 @@ export function deploymentPropertiesOf(
     singleFaults,
     ...(hasTimeline ? [new SharedRuns(target, 'timeline', thresholds, protocol)] : []),
   ];
+  const operations = lazy(() => runOperations(target, 1, { failovers: failoversIn(singleFaults.plan()!) }));
   const knownFailures = lazy(() => {
     for (const runs of allRuns) runs.all(runs.checks[0]!);
-    return knownFailuresOf(target, {
-      failures: [
-        ...singleFaults.thresholdFailures(),
-        ...untriedMasterFailures(deployment, singleFaults.plan()!.untriedMasters),
-      ],
+    return gatherEvidence('propertiesOf', {
+      prepared: target,
+      requirements: singleFaults.checks.flatMap(({ requirement }) => requirement ?? []),
+      singleFaults: singleFaults.plan()!,
+      operations: operations(),
+      unboundedFigures: [...singleFaults.unboundedFigures],
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),
     });
   });
@@ -166,7 +173,7 @@ export function deploymentPropertiesOf(
     hasTimeline ? unfinishedPartOf(simulate(target, 1).document, withEventTimes(target, 1).scenario) : null,
   );
   const listed = singleFaults.checks.filter(({ property }) => property === null);
-  const suite = { target, singleFaults, allRuns, listed, unfinishedPart, knownFailures };
+  const suite = { target, singleFaults, allRuns, listed, unfinishedPart, operations, knownFailures };
   const properties = listed.map((check) => ({
     name: check.name,
     statement: check.statement,

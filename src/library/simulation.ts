@@ -1,5 +1,6 @@
 /** `Simulation` and `simulate` as the library exports them: they take any target, and check their arguments. */
 
+import { gatherEvidence } from '../analysis/verdict/evidence.ts';
 import type { FinalView } from '../domain/runResult/runDocument.ts';
 import { ACTION_NAMES } from '../domain/scenario/actionTable.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
@@ -9,8 +10,10 @@ import type { TimelineEntry } from '../domain/scenario/scenario.ts';
 import { type ClusterTarget, loadTarget } from '../input/load/clusterTarget.ts';
 import type { SimulationMode } from '../simulation/run/cluster.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
+import { runChecksOf, runVerdictOf } from '../simulation/run/runChecks.ts';
 import { type RunResult, simulate as simulatePrepared } from '../simulation/run/simulate.ts';
 import { Simulation as CoreSimulation } from '../simulation/run/simulation.ts';
+import { lazy } from '../util/memoize.ts';
 import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
 import { durationText } from '../util/text/durations.ts';
 
@@ -29,7 +32,19 @@ export function simulate(
   mode?: SimulationMode,
   watch?: Parameters<typeof simulatePrepared>[3],
 ): RunResult {
-  return simulatePrepared(readArguments('simulate', target, seed), seed, mode, watch);
+  const prepared = readArguments('simulate', target, seed);
+  const run = simulatePrepared(prepared, seed, mode, watch);
+  // Most callers read only the document, and the evidence takes further runs.
+  const knownFailures = lazy(() => gatherEvidence('simulate', { prepared, run }));
+  return {
+    ...run,
+    get knownFailures() {
+      return knownFailures();
+    },
+    get verdict() {
+      return runVerdictOf(runChecksOf(run.document, run.tests), knownFailures());
+    },
+  };
 }
 
 export class Simulation extends CoreSimulation {

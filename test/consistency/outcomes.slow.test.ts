@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { withConsequencesUnderCauses } from '../../src/analysis/check/consequences.ts';
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { knownFailuresOf } from '../../src/analysis/verdict/knownFailures.ts';
-import { brokenClusterText } from '../../src/cli/faultSummary.ts';
+import { brokenClusterText } from '../../src/analysis/verdict/faultSummary.ts';
 import { outcomeOfFinding } from '../../src/input/lint/findingOutcome.ts';
 import { replicaUnusable } from '../../src/input/lint/rules/replicaUnusable.ts';
 import { waitTooHigh } from '../../src/input/lint/rules/waitTooHigh.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { knownFailuresOf } from '../support/judging.ts';
 import { soundProject } from '../support/soundProject.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 

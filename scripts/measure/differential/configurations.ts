@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { bitsOf } from '../../../models/random.ts';
 import { judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
-import { knownFailuresOf, untriedMasterFailures } from '../../../src/analysis/verdict/knownFailures.ts';
+import { gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import type { Verdict } from '../../../src/domain/verdict/verdict.ts';
@@ -94,8 +94,12 @@ function verdictOfTest(prepared: PreparedRun): Verdict {
     sampler.add(each, outcome);
     return violation === null;
   });
-  const failures = untriedMasterFailures(base.scenario.deployment, untriedMasters);
-  return decideVerdict([{ status: checkStatusOf(holds) }], knownFailuresOf(prepared, { failures }));
+  const knownFailures = gatherEvidence('test', {
+    prepared,
+    singleFaults: { untriedMasters },
+    operations: null,
+  });
+  return decideVerdict([{ status: checkStatusOf(holds) }], knownFailures);
 }
 
 function simulatedCluster(prepared: PreparedRun): DrillCluster {

@@ -18,13 +18,13 @@ import { outcomeOfCheck } from '../search/checkAdvice.ts';
 import { lastingOutageCauseOf } from '../search/counterexampleCauses.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
+import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
 import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
 import { type RepairCost, repairCostsOf } from './repairCosts.ts';
 import { deploymentSource, Revision } from './revision.ts';
 import { RepairSelector } from './selection.ts';
 import { startErrorsOf } from './startErrors.ts';
-import type { TestResult, TestSetup } from './trials.ts';
 import { failedChecksOf, Trials } from './trials.ts';
 
 interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps'> {
@@ -42,7 +42,7 @@ export interface FailureAdvice {
   /** Empty if no fix was found. */
   readonly repairs: readonly AdvisedRepair[];
   /** The test with the repairs. */
-  readonly result: TestResult | null;
+  readonly result: RecordedSearch | null;
   readonly costs: readonly RepairCost[];
   /** The rules with which `check` would advise undoing a repair, and what their outage costs in a run. */
   readonly objections: readonly { readonly rule: string; readonly simulated: string | null }[];
@@ -96,7 +96,7 @@ function findingBehind(
     );
 }
 
-function downtimeCauseIn({ summary }: TestResult): DowntimeCause | null {
+function downtimeCauseIn({ summary }: RecordedSearch): DowntimeCause | null {
   const failed = summary.findings.filter(({ verdict }) => verdict === 'falsified');
   const run = failed.find(({ check }) => check.requirement?.expectation.kind === 'downtime')?.counterexample;
   return run && failed.every(({ check }) => check.requirement !== null)
@@ -104,7 +104,7 @@ function downtimeCauseIn({ summary }: TestResult): DowntimeCause | null {
     : null;
 }
 
-function outageCauseIn({ summary }: TestResult): string | undefined {
+function outageCauseIn({ summary }: RecordedSearch): string | undefined {
   const stopped = summary.findings.find(
     ({ verdict, check }) => verdict === 'falsified' && outcomeOfCheck(check) === 'writes-stop',
   );
@@ -204,7 +204,7 @@ const isShownByReplay = ({ evidence }: NonNullable<FailureAdvice['suspect']>): b
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
 export async function adviseOnFailure(
   prepared: PreparedRun,
-  before: RecordedSearch,
+  before: DeploymentTest,
   setup: TestSetup,
   isDefaultTest: boolean,
 ): Promise<FailureAdvice> {

@@ -7,6 +7,7 @@ import { searchChanges } from '../../experiment/changeSearch.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import type { RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
+import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { TestRun } from '../search/replayRun.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import { additionsFor } from './additions.ts';
@@ -15,7 +16,7 @@ import { findingRegression, outageRegression, type Symptom, testRegression } fro
 import type { Revision } from './revision.ts';
 import { RepairSelector, type Selection, type WithheldRepair, without } from './selection.ts';
 import { startErrorsOf } from './startErrors.ts';
-import { failedChecksOf, type TestResult, type Trials } from './trials.ts';
+import { failedChecksOf, type Trials } from './trials.ts';
 
 export interface RepairGoal {
   /** `failures` are the failed checks and the errors. `findings` are those of any severity. */
@@ -71,7 +72,7 @@ class RepairSearch {
   }
 
   /** Takes only the first failing run, so that a whole test and one that stopped there lead to the same repairs. */
-  #probesOf({ plan, summary }: TestResult): Probe[] {
+  #probesOf({ plan, summary }: RecordedSearch): Probe[] {
     const probes = summary.findings.flatMap(({ check, verdict, counterexample }) =>
       verdict === 'falsified' && !this.#accepted.has(check.name)
         ? this.#probeOf(

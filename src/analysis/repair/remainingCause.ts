@@ -11,12 +11,13 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { findingFor, type RunSymptom } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
+import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
 import { symptomsOfCounterexample } from '../verdict/testSymptoms.ts';
 import { type FoundCause, findCause, findingsAbout } from './findCause.ts';
 import type { Remedy } from './remedies.ts';
 import type { Revision } from './revision.ts';
-import type { TestResult, Trials } from './trials.ts';
+import type { Trials } from './trials.ts';
 
 export interface Defect {
   readonly cause: string;
@@ -40,7 +41,7 @@ const defectOfFinding = (finding: LintFinding): Defect => ({
 
 export const blocksEveryFailover = (
   { severity, rule }: LintFinding,
-  { figures }: TestResult['summary'],
+  { figures }: RecordedSearch['summary'],
 ): boolean => figures.promotionMs === null && severity === 'error' && BLOCKER_RULES.includes(rule);
 
 function interruptedLoadIn({ prepared, seed }: Counterexample): Defect | null {
@@ -63,7 +64,7 @@ function defectOfPart(part: Remedy, revision: Revision, run: Counterexample): De
 
 /** `findings` are those that the repairs have left. Without `trials`, nothing is replayed. */
 export async function remainingCauseOf(
-  { plan, summary }: TestResult,
+  { plan, summary }: RecordedSearch,
   revision: Revision,
   findings: readonly LintFinding[],
   trials: Trials | null,

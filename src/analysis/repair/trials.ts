@@ -2,7 +2,6 @@
 
 import { setImmediate } from 'node:timers/promises';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import {
   type OperationCase,
@@ -13,29 +12,14 @@ import { lazy, memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { recoversFrom } from '../check/outageRecovery.ts';
 import { maxReplayEventsOf, withFailureLimit } from '../search/eventLimits.ts';
-import { faultClassOf, type RecordedSearch, recordSearch } from '../search/recordedSearch.ts';
+import { faultClassOf, type RecordedSearch } from '../search/recordedSearch.ts';
 import { replayRun, type TestRun, withDeployment } from '../search/replayRun.ts';
-import type { SearchOptions, SearchSummary } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import { checksOf } from '../search/searchPlan.ts';
 import type { RunOutcome } from '../search/tally.ts';
+import { type DeploymentTest, type TestSetup, testDeployment } from '../verdict/testDeployment.ts';
 import { type ComparedOutage, outageKeyOf } from './comparedOutages.ts';
 import type { Revision } from './revision.ts';
-
-export interface TestResult {
-  readonly plan: SearchPlan;
-  readonly summary: SearchSummary;
-}
-
-/** The test that a command would run. */
-export interface TestSetup {
-  readonly planOf: (prepared: PreparedRun) => SearchPlan;
-  readonly optionsOf: (plan: SearchPlan) => SearchOptions;
-  /** What turns the PASS of a revision into a WARN. */
-  readonly knownFailuresOf: (revision: Revision, result: TestResult) => Promise<readonly KnownFailure[]>;
-  readonly progress: (runs: number, note?: string) => void;
-  readonly stop: AbortSignal;
-}
 
 /** The budget of all repairs together. A large test raises it to `MIN_TESTS` times its own runs. */
 export const MAX_REPAIR_RUNS = 1500;
@@ -43,7 +27,7 @@ const MIN_TESTS = 5;
 /** Each test would start and warm up new workers, so they pay off later than in a single test. */
 const IN_PROCESS_FACTOR = 4;
 
-export const failedChecksOf = ({ summary }: TestResult): string[] =>
+export const failedChecksOf = ({ summary }: RecordedSearch): string[] =>
   summary.findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? check.name : []));
 
 const failedNamesOf = (plan: SearchPlan, verdicts: RunOutcome['verdicts']): string[] =>
@@ -52,9 +36,9 @@ const failedNamesOf = (plan: SearchPlan, verdicts: RunOutcome['verdicts']): stri
 export class Trials {
   readonly #setup: TestSetup;
   readonly #base: Revision;
-  readonly #results = new Map<Revision, RecordedSearch>();
+  readonly #results = new Map<Revision, DeploymentTest>();
   /** The tests that were stopped at their first failure. */
-  readonly #stopped = new Map<Revision, RecordedSearch>();
+  readonly #stopped = new Map<Revision, DeploymentTest>();
   readonly #outcomes = new Map<SearchPlan, readonly RunOutcome[]>();
   #budget: number | null = null;
   #replayedEvents = 0;
@@ -62,19 +46,19 @@ export class Trials {
   runs = 0;
 
   /** `result` is the test of the files as written, which does not count against the budget. */
-  constructor(setup: TestSetup, base: Revision, result?: RecordedSearch) {
+  constructor(setup: TestSetup, base: Revision, result?: DeploymentTest) {
     this.#setup = setup;
     this.#base = base;
     if (result !== undefined) this.remember(base, result);
   }
 
-  remember(revision: Revision, result: RecordedSearch): void {
+  remember(revision: Revision, result: DeploymentTest): void {
     this.#results.set(revision, result);
     this.#rememberRuns(revision, result);
     this.#setBudget(result.plan);
   }
 
-  #rememberRuns(revision: Revision, { plan, outcomes }: RecordedSearch): void {
+  #rememberRuns(revision: Revision, { plan, outcomes }: DeploymentTest): void {
     this.#outcomes.set(plan, outcomes);
     // A replay takes a percentile as a limit on each run.
     if (plan.requirements.some(({ percentile }) => percentile !== null)) return;
@@ -113,11 +97,11 @@ export class Trials {
   }
 
   /** Null if the revision cannot be simulated. With `stopsAtFirstFailure`, a failed result is incomplete. */
-  async test(revision: Revision, stopsAtFirstFailure = false): Promise<RecordedSearch | null> {
+  async test(revision: Revision, stopsAtFirstFailure = false): Promise<DeploymentTest | null> {
     const [stopped, prepared] = [this.#stopped.get(revision), revision.prepared()];
     const known = this.#results.get(revision) ?? (stopsAtFirstFailure ? stopped : undefined);
     if (known !== undefined || prepared === null) return known ?? null;
-    const { planOf, optionsOf, progress, stop } = this.#setup;
+    const { planOf, optionsOf, progress } = this.#setup;
     const plan = stopped?.plan ?? planOf(prepared);
     this.#setBudget(plan);
     const usual = withFailureLimit(plan, optionsOf(plan));
@@ -125,10 +109,11 @@ export class Trials {
       ...usual,
       ...(usual.inProcessMs !== undefined && { inProcessMs: IN_PROCESS_FACTOR * usual.inProcessMs }),
       stopsAtFirstFailure,
-      skipsShrinking: true,
+      plan,
+      omitsWorstRuns: false,
       progress: (runs: number) => progress(this.runs + runs),
     };
-    const result = await recordSearch(plan, options, stop);
+    const result = await testDeployment(prepared, this.#setup, options);
     this.#rememberRuns(revision, result);
     if (revision !== this.#base) this.runs += result.summary.runs;
     if (!stopsAtFirstFailure || failedChecksOf(result).length === 0) this.#results.set(revision, result);
@@ -140,7 +125,7 @@ export class Trials {
     const result = await this.test(revision, true);
     return result === null || failedChecksOf(result).length > 0
       ? []
-      : this.#setup.knownFailuresOf(revision, result);
+      : (await result.judge(revision.files)).knownFailures;
   });
 
   readonly #recoveries = memoize((_: Revision) => new Map<string, boolean | null>());

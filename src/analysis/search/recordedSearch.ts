@@ -3,7 +3,7 @@
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { caseAt, type SingleFaultCase } from '../../experiment/runner/singleFaults.ts';
 import { isNamedFaultRun, namedFaultsAt } from './namedFaultRuns.ts';
-import { type SearchOptions, type SearchSummary, search } from './search.ts';
+import type { SearchSummary } from './search.ts';
 import { type Check, checksOf, type SearchPlan } from './searchPlan.ts';
 import type { RunOutcome } from './tally.ts';
 
@@ -11,16 +11,6 @@ export interface RecordedSearch {
   readonly plan: SearchPlan;
   readonly summary: SearchSummary;
   readonly outcomes: readonly RunOutcome[];
-}
-
-export async function recordSearch(
-  plan: SearchPlan,
-  options: SearchOptions,
-  stop: AbortSignal,
-): Promise<RecordedSearch> {
-  const outcomes: RunOutcome[] = [];
-  const summary = await search(plan, { ...options, onOutcome: (each) => outcomes.push(each) }, stop);
-  return { plan, summary, outcomes };
 }
 
 /** Null unless the run is one of the single faults. */

@@ -9,10 +9,9 @@ import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
-import { CaseSampler } from '../../experiment/runner/caseSampler.ts';
+import { type CaseOutcome, neededCases } from '../../experiment/runner/caseSampler.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexample.ts';
 import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
-import { groupBy } from '../../util/sorted.ts';
 import { CornerTally } from './cornerTally.ts';
 import { allowsSampling } from './judgeRun.ts';
 import { defaultNamedFaultSeeds, isNamedFaultRun, namedFaultIndexes } from './namedFaultRuns.ts';
@@ -111,13 +110,13 @@ function* simulationTasks({ runs, timeMs }: SearchOptions): Generator<SearchTask
   }
 }
 
-/** The outcomes in the order of the runs. Null stands for a repetition that is left out. */
+/** The outcomes in the order of the runs. */
 async function* outcomesOf(
   { space, requirements }: SearchPlan,
   options: SearchOptions,
   workers: Workers<SearchTask, SearchTaskResult>,
   stop: AbortSignal,
-): AsyncGenerator<RunOutcome | null> {
+): AsyncGenerator<RunOutcome> {
   async function* play(tasks: Iterable<SearchTask>): AsyncGenerator<RunOutcome> {
     for await (const result of workers.results(tasks, stop)) if ('outcome' in result) yield result.outcome;
   }
@@ -125,18 +124,13 @@ async function* outcomesOf(
   if (named.length > 0) yield* play(named.map((index) => ({ do: 'play', index })));
   if (space.kind !== 'single' || !options.isAdaptive || !allowsSampling(requirements))
     return yield* play(simulationTasks(options));
-  const sampler = new CaseSampler(space.base.scenario.deployment);
-  for (const round of groupBy(
-    [...simulationTasks(options)],
-    ({ index }) => space.cases[index]!.round,
-  ).values()) {
-    const needed = round.filter(({ index }) => sampler.isNeeded(space.cases[index]!));
-    for await (const outcome of play(needed)) {
-      sampler.add(space.cases[outcome.index]!, outcome.caseOutcome!);
+  const outcomes = new Map<number, CaseOutcome>();
+  for (const round of neededCases(space, space.base.scenario.deployment, (index) => outcomes.get(index)!)) {
+    for await (const outcome of play(round.map((index) => ({ do: 'play', index })))) {
+      outcomes.set(outcome.index, outcome.caseOutcome!);
       yield outcome;
     }
     if (stop.aborted) return;
-    yield* round.slice(needed.length).map(() => null);
   }
 }
 
@@ -221,18 +215,18 @@ export async function search(
     let coveredRuns = 0;
     let failingEvents = 0;
     const isOverLimit = () => failingEvents > (options.maxFailingEvents ?? Infinity);
+    const hasStopped = () =>
+      checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0);
     for await (const outcome of outcomesOf(plan, options, workers, stop)) {
       const checkIndex =
-        tallies.violatedChecks > 0
-          ? -1
-          : (outcome?.verdicts ?? []).findIndex(({ violation }) => violation !== null);
-      if (outcome !== null) for (const each of [tallies, corners]) each.add(outcome);
-      if (outcome !== null) options.onOutcome?.(outcome);
-      if (outcome === null || !isNamedFaultRun(outcome.index)) coveredRuns++;
+        tallies.violatedChecks > 0 ? -1 : outcome.verdicts.findIndex(({ violation }) => violation !== null);
+      for (const each of [tallies, corners]) each.add(outcome);
+      options.onOutcome?.(outcome);
+      if (!isNamedFaultRun(outcome.index)) coveredRuns = Math.min(options.runs, outcome.index + 1);
       if (checkIndex >= 0 && options.onFailure !== undefined) {
         const result = workers.runInProcess({
           do: 'shrink',
-          index: outcome!.index,
+          index: outcome.index,
           checkIndex,
           minValue: null,
           tries: 0,
@@ -244,11 +238,12 @@ export async function search(
           });
       }
       progress(coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
-      if (checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0)) break;
-      if (outcome?.verdicts.slice(0, plan.questions.length).some(({ violation }) => violation !== null))
+      if (hasStopped()) break;
+      if (outcome.verdicts.slice(0, plan.questions.length).some(({ violation }) => violation !== null))
         failingEvents += outcome.events;
       if (isOverLimit()) break;
     }
+    if (options.isAdaptive && !stop.aborted && !hasStopped() && !isOverLimit()) coveredRuns = options.runs;
     const runsEndedAt = performance.now();
     const { namedFaultSeeds = defaultNamedFaultSeeds(plan.requirements) } = options;
     const minWitnessesOf = ({ requirement }: Check) =>

@@ -4,19 +4,17 @@ import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
-import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
-import { type CaseOutcome, CaseSampler } from '../../experiment/runner/caseSampler.ts';
+import { type CaseOutcome, neededCases } from '../../experiment/runner/caseSampler.ts';
 import { caseAt, type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
 import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault, namedFaultIndexes, namedFaultsAt } from './namedFaultRuns.ts';
 import { type Check, checksOf } from './searchPlan.ts';
-import { assessSplitVote, splitVoteFailures } from './splitVote.ts';
-import { unboundedFailures, unboundedFiguresOf } from './unboundedFigures.ts';
+import { unboundedFiguresOf } from './unboundedFigures.ts';
 
 /** The number of runs of `test` if it does not try single faults. */
 export const DEFAULT_RUNS = 200;
@@ -35,13 +33,13 @@ type CachedRun = Pick<JudgedRun, 'run' | 'verdicts'> & { readonly outcome?: Case
 
 export class SharedRuns {
   readonly checks: readonly Check[];
+  readonly unboundedFigures = new Set<string>();
   readonly scriptAssumptions = new Set<string>();
   /** Null for the runs of a scenario's own timeline. */
   readonly plan: () => SingleFaultPlan | null;
   readonly #base: PreparedRun;
   readonly #runChecks: RunChecks;
   readonly #allowsSampling: boolean;
-  readonly #unbounded = new Set<string>();
   readonly #cache = new Map<string, CachedRun>();
 
   constructor(
@@ -106,29 +104,15 @@ export class SharedRuns {
     return undefined;
   }
 
-  /** The warnings of `test` that a longer fault or a likely split vote would break a threshold. */
-  thresholdFailures(): KnownFailure[] {
-    const requirements = this.checks.flatMap(({ requirement }) => requirement ?? []);
-    return requirements.length === 0
-      ? []
-      : [
-          ...unboundedFailures(requirements, [...this.#unbounded]),
-          ...splitVoteFailures(assessSplitVote(this.#base, requirements, FIRST_SEED)),
-        ];
-  }
-
   *#neededRuns({ requirement }: Check): Generator<number> {
     if (requirement?.faults)
       return yield* namedFaultIndexes(this.checks.flatMap((each) => each.requirement ?? [])).filter(
         (index) => String(namedFaultsAt(this.#runChecks.requirements, index)) === String(requirement.faults),
       );
-    const sampler = new CaseSampler(this.#base.scenario.deployment);
-    for (let index = 0; index < this.count; index++) {
-      const faultCase = this.#allowsSampling ? this.plan()?.cases[index] : undefined;
-      if (faultCase && !sampler.isNeeded(faultCase)) continue;
-      if (faultCase) sampler.add(faultCase, this.#judged(index).outcome!);
-      yield index;
-    }
+    const plan = this.plan();
+    if (plan === null || !this.#allowsSampling) return yield* Array(this.count).keys();
+    const outcomeOf = (index: number) => this.#judged(index).outcome!;
+    for (const round of neededCases(plan, this.#base.scenario.deployment, outcomeOf)) yield* round;
   }
 
   #judged(index: number, seed = FIRST_SEED + index): CachedRun {
@@ -143,7 +127,8 @@ export class SharedRuns {
         ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
         : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
     if (outcome)
-      for (const figure of unboundedFiguresOf(document, run.prepared.scenario)) this.#unbounded.add(figure);
+      for (const figure of unboundedFiguresOf(document, run.prepared.scenario))
+        this.unboundedFigures.add(figure);
     for (const text of scriptAssumptions) this.scriptAssumptions.add(text);
     if (this.#cache.size < this.count + MAX_CACHED_RUNS) this.#cache.set(key, { run, verdicts, outcome });
     return { run, verdicts, outcome };

@@ -12,18 +12,21 @@ import { placementOf } from '../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import * as faults from '../../experiment/faults/catalogue.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
-import type { FirstFailover } from '../../experiment/runner/firstFailovers.ts';
+import { promotableReplicas } from '../../experiment/runner/firstFailovers.ts';
 import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
 import { isAllowedAt } from '../../input/lint/readAllowed.ts';
 import { isWritable } from '../../simulation/run/clusterHealth.ts';
+import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList } from '../../util/text/format.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
+import { failoverTo } from '../search/replayRun.ts';
 
 /** A way in which an application differs from the generic client. `value` is a clause about it. */
 interface Deviation extends Stated<string> {
@@ -154,7 +157,6 @@ function occasionOf(
   group: MasterGroup,
   generic: ClientPlan,
   { client, unreachable }: Deviation,
-  failovers: readonly FirstFailover[],
   seed: number,
 ): string | null {
   const { scenario } = base;
@@ -168,13 +170,9 @@ function occasionOf(
     network: { ...network, overrides: [...network.overrides, ...cut] },
   };
   const shortMs = recoveryMs(scenario, 'thirdAttempt');
-  for (const failover of [
-    null,
-    ...failovers.filter(
-      ({ promoted, recoveredUs }) => recoveredUs !== null && group.servers.includes(promoted!),
-    ),
-  ]) {
-    const master = failover?.promoted ?? group.master;
+  for (const master of [group.master, ...promotableReplicas(deployment, group).map(({ name }) => name)]) {
+    const failover = master === group.master ? null : failoverTo(base, master, seed);
+    if (failover === undefined) continue;
     const host = placementOf(deployment).hosts.find(({ nodes }) => nodes.includes(master))!;
     const tried = [
       [faults.crash([master]), `after a crash of ${master}`],
@@ -193,29 +191,29 @@ function occasionOf(
       // The fault lasts, so that the application cannot just wait for the old master.
       const timeline = run.prepared.scenario.timeline.filter(({ atUs }) => atUs <= plan.atUs);
       const failure = failureIn({ ...run.prepared.scenario, timeline }, run.seed, generic);
-      if (failure !== null)
-        return failure === 'fault'
-          ? text
-          : failover === null
-            ? FROM_THE_START
-            : `once ${master} is the master`;
+      if (failure === 'fault') return text;
+      if (failure === 'start') return failover === null ? FROM_THE_START : `once ${master} is the master`;
     }
   }
   return null;
 }
 
-/** At most one failure for each application. `failovers` make the other servers the master. */
+/** At most one failure for each application. The faults and clients of a scenario play no part. */
 export function applicationFailures(
   prepared: PreparedRun,
-  failovers: readonly FirstFailover[],
+  context: LintContext | null,
   seed: number,
 ): KnownFailure[] {
   const { deployment } = prepared.scenario;
-  const context =
-    prepared.isDeployment && !deployment.allow?.includes(APPLICATION_RULE) ? lintContextOf(prepared) : null;
-  const base = withTestClients(prepared);
+  if (context === null || deployment.allow?.includes(APPLICATION_RULE)) return [];
+  if (startFailuresOf(deployment).length > 0) return [];
   const groups = masterGroupsOf(deployment);
-  return (context === null ? [] : applicationWiringsOf(context)).flatMap((wiring): KnownFailure[] => {
+  return applicationWiringsOf(context).flatMap((wiring): KnownFailure[] => {
+    const base = withTestClients({
+      path: prepared.path,
+      isDeployment: true,
+      scenario: deploymentScenarioOf(deployment),
+    });
     const group = groupOf(wiring, groups);
     const generic = base.scenario.clients.find(
       ({ master, discover, measuresLossOnly }) =>
@@ -226,7 +224,7 @@ export function applicationFailures(
       const { at, value: why } = deviation;
       const occasion = isAllowedAt(at, APPLICATION_RULE)
         ? null
-        : occasionOf(base, group, generic, deviation, failovers, seed);
+        : occasionOf(base, group, generic, deviation, seed);
       if (occasion === null) continue;
       const text = `${wiring.name} cannot write ${occasion}: ${why}.`;
       const application = { name: wiring.name, cause: why, neverWrites: occasion === FROM_THE_START };
@@ -244,14 +242,4 @@ export function applicationFailures(
     }
     return [];
   });
-}
-
-/** They lead the report, and replace what the rule of `check` says about the same applications. */
-export function withApplicationFailures(
-  others: readonly KnownFailure[],
-  own: readonly KnownFailure[],
-): KnownFailure[] {
-  const isCovered = ({ code, text }: KnownFailure) =>
-    code === APPLICATION_RULE && own.some(({ application }) => text.includes(application!.name));
-  return [...own, ...others.filter((each) => !isCovered(each))];
 }

@@ -3,14 +3,15 @@
 import { basename } from 'node:path';
 import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
-import type { PinnedApplication } from '../../domain/deployment/deployment.ts';
+import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
+import type { Deployment, PinnedApplication } from '../../domain/deployment/deployment.ts';
 import { totalOutageMs } from '../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../../experiment/runner/clientOutcomes.ts';
+import { isAllowedAt } from '../../input/lint/readAllowed.ts';
 import { pinnedClientName } from '../../simulation/run/failoverTest.ts';
-import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import type { RunResult } from '../../simulation/run/simulate.ts';
 import {
   formatDowntime,
   formatExactMs,
@@ -49,7 +50,7 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
 }
 
 /** `text` says what fails with this library, as a clause. */
-export function libraryFailure(application: Application, text: string): KnownFailure {
+function libraryFailure(application: Application, text: string): KnownFailure {
   const label = libraryLabel(application.library);
   const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
   const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
@@ -62,20 +63,28 @@ export function libraryFailure(application: Application, text: string): KnownFai
   };
 }
 
-/** The libraries that do not follow a failover promptly, each with its worst fault. */
-export function libraryFailuresOf(all: Forecasts | null): KnownFailure[] {
-  return (all?.forecasts ?? [])
-    .filter(({ recoversPromptly }) => !recoversPromptly)
-    .map((forecast) => libraryFailure(forecast, failureText(forecast)));
+/** The libraries that fail a test, and those that do not follow a failover promptly, each with its worst fault. */
+export function libraryFailures(
+  tested: readonly (readonly [Application, string])[],
+  all: Forecasts | null,
+): KnownFailure[] {
+  const slow = (all?.forecasts ?? []).filter(({ recoversPromptly }) => !recoversPromptly);
+  return [
+    ...tested.map((each) => libraryFailure(...each)),
+    ...slow.map((each) => libraryFailure(each, failureText(each))),
+  ];
 }
+
+type FailoverTest = Pick<RunResult, 'document' | 'tests'>;
 
 /** Describes what a failover costs the applications that connect to one fixed server. */
 export function pinnedApplicationFailures(
-  run: RunDocument,
-  tests: readonly MasterVerdict[],
-  pinned: readonly PinnedApplication[],
+  { pinned = [], allow }: Deployment,
+  test: () => FailoverTest,
 ): KnownFailure[] {
-  return pinnedApplicationTexts(run, tests, pinned).map((text) => ({
+  const reported = pinned.filter(({ at }) => !isAllowedAt(at, APPLICATION_RULE));
+  if (reported.length === 0 || allow?.includes(APPLICATION_RULE)) return [];
+  return pinnedApplicationTexts(test(), reported).map((text) => ({
     source: 'run',
     code: 'direct-connection',
     text,
@@ -83,8 +92,7 @@ export function pinnedApplicationFailures(
 }
 
 function pinnedApplicationTexts(
-  run: RunDocument,
-  tests: readonly MasterVerdict[],
+  { document: run, tests }: FailoverTest,
   pinned: readonly PinnedApplication[],
 ): string[] {
   return tests.flatMap(({ master, heir, crashAt, endAt }) => {

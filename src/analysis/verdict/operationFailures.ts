@@ -24,13 +24,13 @@ export const isOperationFailure = ({ code }: KnownFailure): boolean => code === 
 
 /** The worst failure, or else what was not tried. A requirement overrides `allow`. */
 export function operationFailures(
-  operations: OperationResults,
+  operations: OperationResults | null,
   deployment: Deployment,
   isRequired = false,
 ): KnownFailure[] {
-  const [worst] = failedOperationsOf(operations);
   const common = { source: 'run', code: SURVIVES_RESTARTS } as const;
-  if (!isRequired && deployment.allow?.includes(SURVIVES_RESTARTS)) return [];
+  if (operations === null || (!isRequired && deployment.allow?.includes(SURVIVES_RESTARTS))) return [];
+  const [worst] = failedOperationsOf(operations);
   if (worst !== undefined) {
     const { outcome, text: effect } = worst.failure!;
     const text = `${capitalize(effect)} after ${operationCaseText(worst, deployment)}.`;
@@ -47,12 +47,4 @@ export function operationFailures(
   return isRequired
     ? [{ ...common, text: `Not checked: ${text}.`, required: 'unexercised' }]
     : notCheckedInRun(deployment, 'restarts', text);
-}
-
-/** A failed operation leads the report. One that was not tried comes last. */
-export function withOperationFailures(
-  others: readonly KnownFailure[],
-  own: readonly KnownFailure[],
-): KnownFailure[] {
-  return own.some(isOperationFailure) ? [...own, ...others] : [...others, ...own];
 }

@@ -2,7 +2,7 @@
  * `sentinelsim alerts`: simulates a scenario, or each fault of a deployment, and reports which alerts fire.
  */
 
-import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
+import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
 import type { Footer } from '../../cli/footer.ts';
@@ -293,13 +293,9 @@ export async function alertsCommand(
     maxLines: linesLeftAfter(warningLines),
     paint: createPaint(output.colour),
   };
+  const scriptAssumptions = results.flatMap((each) => each.scriptAssumptions);
   const [text, status] = isDeployment
-    ? faultsReport(
-        request,
-        byFault,
-        view,
-        knownFailuresOf(prepared, { scriptAssumptions: results.flatMap((each) => each.scriptAssumptions) }),
-      )
+    ? faultsReport(request, byFault, view, gatherEvidence('alerts', { prepared, seed, scriptAssumptions }))
     : scenarioReport(request, results, view);
   printText(output, text);
   return status;

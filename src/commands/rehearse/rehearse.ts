@@ -1,10 +1,10 @@
 /** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
 import { relative, resolve } from 'node:path';
+import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
@@ -190,7 +190,7 @@ export async function rehearse(
     startsAsWritten: rehearsal.startProblem === null,
     assumptions: prepared === undefined ? null : rehearsalAssumptionsOf(prepared),
     needsFastDns: deployment !== undefined && dependsOnFailedLookups(deployment),
-    notChecked: deployment === undefined ? [] : notCheckedOf(deployment),
+    notChecked: prepared === undefined ? [] : gatherEvidence('rehearse', { prepared }),
     seed,
   };
 }

@@ -32,6 +32,7 @@ import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
 import { isAccepted } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
+import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
@@ -52,10 +53,11 @@ export function analyseRun(
   prepared: PreparedRun,
   result: RunResult,
   requested: readonly Application[],
-  { podRestarts, cornerTests, forecasts, knownFailures }: FurtherEvidence,
+  { forecasts, ...evidence }: FurtherEvidence,
   reload: Reload,
 ): Omit<ReportContext, 'replay' | 'speed'> {
   const { deployment, clients } = prepared.scenario;
+  const { podRestarts, knownFailures } = evidence;
   const isReplaced = hasFailover(result);
   const original = lazy(() => replay(prepared, request.seed));
   const endsWithoutWrites = hasTimeline(prepared) && writeDowntimeOf(result.document)?.isOpen === true;
@@ -67,7 +69,7 @@ export function analyseRun(
   );
   const hasBlocker = noFailover.some(({ lasting }) => lasting);
   const likelyCause = hasBlocker ? null : likelyCauseOfRun(prepared, result, podRestarts);
-  const { verdict = null } = result;
+  const verdict = runVerdictOf(runChecksOf(result.document, result.tests), knownFailures);
   const needsFixes =
     hasTimeline(prepared) &&
     !noFailover.some(({ lasting }) => lasting?.isFixConfirmed) &&
@@ -92,9 +94,7 @@ export function analyseRun(
   return {
     deployment,
     tests: result.tests,
-    podRestarts,
-    cornerTests,
-    knownFailures,
+    ...evidence,
     exhaustedResources: exhaustedResourceTexts(prepared.scenario, result.document).filter(
       (text) => text !== knownFailures[0]?.text,
     ),
@@ -121,7 +121,7 @@ export function analyseRun(
         libraryWarning(),
         isReplaced ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
-    footer: footerOf(request, prepared, canCompareLibraries ? own : [], { podRestarts, cornerTests }),
+    footer: footerOf(request, prepared, canCompareLibraries ? own : [], evidence),
   };
 }
 

@@ -8,7 +8,7 @@ import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
-import { furtherEvidenceOf, overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
+import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -67,7 +67,6 @@ import { unmetMark } from './report/unmetChecks.ts';
 import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
 import { configWarningsOf, isLoadNote, withCautions } from './report/warnings.ts';
 import { createRunTask, judgedRunJson } from './runTask.ts';
-import { uncoveredFailureOf, withFailure } from './uncoveredFailures.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(
@@ -148,10 +147,7 @@ async function runOnce(
   const result = withNamedRuns((await withNamedProperty(prepared, simulated)) ?? simulated, namedRuns);
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
-  const evidence = withFailure(
-    await furtherEvidenceOf(prepared, result, requested, true),
-    request.require && uncoveredFailureOf(document, prepared.scenario),
-  );
+  const evidence = furtherEvidenceOf(prepared, result, requested, request);
   const corners = cornerFields(prepared.scenario.deployment, evidence);
   const text =
     file !== null || request.json
@@ -293,8 +289,7 @@ async function runMany(
 ): Promise<RunOutcome> {
   const first = withNamedRuns(simulate(prepared, request.seed), namedRuns);
   if (!request.quiet) printOmissions(prepared, first, output);
-  const { podRestarts, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
-  let context = { podRestarts, cornerTests, knownFailures };
+  let { forecasts: _, ...context } = furtherEvidenceOf(prepared, first, [], request);
   const data = {
     prepared,
     namedRuns,
@@ -312,7 +307,7 @@ async function runMany(
     if (request.json && runs.length > 0) await printChunk(output, ',');
     if (request.json) await printRunResult(output, run.text!);
     runs.push(run.summary);
-    context = withFailure(context, run.uncovered);
+    context = withFailures(context, run.failures);
     simulatedMs += run.simulatedMs;
     if (file === null && isStdoutClosed()) break;
   }

@@ -1,5 +1,6 @@
+import { gatherEvidence, PER_RUN_ROWS } from '../../analysis/verdict/evidence.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
-import { overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
+import { overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
@@ -7,7 +8,6 @@ import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
 import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts';
 import { type RunSummary, summarizeRun } from './report/runsSummary.ts';
-import { uncoveredFailureOf, withFailure } from './uncoveredFailures.ts';
 
 export function judgedRunJson(
   { document, tests }: Pick<RunResult, 'document' | 'tests'>,
@@ -30,7 +30,7 @@ interface RunTaskOptions {
 }
 
 interface RunTaskResult {
-  readonly uncovered?: KnownFailure | undefined;
+  readonly failures: readonly KnownFailure[];
   readonly summary: RunSummary;
   readonly simulatedMs: number;
   /** The run result as JSON. Null if not requested. */
@@ -42,7 +42,7 @@ export function createRunTask({
   prepared,
   namedRuns = [],
   wantsJson,
-  hasThresholds,
+  hasThresholds = false,
   context,
 }: RunTaskOptions): (seed: number) => RunTaskResult {
   const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
@@ -51,10 +51,14 @@ export function createRunTask({
       wantsJson || namedRuns.length > 0
         ? withNamedRuns(simulate(prepared, seed), namedRuns)
         : simulateLazily(prepared, seed);
-    const uncovered = hasThresholds ? uncoveredFailureOf(document, prepared.scenario) : undefined;
+    const failures = gatherEvidence(
+      'run',
+      { prepared, run: { document, tests }, hasThresholds },
+      PER_RUN_ROWS,
+    );
     const text = wantsJson
-      ? judgedRunJson({ document, tests }, withFailure(context, uncovered), scenarioJson)
+      ? judgedRunJson({ document, tests }, withFailures(context, failures), scenarioJson)
       : null;
-    return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text, uncovered };
+    return { summary: summarizeRun(document, tests, prepared.scenario), simulatedMs, text, failures };
   };
 }

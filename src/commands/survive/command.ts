@@ -1,9 +1,6 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 
-import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
-import { operationFailures, withOperationFailures } from '../../analysis/verdict/operationFailures.ts';
-import { applicationFailuresOf } from '../../analysis/verdict/runVerdict.ts';
-import { trySingleFaults } from '../../analysis/verdict/singleFaultEvidence.ts';
+import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
@@ -97,19 +94,9 @@ export async function surviveCommand(
     if (!interrupted.aborted && knownFailures.length === 0)
       operations = await interruptibly(() => runOperations(prepared, seed));
     if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
-      const tried = await trySingleFaults(prepared, seed, interrupted, requested);
-      knownFailures = await interruptibly(() =>
-        knownFailuresOf(prepared, {
-          failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
-          scriptAssumptions: [tried, operations, ...stages].flatMap(
-            ({ scriptAssumptions }) => scriptAssumptions,
-          ),
-        }),
-      );
-      // A failure after a single fault matters more.
-      const own = operationFailures(operations, scenario.deployment);
-      knownFailures =
-        tried.failures.length > 0 ? [...knownFailures, ...own] : withOperationFailures(knownFailures, own);
+      const scriptAssumptions = stages.flatMap((each) => each.scriptAssumptions);
+      const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries: requested };
+      knownFailures = await interruptibly(() => gatherEvidence('survive', facts));
     }
     if (!interrupted.aborted) {
       bar.printAbove([...surviveHeadline(stages, knownFailures, paint).lines, 'Double failures follow.', '']);

@@ -2,32 +2,22 @@
 
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { prepareDespiteFailedStarts } from '../../analysis/check/failedStarts.ts';
-import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
-import type { TestSetup } from '../../analysis/repair/trials.ts';
 import { MAX_REPAIR_RUNS } from '../../analysis/repair/trials.ts';
 import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
 import { withFailureLimit } from '../../analysis/search/eventLimits.ts';
-import type { OwnLibraryResult } from '../../analysis/search/ownLibraries.ts';
-import { recordSearch } from '../../analysis/search/recordedSearch.ts';
-import type { SavedSplitVote } from '../../analysis/search/saveCounterexamples.ts';
-import {
-  type SavedCounterexample,
-  saveCounterexamples,
-  saveSplitVote,
-} from '../../analysis/search/saveCounterexamples.ts';
-import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../analysis/search/search.ts';
+import type { SearchFinding, SearchSummary } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
-import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
+import { brokenClusterText, failureText } from '../../analysis/verdict/faultSummary.ts';
+import { type JudgedTest, testDeployment } from '../../analysis/verdict/testDeployment.ts';
 import { adviceLines } from '../../cli/adviceText.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
-import { brokenClusterText, failureText } from '../../cli/faultSummary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import { requireArgs, warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
-import type { Progress } from '../../cli/printing.ts';
 import {
   type Output,
+  type Progress,
   printAnnotations,
   printConfigWarnings,
   printText,
@@ -37,34 +27,26 @@ import {
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { earlyFailureLine, headlineOf, noteLines } from '../../cli/screen.ts';
 import { suggestedArgs } from '../../cli/suggestedCommand.ts';
-import type { TestSettings } from '../../cli/testPlan.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
-import {
-  defaultRunCount,
-  qualifyResult,
-  searchOptionsOf,
-  testSetupOf,
-  typicalScenarioOf,
-} from '../../cli/testSetup.ts';
+import { defaultRunCount, searchOptionsOf, setupWith, typicalScenarioOf } from '../../cli/testSetup.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { loadNotesOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
-import { isStartFailure, type KnownFailure } from '../../domain/verdict/verdict.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { isStartFailure } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
-import { InterruptedError } from '../../util/environmentError.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
 import { baselineCommand } from './baseline/command.ts';
-import type { Tested } from './baseline/compareTests.ts';
 import { changedRow } from './baseline/report.ts';
-import { searchAnnotations, searchJson, searchJunit } from './report/ciOutputs.ts';
+import { type ExplainedTest, explainTest } from './explainTest.ts';
+import { testAnnotations, testJson, testJunit } from './report/ciOutputs.ts';
 import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
-import { type OperationReport, operationAdviceLines } from './report/operationReport.ts';
+import { operationAdviceLines } from './report/operationReport.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
 
@@ -77,14 +59,12 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     return EXIT_OK;
   }
   const testAlone = async (ownHost: CommandHost): Promise<number> => {
-    const { summary, knownFailures } = await testOnce(request, ownHost);
-    return summary.interrupted
-      ? EXIT_INTERRUPTED
-      : exitStatusOf(verdictOfSearch(summary, knownFailures), request);
+    const { summary, verdict } = await testOnce(request, ownHost);
+    return summary.interrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
   };
   if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
   if (!request.watch) return testAlone(host);
-  let previous: Tested | undefined;
+  let previous: JudgedTest | undefined;
   await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
     const tested = await testOnce(request, host);
     if (previous !== undefined && !tested.summary.interrupted)
@@ -121,13 +101,9 @@ async function planWithProgress(
 }
 
 /** `interrupted` stops the search early. */
-async function testOnce(
-  request: TestRequest,
-  { worker, labFolder, output, interrupted }: CommandHost,
-): Promise<Tested> {
+async function testOnce(request: TestRequest, host: CommandHost): Promise<JudgedTest> {
+  const { worker, labFolder, output, interrupted } = host;
   const base = await interruptibly(() => prepareDespiteFailedStarts(request.target, request));
-  // Further runs would only show consequences of the missing nodes.
-  const stopsAtFirstFailure = startFailuresOf(base.scenario.deployment).length > 0;
   const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
   const plan = await planWithProgress(request, base, output);
@@ -139,22 +115,8 @@ async function testOnce(
     );
     printToStderr(output, warnings.at(-1)!);
   }
-  const { runs, timeMs } = searchOptionsOf(request, plan, worker);
-  /** Runs one part of the test, with a progress bar of its own. */
-  const withProgress = <Result>(
-    progress: Progress,
-    label: string,
-    work: (setup: TestSetup) => Promise<Result>,
-    settings: TestSettings = request,
-  ) =>
-    work(
-      testSetupOf(
-        settings,
-        worker,
-        (done, note) => request.quiet || progress.update(done, label || note),
-        interrupted,
-      ),
-    ).finally(progress.clear);
+  const options = searchOptionsOf(request, plan, worker);
+  const { runs, timeMs } = options;
   const progress =
     request.runs === undefined
       ? startProgress(output, runs, timeMs, plan.space.kind === 'single' ? 'about ' : '')
@@ -167,114 +129,44 @@ async function testOnce(
     warnings.push(line);
     printToStderr(output, line);
   };
-  const tested = await withProgress(progress, '', ({ optionsOf }) =>
-    recordSearch(
-      plan,
-      {
-        ...(request.watch ? optionsOf(plan) : withFailureLimit(plan, optionsOf(plan))),
-        stopsAtFirstFailure,
-        ...(!request.quiet && { onFailure }),
-      },
-      interrupted,
-    ),
-  );
-  const result = tested.summary;
-  const { ownLibraries, assessed, ...qualified } = await withProgress(progress, '', (setup) =>
-    qualifyResult(base, tested, setup),
-  );
-  const hasFailedCheck =
-    verdictOfSearch(
-      result,
-      qualified.knownFailures.filter((each) => !isOperationFailure(each)),
-    ) === 'FAIL';
-  const operations: OperationReport | null =
-    !hasFailedCheck && qualified.knownFailures.some(isOperationFailure)
-      ? await (await import('./failedOperation.ts')).withFailedOperation(
-          qualified.operations!,
-          base,
-          plan,
-          out,
-        )
-      : qualified.operations;
-  const at = operations?.failure?.remedies[0]?.at;
-  const knownFailures = qualified.knownFailures.map((each) =>
-    at && isOperationFailure(each) ? { ...each, at } : each,
-  );
+  const judged = await testDeployment(base, setupWith(progress, '', request, host), {
+    ...(!request.watch && withFailureLimit(plan, options)),
+    ...(!request.quiet && { onFailure }),
+    plan,
+    skipsShrinking: false,
+    omitsWorstRuns: false,
+  })
+    .then(({ judge }) => judge())
+    .finally(progress.clear);
+  const { summary } = judged;
   const { time, ...untimed } = request;
-  const isDefaultTest =
-    plan.space.kind === 'single' && request.require.length === 0 && !request.client?.length;
-  const advice =
-    result.interrupted || !hasFailedCheck
-      ? undefined
-      : await withProgress(
-          startProgress(output, MAX_REPAIR_RUNS, null, 'up to '),
-          'trying fixes',
-          async (setup) =>
-            (await import('../../analysis/repair/adviseOnFailure.ts')).adviseOnFailure(
-              base,
-              tested,
-              setup,
-              isDefaultTest,
-            ),
-          time === undefined ? request : { ...untimed, runs: result.runs },
-        ).catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
-  const saved = out === null ? [] : saveCounterexamples(result.findings, plan, out);
-  const splitVote = assessed && saveSplitVote(assessed, plan, out);
-  if (request.junit !== undefined)
-    writeFile(
-      request.junit,
-      searchJunit(
-        result,
-        saved,
-        request.target,
-        knownFailures,
-        request.failOn === 'warning',
-        advice,
-        operations,
-      ),
-      '--junit',
-    );
-  if (process.env.GITHUB_ACTIONS === 'true')
-    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures, advice, operations));
-  if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
-  const maxLines = linesLeftAfter(warnings, request.verbose);
-  print(
-    request,
-    { plan, result, saved, ownLibraries, knownFailures, splitVote, advice, operations },
-    maxLines,
-    output,
+  const fixing = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
+  const setup = setupWith(
+    fixing,
+    'trying fixes',
+    time === undefined ? request : { ...untimed, runs: summary.runs },
+    host,
   );
+  const test = await explainTest(base, judged, setup, request, out).finally(fixing.clear);
+  if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
+  if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
+  if (summary.interrupted) printToStderr(output, `Interrupted after ${pluralize(summary.runs, 'run')}`);
+  printTest(test, request, linesLeftAfter(warnings, request.verbose), output);
   if (request.lab) {
     const { findingInputs } = await import('./labInputs.ts');
     const { openInLab } = await import('../lab/report/serveLab.ts');
-    await openInLab(findingInputs(saved, result.findings, plan), labFolder, output, interrupted);
+    await openInLab(findingInputs(test.saved, summary.findings, plan), labFolder, output, interrupted);
   }
-  return { ...tested, knownFailures, splitVote: assessed, operations };
+  return test;
 }
 
-interface TestOutcome {
-  readonly operations: OperationReport | null;
-  readonly plan: SearchPlan;
-  readonly result: SearchSummary;
-  readonly saved: readonly SavedCounterexample[];
-  readonly splitVote: SavedSplitVote | null;
-  readonly advice: FailureAdvice | undefined;
-  readonly ownLibraries: readonly OwnLibraryResult[];
-  readonly knownFailures: readonly KnownFailure[];
-}
-
-function print(request: TestRequest, outcome: TestOutcome, maxLines: number, output: Output): void {
-  const { plan, result, saved, ownLibraries, knownFailures, splitVote, advice, operations } = outcome;
-  const { target } = request;
+function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, output: Output): void {
+  const { plan, summary: result, verdict, saved, knownFailures, advice, operations } = test;
   const paint = createPaint(output.colour);
   if (request.json) {
-    printText(
-      output,
-      searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote, advice, operations),
-    );
+    printText(output, JSON.stringify(testJson(test, request.target)));
     printToStderr(output, speedText(result));
   } else if (request.quiet) {
-    const verdict = verdictOfSearch(result, knownFailures);
     const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : '';
     const { lines, rest } = headlineOf({ verdict, result: text, knownFailures }, paint);
     if (
@@ -295,27 +187,10 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
         : plan.space.kind === 'single'
           ? suggestedArgs('survive', request, clientArgs(request))
           : continueCommandArgs(request, result);
-    const isComplete = result.coveredRuns >= defaultRunCount(plan);
-    printText(
-      output,
-      deploymentReportText(
-        result,
-        saved,
-        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote, advice, operations },
-        paint,
-      ),
-    );
+    printText(output, deploymentReportText(result, saved, { ...test, next, maxLines }, paint));
   } else {
     const next = continueCommandArgs(request, result);
-    const context = {
-      plan,
-      next,
-      maxLines,
-      knownFailures,
-      advice,
-      operations,
-      skipped: skippedProperties(request, plan),
-    };
+    const context = { ...test, next, maxLines, skipped: skippedProperties(request, plan) };
     printText(output, searchReportText(result, saved, context, paint));
   }
 }

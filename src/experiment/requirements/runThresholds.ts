@@ -6,7 +6,6 @@ import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
-import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { withWritingClient } from '../faults/testClients.ts';
@@ -111,6 +110,5 @@ export function withNamedRuns(result: RunResult, namedRuns: readonly PreparedRun
     ...result.document,
     expectations: [...expectations, ...judgeNamedRuns(namedRuns, seed)],
   };
-  const verdict = runVerdictOf(runChecksOf(document, result.tests), result.knownFailures ?? []);
-  return { ...result, document, verdict };
+  return { ...result, document };
 }

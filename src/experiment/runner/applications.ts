@@ -62,6 +62,12 @@ export function selectApplications(
     : Object.keys(LIBRARIES).map((library) => applicationOf(planOfUsed({ library })));
 }
 
+/** The deployment's own libraries, unless a client of the run has one already. */
+export function untestedLibrariesOf({ scenario: { deployment, clients } }: PreparedRun): Application[] {
+  if (deployment.sentinels.length === 0 || clients.some(({ library }) => library)) return [];
+  return selectApplications([], deployment).filter(({ isOwn }) => isOwn);
+}
+
 /** Replaces each client of the scenario with one copy per library. */
 export function withClientLibraries(
   prepared: PreparedRun,

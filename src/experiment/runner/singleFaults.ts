@@ -65,6 +65,10 @@ export interface SingleFaultPlan {
   readonly untriedMasters: readonly string[];
 }
 
+export const failoversIn = ({ cases }: SingleFaultPlan): FirstFailover[] => [
+  ...new Set(cases.flatMap(({ failover }) => failover ?? [])),
+];
+
 const LONG = null;
 type Steps = readonly (keyof DetectionLengths | typeof LONG)[];
 

@@ -4,23 +4,20 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { hasDerivedDuration, minDurationUs } from '../../domain/scenario/timeSpans.ts';
-import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import type { Cluster, SimulationMode } from './cluster.ts';
 import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
 import type { LazyDocument } from './lazyRunResult.ts';
-import { runChecksOf, runVerdictOf } from './runChecks.ts';
-import { scriptAssumptionsIn } from './scriptAssumptions.ts';
 import { Simulation } from './simulation.ts';
 
 export interface RunResult {
   readonly document: RunDocument;
   /**
    * The verdict on this run's expectations and test steps; null if it has neither. `WARN` if they hold, but a
-   * part of the input is not checked. `simulate` always sets it.
+   * failure is known. The library's `simulate` always sets it.
    */
   readonly verdict?: Verdict | null;
-  /** What is not checked. `simulate` always sets it. */
+  /** What stands against a PASS. The library's `simulate` always sets it. */
   readonly knownFailures?: readonly KnownFailure[];
   /** The verdicts of the built-in failover test, one per master. Empty if the test did not run. */
   readonly tests: readonly MasterVerdict[];
@@ -67,17 +64,7 @@ export function simulate(
   watch?: Watch,
 ): RunResult {
   const run = simulateLazily(prepared, seed, mode, watch);
-  const document = run.document.toPlain();
-  const knownFailures = notCheckedOf(
-    prepared.scenario.deployment,
-    scriptAssumptionsIn(document, prepared.scenario.deployment),
-  );
-  return {
-    ...run,
-    document,
-    knownFailures,
-    verdict: runVerdictOf(runChecksOf(document, run.tests), knownFailures),
-  };
+  return { ...run, document: run.document.toPlain() };
 }
 
 /** For a caller that advances step by step, and must end where `simulate` does. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulatePodRestarts } from '../../../src/analysis/pods/podRestarts.ts';
+import { faultSummary } from '../../../src/analysis/verdict/faultSummary.ts';
 import { podRestartFailures } from '../../../src/analysis/verdict/podFailures.ts';
-import { faultSummary } from '../../../src/cli/faultSummary.ts';
 import { assumptionItems } from '../../../src/cli/footer.ts';
 import { listAlertFaults, withFault } from '../../../src/commands/alerts/faults.ts';
 import { simulateMonitoredRun, withExporters } from '../../../src/commands/alerts/monitoredRun.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { recordSearch } from '../../../src/analysis/search/recordedSearch.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../../src/cli/testSetup.ts';
 import { describeGoal } from '../../../src/commands/explore/goal/describeGoal.ts';
 import { repetitionsAfter } from '../../../src/commands/explore/goal/nearThresholds.ts';
 import { searchGoal } from '../../../src/commands/explore/goal/searchGoal.ts';
 import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
+import { searchTest } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const SMALL = ['example:basic', '--workers', '1'];
@@ -66,17 +66,9 @@ test('recommends no variant that lacks a needed repair', async () => {
 
 test('repeats only the faults that came near a threshold', async () => {
   const require = ['lostWrites atMost 50', 'downtime within 60s'];
-  const { planOf, optionsOf, stop } = testSetupOf(
-    { ...DEFAULT_TEST, require, workers: 1 },
-    null,
-    () => {},
-    new AbortController().signal,
-  );
-  const plan = planOf(prepare('example:basic'));
-  const { count, narrow } = repetitionsAfter(
-    await recordSearch(plan, { ...optionsOf(plan), omitsWorstRuns: true }, stop),
-  );
-  const { requirements, space } = narrow(plan);
+  const tested = await searchTest(prepare('example:basic'), { require });
+  const { count, narrow } = repetitionsAfter(tested);
+  const { requirements, space } = narrow(tested.plan);
   expect(count).toBeGreaterThan(0);
   expect(requirements).toMatchObject([{ text: require[0] }]);
   expect(new Set(space.cases.map(({ kind }) => kind))).toEqual(new Set(['partition']));

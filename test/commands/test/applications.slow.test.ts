@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { applicationFailures } from '../../../src/analysis/verdict/applicationFailures.ts';
+import { EVIDENCE, gatherEvidence } from '../../../src/analysis/verdict/evidence.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
@@ -18,7 +18,8 @@ const withApplication = (environment, options = {}) =>
       };
     },
   });
-const failuresOf = (path) => applicationFailures(prepare(path), [], 1).map(({ text }) => text);
+const failuresOf = (path) =>
+  gatherEvidence('test', { prepared: prepare(path) }, [EVIDENCE.applications]).map(({ text }) => text);
 
 test.each([
   [{ REDIS_SENTINELS: ALL, REDIS_MASTER_NAME: 'other' }, /at all: it asks for the master other/],

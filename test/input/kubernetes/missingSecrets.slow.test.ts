@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
+import { knownFailuresOf } from '../../support/judging.ts';
 import { edited, MANIFEST, manifestFile, PASSWORD } from './manifests.ts';
 
 const load = (edits) => prepare(manifestFile(edited(edits, MANIFEST.slice(MANIFEST.indexOf('---')))));

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { configurations } from '../../../scripts/measure/differential/configurations.ts';
-import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { knownFailuresOf } from '../../support/judging.ts';
 
 test.each([
   ['redis:7.0', 's1', 'sentinel sentinel-pass "two words"', ['not-checked/sentinel-pass']],

@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
-import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { formatEndpoint } from '../../../src/domain/liveState/liveState.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { loginsFrom, parseClusterUrl } from '../../../src/input/snapshot/connectionOptions.ts';
 import { snapshotFolderOf, writeSnapshotFolder } from '../../../src/input/snapshot/snapshotFolder.ts';
-import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { simulate } from '../../../src/library/simulation.ts';
+import { knownFailuresOf } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 /** A server and a Sentinel on each host. The first server is the master. */

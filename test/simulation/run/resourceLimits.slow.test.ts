@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { resourceShortagesOf } from '../../../src/domain/scenario/resourceShortages.ts';
 import { withAssumedData } from '../../../src/domain/scenario/runConditions.ts';
 import { contextOfDeployment } from '../../../src/input/lint/repairs/repair.ts';
@@ -11,6 +10,7 @@ import { runningRedis } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { knownFailuresOf } from '../../support/judging.ts';
 
 const MB = 2 ** 20;
 const CACHE = ['maxmemory 512mb', 'maxmemory-policy allkeys-lru'];

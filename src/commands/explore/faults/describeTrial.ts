@@ -1,7 +1,7 @@
 /** Turns the runs of one configuration into its entry of the result. */
 
 import type { SearchFinding } from '../../../analysis/search/search.ts';
-import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
+import { counterexampleSummary, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';

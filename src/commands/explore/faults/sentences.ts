@@ -1,6 +1,6 @@
 /** The question and the answer of a study with named faults or a range, in words. */
 
-import { durationCell } from '../../../cli/measuredValues.ts';
+import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { fittingWording } from '../../../cli/screen.ts';
 import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { FaultVariant, WorstFigure } from '../shared/faultAnswer.ts';

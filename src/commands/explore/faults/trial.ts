@@ -1,11 +1,11 @@
 /** Judges one configuration with the search of `test`. */
 
-import type { TestResult } from '../../../analysis/repair/trials.ts';
 import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.ts';
-import { type SearchFinding, search } from '../../../analysis/search/search.ts';
+import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { failureText } from '../../../cli/faultSummary.ts';
-import { qualifyResult, testSetupOf } from '../../../cli/testSetup.ts';
+import { failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { type DeploymentTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import { testSetupOf } from '../../../cli/testSetup.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -27,7 +27,7 @@ export interface Trial {
   readonly configuration: Configuration;
   readonly prepared: PreparedRun;
   /** Under named faults, one search over all seeds. Otherwise one `test` for each seed, up to the first that fails. */
-  readonly results: readonly TestResult[];
+  readonly results: readonly DeploymentTest[];
   readonly seeds: number;
   /** The runs of each named fault beyond those of the search, if all of them must pass. */
   readonly faultSeeds: number | undefined;
@@ -72,7 +72,7 @@ function stoppingEarly(plan: SearchPlan): SearchPlan {
 const decides = ({ space, requirements }: SearchPlan, check: Check): boolean =>
   space.kind === 'single' || requirements.length === 0 || check.requirement !== null;
 
-function unmetFindingsOf({ plan, summary: { findings, unfinishedPart } }: TestResult): SearchFinding[] {
+function unmetFindingsOf({ plan, summary: { findings, unfinishedPart } }: DeploymentTest): SearchFinding[] {
   const deciding = findings.filter(({ check }) => decides(plan, check));
   const failed = deciding.filter(({ verdict }) => verdict === 'falsified');
   if (failed.length > 0) return failed;
@@ -103,31 +103,27 @@ export async function runTrial(
   };
   const setupOf = (seed: number) => testSetupOf({ ...settings, seed }, worker, onRun, stop);
   const stopsAtFirstFailure = study.range !== null;
-  const results: TestResult[] = [];
+  const results: DeploymentTest[] = [];
   let unmetFindings: SearchFinding[] = [];
   do {
-    const { planOf, optionsOf } = setupOf(study.seed + START_UPS * results.length);
-    const plan = stoppingEarly(await interruptibly(() => planOf(prepared)));
+    const setup = setupOf(study.seed + START_UPS * results.length);
+    const plan = stoppingEarly(await interruptibly(() => setup.planOf(prepared)));
     const options = {
-      ...optionsOf(plan),
+      plan,
       ...(results.length === 0 && {
         namedFaultSeeds: isTimeline ? seeds : defaultNamedFaultSeeds(plan.requirements) + newSeeds,
       }),
       // Workers would have to start again for each value.
       ...(isTimeline && purpose === 'search' && { processes: 1 }),
       stopsAtFirstFailure: stopsAtFirstFailure && ((check: Check) => decides(plan, check)),
-      skipsShrinking: true,
-      omitsWorstRuns: true,
     };
-    results.push({ plan, summary: await search(plan, options, stop) });
+    results.push(await testDeployment(prepared, setup, options));
     unmetFindings = unmetFindingsOf(results.at(-1)!);
   } while (!isTimeline && results.length < seeds && unmetFindings.length === 0 && !stop.aborted);
-  const { plan, summary } = results[0]!;
+  const { plan, summary, judge } = results[0]!;
   const knownFailures = async (): Promise<KnownFailure[]> => {
     const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
-    const held = { ...summary, findings: summary.findings.filter(({ verdict }) => verdict !== 'falsified') };
-    const others = (await qualifyResult(prepared, { plan, summary: held }, setupOf(study.seed)))
-      .knownFailures;
+    const others = (await judge()).knownFailures;
     const text = failed && `${capitalize(failureText(failed, plan))}.`;
     return [...(failed ? [{ source: 'run', code: failed.check.name, text: text! } as const] : []), ...others];
   };

@@ -1,7 +1,6 @@
 /** Judges settings on the few runs that were the worst in earlier tests, which costs far less than a test. */
 
 import { setImmediate } from 'node:timers/promises';
-import type { TestSetup } from '../../../analysis/repair/trials.ts';
 import { judgeCase } from '../../../analysis/search/judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault } from '../../../analysis/search/namedFaultRuns.ts';
 import {
@@ -14,6 +13,7 @@ import {
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded, unboundedFiguresOf } from '../../../analysis/search/unboundedFigures.ts';
+import type { TestSetup } from '../../../analysis/verdict/testDeployment.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';

@@ -7,11 +7,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { findPlan } from '../../../analysis/repair/findRepairs.ts';
 import { newFindingsOf } from '../../../analysis/repair/repairCosts.ts';
 import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts';
-import { failedChecksOf, type TestSetup, Trials } from '../../../analysis/repair/trials.ts';
-import { type RecordedSearch, recordSearch } from '../../../analysis/search/recordedSearch.ts';
+import { failedChecksOf, Trials } from '../../../analysis/repair/trials.ts';
 import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
-import { qualifyResult } from '../../../cli/testSetup.ts';
+import {
+  type DeploymentTest,
+  type TestSetup,
+  testDeployment,
+} from '../../../analysis/verdict/testDeployment.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -40,14 +43,14 @@ interface Tuning {
   readonly changes: readonly Change[];
   readonly prepared: PreparedRun;
   /** The whole test with the changes. */
-  readonly after: RecordedSearch;
+  readonly after: DeploymentTest;
   /** Empty if the changes meet the goal, or if the search has ended without an answer. */
   readonly conflict: readonly Check[];
   readonly hasLastResort: boolean;
 }
 
 export interface GoalResult extends Tuning {
-  readonly before: RecordedSearch;
+  readonly before: DeploymentTest;
   /** The deployment with the repairs, to which `changes` apply. */
   readonly repaired: Revision;
   readonly knownFailures: readonly KnownFailure[];
@@ -62,7 +65,7 @@ const MAX_CONFIRMATIONS = 8;
 /** More than the seeds that one test uses. */
 const SEED_DISTANCE = 1000;
 
-const hasFailed = (test: RecordedSearch): boolean => failedChecksOf(test).length > 0;
+const hasFailed = (test: DeploymentTest): boolean => failedChecksOf(test).length > 0;
 
 /** Ctrl-C must not lose what the search has found. */
 const unlessInterrupted = <Result>(work: Promise<Result>, fallback: Result): Promise<Result> =>
@@ -95,19 +98,15 @@ class GoalSearch {
     prepared: PreparedRun,
     stopsAtFirstFailure = false,
     narrow = (plan: SearchPlan) => plan,
-  ): Promise<RecordedSearch> {
-    const { planOf, optionsOf, stop } = this.#host.setupOf(this.#host.seed + SEED_DISTANCE * this.#tests++);
-    const plan = narrow(await interruptibly(() => planOf(prepared)));
-    const test = await recordSearch(
-      plan,
-      { ...optionsOf(plan), stopsAtFirstFailure, skipsShrinking: true, omitsWorstRuns: true },
-      stop,
-    );
+  ): Promise<DeploymentTest> {
+    const setup = this.#host.setupOf(this.#host.seed + SEED_DISTANCE * this.#tests++);
+    const plan = narrow(await interruptibly(() => setup.planOf(prepared)));
+    const test = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure });
     this.#counters.push(test.summary);
     return test;
   }
 
-  async #confirm(prepared: PreparedRun): Promise<RecordedSearch> {
+  async #confirm(prepared: PreparedRun): Promise<DeploymentTest> {
     const whole = await this.test(prepared, true);
     if (hasFailed(whole)) return whole;
     const { count, narrow } = repetitionsAfter(whole);
@@ -118,7 +117,7 @@ class GoalSearch {
     return whole;
   }
 
-  async tune(base: PreparedRun, before: RecordedSearch): Promise<Tuning> {
+  async tune(base: PreparedRun, before: DeploymentTest): Promise<Tuning> {
     const { setupOf, isOver, onCandidate } = this.#host;
     const probes = new Probes(base, setupOf);
     this.#counters.push(probes);
@@ -131,7 +130,7 @@ class GoalSearch {
       conflict,
       hasLastResort: lastResortsIn({ choice }) > 0,
     });
-    const tested = async (choice: Choice, test: (prepared: PreparedRun) => Promise<RecordedSearch>) => {
+    const tested = async (choice: Choice, test: (prepared: PreparedRun) => Promise<DeploymentTest>) => {
       onCandidate(changesOf(choice));
       return unlessInterrupted(test(probes.prepare(choice)!), before);
     };
@@ -251,17 +250,16 @@ export async function searchGoal(
     runs: search.runs,
   });
   if (!isMet(tuning) || setup.stop.aborted) return resultOf(tuning, []);
-  const qualify = ({ prepared, after }: Tuning) => qualifyResult(prepared, after, setup, repaired.files);
   async function withOwnLibrary(): Promise<GoalResult> {
-    const { ownLibraries, knownFailures, assessed } = await qualify(tuning);
+    const { ownLibraries, knownFailures, splitVote } = await tuning.after.judge(repaired.files);
     const library = ownLibraries.find(({ failure }) => failure !== null)?.application;
     const withLibrary =
       library &&
       (await tuneWith(repaired.prepared()!, [...tuning.changes, { name: 'client', value: library.text }]));
-    if (!withLibrary || !isMet(withLibrary)) return resultOf(tuning, knownFailures, assessed);
+    if (!withLibrary || !isMet(withLibrary)) return resultOf(tuning, knownFailures, splitVote);
     const ofOtherLibraries = knownFailures.filter(({ source }) => source === 'library').slice(1);
-    const own = await qualify(withLibrary);
-    return resultOf(withLibrary, [...ofOtherLibraries, ...own.knownFailures], own.assessed);
+    const own = await withLibrary.after.judge(repaired.files);
+    return resultOf(withLibrary, [...ofOtherLibraries, ...own.knownFailures], own.splitVote);
   }
   return unlessInterrupted(withOwnLibrary(), resultOf(tuning, []));
 }

@@ -1,8 +1,8 @@
 /** Runs `test` on a variant of a yearly study, which by itself applies a threshold only to a master crash. */
 
-import { search } from '../../../analysis/search/search.ts';
-import { failureText } from '../../../cli/faultSummary.ts';
-import { qualifyResult, testSetupOf } from '../../../cli/testSetup.ts';
+import { failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import { testSetupOf } from '../../../cli/testSetup.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -47,13 +47,7 @@ export async function testVariant(
   const startFailures = startFailuresOf(prepared.scenario.deployment);
   if (startFailures.length > 0)
     return { failure: 'a node cannot start', knownFailures: async () => startFailures };
-  const options = {
-    ...setup.optionsOf(plan),
-    stopsAtFirstFailure: true,
-    skipsShrinking: true,
-    omitsWorstRuns: true,
-  };
-  const summary = await search(plan, options, stop);
+  const { summary, judge } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: true });
   const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
   const unmeasured = summary.findings.flatMap(({ check, verdict }): KnownFailure[] =>
     failed === undefined && check.requirement !== null && verdict === 'not tested'
@@ -77,9 +71,6 @@ export async function testVariant(
       value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
     },
     failure: failed?.counterexample ? failureText(failed, plan) : null,
-    knownFailures: async () => [
-      ...unmeasured,
-      ...(await qualifyResult(prepared, { plan, summary }, setup)).knownFailures,
-    ],
+    knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
 }

@@ -1,7 +1,7 @@
 /** Judges the default runs of `sentinelsim test` one by one, and sums them up for each single failure. */
 
 import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
-import { knownFailuresOf } from '../../../analysis/verdict/knownFailures.ts';
+import { gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import {
@@ -84,7 +84,8 @@ function adviceOn({ scenario: { deployment } }: PreparedRun): string | null {
 export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
   const base = withTestClients(prepared);
   // Identical nodes do not take turns, because each has rows of its own.
-  const { cases } = singleFaultCases(base, SEED, { isRefined: true });
+  const singleFaults = singleFaultCases(base, SEED, { isRefined: true });
+  const { cases } = singleFaults;
   const firsts = [...groupBy(cases, labelOf).values()]
     .map(([first]) => first!)
     .sort(
@@ -114,7 +115,7 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
     } else runs--;
     const isDone = finishedRuns === runs;
     const holds = rows.every(({ violation }) => violation === null);
-    const knownFailures = isDone && holds ? knownFailuresOf(prepared) : [];
+    const knownFailures = isDone && holds ? gatherEvidence('lab', { prepared, singleFaults }) : [];
     const verdict =
       holds && !isDone ? null : decideVerdict([{ status: checkStatusOf(holds) }], knownFailures);
     yield { rows, runs, finishedRuns, verdict, knownFailures, advice };

@@ -3,26 +3,19 @@
 import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { FoundFixes } from '../../../analysis/explain/fixes/findFixes.ts';
-import type { CornerTest } from '../../../analysis/pods/cornerTests.ts';
-import type { PodRestart } from '../../../analysis/pods/podRestarts.ts';
 import type { LikelyCause } from '../../../analysis/verdict/likelyCause.ts';
+import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import type { Footer } from '../../../cli/footer.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import type { RunNote } from './runNote.ts';
 
-export interface ReportContext {
+export interface ReportContext extends VerdictContext {
   /** What is wrong even without a fault. Only looked for after a failure. */
   readonly problemWithoutFaults?: string | null;
   readonly deployment?: Deployment;
   /** Result of the built-in failover test for each master. Empty if it did not run. */
   readonly tests: readonly MasterVerdict[];
-  /** A container crash and a deletion of each master. Empty without pods. */
-  readonly podRestarts?: readonly PodRestart[];
-  /** The failover test in the fastest and the slowest cluster. */
-  readonly cornerTests?: readonly CornerTest[];
-  readonly knownFailures?: readonly KnownFailure[];
   /** The number of keys that the master has before the run. */
   readonly datasetKeys?: number;
   /** The command that reproduces the run. */

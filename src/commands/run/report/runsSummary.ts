@@ -2,7 +2,6 @@
 
 import { lookUp } from '../../../../models/lookUp.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
-import { podRestartDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
@@ -139,7 +138,6 @@ export function runsSummaryText(
         verdict: context.isInterrupted ? null : context.verdict,
         sentence: [...leadingTexts(runs, context), headlineText(runs, context)].join(' '),
         details: [...unexercisedTexts(runs.flatMap(({ unmet }) => unmet)), ...context.details],
-        cautions: podRestartDegradations(podRestarts),
       },
       context,
       paint,

@@ -2,8 +2,6 @@
 
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
-import { pinnedApplicationFailures } from '../../../analysis/verdict/clientFailures.ts';
-import { podRestartDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import { headlineOf } from '../../../cli/screen.ts';
@@ -23,7 +21,6 @@ import { OUTCOME_TEXTS } from '../../../domain/verdict/outcomes.ts';
 import {
   type CheckStatus,
   isAccepted,
-  type KnownFailure,
   type Verdict,
   verdictFields,
 } from '../../../domain/verdict/verdict.ts';
@@ -58,14 +55,12 @@ interface Headline {
   readonly verdict: Verdict | null;
   readonly sentence: string;
   readonly details: readonly string[];
-  /** Failures that the runs showed beside their checks. Those that the sentence does not state follow the details. */
-  readonly cautions: readonly KnownFailure[];
 }
 
 /** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
-  { verdict, sentence, details, cautions }: Headline,
-  { knownFailures = [] }: VerdictContext,
+  { verdict, sentence, details }: Headline,
+  { knownFailures = [], cautions = [] }: VerdictContext,
   paint: Paint,
 ): Section {
   const named = verdict === 'WARN' ? knownFailures : [];
@@ -188,7 +183,7 @@ function missedDowntimeTexts(
 const MAX_LEADING_REASON = 120;
 
 export function runVerdictSection(document: RunDocument, context: ReportContext, paint: Paint): Section {
-  const { tests, noFailover, deployment, podRestarts = [] } = context;
+  const { tests, noFailover, deployment } = context;
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, context);
   const outcome = outcomeOf(document, tests, noFailover);
@@ -224,12 +219,8 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
     ),
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
-  const cautions = [
-    ...podRestartDegradations(podRestarts),
-    ...pinnedApplicationFailures(document, tests, deployment?.pinned ?? []),
-  ];
   return verdictSection(
-    { verdict, sentence: [...leadingTexts(document, context), ...sentences].join(' '), details, cautions },
+    { verdict, sentence: [...leadingTexts(document, context), ...sentences].join(' '), details },
     context,
     paint,
   );

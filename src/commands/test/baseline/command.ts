@@ -1,8 +1,8 @@
 /** `sentinelsim test --baseline`: tests two deployments, and fails only on what has become worse. */
 
-import { recordSearch } from '../../../analysis/search/recordedSearch.ts';
 import { saveCounterexamples } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { type JudgedTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
@@ -18,7 +18,7 @@ import {
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { buildSearchPlan } from '../../../cli/testPlan.ts';
-import { qualifyResult, searchOptionsOf, testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
+import { searchOptionsOf, setupWith, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import { isRestartRequirement } from '../../../domain/scenario/operations.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -41,11 +41,11 @@ import { pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { TestRequest } from '../arguments.ts';
-import { searchJson } from '../report/ciOutputs.ts';
+import { testJson } from '../report/ciOutputs.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
 import { type TestAlone, withoutBaseline } from '../report/withoutBaseline.ts';
 import { changedLinesOf, counterpartOf } from './changedLines.ts';
-import { isCutShort, type Tested } from './compareTests.ts';
+import { isCutShort } from './compareTests.ts';
 import { type Difference, differencesOf, verdictOfDifferences } from './differences.ts';
 import { type Baseline, type LoadedTarget, loadTarget, withBaseline } from './loadBaseline.ts';
 import {
@@ -64,37 +64,50 @@ async function runTest(
   base: PreparedRun,
   plan: SearchPlan,
   label: string,
-  { worker, output, interrupted }: CommandHost,
-): Promise<Tested> {
-  const { runs, timeMs } = searchOptionsOf(request, plan, worker);
-  const progress = startProgress(output, runs, timeMs);
-  const setup = testSetupOf(
-    request,
-    worker,
-    (done) => request.quiet || progress.update(done, label),
-    interrupted,
+  host: CommandHost,
+): Promise<JudgedTest> {
+  const { runs, timeMs } = searchOptionsOf(request, plan, host.worker);
+  const progress = startProgress(host.output, runs, timeMs);
+  return testDeployment(base, setupWith(progress, label, request, host), { plan })
+    .then(({ judge }) => judge())
+    .finally(progress.clear);
+}
+
+/** `old` is null if it is the same as `base`. */
+async function testBoth(
+  request: TestRequest,
+  base: PreparedRun,
+  old: PreparedRun | null,
+  host: CommandHost,
+): Promise<[before: JudgedTest, after: JudgedTest]> {
+  const { time, ...untimed } = request;
+  const plan = await interruptibly(() => buildSearchPlan(request, base));
+  if (time === undefined)
+    announceLongWork(
+      host.output,
+      (old === null ? [base] : [old, base]).map(typicalScenarioOf),
+      (old === null ? 1 : 2) * searchOptionsOf(request, plan, host.worker).runs,
+      request.workers,
+    );
+  const after = await runTest(request, base, plan, '', host);
+  if (old === null || host.interrupted.aborted) return [after, after];
+  // A threshold may name a node that the baseline lacks.
+  const require = [...projectThresholdsOfTest(base), ...request.require].filter(
+    (text) =>
+      !isYearlyThreshold(text) &&
+      (!parseRequirement(text)?.when ||
+        unlessInputError(() => collectRequirements(withTestClients(old), [text]))),
   );
-  const stopsAtFirstFailure = startFailuresOf(base.scenario.deployment).length > 0;
-  try {
-    const options = {
-      ...setup.optionsOf(plan),
-      stopsAtFirstFailure,
-      skipsShrinking: true,
-      omitsWorstRuns: true,
-    };
-    const test = await recordSearch(plan, options, interrupted);
-    const { assessed, knownFailures, operations } = await qualifyResult(base, test, setup);
-    return { ...test, knownFailures, splitVote: assessed, operations };
-  } finally {
-    progress.clear();
-  }
+  const same = { ...untimed, require, ...(time !== undefined && { runs: after.summary.coveredRuns }) };
+  const oldPlan = await interruptibly(() => buildSearchPlan(same, old));
+  return [await runTest(same, old, oldPlan, 'baseline', host), after];
 }
 
 function resultText(
   verdict: Verdict,
   differences: readonly Difference[],
-  before: Tested,
-  { summary, knownFailures }: Tested,
+  before: JudgedTest,
+  { summary, knownFailures }: JudgedTest,
 ): string {
   if (verdict === 'FAIL') return `Worse than the baseline. ${differences[0]!.text}`;
   if (verdict === 'INCONCLUSIVE')
@@ -135,7 +148,7 @@ async function compare(
   host: CommandHost,
 ): Promise<number> {
   const { output, interrupted } = host;
-  const { target, time, ...untimed } = request;
+  const { target } = request;
   if (hasTimeline(base) !== hasTimeline(old))
     throw new UsageError(
       'error: only one of the target and --baseline has a timeline\nFix: Compare two deployments, or two scenarios.',
@@ -173,36 +186,12 @@ async function compare(
       printText(output, unchangedText(result, request.md === true, createPaint(output.colour)));
     return EXIT_OK;
   }
-  const plan = await interruptibly(() => buildSearchPlan(request, base));
-  if (time === undefined)
-    announceLongWork(
-      output,
-      (isSame ? [base] : [old, base]).map(typicalScenarioOf),
-      (isSame ? 1 : 2) * searchOptionsOf(request, plan, host.worker).runs,
-      request.workers,
-    );
-  const after = await runTest(request, base, plan, '', host);
-  // A threshold may name a node that the baseline lacks.
-  const require = [...projectThresholdsOfTest(base), ...request.require].filter(
-    (text) =>
-      !isYearlyThreshold(text) &&
-      (!parseRequirement(text)?.when ||
-        unlessInputError(() => collectRequirements(withTestClients(old), [text]))),
-  );
-  const same = {
-    ...untimed,
-    target: path,
-    require,
-    ...(time !== undefined && { runs: after.summary.coveredRuns }),
-  };
-  const before =
-    interrupted.aborted || isSame
-      ? after
-      : await runTest(same, old, await interruptibly(() => buildSearchPlan(same, old)), 'baseline', host);
+  const [before, after] = await testBoth(request, base, isSame ? null : old, host);
   if (interrupted.aborted) {
     printToStderr(output, 'Interrupted before the comparison');
     return EXIT_INTERRUPTED;
   }
+  const { plan } = after;
   const { difference, ...rollout } = await interruptibly(() =>
     checkRollout(old, base, { seed: plan.seed, failovers: before.operations?.failovers }, out),
   );
@@ -254,19 +243,8 @@ async function compare(
       changedLines,
       rollout,
     };
-    const own = JSON.parse(
-      searchJson(
-        after.summary,
-        saved,
-        target,
-        plan,
-        [],
-        after.knownFailures,
-        after.splitVote && { ...after.splitVote, replay: null },
-        undefined,
-        after.operations,
-      ),
-    );
+    const splitVote = after.splitVote && { ...after.splitVote, replay: null };
+    const own = testJson({ ...after, saved, splitVote }, target);
     printText(output, JSON.stringify({ ...own, verdict, baseline }));
   } else if (request.md) printText(output, baselineMarkdown(comparison));
   else if (!request.quiet || verdict !== 'PASS')

@@ -7,29 +7,21 @@ import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import {
   type CheckedRun,
   caseOfRun,
-  type RecordedSearch,
   runsOfCheck,
   subjectOf,
   verdictOfCheck,
 } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, PropertyEvaluator } from '../../../analysis/search/searchPlan.ts';
-import type { SplitVote } from '../../../analysis/search/splitVote.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { compareFigure, PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { situationsOf } from '../../../domain/metrics/situations.ts';
 import { thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
-import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
-import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
+import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { OUTAGE_CHECKS } from '../../../simulation/run/builtInChecks.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { repeaterOf } from './repeatRun.ts';
-
-export interface Tested extends RecordedSearch {
-  readonly knownFailures: readonly KnownFailure[];
-  readonly splitVote: SplitVote | null;
-  readonly operations: OperationResults | null;
-}
 
 export interface CheckChange {
   readonly finding: SearchFinding;
@@ -53,11 +45,11 @@ const hasFailed = ({ violation }: PropertyVerdict): boolean => violation !== nul
 const suspectsAmong = (runs: readonly CheckedRun[]) => firstOfEach(runs, ({ faultClass }) => faultClass);
 
 /** If a node does not start, the test ends at its first failure, so its runs are too few to compare. */
-export const isCutShort = (test: Tested): boolean =>
+export const isCutShort = (test: JudgedTest): boolean =>
   test.knownFailures.some(isStartFailure) && failedChecksOf(test).length > 0;
 
 /** Tells apart the nodes of one class of faults. */
-function targetOf({ plan }: Tested, { index, faultClass }: CheckedRun): string {
+function targetOf({ plan }: JudgedTest, { index, faultClass }: CheckedRun): string {
   const faultCase = caseOfRun(plan, index);
   return `${faultClass} ${faultCase?.name} ${faultCase?.master}`;
 }
@@ -73,11 +65,11 @@ function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict):
 }
 
 class Comparison {
-  readonly #before: Tested;
-  readonly #after: Tested;
+  readonly #before: JudgedTest;
+  readonly #after: JudgedTest;
   readonly #evaluateProperties: PropertyEvaluator;
 
-  constructor(before: Tested, after: Tested, evaluateProperties: PropertyEvaluator) {
+  constructor(before: JudgedTest, after: JudgedTest, evaluateProperties: PropertyEvaluator) {
     this.#before = before;
     this.#after = after;
     this.#evaluateProperties = evaluateProperties;
@@ -85,8 +77,8 @@ class Comparison {
 
   /** The verdicts of a fault with one new seed after another. Split votes are compared by themselves. */
   #repeat(
-    { plan }: Tested,
-    source: Tested,
+    { plan }: JudgedTest,
+    source: JudgedTest,
     { index }: CheckedRun,
     { name }: Check,
     countsSplitVotes = false,
@@ -230,8 +222,8 @@ class Comparison {
 }
 
 export function compareChecks(
-  before: Tested,
-  after: Tested,
+  before: JudgedTest,
+  after: JudgedTest,
   evaluateProperties: PropertyEvaluator,
 ): CheckChange[] {
   const comparison = new Comparison(before, after, evaluateProperties);

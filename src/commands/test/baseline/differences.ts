@@ -6,13 +6,11 @@ import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/se
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
-import {
-  failedOperationsOf,
-  isOperationFailure,
-  operationFailures,
-} from '../../../analysis/verdict/operationFailures.ts';
-import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
-import { durationCell } from '../../../cli/measuredValues.ts';
+import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
+import { counterexampleSummary, failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
+import { failedOperationsOf, isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
@@ -24,7 +22,7 @@ import {
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/checkTable.ts';
-import { type CheckChange, compareChecks, isCutShort, type Tested } from './compareTests.ts';
+import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
 
 export interface Difference {
   readonly label: string;
@@ -51,7 +49,7 @@ const ORDER: readonly Difference['status'][] = [
 export const isRegression = ({ status }: Pick<Difference, 'status'>): boolean =>
   status === 'newly-fails' || status === 'worse';
 
-function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: Tested): SearchFinding {
+function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: JudgedTest): SearchFinding {
   if (finding.counterexample?.index === index) return finding;
   const checkIndex = checksOf(plan).findIndex(({ name }) => name === finding.check.name);
   const result = createSearchTaskHandler(
@@ -61,7 +59,7 @@ function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: Tested
   return 'found' in result ? { ...finding, counterexample: result.found } : finding;
 }
 
-function differenceOf(change: CheckChange, tested: Tested): Difference {
+function differenceOf(change: CheckChange, tested: JudgedTest): Difference {
   const { status } = change;
   const { check } = change.finding;
   const { label, show } = displayOf(check);
@@ -85,7 +83,7 @@ function differenceOf(change: CheckChange, tested: Tested): Difference {
 }
 
 /** Its cost comes from a single run, so only a longer failover-timeout can make that worse. */
-function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Tested): Difference[] {
+function splitVoteDifferences({ splitVote: old }: JudgedTest, { splitVote: now }: JudgedTest): Difference[] {
   if (old === null || now === null) return [];
   const worse = (label: string, before: string, after: string): Difference[] => [
     { label, status: 'worse', before, after, text: `${label}: ${after} instead of ${before}.` },
@@ -106,7 +104,7 @@ function splitVoteDifferences({ splitVote: old }: Tested, { splitVote: now }: Te
 /** The baseline may have passed by chance, and its test may have left the operations out. */
 function statusOfOperation(
   { operation, isAfterFailover }: OperationCase,
-  { plan: { space, seed }, operations, knownFailures }: Tested,
+  { plan: { space, seed }, operations, knownFailures }: JudgedTest,
 ): Difference['status'] {
   const known = operations?.results.find(
     (each) => each.operation === operation && each.isAfterFailover === isAfterFailover,
@@ -131,15 +129,16 @@ const reported = ({ code, text, at }: KnownFailure, status: Difference['status']
 });
 
 /** A test reports only its worst operation, which must not hide that another newly fails. */
-function operationDifferences(before: Tested, { plan: { space }, operations }: Tested): Difference[] {
+function operationDifferences(before: JudgedTest, { plan: { space }, operations }: JudgedTest): Difference[] {
   if (operations === null || !('base' in space)) return [];
   const differences: Difference[] = [];
   for (const result of failedOperationsOf(operations)) {
-    const [failure] = operationFailures(
-      { ...operations, results: [result] },
-      space.base.scenario.deployment,
-      true,
-    );
+    const facts = {
+      prepared: space.base,
+      operations: { ...operations, results: [result] },
+      requiresRestarts: true,
+    };
+    const [failure] = gatherEvidence('test', facts, [EVIDENCE.operations]);
     differences.push(reported(failure!, statusOfOperation(result, before)));
     if (differences.some(isRegression)) break;
   }
@@ -152,7 +151,7 @@ function gravityOf(failure: KnownFailure): number {
   return Number(failure.source === 'library' || (failure.source === 'check' && failure.allow === undefined));
 }
 
-function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
+function knownFailureDifferences(before: JudgedTest, after: JudgedTest): Difference[] {
   // The project's libraries are tried only after a pass.
   const hasTriedLibraries = verdictOfSearch(before.summary, []) === 'PASS';
   return after.knownFailures.flatMap((failure) => {
@@ -181,7 +180,7 @@ function knownFailureDifferences(before: Tested, after: Tested): Difference[] {
 }
 
 /** Operations and libraries are tried only if the checks pass, so their absence may be no repair. */
-function repairedFailures(before: Tested, after: Tested): Difference[] {
+function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
   const hasTriedAll =
     verdictOfSearch(after.summary, []) === 'PASS' && !after.knownFailures.some(isStartFailure);
   const gone = before.knownFailures.filter(
@@ -198,7 +197,7 @@ function repairedFailures(before: Tested, after: Tested): Difference[] {
 }
 
 /** The worst first. */
-export function differencesOf(before: Tested, after: Tested, ofRollout?: Difference): Difference[] {
+export function differencesOf(before: JudgedTest, after: JudgedTest, ofRollout?: Difference): Difference[] {
   const known = knownFailureDifferences(before, after);
   const checks = compareChecks(before, after, evaluateProperties)
     // A test that was cut short has too few runs to show an improvement.
@@ -216,8 +215,8 @@ export function differencesOf(before: Tested, after: Tested, ofRollout?: Differe
 
 export function verdictOfDifferences(
   differences: readonly Difference[],
-  before: Tested,
-  { summary, knownFailures }: Tested,
+  before: JudgedTest,
+  { summary, knownFailures }: JudgedTest,
 ): Verdict {
   if (differences.some(isRegression)) return 'FAIL';
   // A shared failure must not hide a threshold that nothing measures.

@@ -1,6 +1,6 @@
 /** The reports of `test --baseline`, and the row of `test --watch`. */
 
-import { verdictOfSearch } from '../../../analysis/search/search.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { assumptionItems, footerLines, LABEL_WIDTH, labelledRow } from '../../../cli/footer.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import { linesText } from '../../../cli/positionText.ts';
@@ -12,7 +12,6 @@ import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../u
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import type { ChangedLines } from './changedLines.ts';
-import type { Tested } from './compareTests.ts';
 import { type Difference, differencesOf, isRegression } from './differences.ts';
 
 export interface BaselineResult {
@@ -149,11 +148,10 @@ export function baselineAnnotations({ differences, changedLines }: BaselineResul
     );
 }
 
-export function changedRow(previous: Tested, latest: Tested): string[] {
-  const [before, after] = [previous, latest].map((each) => verdictOfSearch(each.summary, each.knownFailures));
+export function changedRow(previous: JudgedTest, latest: JudgedTest): string[] {
   const differences = differencesOf(previous, latest);
   const moved = [
-    { label: 'Verdict', before, after },
+    { label: 'Verdict', before: previous.verdict, after: latest.verdict },
     ...differences.filter(({ status }) => status !== 'same'),
   ].flatMap((each) => (each.before === each.after ? [] : `${each.label}: ${each.before} → ${each.after}`));
   return labelledRow(

@@ -4,9 +4,9 @@ import type { SearchFinding, SearchSummary } from '../../../analysis/search/sear
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { downtimeCauseOfRun } from '../../../analysis/verdict/downtimeReason.ts';
+import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
+import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
-import { counterexampleSummary } from '../../../cli/faultSummary.ts';
-import { limitText, percentileText } from '../../../cli/measuredValues.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';

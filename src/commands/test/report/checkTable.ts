@@ -3,8 +3,8 @@
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
-import { counterexampleSummary } from '../../../cli/faultSummary.ts';
-import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
+import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
+import { durationCell, measuredText } from '../../../analysis/verdict/measuredValues.ts';
 import { asLowerBound, formatNumber } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';

@@ -3,19 +3,20 @@
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
-import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
-import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
-import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import { isRequested, verdictOfSearch } from '../../../analysis/search/search.ts';
-import { type SearchPlan, titleOf } from '../../../analysis/search/searchPlan.ts';
+import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
+import type { SearchFinding } from '../../../analysis/search/search.ts';
+import { isRequested } from '../../../analysis/search/search.ts';
+import { titleOf } from '../../../analysis/search/searchPlan.ts';
+import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { adviceJson, adviceRows } from '../../../cli/adviceText.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
-import { percentileText } from '../../../cli/measuredValues.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
-import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
+import { verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
+import type { TestRequest } from '../arguments.ts';
+import type { ExplainedTest } from '../explainTest.ts';
 import { type OperationReport, operationAdviceRows, operationFields } from './operationReport.ts';
 import { inconclusiveText, untestedText } from './reportLayout.ts';
 
@@ -69,17 +70,18 @@ function findingJson(finding: SearchFinding, saved: SavedCounterexample | undefi
 }
 
 /** One JSON document, without machine-dependent values such as timings. */
-export function searchJson(
-  search: SearchSummary,
-  saved: readonly SavedCounterexample[],
-  target: string,
-  { seed, space }: SearchPlan,
-  ownLibraries: readonly OwnLibraryResult[],
-  knownFailures: readonly KnownFailure[],
-  splitVote: SavedSplitVote | null,
-  advice?: FailureAdvice,
-  operations?: OperationReport | null,
-): string {
+export function testJson(test: ExplainedTest, target: string): object {
+  const {
+    summary: search,
+    verdict,
+    saved,
+    ownLibraries,
+    knownFailures,
+    splitVote,
+    advice,
+    operations,
+  } = test;
+  const { seed, space } = test.plan;
   // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
   const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
   const rank = ({ check }: SearchFinding) => Number(!hasPods && check.name === 'keeps-data');
@@ -91,12 +93,12 @@ export function searchJson(
     version: findLibrary(application.library.like)!.version,
     failedCheck: failure?.check.name ?? null,
   }));
-  return JSON.stringify({
+  return {
     schema: 'sentinelsim/test/1',
     target,
     seed,
     runs: search.runs,
-    verdict: verdictOfSearch(search, knownFailures),
+    verdict,
     knownFailures,
     ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
@@ -113,7 +115,7 @@ export function searchJson(
     ...(operations && operationFields(operations)),
     laws,
     ownLibraries: libraries,
-  });
+  };
 }
 
 /** One line that explains why a check failed. */
@@ -153,20 +155,14 @@ function testCase(
 }
 
 /** A JUnit report with one test case per check, and one for each reason of a WARN. */
-export function searchJunit(
-  search: SearchSummary,
-  saved: readonly SavedCounterexample[],
-  target: string,
-  knownFailures: readonly KnownFailure[],
-  failsOnWarning: boolean,
-  advice?: FailureAdvice,
-  operations?: OperationReport | null,
+export function testJunit(
+  { summary: search, verdict, saved, knownFailures, advice, operations }: ExplainedTest,
+  { target, failOn }: TestRequest,
 ): string {
   const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding), advice));
-  const verdict = verdictOfSearch(search, knownFailures);
   const warnings = verdictFields(verdict, knownFailures).knownFailures.map(
     ({ code: name, text: message }): JunitCase =>
-      failsOnWarning || verdict !== 'WARN'
+      failOn === 'warning' || verdict !== 'WARN'
         ? { name, status: 'failed', message, details: detailsOf(name, operations).join('\n') }
         : { name, status: 'skipped', message },
   );
@@ -184,14 +180,8 @@ export function searchJunit(
 }
 
 /** One `::error` line for GitHub Actions per failed check, or one `::warning` for each reason of a WARN. */
-export function searchAnnotations(
-  search: SearchSummary,
-  saved: readonly SavedCounterexample[],
-  knownFailures: readonly KnownFailure[],
-  advice?: FailureAdvice,
-  operations?: OperationReport | null,
-): string[] {
-  const overall = verdictOfSearch(search, knownFailures);
+export function testAnnotations(test: ExplainedTest): string[] {
+  const { summary: search, verdict: overall, saved, knownFailures, advice, operations } = test;
   const decisive = verdictFields(overall, knownFailures).knownFailures;
   if (decisive.length > 0)
     return decisive.map(({ code, text, at }) =>

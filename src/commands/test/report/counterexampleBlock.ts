@@ -14,8 +14,8 @@ import {
   earlierFailoverOf,
   podEntryText,
   withoutPreparation,
-} from '../../../cli/faultSummary.ts';
-import { percentileText } from '../../../cli/measuredValues.ts';
+} from '../../../analysis/verdict/faultSummary.ts';
+import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';

@@ -1,14 +1,15 @@
 /** The terminal report of `sentinelsim test` for the built-in checks: verdict, table, and runs to replay. */
 
 import { adviceOn, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
-import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
-import { brokenClusterText, failureText, faultSummary } from '../../../cli/faultSummary.ts';
+import { brokenClusterText, failureText, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
+import type { OwnLibraryResult } from '../../../analysis/verdict/testDeployment.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
+import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
@@ -39,16 +40,13 @@ function coveredFaultsText({ space }: SearchPlan, isAll: boolean): string {
 }
 
 /** The faults that thresholds bring with them, and that have runs of their own. */
-function separateFaultsOf({ plan, operations }: DeploymentReportContext): string[] {
+function separateFaultsOf({ plan, operations }: ReportContext): string[] {
   const named = plan.requirements.flatMap(({ faults }) => (faults ? `"${faults.join(' and ')}"` : []));
   return [...new Set(named), ...(operations?.results.some(({ runs }) => runs > 0) ? ['restarts'] : [])];
 }
 
-function verdictText(
-  { findings, runs, coveredRuns }: SearchSummary,
-  context: DeploymentReportContext,
-): string {
-  const { plan, isComplete, operations } = context;
+function verdictText({ findings, runs, coveredRuns }: SearchSummary, context: ReportContext): string {
+  const { plan, operations } = context;
   const [failed] = failedWorstFirst(findings);
   if (failed !== undefined) return `${capitalize(brokenClusterText(plan) ?? failureText(failed, plan))}.`;
   const { space } = plan;
@@ -57,7 +55,7 @@ function verdictText(
     const further = separate.length === 0 ? '' : ` Separate runs tested ${formatList(separate)}.`;
     return `No check failed in ${pluralize(coveredRuns, 'run')}${coveredFaultsText(plan, further === '')}.${further}`;
   }
-  if (!isComplete || space.untriedMasters.length > 0)
+  if (coveredRuns < space.cases.length || space.untriedMasters.length > 0)
     return `No check failed in ${pluralize(runs, 'single-fault run')}.`;
   const survivesRestarts = operations?.results.every((each) => each.runs > 0 && each.failure === null);
   return `Recovers from each single fault${survivesRestarts ? ', and from restarts' : ''} (${pluralize(runs, 'run')}).`;
@@ -113,14 +111,8 @@ function faultsText({ space }: SearchPlan, isComplete: boolean): string {
   return `One in each run, with each promotable server as the master: ${faults}.${isComplete ? '' : ' Too few runs to try them all.'}`;
 }
 
-export interface DeploymentReportContext extends ReportContext {
-  /** True if there were enough runs to try every single fault with every duration. */
-  readonly isComplete: boolean;
-  readonly ownLibraries: readonly OwnLibraryResult[];
-}
-
-function notesOf(search: SearchSummary, context: DeploymentReportContext, verdict: Verdict): string[] {
-  const { ownLibraries, knownFailures = [] } = context;
+function notesOf(search: SearchSummary, context: ReportContext, verdict: Verdict): string[] {
+  const { ownLibraries = [], knownFailures = [] } = context;
   const { unbounded, expectedOutages } = search.figures;
   if (knownFailures.some(isStartFailure)) return [];
   return [
@@ -160,10 +152,10 @@ function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly R
 export function deploymentReportText(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
-  context: DeploymentReportContext,
+  context: ReportContext,
   paint: Paint,
 ): string {
-  const { plan, isComplete, knownFailures = [], splitVote = null, operations = null } = context;
+  const { plan, knownFailures = [], splitVote = null, operations = null } = context;
   const isVerbose = context.maxLines === Number.POSITIVE_INFINITY;
   const verdict = verdictOfSearch(search, knownFailures);
   const result =
@@ -193,7 +185,9 @@ export function deploymentReportText(
     rows: isVerbose
       ? [...formatRows(subjects, paint), [''], checkTableLines(search, plan, paint)]
       : formatRows(briefRows(search, plan, subjects), paint),
-    method: isVerbose ? labelledText('Faults', faultsText(plan, isComplete)) : [],
+    method: isVerbose
+      ? labelledText('Faults', faultsText(plan, search.coveredRuns >= defaultRunCount(plan)))
+      : [],
     alsoNext:
       failed.length === 0 && plan.requirements.length === 0
         ? ['--require "downtime within 20s" (sets a limit)']

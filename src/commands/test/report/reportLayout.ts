@@ -1,34 +1,30 @@
 /** Puts a report of `sentinelsim test` together, and shortens it to the available lines. */
 
 import { dirname } from 'node:path';
-import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
-import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
+import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { isRequested } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { adviceLines } from '../../../cli/adviceText.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
 import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
-import { isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { withLabelColumn } from '../../../util/text/wrap.ts';
+import type { ExplainedTest } from '../explainTest.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
-import { type OperationReport, operationAdviceLines } from './operationReport.ts';
+import { operationAdviceLines } from './operationReport.ts';
 
-export interface ReportContext {
+export interface ReportContext extends Partial<ExplainedTest> {
   readonly plan: SearchPlan;
   /** The command to suggest if nothing failed, or if it writes the fix. */
   readonly next: readonly string[];
   /** Infinite with `--verbose`. */
   readonly maxLines: number;
-  readonly advice?: FailureAdvice | undefined;
-  readonly knownFailures?: readonly KnownFailure[];
-  readonly operations?: OperationReport | null;
-  readonly splitVote?: SavedSplitVote | null;
 }
 
 interface ReportParts {

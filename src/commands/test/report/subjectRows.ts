@@ -5,7 +5,7 @@ import type { SearchSummary } from '../../../analysis/search/search.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
-import { durationCell } from '../../../cli/measuredValues.ts';
+import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';

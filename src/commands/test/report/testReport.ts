@@ -3,7 +3,7 @@
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
-import { measuredText, percentileText } from '../../../cli/measuredValues.ts';
+import { measuredText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import {
   asLowerBound,

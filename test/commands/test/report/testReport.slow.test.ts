@@ -6,11 +6,7 @@ import type { SearchFinding, SearchSummary } from '../../../../src/analysis/sear
 import { NO_FIGURES } from '../../../../src/analysis/search/subjectFigures.ts';
 import type { CheckTally } from '../../../../src/analysis/search/tally.ts';
 import { propertyNamed } from '../../../../src/cli/testPlan.ts';
-import {
-  searchAnnotations,
-  searchJson,
-  searchJunit,
-} from '../../../../src/commands/test/report/ciOutputs.ts';
+import { testAnnotations, testJson, testJunit } from '../../../../src/commands/test/report/ciOutputs.ts';
 import { searchReportText } from '../../../../src/commands/test/report/testReport.ts';
 import { readRequirements } from '../../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
@@ -191,18 +187,25 @@ const files = [
   saved(percentile, replayArgsFor('p99'), fileOf('p99')),
 ];
 
+const explained = {
+  ...context,
+  summary: search,
+  saved: files,
+  verdict: 'FAIL',
+  knownFailures: [],
+  ownLibraries: [],
+};
+
 it('JUnit output has one test case per check, with the replay command in failures', () => {
-  expectGolden('test-junit', searchJunit(search, files, 'examples/redis-ha', [], false).trimEnd());
+  expectGolden('test-junit', testJunit(explained, { target: 'examples/redis-ha' }).trimEnd());
 });
 
 it('GitHub output has one error per failed check, on its counterexample file', () => {
-  expectGolden('test-annotations', searchAnnotations(search, files, []).join('\n'));
+  expectGolden('test-annotations', testAnnotations(explained).join('\n'));
 });
 
 it('JSON output has every check with its statistics and counterexample, and no machine-dependent values', () => {
-  const { laws, ...head } = JSON.parse(
-    searchJson(search, files, 'examples/redis-ha', context.plan, [], [], null),
-  );
+  const { laws, ...head } = JSON.parse(JSON.stringify(testJson(explained, 'examples/redis-ha')));
   expect(head).toEqual({
     schema: 'sentinelsim/test/1',
     replication: { cause: null, fullResyncs: 0, lostLoad: null, partialResyncs: 0 },

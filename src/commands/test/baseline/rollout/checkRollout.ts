@@ -2,7 +2,7 @@
 
 import { canLoadRdb, savedRdbFormat } from '../../../../../models/serverTraits.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
-import { durationCell } from '../../../../cli/measuredValues.ts';
+import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import { serverTraitsOf } from '../../../../domain/deployment/versions/versions.ts';
 import { type PlatformName, platformOf, SURVIVES_ROLLOUT } from '../../../../domain/scenario/operations.ts';

@@ -1,10 +1,16 @@
 /** Formats the measured values and percentiles of requirements. */
 
-import type { SearchFinding } from '../analysis/search/search.ts';
-import type { Expectation } from '../domain/scenario/scenario.ts';
-import { isTimeThreshold } from '../domain/scenario/thresholdTable.ts';
-import { limitOf } from '../experiment/requirements/evaluateRequirement.ts';
-import { asLowerBound, formatDowntime, formatExactMs, formatMs, formatNumber } from '../util/text/format.ts';
+import type { Expectation } from '../../domain/scenario/scenario.ts';
+import { isTimeThreshold } from '../../domain/scenario/thresholdTable.ts';
+import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
+import {
+  asLowerBound,
+  formatDowntime,
+  formatExactMs,
+  formatMs,
+  formatNumber,
+} from '../../util/text/format.ts';
+import type { SearchFinding } from '../search/search.ts';
 
 /** Like `formatDowntime`, except that a value that fails a threshold of 0 s is not rounded to 0.0 s. */
 export function durationCell(ms: number): string {

@@ -8,25 +8,11 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 
 /** A second master or a lagging replica is left out, because a fault that never ends leaves one in any cluster. */
-export function uncoveredFailureOf(document: RunDocument, scenario: Scenario): KnownFailure | undefined {
+export function uncoveredFailures(document: RunDocument, scenario: Scenario): KnownFailure[] {
   const { outcome } = worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario)) ?? {};
   if (outcome !== 'writes-stop' && (outcome !== 'data-lost' || allowsDataLoss(scenario.deployment)))
-    return undefined;
+    return [];
   const what = outcome === 'writes-stop' ? 'the outage' : 'the loss of data';
-  return {
-    source: 'run',
-    code: outcome,
-    outcome,
-    text: `No threshold covers ${what} with seed ${document.seed}.`,
-  };
-}
-
-export function withFailure<Context extends { readonly knownFailures?: readonly KnownFailure[] }>(
-  context: Context,
-  failure: KnownFailure | undefined,
-): Context {
-  const { knownFailures = [] } = context;
-  return failure === undefined || knownFailures.some(({ outcome }) => outcome === failure.outcome)
-    ? context
-    : { ...context, knownFailures: [failure, ...knownFailures] };
+  const text = `No threshold covers ${what} with seed ${document.seed}.`;
+  return [{ source: 'run', code: outcome, outcome, text }];
 }

@@ -1,22 +1,22 @@
 /** Describes the faults of a run in a few words, for the table and the verdict of `sentinelsim test`. */
 
-import { isNamedFaultRun } from '../analysis/search/namedFaultRuns.ts';
-import type { SearchFinding } from '../analysis/search/search.ts';
-import type { SearchPlan } from '../analysis/search/searchPlan.ts';
-import type { Counterexample } from '../analysis/search/searchTasks.ts';
-import { BROKEN_CLUSTER, problemWithoutFaults } from '../analysis/verdict/brokenCluster.ts';
-import { placementOf } from '../domain/deployment/placement.ts';
-import { isRepair, toRecordedAction } from '../domain/runResult/actions/classifyActions.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
+import { isRepair, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
 import {
   partitionedHostText,
   podActionText,
   podRepairText,
-} from '../domain/runResult/actions/podActionText.ts';
-import { plainFaultText } from '../domain/runResult/actions/timelineEntryText.ts';
-import { isEndedByStart } from '../domain/scenario/actionTable.ts';
-import { actionDurationUs, type Scenario, type TimelineEntry } from '../domain/scenario/scenario.ts';
-import { startFailuresOf } from '../domain/verdict/notChecked.ts';
-import { formatExactMs, pluralize } from '../util/text/format.ts';
+} from '../../domain/runResult/actions/podActionText.ts';
+import { plainFaultText } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
+import { actionDurationUs, type Scenario, type TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { formatExactMs, pluralize } from '../../util/text/format.ts';
+import { isNamedFaultRun } from '../search/namedFaultRuns.ts';
+import type { SearchFinding } from '../search/search.ts';
+import type { SearchPlan } from '../search/searchPlan.ts';
+import type { Counterexample } from '../search/searchTasks.ts';
+import { BROKEN_CLUSTER, problemWithoutFaults } from './brokenCluster.ts';
 import { percentileText } from './measuredValues.ts';
 
 const HOST_STATES: Readonly<Record<string, string>> = { 'power-off': 'is down', isolate: 'is partitioned' };

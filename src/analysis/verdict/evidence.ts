@@ -1,0 +1,180 @@
+/** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
+
+import { notCheckedOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { splitVoteFailures } from '../search/splitVote.ts';
+import { unboundedFailures } from '../search/unboundedFigures.ts';
+import { applicationFailures } from './applicationFailures.ts';
+import { libraryFailures, pinnedApplicationFailures } from './clientFailures.ts';
+import { shortageFailures } from './exhaustedResources.ts';
+import { type Facts, factsOf, type KnownFacts } from './facts.ts';
+import { lintFailures } from './lintFailures.ts';
+import { isOperationFailure, operationFailures } from './operationFailures.ts';
+import { podRestartDegradations } from './podFailures.ts';
+import { untriedMasterFailures } from './singleFaultEvidence.ts';
+import { uncoveredFailures } from './uncoveredFailures.ts';
+
+/**
+ * `test` includes `--baseline`, `explore` and `check --fix`. `simulate` includes the `knownFailures` of a defined cluster
+ * and of `protocolPropertiesOf`. `assertions` are the runs of the library that the user's own code judges.
+ */
+export type Caller =
+  | 'test'
+  | 'run'
+  | 'survive'
+  | 'check'
+  | 'alerts'
+  | 'rehearse'
+  | 'lab'
+  | 'propertiesOf'
+  | 'simulate'
+  | 'assertions';
+
+/** In the order of a report. What needs a further fault or condition must not hide what is certain. */
+const RANKS = ['required', 'leading', 'certain', 'unchecked', 'possible', 'last'] as const;
+
+type Skip = readonly [reason: string, ...callers: Caller[]];
+
+/** `subject` is the application that a finding of `check` is about. */
+type Found = KnownFailure & { readonly subject?: string | undefined };
+
+interface Row {
+  /** For the manual. */
+  readonly when: string;
+  find(facts: Facts): readonly Found[];
+  /** Default: `certain`. */
+  rank?(failure: KnownFailure, facts: Facts): (typeof RANKS)[number];
+  /** Set if it reads only the one run, so that it applies to each run of a batch. */
+  readonly isPerRun?: true;
+  readonly skippedBy: readonly Skip[];
+}
+
+const OWN_FINDINGS: Skip = ['They list these among their own findings.', 'check'];
+const OWN_CODE: Skip = [
+  'They judge your code, on a cluster that may be defective on purpose.',
+  'rehearse',
+  'assertions',
+];
+const NO_FAULTS: readonly Skip[] = [
+  OWN_CODE,
+  ['They judge settings or alert rules, and not the recovery.', 'check', 'alerts'],
+];
+const NO_SEARCH: readonly Skip[] = [...NO_FAULTS, ['They try only the given faults.', 'run', 'simulate']];
+const NO_THRESHOLDS: Skip = ['They take no threshold.', 'survive', 'lab'];
+const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
+
+/** Of two rows that report one thing, the earlier is more exact, and is kept. */
+export const EVIDENCE = {
+  uncoveredOutcome: {
+    when: 'A run meets `--require`, but writes do not resume or the data set is lost.',
+    find: ({ run, hasThresholds, prepared }) =>
+      run && hasThresholds ? uncoveredFailures(run.document, prepared.scenario) : [],
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [...NO_FAULTS, OWN_CHECKS, [NO_THRESHOLDS[0], 'survive', 'simulate']],
+  },
+  failedStarts: {
+    when: 'A node cannot start. This gives FAIL.',
+    find: ({ deployment }) => startFailuresOf(deployment),
+    skippedBy: [OWN_FINDINGS],
+  },
+  applications: {
+    when: 'An [application](#applications) cannot write as it is wired.',
+    find: ({ prepared, lintContext, seed }) => applicationFailures(prepared, lintContext(), seed),
+    rank: () => 'leading',
+    skippedBy: [OWN_CODE],
+  },
+  operations: {
+    when: 'A [routine operation](operations.md) is not survived, or could not be tried.',
+    find: ({ operations, deployment, requiresRestarts }) =>
+      operationFailures(operations(), deployment, requiresRestarts),
+    // A failure after a single fault matters more.
+    rank: (failure, { singleFaults }) =>
+      isOperationFailure(failure) && !singleFaults().failure ? 'leading' : 'last',
+    skippedBy: NO_SEARCH,
+  },
+  resources: {
+    when: 'The stated data or load exceeds a [limit on memory or disk](load.md).',
+    find: ({ prepared }) => shortageFailures(prepared),
+    skippedBy: [OWN_FINDINGS, OWN_CODE],
+  },
+  lint: {
+    when: '`check` has an error or a finding with a [bad outcome](#the-order-of-outcomes), or a snapshot an error or warning.',
+    find: ({ prepared, lintContext, run }) => lintFailures(prepared, lintContext(), run !== undefined),
+    rank: ({ allow }) => (allow === undefined ? 'certain' : 'possible'),
+    skippedBy: [OWN_FINDINGS, OWN_CODE],
+  },
+  singleFaults: {
+    when: 'The first run of one of the [faults of `test`](#faults-of-test) fails.',
+    find({ singleFaults }) {
+      const { failure } = singleFaults();
+      return failure ? [{ source: 'run', code: 'test-fails', text: failure }] : [];
+    },
+    skippedBy: [...NO_SEARCH, OWN_CHECKS],
+  },
+  libraries: {
+    when: "The project's [client library](#clients) does not follow a failover.",
+    find: ({ failedLibraries = [], forecasts }) => libraryFailures(failedLibraries, forecasts()),
+    skippedBy: NO_FAULTS,
+  },
+  podRestarts: {
+    when: 'After a container crash or a pod deletion, pods write again but stay degraded.',
+    find: ({ podRestarts = [] }) => podRestartDegradations(podRestarts),
+    skippedBy: [
+      ...NO_FAULTS,
+      OWN_CHECKS,
+      ['Another row covers it.', 'survive'],
+      ['They try only the given faults.', 'simulate'],
+    ],
+  },
+  directConnections: {
+    when: 'In the failover test, an application that connects to one fixed server cannot write.',
+    find: ({ prepared, deployment, failoverTest }) =>
+      prepared.isDeployment ? pinnedApplicationFailures(deployment, failoverTest) : [],
+    skippedBy: [...NO_FAULTS, ['Another row covers it.', 'test', 'propertiesOf', 'lab']],
+  },
+  unboundedFigures: {
+    when: 'A longer fault would break a [threshold](#thresholds).',
+    find: ({ requirements, unboundedFigures = [] }) => unboundedFailures(requirements, unboundedFigures),
+    skippedBy: [...NO_SEARCH, NO_THRESHOLDS],
+  },
+  splitVotes: {
+    when: 'A likely [split vote](#split-votes) would break a threshold.',
+    find: ({ splitVote }) => splitVoteFailures(splitVote()),
+    skippedBy: [...NO_SEARCH, NO_THRESHOLDS],
+  },
+  untriedMasters: {
+    when: 'No simulated failover has promoted one of the replicas.',
+    find: ({ deployment, singleFaults }) => untriedMasterFailures(deployment, singleFaults().untriedMasters),
+    skippedBy: NO_SEARCH,
+  },
+  // Last, because the runs of the other rows can meet scripts that are not simulated.
+  uncheckedInput: {
+    when: 'A part of the input is [not checked](not-checked.md).',
+    find: ({ deployment, scriptAssumptions }) => notCheckedOf(deployment, scriptAssumptions()),
+    rank: () => 'unchecked',
+    skippedBy: [OWN_FINDINGS],
+  },
+} satisfies Record<string, Row>;
+
+export const ROWS: readonly Row[] = Object.values(EVIDENCE);
+export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
+
+const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>
+  allow === earlier.code && subject === earlier.application?.name;
+
+/** The most important first. */
+export function gatherEvidence(caller: Caller, known: KnownFacts, rows = ROWS): KnownFailure[] {
+  const facts = factsOf(known);
+  const found: { failure: KnownFailure; rank: number; outcomeRank: number }[] = [];
+  for (const row of rows.filter(({ skippedBy }) => !skippedBy.flat().includes(caller))) {
+    const added = row.find(facts).filter((each) => !found.some(({ failure }) => repeats(each, failure)));
+    for (const { subject: _, ...failure } of added) {
+      const rank = failure.required ? 'required' : (row.rank?.(failure, facts) ?? 'certain');
+      const outcomeRank = rank === 'leading' ? 0 : outcomeRankOf(failure.outcome);
+      found.push({ failure, rank: RANKS.indexOf(rank), outcomeRank });
+    }
+  }
+  return found.sort((a, b) => a.rank - b.rank || a.outcomeRank - b.outcomeRank).map(({ failure }) => failure);
+}

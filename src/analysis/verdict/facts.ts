@@ -1,0 +1,83 @@
+/** What the rows of `evidence.ts` judge. A fact that the caller has not measured is measured when a row reads it. */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { withTestClients } from '../../experiment/faults/testClients.ts';
+import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
+import { withoutFaultOptions } from '../../experiment/requirements/namedFaults.ts';
+import { type Application, untestedLibrariesOf } from '../../experiment/runner/applications.ts';
+import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
+import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
+import { lazy } from '../../util/memoize.ts';
+import { lintContextOf } from '../check/loadLintContext.ts';
+import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
+import type { PodRestart } from '../pods/podRestarts.ts';
+import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
+import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
+
+export interface KnownFacts {
+  readonly prepared: PreparedRun;
+  readonly seed?: number;
+  /** The one run that the verdict is about. */
+  readonly run?: Pick<RunResult, 'document' | 'tests'>;
+  /** True if `--require` judges that run. */
+  readonly hasThresholds?: boolean;
+  readonly requirements?: readonly Requirement[];
+  readonly requiresRestarts?: boolean | undefined;
+  readonly unboundedFigures?: readonly string[];
+  readonly scriptAssumptions?: readonly string[];
+  readonly podRestarts?: readonly PodRestart[];
+  /** The libraries of `--client`, which the caller's own runs have had in place of the project's. */
+  readonly namedLibraries?: readonly Application[];
+  /** What fails in a whole test with one of the project's libraries, as a clause. */
+  readonly failedLibraries?: readonly (readonly [Application, string])[];
+  readonly singleFaults?: TriedFaults;
+  /** Null, as for the next two, if there is nothing to measure. */
+  readonly forecasts?: Forecasts | null;
+  readonly operations?: OperationResults | null;
+  readonly splitVote?: SplitVote | null;
+}
+
+const knownOr = <Fact>(known: Fact | undefined, measure: () => Fact): (() => Fact) =>
+  lazy(() => (known === undefined ? measure() : known));
+
+export function factsOf(known: KnownFacts) {
+  const { prepared, run, seed = run?.document.seed ?? 1, requirements = [], namedLibraries = [] } = known;
+  const { deployment } = prepared.scenario;
+  const scriptAssumptions = [
+    ...(known.scriptAssumptions ?? []),
+    ...(known.podRestarts ?? []).flatMap(({ runs }) => runs.flatMap((each) => each.scriptAssumptions ?? [])),
+  ];
+  const noted = <Runs extends Pick<KnownFacts, 'scriptAssumptions'> | null>(runs: Runs): Runs => {
+    scriptAssumptions.push(...(runs?.scriptAssumptions ?? []));
+    return runs;
+  };
+  const plain = lazy(() => withoutFaultOptions(prepared));
+  const failoverTest = knownOr(prepared.isDeployment ? run : undefined, () => simulate(plain(), seed));
+  return {
+    ...known,
+    seed,
+    deployment,
+    requirements,
+    /** Grows with the runs that the rows cause. */
+    scriptAssumptions: () => [
+      ...(run ? scriptAssumptionsIn(run.document, deployment) : []),
+      ...scriptAssumptions,
+    ],
+    failoverTest,
+    lintContext: lazy(() => lintContextOf(prepared)),
+    singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
+    operations: lazy(() =>
+      noted(known.operations === undefined ? runOperations(prepared, seed) : known.operations),
+    ),
+    splitVote: knownOr(known.splitVote, () =>
+      requirements.length === 0 ? null : assessSplitVote(withTestClients(prepared), requirements, seed),
+    ),
+    forecasts: knownOr(known.forecasts, () => {
+      const own = plain().isDeployment && namedLibraries.length === 0 ? untestedLibrariesOf(prepared) : [];
+      return own.length === 0 ? null : forecastsOf(plain(), failoverTest(), own);
+    }),
+  };
+}
+
+export type Facts = ReturnType<typeof factsOf>;

@@ -1,0 +1,49 @@
+/** The findings of `check` that stand against a PASS. */
+
+import { allowsDataLoss, DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
+import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
+import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { lintDeployment } from '../check/findings.ts';
+import { LIVE_RULES } from '../check/snapshotRules.ts';
+
+export function lintFailures(
+  { isDeployment, scenario: { deployment } }: PreparedRun,
+  context: LintContext | null,
+  isOneRun: boolean,
+): KnownFailure[] {
+  if (context === null) return [];
+  // A scenario's own topology has only the nodes and settings that its timeline needs, so it mostly omits persistence.
+  const omitsPersistence =
+    isOneRun && !isDeployment && deployment.redis.every(({ lines }) => lines === undefined);
+  const applicationAt = ({ file, line }: Position) =>
+    applicationWiringsOf(context).find(({ route: { at } }) => at.file === file && at.line === line)?.name;
+  return lintDeployment(context).findings.flatMap((finding): KnownFailure[] => {
+    const { rule, severity, message, at, causedBy } = finding;
+    const [sentence] = message.split(/(?<=\.) /);
+    if (LIVE_RULES.includes(rule) && severity !== 'note')
+      return [{ source: 'snapshot', code: rule.id, text: `The snapshot has a finding: ${sentence}` }];
+    const outcome = outcomeOfFinding(finding);
+    if (outcome === undefined || causedBy !== undefined || (omitsPersistence && rule.id === DATA_LOSS_RULE))
+      return [];
+    const text =
+      severity === 'error'
+        ? `check reports the error ${rule.id}: ${sentence}`
+        : `${sentence!.replace(/\.$/, '')} (${rule.id}).`;
+    // Only loading knows whether a start error stops a node, or another service.
+    const failure: KnownFailure = {
+      source: 'check',
+      code: rule.id,
+      text,
+      outcome: outcome === 'cannot-start' ? 'writes-stop' : outcome,
+      ...(rule.id === APPLICATION_RULE && { subject: applicationAt(at) }),
+    };
+    if (severity === 'error') return [failure];
+    const isAccepted = context.draft.isTopology || (outcome === 'data-lost' && allowsDataLoss(deployment));
+    return isAccepted ? [] : [{ ...failure, at, allow: finding.allowId ?? rule.id }];
+  });
+}

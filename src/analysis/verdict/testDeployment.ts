@@ -1,0 +1,138 @@
+/** The test of a deployment: its plan, search, evidence and verdict. It seeks no cause or fix, and prints nothing. */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
+import {
+  type Application,
+  untestedLibrariesOf,
+  withClientLibraries,
+} from '../../experiment/runner/applications.ts';
+import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import { failoversIn } from '../../experiment/runner/singleFaults.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
+import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
+import { firstOfEach } from '../../util/sorted.ts';
+import type { RecordedSearch } from '../search/recordedSearch.ts';
+import { type SearchFinding, type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
+import type { SearchPlan } from '../search/searchPlan.ts';
+import { type SplitVote, splitVoteOfSearch } from '../search/splitVote.ts';
+import type { RunOutcome } from '../search/tally.ts';
+import { gatherEvidence } from './evidence.ts';
+import type { KnownFacts } from './facts.ts';
+import { failureText } from './faultSummary.ts';
+
+/** The test that a command would run. */
+export interface TestSetup {
+  readonly planOf: (prepared: PreparedRun) => SearchPlan;
+  readonly optionsOf: (plan: SearchPlan) => SearchOptions;
+  readonly progress: (runs: number, note?: string) => void;
+  readonly stop: AbortSignal;
+}
+
+export interface DeploymentTest extends RecordedSearch {
+  /** Takes further runs, which a search spares the candidates that it discards. `files` are edits in memory. */
+  judge(files?: ReadonlyMap<string, string>): Promise<JudgedTest>;
+}
+
+export interface OwnLibraryResult {
+  readonly application: Application;
+  /** The first check that fails with the library. Null if all pass. */
+  readonly failure: SearchFinding | null;
+}
+
+export interface JudgedTest extends DeploymentTest {
+  readonly verdict: Verdict;
+  readonly knownFailures: readonly KnownFailure[];
+  readonly operations: OperationResults | null;
+  readonly ownLibraries: readonly OwnLibraryResult[];
+  readonly splitVote: SplitVote | null;
+}
+
+/** In a cluster that fails a built-in check, the operations would mostly show that defect again. */
+function operationsOf(prepared: PreparedRun, { plan, summary }: RecordedSearch): OperationResults | null {
+  const { space, seed, requiresRestarts } = plan;
+  const isSound = summary.findings.every(
+    ({ verdict, check }) => verdict !== 'falsified' || check.requirement !== null,
+  );
+  if (summary.interrupted || startFailuresOf(prepared.scenario.deployment).length > 0) return null;
+  if (!requiresRestarts && !(space.kind === 'single' && isSound)) return null;
+  return runOperations(prepared, seed, { failovers: space.kind === 'single' ? failoversIn(space) : [] });
+}
+
+/** A test with the generic client says little about an application whose library keeps waiting for the old master. */
+async function testOwnLibraries(
+  { plan, summary }: RecordedSearch,
+  setup: TestSetup,
+): Promise<OwnLibraryResult[]> {
+  const { space } = plan;
+  if (space.kind === 'clusters' || !space.base.isDeployment || plan.questions.length === 0) return [];
+  const results: OwnLibraryResult[] = [];
+  const options = { runs: summary.coveredRuns, timeMs: null, stopsAtFirstFailure: true };
+  for (const application of firstOfEach(untestedLibrariesOf(space.base), (each) =>
+    JSON.stringify(each.library),
+  )) {
+    const base = withClientLibraries(space.base, [application]);
+    const own = { plan: { ...plan, space: { ...space, base } }, skipsShrinking: space.kind === 'single' };
+    const { findings, interrupted } = (await testDeployment(base, setup, { ...options, ...own })).summary;
+    if (interrupted) break;
+    results.push({ application, failure: findings.find(({ verdict }) => verdict === 'falsified') ?? null });
+  }
+  return results;
+}
+
+async function judgeTest(
+  prepared: PreparedRun,
+  test: DeploymentTest,
+  setup: TestSetup,
+  files = currentFileOverrides(),
+): Promise<JudgedTest> {
+  const { plan, summary } = test;
+  const { space } = plan;
+  const hasPassed = !summary.interrupted && verdictOfSearch(summary, []) === 'PASS';
+  const ownLibraries = hasPassed ? await testOwnLibraries(test, setup) : [];
+  const splitVote = await interruptibly(() => splitVoteOfSearch(plan, summary));
+  const operations = await interruptibly(() => operationsOf(prepared, test));
+  const needsForecasts = hasPassed && 'base' in space && untestedLibrariesOf(space.base).length > 0;
+  const facts: KnownFacts = {
+    ...plan,
+    prepared,
+    splitVote,
+    operations,
+    singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
+    unboundedFigures: summary.figures.unbounded,
+    scriptAssumptions: summary.scriptAssumptions,
+    failedLibraries: ownLibraries.flatMap(({ application, failure }) =>
+      failure === null ? [] : [[application, failureText(failure, plan)] as const],
+    ),
+    ...((!needsForecasts || ownLibraries.length > 0) && { forecasts: null }),
+  };
+  const knownFailures = summary.interrupted
+    ? startFailuresOf(prepared.scenario.deployment)
+    : await interruptibly(() => withFileOverrides(files, () => gatherEvidence('test', facts)));
+  const verdict = verdictOfSearch(summary, knownFailures);
+  return { ...test, verdict, knownFailures, operations, ownLibraries, splitVote };
+}
+
+/** By default no run is shrunk, and only a failed check gets a counterexample. */
+export async function testDeployment(
+  prepared: PreparedRun,
+  setup: TestSetup,
+  { plan: given, ...overrides }: Partial<SearchOptions> & { readonly plan?: SearchPlan } = {},
+): Promise<DeploymentTest> {
+  const plan = given ?? (await interruptibly(() => setup.planOf(prepared)));
+  const outcomes: RunOutcome[] = [];
+  const options: SearchOptions = {
+    ...setup.optionsOf(plan),
+    // Further runs would only show consequences of the missing nodes.
+    stopsAtFirstFailure: startFailuresOf(prepared.scenario.deployment).length > 0,
+    skipsShrinking: true,
+    omitsWorstRuns: true,
+    ...overrides,
+    onOutcome: (each) => outcomes.push(each),
+  };
+  const summary = await search(plan, options, setup.stop);
+  const judge: DeploymentTest['judge'] = (files) => judgeTest(prepared, test, setup, files);
+  const test = { plan, summary, outcomes, judge };
+  return test;
+}

@@ -1,0 +1,56 @@
+/** Finds the cause and the fix of a judged test, and saves its runs. */
+
+import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
+import {
+  type SavedCounterexample,
+  type SavedSplitVote,
+  saveCounterexamples,
+  saveSplitVote,
+} from '../../analysis/search/saveCounterexamples.ts';
+import { verdictOfSearch } from '../../analysis/search/search.ts';
+import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
+import type { JudgedTest, TestSetup } from '../../analysis/verdict/testDeployment.ts';
+import type { TestSettings } from '../../cli/testPlan.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { isStartFailure } from '../../domain/verdict/verdict.ts';
+import { InterruptedError } from '../../util/environmentError.ts';
+import type { OperationReport } from './report/operationReport.ts';
+
+export interface ExplainedTest extends JudgedTest {
+  readonly operations: OperationReport | null;
+  readonly saved: readonly SavedCounterexample[];
+  readonly splitVote: SavedSplitVote | null;
+  readonly advice?: FailureAdvice | undefined;
+}
+
+/** `folder` is null if no run can be saved. */
+export async function explainTest(
+  base: PreparedRun,
+  test: JudgedTest,
+  setup: TestSetup,
+  { require, client }: TestSettings,
+  folder: string | null,
+): Promise<ExplainedTest> {
+  const { plan, summary, knownFailures, splitVote } = test;
+  const hasFailedCheck = verdictOfSearch(summary, knownFailures.filter(isStartFailure)) === 'FAIL';
+  const operations: OperationReport | null =
+    !hasFailedCheck && knownFailures.some(isOperationFailure)
+      ? await (await import('./failedOperation.ts')).withFailedOperation(test.operations!, base, plan, folder)
+      : test.operations;
+  const at = operations?.failure?.remedies[0]?.at;
+  const isDefaultTest = plan.space.kind === 'single' && require.length === 0 && !client?.length;
+  const advice =
+    summary.interrupted || !hasFailedCheck
+      ? undefined
+      : await (await import('../../analysis/repair/adviseOnFailure.ts'))
+          .adviseOnFailure(base, test, setup, isDefaultTest)
+          .catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
+  return {
+    ...test,
+    operations,
+    advice,
+    knownFailures: knownFailures.map((each) => (at && isOperationFailure(each) ? { ...each, at } : each)),
+    saved: folder === null ? [] : saveCounterexamples(summary.findings, plan, folder),
+    splitVote: splitVote && saveSplitVote(splitVote, plan, folder),
+  };
+}

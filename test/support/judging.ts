@@ -1,0 +1,17 @@
+/** Verdicts as data, without the cost of a cause, a fix or a report. */
+
+import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
+import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
+import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
+
+/** What stands against a PASS in the files alone. */
+export const knownFailuresOf = (prepared) => gatherEvidence('alerts', { prepared });
+
+/** `settings` are the options of `test`, and `options` those of its search. */
+export function searchTest(prepared, settings = {}, options = {}) {
+  const { signal } = new AbortController();
+  const setup = testSetupOf({ ...DEFAULT_TEST, workers: 1, ...settings }, null, () => {}, signal);
+  return testDeployment(prepared, setup, options);
+}
+
+export const judgeTest = async (...args) => (await searchTest(...args)).judge();
