@@ -162,7 +162,7 @@ export function deploymentPropertiesOf(
     for (const runs of allRuns) runs.all(runs.checks[0]!);
     return gatherEvidence('propertiesOf', {
       prepared: target,
-      requirements: singleFaults.checks.flatMap(({ requirement }) => requirement ?? []),
+      requirements: singleFaults.requirements,
       singleFaults: singleFaults.plan()!,
       operations: operations(),
       unboundedFigures: [...singleFaults.unboundedFigures],

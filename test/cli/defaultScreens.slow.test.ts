@@ -26,7 +26,7 @@ test('a passing test has at most 16 lines and 140 words, and names the folder th
   const screen = (err + out).trimEnd();
   expect(screen.split('\n').length, screen).toBeLessThanOrEqual(16);
   expect(screen.split(/\s+/).length, screen).toBeLessThanOrEqual(140);
-  expect(screen).toMatch(/^PASS .*\n\n✓ Write downtime +\d+\.\d s at worst \(limit 30 s\)/);
+  expect(screen).toMatch(/^PASS .*\n\n✓ Write downtime +\d+\.\d s in the worst run \(limit 30 s\)/);
   expect(screen).toMatch(
     /Quorum.*Leader election.*min-replicas-to-write.*Failover time.*Replication.*found\//s,
   );

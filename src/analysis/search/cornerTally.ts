@@ -19,10 +19,10 @@ export class CornerTally {
     this.#failsIn = checksOf(plan).map(() => new Set());
   }
 
-  add({ index, verdicts }: RunOutcome): void {
+  add({ index, verdicts, isVariation }: RunOutcome): void {
     const { space } = this.#plan;
     const corner =
-      space.kind === 'single' && !isNamedFaultRun(index)
+      space.kind === 'single' && !isNamedFaultRun(index) && !isVariation
         ? space.cases[index % space.cases.length]!.corner
         : null;
     if (corner === null) return;

@@ -5,6 +5,7 @@ import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import {
   evaluateRequirement,
@@ -137,11 +138,13 @@ export interface JudgedCase extends JudgedRun {
 
 function withOutcome(judged: JudgedRun, { requirements }: RunChecks, hasFailedOnce: boolean): JudgedCase {
   const { document, verdicts } = judged;
+  const figures = verdicts.slice(verdicts.length - requirements.length).map(upperBoundOf);
   const isNear = ({ expectation }: Requirement, index: number) =>
-    (verdicts.at(index - requirements.length)!.value ?? 0) > NEAR_LIMIT_SHARE * (limitOf(expectation) ?? 0);
+    figures[index]! > NEAR_LIMIT_SHARE * (limitOf(expectation) ?? 0);
   const outcome = {
     isNearLimit:
       hasFailedOnce || verdicts.some(({ violation }) => violation !== null) || requirements.some(isNear),
+    figures,
     promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
     downtimeMs: writeDowntimeOf(document)?.ms ?? 0,
     hasLostWrites: lostWritesOf(document.clients) !== 0,

@@ -9,12 +9,12 @@ import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
-import { type CaseOutcome, neededCases } from '../../experiment/runner/caseSampler.ts';
+import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexample.ts';
 import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
 import { CornerTally } from './cornerTally.ts';
-import { allowsSampling } from './judgeRun.ts';
 import { defaultNamedFaultSeeds, isNamedFaultRun, namedFaultIndexes } from './namedFaultRuns.ts';
+import { neededCases } from './neededCases.ts';
 import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
 import {
   type Counterexample,
@@ -73,7 +73,7 @@ export interface SearchSummary {
 
 export interface SearchOptions {
   readonly runs: number;
-  /** Leaves out the needless repetitions of single faults. `runs` must be the number of cases. */
+  /** Lets `neededCases` choose among the single faults. `runs` must be the number of cases. */
   readonly isAdaptive?: boolean;
   /** The runs of each fault that a threshold names. They come first, and in addition to `runs`. */
   readonly namedFaultSeeds?: number | undefined;
@@ -122,10 +122,10 @@ async function* outcomesOf(
   }
   const named = namedFaultIndexes(requirements, options.namedFaultSeeds);
   if (named.length > 0) yield* play(named.map((index) => ({ do: 'play', index })));
-  if (space.kind !== 'single' || !options.isAdaptive || !allowsSampling(requirements))
-    return yield* play(simulationTasks(options));
+  if (space.kind !== 'single' || !options.isAdaptive) return yield* play(simulationTasks(options));
+  const { deployment } = space.base.scenario;
   const outcomes = new Map<number, CaseOutcome>();
-  for (const round of neededCases(space, space.base.scenario.deployment, (index) => outcomes.get(index)!)) {
+  for (const round of neededCases(space, deployment, requirements, (index) => outcomes.get(index)!)) {
     for await (const outcome of play(round.map((index) => ({ do: 'play', index })))) {
       outcomes.set(outcome.index, outcome.caseOutcome!);
       yield outcome;

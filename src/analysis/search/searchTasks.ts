@@ -5,7 +5,7 @@ import { situationsOf } from '../../domain/metrics/situations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { caseAt } from '../../experiment/runner/singleFaults.ts';
+import { caseAt, variationOf } from '../../experiment/runner/singleFaults.ts';
 import { cachedJudge, type Judge } from '../../experiment/shrinking/failingRun.ts';
 import { type OtherSeeds, tryOtherSeeds } from '../../experiment/shrinking/otherSeeds.ts';
 import { shrinkCounterexample } from '../../experiment/shrinking/shrinkCounterexample.ts';
@@ -132,6 +132,7 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
               missedSelection: missedSelectionOf(document, run.prepared.scenario),
             })),
       ...figures,
+      isVariation: plan.space.kind === 'single' && variationOf(plan.space, index) > 0,
       ...(outcome && { caseOutcome: outcome }),
     };
   } catch (error) {

@@ -6,13 +6,20 @@ import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
+import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
-import { type CaseOutcome, neededCases } from '../../experiment/runner/caseSampler.ts';
-import { caseAt, type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
+import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
+import {
+  caseAt,
+  type SingleFaultPlan,
+  singleFaultCases,
+  variationOf,
+} from '../../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
-import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
+import { type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault, namedFaultIndexes, namedFaultsAt } from './namedFaultRuns.ts';
+import { neededCases } from './neededCases.ts';
 import { type Check, checksOf } from './searchPlan.ts';
 import { unboundedFiguresOf } from './unboundedFigures.ts';
 
@@ -33,13 +40,13 @@ type CachedRun = Pick<JudgedRun, 'run' | 'verdicts'> & { readonly outcome?: Case
 
 export class SharedRuns {
   readonly checks: readonly Check[];
+  readonly requirements: readonly Requirement[];
   readonly unboundedFigures = new Set<string>();
   readonly scriptAssumptions = new Set<string>();
   /** Null for the runs of a scenario's own timeline. */
   readonly plan: () => SingleFaultPlan | null;
   readonly #base: PreparedRun;
   readonly #runChecks: RunChecks;
-  readonly #allowsSampling: boolean;
   readonly #cache = new Map<string, CachedRun>();
 
   constructor(
@@ -57,7 +64,7 @@ export class SharedRuns {
       isOwnTimeline: faults === 'timeline',
     });
     this.#base = base;
-    this.#allowsSampling = allowsSampling(requirements);
+    this.requirements = requirements;
     this.#runChecks = {
       ...protocol,
       questions,
@@ -106,13 +113,17 @@ export class SharedRuns {
 
   *#neededRuns({ requirement }: Check): Generator<number> {
     if (requirement?.faults)
-      return yield* namedFaultIndexes(this.checks.flatMap((each) => each.requirement ?? [])).filter(
+      return yield* namedFaultIndexes(this.requirements).filter(
         (index) => String(namedFaultsAt(this.#runChecks.requirements, index)) === String(requirement.faults),
       );
     const plan = this.plan();
-    if (plan === null || !this.#allowsSampling) return yield* Array(this.count).keys();
+    if (plan === null) return yield* Array(this.count).keys();
     const outcomeOf = (index: number) => this.#judged(index).outcome!;
-    for (const round of neededCases(plan, this.#base.scenario.deployment, outcomeOf)) yield* round;
+    // Variations seek the worst case, and would distort a percentile.
+    for (const round of neededCases(plan, this.#base.scenario.deployment, this.requirements, outcomeOf))
+      yield* round.filter(
+        (index) => (requirement?.percentile ?? 100) === 100 || variationOf(plan, index) === 0,
+      );
   }
 
   #judged(index: number, seed = FIRST_SEED + index): CachedRun {

@@ -28,6 +28,8 @@ export interface RunOutcome {
   readonly unfinishedPart?: string | null;
   /** For such a run: what it needs if `@selected` named no node. */
   readonly missedSelection?: string | null;
+  /** Such a run seeks the worst case, and would distort any other percentile. */
+  readonly isVariation?: boolean;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */
@@ -88,6 +90,7 @@ export class Tallies {
   missedSelection: string | null = null;
   readonly #tallies: CheckTally[];
   readonly #values: Measurement[][];
+  readonly #variations = new Set<number>();
   #runs = 0;
   #figures = NO_FIGURES;
   #simulatedMs = 0;
@@ -116,6 +119,7 @@ export class Tallies {
     this.masterFaults.add(outcome.masterFault ?? 'none');
     this.unfinishedPart ??= outcome.unfinishedPart ?? null;
     this.missedSelection ??= outcome.missedSelection ?? null;
+    if (outcome.isVariation) this.#variations.add(outcome.index);
     this.#runs++;
     this.#simulatedMs += outcome.simulatedMs;
     outcome.verdicts.forEach((verdict, checkIndex) => {
@@ -138,7 +142,9 @@ export class Tallies {
 
   /** The nearest-rank percentile of the measured values. Null if there are none. */
   percentile(checkIndex: number, percent: number): RankedValue | null {
-    const values = [...this.#values[checkIndex]!].sort((a, b) => compareMeasured(a, b) || a.index - b.index);
+    const values = this.#values[checkIndex]!.filter(
+      ({ index }) => percent === 100 || !this.#variations.has(index),
+    ).sort((a, b) => compareMeasured(a, b) || a.index - b.index);
     const ranked = quantile(values, percent);
     if (ranked === undefined) return null;
     const { faults: _, ...measured } = ranked;

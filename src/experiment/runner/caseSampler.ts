@@ -1,14 +1,15 @@
 /** Leaves out the repetitions of a single fault whose earlier runs give no reason to expect another outcome. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import { groupBy } from '../../util/sorted.ts';
 import { promotableReplicas } from './firstFailovers.ts';
 import { outcomesDiffer } from './sampleRuns.ts';
-import type { SingleFaultCase, SingleFaultPlan } from './singleFaults.ts';
+import type { SingleFaultCase } from './singleFaults.ts';
 
 export interface CaseOutcome {
   /** True if a check failed or needed more time, or a figure came close to its threshold. */
   readonly isNearLimit: boolean;
+  /** What each requirement has measured. */
+  readonly figures: readonly number[];
   readonly promoted: readonly string[];
   readonly downtimeMs: number;
   readonly hasLostWrites: boolean;
@@ -82,19 +83,5 @@ export class CaseSampler {
         runs.some(({ promoted }) => promoted.map(classOf).includes(classOf(name))),
       )
     );
-  }
-}
-
-/** The indexes of the cases to run, round by round. `outcomeOf` is asked about a round once the next one is wanted. */
-export function* neededCases(
-  { cases }: SingleFaultPlan,
-  deployment: Deployment,
-  outcomeOf: (index: number) => CaseOutcome,
-): Generator<number[]> {
-  const sampler = new CaseSampler(deployment);
-  for (const round of groupBy([...cases.keys()], (index) => cases[index]!.round).values()) {
-    const needed = round.filter((index) => sampler.isNeeded(cases[index]!));
-    yield needed;
-    for (const index of needed) sampler.add(cases[index]!, outcomeOf(index));
   }
 }

@@ -52,6 +52,8 @@ export interface SingleFaultCase extends SingleFault {
   readonly turn?: Turn;
   /** Its length is at a boundary of replication or TCP, so other lengths say nothing about it. */
   readonly isAtBoundary?: true;
+  /** It ends as the Sentinels mark its master as down, so its outcome varies the most. */
+  readonly isRace?: true;
   /** Needed only if that case, which is a little shorter or longer, is among the worst. */
   readonly refines?: SingleFaultCase;
   /** Needed only while no run has had this much write downtime. */
@@ -152,6 +154,9 @@ function casesWith(
       isAfterFailover,
       failover,
       ...length,
+      ...(hit !== undefined &&
+        length.shortMs === lengthsMs.detection &&
+        fault.fault.end.length > 0 && { isRace: true as const }),
       corner,
       round,
       seed: failover?.seed ?? seed + ((index + round) % (corner === null ? START_UPS : START_UPS_IN_CORNER)),
@@ -304,14 +309,39 @@ export function singleFaultCases(
   };
 }
 
+/** So many passes over a plan keep the lengths of its faults. Each further such block is one variation. */
+const PASSES_PER_VARIATION = 128;
+const LENGTH_SHIFTS_MS = [-250, -1000, 500, -500, -1500, 0, 1000, -750, -2000, 1500];
+/** Spreads the starts over the longest period of the protocol, the 10 s of Sentinel's INFO. */
+const variedStartUs = (turn: number): number => ((37 * turn) % 100) * 100_000;
+
+/** The index of the run that repeats run `index` with a new seed and start, and a nearby length. `variation` counts from 1. */
+export const variedIndexOf = (
+  { cases: { length } }: SingleFaultPlan,
+  index: number,
+  variation: number,
+): number => (index % length) + length * PASSES_PER_VARIATION * variation;
+
+export const variationOf = ({ cases }: SingleFaultPlan, index: number): number =>
+  Math.floor(index / cases.length / PASSES_PER_VARIATION);
+
 /** The case of a run. Those beyond the plan repeat its faults, with the timing that `seed` gives them. */
-export function caseAt({ cases }: SingleFaultPlan, index: number, seed: number): SingleFaultCase {
+export function caseAt(plan: SingleFaultPlan, index: number, seed: number): SingleFaultCase {
+  const { cases } = plan;
   const planned = cases[index % cases.length]!;
   if (index < cases.length) return planned;
+  const { failover, isAfterFailover, shortMs, kind } = planned;
+  const variation = variationOf(plan, index);
+  if (variation === 0)
+    return { ...planned, seed: failover?.seed ?? seed, atUs: isAfterFailover ? phaseUs(seed) : 0 };
+  // All faults of a pass share one start-up.
+  const passSeed = cases[0]!.seed + Math.floor(index / cases.length);
+  const shiftMs = kind === 'restart' ? 0 : LENGTH_SHIFTS_MS[variation % LENGTH_SHIFTS_MS.length]!;
   return {
     ...planned,
-    seed: planned.failover?.seed ?? seed,
-    atUs: planned.isAfterFailover ? phaseUs(seed) : 0,
+    seed: failover?.seed ?? passSeed,
+    atUs: variedStartUs(passSeed + variation),
+    shortMs: shortMs && Math.max(Math.ceil(shortMs / 2), shortMs + shiftMs),
   };
 }
 

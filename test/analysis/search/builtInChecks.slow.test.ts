@@ -50,7 +50,7 @@ describe('built-in checks under single faults', () => {
   it('1 master, 2 replicas, 3 sentinels: survives all faults, and an isolated master loses writes', async () => {
     const { findingOf, text } = await runChecks({ replicas: 2, sentinels: 3 });
     expect(text).toMatch(
-      /^PASS {2}Recovers from each single fault \(\d+ runs\)\.\n\n +Write downtime +\d+\.\d s at worst.*Lost writes +\d+ at worst/s,
+      /^PASS {2}Recovers from each single fault \(\d+ runs\)\.\n\n +Write downtime +\d+\.\d s in the worst run.*Lost writes +\d+ in the worst run/s,
     );
     expect(findingOf('takes-over').worst!.value).toBeGreaterThan(5000);
     expect(findingOf('lost-writes').counterexample!.prepared.scenario.timeline.at(-1)!.verb.do).toBe(

@@ -98,7 +98,7 @@ describe('sentinelsim alerts', () => {
     const rest = await alerts(['rules.yml', 'examples/redis-ha', '--runs', '1', ...others, ...allowed]);
     expect(rest).toMatchObject({
       status: 0,
-      out: expect.stringMatching(/^PASS {2}An alert fires for 7 of 7 faults, within \d+ s/),
+      out: expect.stringMatching(/^PASS {2}An alert fires for 7 of 7 faults, after \d+ s/),
     });
   });
 

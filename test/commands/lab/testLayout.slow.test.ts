@@ -15,7 +15,7 @@ function firstReportWith(layout, isEnough = (report) => report.verdict !== null)
 
 function firstResultOf(layout, label) {
   const rowIn = ({ rows }) => rows.find((row) => row.label === label);
-  return rowIn(firstReportWith(layout, (report) => rowIn(report).worst !== null));
+  return rowIn(firstReportWith(layout, (report) => rowIn(report).isTried));
 }
 
 describe('the layouts of the Sentinel documentation', () => {
@@ -25,10 +25,17 @@ describe('the layouts of the Sentinel documentation', () => {
   });
 
   test.each(['Three hosts', 'Sentinels beside the clients', 'Four Sentinels, quorum 3'] as const)(
-    '%s: PASS, and not before the last run',
+    '%s: PASS, not before the last run, and with equal figures for equal hosts',
     (name) => {
       const report = firstReportWith(PRESETS[name]);
       expect(report).toMatchObject({ verdict: 'PASS', finishedRuns: report.runs });
+      const figuresOf = (label) => {
+        const { downtimeMs, lostWrites } = report.rows.find((row) => row.label === label);
+        return [downtimeMs, lostWrites];
+      };
+      expect(figuresOf('host-2 goes down')).toEqual(figuresOf('host-1 goes down'));
+      expect(figuresOf('r2 is paused')).toEqual(figuresOf('r1 is paused'));
+      expect(figuresOf('s1 is paused')).not.toEqual(figuresOf('r1 is paused'));
     },
   );
 

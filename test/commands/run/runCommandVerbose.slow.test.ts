@@ -53,7 +53,7 @@ describe('examples/redis-ha', () => {
   test('the client table claims nothing beyond its one run per fault', async () => {
     const { out } = await outcomeOf('examples/redis-ha --client ioredis --seed 3');
     expect(out).toContain('(one run per fault, seed 3; varies by seed)');
-    expect(oneLine(out)).toMatch(/\(downtime is then at most \d+\.\d s; tested with the real library\)/);
+    expect(oneLine(out)).toMatch(/\(the longest downtime was then \d+\.\d s; tested with the real library\)/);
     expect(out).not.toContain('worst case');
   });
 

@@ -33,7 +33,7 @@ function summaryOf(undetected: readonly FaultVerdict[], { faults }: AlertVerdict
   }
   const { fault, firstS } = faults.reduce((a, b) => (b.firstS![2] > a.firstS![2] ? b : a));
   return {
-    result: `An alert fires for ${faults.length} of ${total}, within ${firstS![2]} s.`,
+    result: `An alert fires for ${faults.length} of ${total}, after ${firstS![2]} s in the slowest run.`,
     reason: `The slowest to be detected is ${displayNameOf(fault.name)} (${fault.text}).`,
   };
 }

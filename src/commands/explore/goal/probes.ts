@@ -20,6 +20,7 @@ import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/prop
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import type { SingleFaultCase } from '../../../experiment/runner/singleFaults.ts';
+import { variationOf, variedIndexOf } from '../../../experiment/runner/singleFaults.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
@@ -67,8 +68,10 @@ const stepOf = ({ round, refines, shortMs }: SingleFaultCase): string =>
 
 /** The run of `plan` with the fault of the probe. Its length follows the new timeouts, so a race stays a race. */
 function counterpartIn(plan: SearchPlan, probe: Probe): number {
-  const wanted = caseOfRun(probe.plan, probe.index);
-  if (wanted === null || plan.space.kind !== 'single') return probe.index;
+  const { space } = probe.plan;
+  if (isNamedFaultRun(probe.index) || space.kind !== 'single' || plan.space.kind !== 'single')
+    return probe.index;
+  const wanted = space.cases[probe.index % space.cases.length]!;
   const { cases } = plan.space;
   const alike = [...cases.keys()].filter(
     (index) => faultClassOf(plan, index) === faultClassOf(probe.plan, probe.index),
@@ -78,7 +81,8 @@ function counterpartIn(plan: SearchPlan, probe: Probe): number {
   const same = onNode.find(
     (index) => cases[index]!.master === wanted.master && cases[index]!.seed === wanted.seed,
   );
-  return same ?? onNode[0] ?? inRound[0] ?? alike[0] ?? 0;
+  const planned = same ?? onNode[0] ?? inRound[0] ?? alike[0] ?? 0;
+  return variedIndexOf(plan.space, planned, variationOf(space, probe.index));
 }
 
 export class Probes {

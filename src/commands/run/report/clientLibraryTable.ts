@@ -21,7 +21,8 @@ const MIN_OPTIONS_WIDTH = 36;
 function fixText({ fix, recoversPromptly, evidence, loginProblem }: Forecast): string {
   if (loginProblem !== null) return `none; it ${loginProblem}`;
   const basis = evidence === 'recorded' ? 'tested with the real library' : 'modelled from its source code';
-  if (fix !== null) return `${fix.text} (downtime is then at most ${formatDowntime(fix.waitMs)}; ${basis})`;
+  if (fix !== null)
+    return `${fix.text} (the longest downtime was then ${formatDowntime(fix.waitMs)}; ${basis})`;
   return recoversPromptly
     ? `no change is needed${evidence === 'recorded' ? '' : ` (${basis})`}`
     : 'none was found that helps';

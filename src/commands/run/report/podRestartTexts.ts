@@ -16,7 +16,7 @@ function failoverText(runs: readonly PodRestartRun[]): string {
   const timesMs = runs.flatMap(({ failoverMs }) => failoverMs ?? []);
   if (timesMs.length === 0) return 'no failover';
   const share = shareOfRunsText(runs, ({ failoverMs }) => failoverMs !== null);
-  return `failover within ${formatDowntime(Math.max(...timesMs))}${share}`;
+  return `failover${share} (slowest ${formatDowntime(Math.max(...timesMs))})`;
 }
 
 function lossText(runs: readonly PodRestartRun[]): string {

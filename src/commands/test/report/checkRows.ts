@@ -32,7 +32,9 @@ const THRESHOLD_KINDS: Readonly<Record<string, string>> = {
 
 function worstText({ check, worst }: SearchFinding): string {
   const { show } = displayOf(check);
-  return show === null || worst === null ? '' : `${asLowerBound(show(worst.value), worst.isOpen)} at worst`;
+  return show === null || worst === null
+    ? ''
+    : `${asLowerBound(show(worst.value), worst.isOpen)} in the worst run`;
 }
 
 const whenText = ({ counterexample }: SearchFinding, plan: SearchPlan): string =>

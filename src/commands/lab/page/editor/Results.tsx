@@ -12,7 +12,7 @@ function headlineOf({ rows, verdict }: LayoutReport): string {
   const failed = rows.filter(hasFailed).length;
   if (failed > 0) return `${failed} of ${rows.length} failures not survived`;
   if (verdict !== null) return `Survives all ${rows.length} single failures`;
-  return rows.every(({ worst }) => worst !== null)
+  return rows.every(({ isTried }) => isTried)
     ? `Survives all ${rows.length} so far`
     : 'Simulating single failures …';
 }
@@ -73,7 +73,8 @@ export function VerdictLine({ isExercise }: { readonly isExercise: boolean }): J
       {report.value !== null && (
         <p class="muted">
           {isDone ? 'All' : `${finishedRuns} of`} {runs} runs of sentinelsim test, which also tries replicas
-          as master. Select a row to watch its worst run.
+          as master. The figures are the worst that any run showed on that node, host or site, or on one like
+          it. Select a row to watch its worst run.
         </p>
       )}
       {advice !== null && verdict !== null && (!isExercise || verdict !== 'FAIL') && (
@@ -94,14 +95,14 @@ function outcomeText({ violation, worst, downtimeMs, lostWrites }: FailureRow): 
   if (worst === null) return '';
   if (violation !== null)
     return worst.isAfterFailover ? `once ${worst.master} is master, ${violation}` : violation;
-  const downtime =
-    downtimeMs === 0 ? 'no write downtime' : `write downtime up to ${formatRoughTime(downtimeMs)}`;
+  const downtime = downtimeMs === 0 ? 'no write downtime' : `write downtime ${formatRoughTime(downtimeMs)}`;
   return lostWrites === 0 ? downtime : `${downtime}, ${pluralize(lostWrites, 'write')} lost`;
 }
 
-function runInputOf({ label, violation, worst }: FailureRow): SimulatedInput {
+function runInputOf({ violation, worst }: FailureRow): SimulatedInput {
   const {
     run: { prepared, seed },
+    label,
     master,
     isAfterFailover,
   } = worst!;
@@ -118,9 +119,9 @@ export function Results({ showRun }: Pick<PageServices, 'showRun'>): JSX.Element
     <ul class="failures">
       {rows.map((row) => (
         <li key={row.label} data-failed={hasFailed(row)}>
-          <button type="button" disabled={row.worst === null} onClick={() => showRun(runInputOf(row))}>
-            <StatusMark isMet={row.worst === null ? null : !hasFailed(row)} />
-            <b>{row.label}</b> <small>{outcomeText(row)}</small>
+          <button type="button" disabled={!row.isTried} onClick={() => showRun(runInputOf(row))}>
+            <StatusMark isMet={row.isTried ? !hasFailed(row) : null} />
+            <b>{row.label}</b> <small>{row.isTried && outcomeText(row)}</small>
           </button>
         </li>
       ))}

@@ -156,7 +156,9 @@ export function checkRollout(
   const isAllowed = next.allow?.includes(SURVIVES_ROLLOUT);
   const result =
     failed === null
-      ? [`${method} costs ${downtimeMs ? `up to ${durationCell(downtimeMs)} of` : 'no'} write downtime.`]
+      ? [
+          `${method} costs ${downtimeMs ? `${durationCell(downtimeMs)} of write downtime in its worst run` : 'no write downtime'}.`,
+        ]
       : isAllowed
         ? [`Allowed: ${texts.about}.`]
         : [];

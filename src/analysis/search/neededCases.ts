@@ -1,0 +1,66 @@
+/** Decides which single faults run next, for `test` and `propertiesOf`. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
+import { type CaseOutcome, CaseSampler } from '../../experiment/runner/caseSampler.ts';
+import { type SingleFaultPlan, variedIndexOf } from '../../experiment/runner/singleFaults.ts';
+import { firstOfEach, groupBy } from '../../util/sorted.ts';
+import { allowsSampling } from './judgeRun.ts';
+
+/** With another seed, a figure above this share of its limit may exceed it. */
+const VARIED_SHARE = 1 / 2;
+const RACE_VARIATIONS = 10;
+const WORST_KINDS = 4;
+const WORST_VARIATIONS = 5;
+
+/**
+ * The indexes of the runs, round by round: the planned cases that are needed, and then variations of those that come
+ * near a limit. `outcomeOf` is asked about a round only once the next is wanted, so a round can go to any number of workers.
+ */
+export function* neededCases(
+  plan: SingleFaultPlan,
+  deployment: Deployment,
+  requirements: readonly Requirement[],
+  outcomeOf: (index: number) => CaseOutcome,
+): Generator<number[]> {
+  const caseOf = (index: number) => plan.cases[index % plan.cases.length]!;
+  const sampler = allowsSampling(requirements) ? new CaseSampler(deployment) : null;
+  const done: number[] = [];
+  for (const round of groupBy([...plan.cases.keys()], (index) => sampler && caseOf(index).round).values()) {
+    const needed = round.filter((index) => sampler?.isNeeded(caseOf(index)) ?? true);
+    yield needed;
+    for (const index of needed) sampler?.add(caseOf(index), outcomeOf(index));
+    done.push(...needed);
+  }
+  /** For each limit that is near but not exceeded: all runs, the highest figure first. */
+  const rankings = (): number[][] =>
+    requirements.flatMap(({ expectation, percentile }, position) => {
+      const figureOf = (index: number) => outcomeOf(index).figures[position]!;
+      const [worst, limit] = [Math.max(...done.map(figureOf)), limitOf(expectation) ?? 0];
+      const isNear = (percentile ?? 100) === 100 && worst > VARIED_SHARE * limit && worst <= limit;
+      return isNear ? [done.toSorted((a, b) => figureOf(b) - figureOf(a))] : [];
+    });
+  const kindOf = (index: number): string => {
+    const { kind, nodes, master } = caseOf(index);
+    return `${kind} ${nodes.includes(master)}`;
+  };
+  const varied = (indexes: readonly number[], first: number, length: number): number[] => [
+    ...new Set(
+      Array.from({ length }, (_, count) =>
+        indexes.map((index) => variedIndexOf(plan, index, first + count)),
+      ).flat(),
+    ),
+  ];
+  // Most runs of a race end like any other, so its rank says little.
+  const races = firstOfEach(
+    rankings()
+      .flat()
+      .filter((index) => caseOf(index).isRace),
+    kindOf,
+  );
+  const raceRuns = varied(races, 1, RACE_VARIATIONS);
+  yield raceRuns;
+  done.push(...raceRuns);
+  const worstKinds = rankings().flatMap((ranking) => firstOfEach(ranking, kindOf).slice(0, WORST_KINDS));
+  yield varied(worstKinds, 1 + RACE_VARIATIONS, WORST_VARIATIONS);
+}
