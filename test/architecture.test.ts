@@ -41,7 +41,8 @@ const sources = ['src', 'properties', 'models'].flatMap((root) =>
     .map((file) => `${root}/${file.replaceAll('\\', '/')}`),
 );
 
-const textOf = (file) => readFileSync(file, 'utf8');
+const texts = new Map(sources.map((file) => [file, readFileSync(file, 'utf8')]));
+const textOf = (file) => texts.get(file);
 
 const specifiersIn = (file) => ts.preProcessFile(textOf(file)).importedFiles.map(({ fileName }) => fileName);
 
@@ -121,6 +122,23 @@ test('the checkers of quorum, elections, min-replicas-to-write and timing import
     /^properties\/(records\/|subjects\/\w+\/(quorum|voting|electionLiveness|minReplicas|failureDetection|failover))/;
   const internals = /^models\/(sentinel|redis)\/(?!(config\/)?config\.ts)/;
   expect(imports.filter(({ from, to }) => checkers.test(from) && internals.test(to)).map(asText)).toEqual([]);
+});
+
+test('only the table of evidence imports a source of warnings', () => {
+  const table = 'src/analysis/verdict/evidence.ts';
+  const sourcesIn = (file) =>
+    textOf(file)
+      .split(/^export (?:function|const) /m)
+      .flatMap((text) => /^(\w+)[^;]*?\): (?:readonly )?KnownFailure\b/.exec(text)?.[1] ?? []);
+  const names = sources
+    .filter((file) => file.startsWith('src/analysis/') && file !== table)
+    .flatMap(sourcesIn);
+  expect(names).toContain('applicationFailures');
+  const importersOf = (name) =>
+    sources
+      .filter((file) => layerOf(file) <= layerOf(table))
+      .filter((file) => new RegExp(`import \\{[^}]*\\b${name}\\b`).test(textOf(file)));
+  for (const name of [...names, 'notCheckedOf']) expect(importersOf(name), name).toEqual([table]);
 });
 
 test('models/ imports no package', () => {

@@ -1,20 +1,19 @@
-/** One question gets one answer, whichever command asks it and however it is spelt. `ANSWER_CASES=500` draws more. */
+/** One question gets one answer, whichever command asks it and however it is spelt. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
-import { search } from '../../src/analysis/search/search.ts';
+import { afterAll, expect } from 'vitest';
 import { recordTrace } from '../../src/analysis/trace/recordTrace.ts';
-import { testSetupOf } from '../../src/cli/testSetup.ts';
 import { analysisWithoutNarration } from '../../src/commands/lab/runView.ts';
 import { clusterOriginOf, scenarioText } from '../../src/experiment/arbitraries/printableRun.ts';
 import { defineCluster, prepare } from '../../src/index.ts';
 import { formatDowntime, formatNumber } from '../../src/util/text/format.ts';
 import { runCli } from '../support/cli.ts';
+import { searchTest } from '../support/judging.ts';
+import { law } from './laws.ts';
 
-const CASES = Number(process.env.ANSWER_CASES ?? 4);
 const folder = mkdtempSync(join(tmpdir(), 'answers-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -123,19 +122,8 @@ async function compareAnswers(settings, { kind, target, forSec }, threshold, see
   expect(new RegExp(`failed in .*\\(seed ${seed}\\b`).test(several.out), 'run --runs').toBe(!isMet);
 
   const once = ['--require', threshold.text, '--runs', 1, '--workers', 1, '--json'];
-  // The command would go on to shrink the run and to search for a fix.
-  const { planOf, optionsOf, stop } = testSetupOf(
-    { property: [], require: [threshold.text], runs: 1, workers: 1, seed },
-    null,
-    () => {},
-    new AbortController().signal,
-  );
-  const plan = planOf(prepare(plain));
-  const { findings } = await search(
-    plan,
-    { ...optionsOf(plan), skipsShrinking: true, omitsWorstRuns: true },
-    stop,
-  );
+  const { findings } = (await searchTest(prepare(plain), { require: [threshold.text], runs: 1, seed }))
+    .summary;
   const checkNamed = (name) => findings.find(({ check }) => check.name === name);
   expect(
     [checkNamed('takes-over').worst?.value ?? 0, checkNamed('lost-writes').worst?.value ?? null],
@@ -155,12 +143,9 @@ async function compareAnswers(settings, { kind, target, forSec }, threshold, see
   }
 }
 
-test(
+law(
   'all commands, the lab and the library give the same figures and verdict',
-  { timeout: CASES * 60_000 },
-  () =>
-    fc.assert(
-      fc.asyncProperty(clusters, faults, thresholds, fc.integer({ min: 1, max: 999 }), compareAnswers),
-      { numRuns: CASES, endOnFailure: true },
-    ),
+  fc.tuple(clusters, faults, thresholds, fc.integer({ min: 1, max: 999 })),
+  4,
+  (drawn) => compareAnswers(...drawn),
 );

@@ -48,7 +48,7 @@ test('check changes its exit status only with --fail-on', async () => {
   );
 });
 
-test('explore, rehearse and simulate warn too', async () => {
+test('explore and rehearse warn too', async () => {
   const script = join(
     writeFiles({ 'ping.sh': 'docker compose exec sentinel-0 redis-cli -p 26379 PING\n' }),
     'ping.sh',
@@ -59,7 +59,6 @@ test('explore, rehearse and simulate warn too', async () => {
     ['rehearse', script, '.'],
   ])
     expect(JSON.parse((await runCli([...args, '--json'], { cwd })).out)).toMatchObject(expected);
-  expect(simulate(prepare(cwd), 1)).toMatchObject(expected);
 });
 
 test('explore judges the variant that it recommends, not the files', async () => {

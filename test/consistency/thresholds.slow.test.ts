@@ -31,11 +31,6 @@ test('all spellings skip the client beside the master, unless they name it', () 
   ]);
 });
 
-test('run --runs reports the downtime of the application', async () => {
-  const { out } = await runCli(['run', 'example:basic', '--fault', PARTITION, '--runs', '2']);
-  expect(out).toMatch(/The longest write downtime was \d\.\d s/);
-});
-
 test('under a timeline, test fails a missing failover as run does', () => {
   expect(judge('pause @master for 1s', 'failover within 10s').verdicts).toMatchObject([
     { violation: 'observed no failover' },

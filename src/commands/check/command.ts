@@ -28,7 +28,7 @@ import { confKindOf } from '../../input/conf/singleConfFile.ts';
 import { fixFlagFor } from '../../input/edit/writeOperation.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Severity } from '../../input/lint/rule.ts';
-import type { LintResult } from '../../input/lint/runRules.ts';
+import type { LintFinding, LintResult } from '../../input/lint/runRules.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
 import { withFirstReads } from '../../util/firstReads.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
@@ -36,6 +36,7 @@ import { isPackageFile } from '../../util/parsing/examples.ts';
 import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
+import { withApplicationFindings } from './applicationFindings.ts';
 import type { CheckRequest } from './arguments.ts';
 import { checkAnnotations, checkJson, checkJunit, checkSarif } from './report/checkFormats.ts';
 import { type CheckReport, checkText } from './report/checkText.ts';
@@ -77,11 +78,11 @@ function lint(request: CheckRequest, output: Output): LintedProject {
   if (!isDefaultScreen(request)) printDiagnostics(output, [...choicesOf(context), ...unknown]);
   // It also lists findings of severity `note` by rule id only, but annotations on GitHub need their details.
   const areNotesCollapsed = isDefaultScreen(request) && !isOnGitHub();
+  const isReported = ({ severity }: LintFinding) => !areNotesCollapsed || severity !== 'note';
   return {
     context,
     ...(single && { scope: single.scope }),
-    found:
-      single?.found ?? checkDeployment(context, ({ severity }) => !areNotesCollapsed || severity !== 'note'),
+    found: single?.found ?? withApplicationFindings(checkDeployment(context, isReported), context, request),
     unsupported: isDefaultScreen(request) ? unknown : [],
   };
 }

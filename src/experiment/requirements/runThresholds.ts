@@ -21,6 +21,9 @@ export interface RunWithThresholds {
   readonly namedRuns: readonly PreparedRun[];
 }
 
+export const fitsOneRun = (text: string): boolean =>
+  !isRestartRequirement(text) && !parseRequirement(text)?.percentile;
+
 /** @throws InputError if a threshold is about many runs. */
 function assertFitOneRun(texts: readonly string[]): void {
   assertNotYearly(texts);
@@ -32,7 +35,7 @@ function assertFitOneRun(texts: readonly string[]): void {
       });
     if (isRestartRequirement(text))
       reject('one run cannot try every kind of restart', 'simulate one with --fault rolling-restart');
-    else if (parseRequirement(text)?.percentile)
+    else if (!fitsOneRun(text))
       reject('this command judges each run alone, and a percentile needs many', 'leave out the percentile');
   }
   throwIfErrors(problems);

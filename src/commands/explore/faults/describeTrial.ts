@@ -7,6 +7,8 @@ import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { THRESHOLDS, type ThresholdRow, thresholdNamed } from '../../../domain/scenario/thresholdTable.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
+import { fitsOneRun } from '../../../experiment/requirements/runThresholds.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { faultsIn } from '../shared/configuration.ts';
 import { settingOf } from '../shared/dimensions.ts';
@@ -90,6 +92,8 @@ export function describeTrial(trial: Trial, { fault, require }: FaultStudy): Fau
   const named = unmet?.check.requirement?.faults;
   const isTest = plan.space.kind === 'single' && !named;
   const seed = isTest ? plan.seed : (unmet?.counterexample?.seed ?? plan.seed);
+  // The fault that one threshold names must not be judged by the general ones.
+  const suitsRun = (text: string) => fitsOneRun(text) && (!named || parseRequirement(text)?.when);
   return {
     name,
     configuration: name,
@@ -99,7 +103,7 @@ export function describeTrial(trial: Trial, { fault, require }: FaultStudy): Fau
     verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',
     failure: failureOf(trial),
     command: suggestedCommand(isTest ? 'test' : 'run', { ...target, fault: named ?? target.fault }, [
-      ...(isTest ? requireArgs({ require }) : []),
+      ...requireArgs({ require: isTest ? require : require.filter(suitsRun) }),
       ...(seed === 1 ? [] : ['--seed', String(seed)]),
     ]),
     seeds,
