@@ -102,7 +102,7 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
   const saved = saveCounterexamples(result.findings, plan, out);
   const next = ['npm', 'run', 'properties', '--', '--seed', String(seed + result.runs), '--time', '30m'];
   const context = { plan, next, maxLines: Number.POSITIVE_INFINITY, skipped: [] };
-  printText(output, searchReportText(result, saved, context, createPaint(output.colour)));
+  printText(output, searchReportText({ ...context, summary: result, saved }, createPaint(output.colour)));
   if (result.interrupted) return 130;
   return saved.length > 0 ? 1 : 0;
 }

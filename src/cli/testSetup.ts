@@ -67,13 +67,11 @@ export function testSetupOf(
   };
 }
 
+type Request = TestSettings & { readonly quiet?: boolean };
+type Host = Pick<CommandHost, 'worker' | 'interrupted'>;
+
 /** The setup of one part of the test, with a progress bar of its own. */
-export function setupWith(
-  progress: Progress,
-  label: string,
-  request: TestSettings & { readonly quiet?: boolean },
-  host: CommandHost,
-): TestSetup {
+export function setupWith(progress: Progress, label: string, request: Request, host: Host): TestSetup {
   const update = (done: number, note?: string) => request.quiet || progress.update(done, label || note);
   return testSetupOf(request, host.worker, update, host.interrupted);
 }

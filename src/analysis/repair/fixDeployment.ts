@@ -1,6 +1,5 @@
 /** Chooses what `check --fix` writes: the plan that `test` advises, and then the repairs of the warnings. */
 
-import { runOperations } from '../../experiment/runner/operationRuns.ts';
 import { fixFlagFor } from '../../input/edit/writeOperation.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
@@ -53,19 +52,16 @@ function unwritableIn(revision: Revision, findings: readonly LintFinding[]): Wit
   );
 }
 
-const OPERATION_SEED = 1;
-
 /** No rule reports some of the defects that only an operation shows. */
 async function unsurvivedOperationOf(
   revision: Revision,
   trials: Trials,
 ): Promise<UnsurvivedOperation | null> {
-  const failure = (await trials.knownFailures(revision)).find(isOperationFailure);
-  if (failure === undefined) return null;
-  const prepared = revision.prepared()!;
-  const operations = runOperations(prepared, OPERATION_SEED);
+  const test = await trials.judged(revision);
+  const failure = test?.knownFailures.find(isOperationFailure);
+  if (!test || !failure) return null;
   const advice = revision.read(() =>
-    adviseOnOperations(prepared, operations, OPERATION_SEED, revision.context),
+    adviseOnOperations(revision.prepared()!, test.operations!, test.plan.seed, revision.context),
   );
   return { ...advice, text: failure.text };
 }

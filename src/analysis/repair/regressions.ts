@@ -105,7 +105,9 @@ export async function testRegression(
   trials: Trials,
 ): Promise<Symptom | null> {
   const librariesOf = async (revision: Revision) =>
-    (await trials.knownFailures(revision)).flatMap(({ source, code }) => (source === 'library' ? code : []));
+    (await trials.judged(revision))?.knownFailures.flatMap((each) =>
+      each.source === 'library' ? each.code : [],
+    ) ?? [];
   async function textOf(revision: Revision): Promise<string | null> {
     const result = await trials.test(revision);
     // Failing runs are slow, so all of them are compared only if some still fail.

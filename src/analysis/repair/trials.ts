@@ -2,7 +2,6 @@
 
 import { setImmediate } from 'node:timers/promises';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import {
   type OperationCase,
   type OperationResults,
@@ -11,13 +10,18 @@ import {
 import { lazy, memoize } from '../../util/memoize.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { recoversFrom } from '../check/outageRecovery.ts';
-import { maxReplayEventsOf, withFailureLimit } from '../search/eventLimits.ts';
+import { maxFailingEventsOf, maxReplayEventsOf } from '../search/eventLimits.ts';
 import { faultClassOf, type RecordedSearch } from '../search/recordedSearch.ts';
 import { replayRun, type TestRun, withDeployment } from '../search/replayRun.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import { checksOf } from '../search/searchPlan.ts';
 import type { RunOutcome } from '../search/tally.ts';
-import { type DeploymentTest, type TestSetup, testDeployment } from '../verdict/testDeployment.ts';
+import {
+  type DeploymentTest,
+  type JudgedTest,
+  type TestSetup,
+  testDeployment,
+} from '../verdict/testDeployment.ts';
 import { type ComparedOutage, outageKeyOf } from './comparedOutages.ts';
 import type { Revision } from './revision.ts';
 
@@ -104,10 +108,10 @@ export class Trials {
     const { planOf, optionsOf, progress } = this.#setup;
     const plan = stopped?.plan ?? planOf(prepared);
     this.#setBudget(plan);
-    const usual = withFailureLimit(plan, optionsOf(plan));
+    const { inProcessMs } = optionsOf(plan);
     const options = {
-      ...usual,
-      ...(usual.inProcessMs !== undefined && { inProcessMs: IN_PROCESS_FACTOR * usual.inProcessMs }),
+      maxFailingEvents: maxFailingEventsOf(plan),
+      ...(inProcessMs !== undefined && { inProcessMs: IN_PROCESS_FACTOR * inProcessMs }),
       stopsAtFirstFailure,
       plan,
       omitsWorstRuns: false,
@@ -121,11 +125,10 @@ export class Trials {
     return result;
   }
 
-  readonly knownFailures = memoize(async (revision: Revision): Promise<readonly KnownFailure[]> => {
+  /** Null if a check fails, or the revision cannot be simulated. */
+  readonly judged = memoize(async (revision: Revision): Promise<JudgedTest | null> => {
     const result = await this.test(revision, true);
-    return result === null || failedChecksOf(result).length > 0
-      ? []
-      : (await result.judge(revision.files)).knownFailures;
+    return result === null || failedChecksOf(result).length > 0 ? null : result.judge(revision.files);
   });
 
   readonly #recoveries = memoize((_: Revision) => new Map<string, boolean | null>());

@@ -88,7 +88,7 @@ export interface SearchOptions {
   readonly evaluateProperties: PropertyEvaluator;
   /** Stop at the first run that fails a check, or one of the checks that the function selects. */
   readonly stopsAtFirstFailure?: boolean | ((check: Check) => boolean);
-  /** Stop once the runs that fail a built-in check have taken this many events. */
+  /** Stop once the runs that fail a built-in check have taken this many events, if `isAdaptive`. */
   readonly maxFailingEvents?: number;
   /** Only failed checks get a counterexample. */
   readonly omitsWorstRuns?: boolean;
@@ -214,7 +214,7 @@ export async function search(
     const stopsAt = typeof stops === 'function' ? stops : () => stops;
     let coveredRuns = 0;
     let failingEvents = 0;
-    const isOverLimit = () => failingEvents > (options.maxFailingEvents ?? Infinity);
+    const isOverLimit = () => options.isAdaptive && failingEvents > (options.maxFailingEvents ?? Infinity);
     const hasStopped = () =>
       checks.some((check, index) => stopsAt(check) && tallies.of(index).violations > 0);
     for await (const outcome of outcomesOf(plan, options, workers, stop)) {

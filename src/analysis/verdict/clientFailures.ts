@@ -63,14 +63,19 @@ function libraryFailure(application: Application, text: string): KnownFailure {
   };
 }
 
+export interface OwnLibraryResult {
+  readonly application: Application;
+  /** The first check of `test` that fails with the library. */
+  readonly failure: { readonly check: { readonly name: string }; readonly text: string } | null;
+}
+
 /** The libraries that fail a test, and those that do not follow a failover promptly, each with its worst fault. */
-export function libraryFailures(
-  tested: readonly (readonly [Application, string])[],
-  all: Forecasts | null,
-): KnownFailure[] {
+export function libraryFailures(tested: readonly OwnLibraryResult[], all: Forecasts | null): KnownFailure[] {
   const slow = (all?.forecasts ?? []).filter(({ recoversPromptly }) => !recoversPromptly);
   return [
-    ...tested.map((each) => libraryFailure(...each)),
+    ...tested.flatMap(({ application, failure }) =>
+      failure ? libraryFailure(application, failure.text) : [],
+    ),
     ...slow.map((each) => libraryFailure(each, failureText(each))),
   ];
 }

@@ -115,7 +115,7 @@ export const EVIDENCE = {
   },
   libraries: {
     when: "The project's [client library](#clients) does not follow a failover.",
-    find: ({ failedLibraries = [], forecasts }) => libraryFailures(failedLibraries, forecasts()),
+    find: ({ ownLibraries = [], forecasts }) => libraryFailures(ownLibraries, forecasts()),
     skippedBy: NO_FAULTS,
   },
   podRestarts: {

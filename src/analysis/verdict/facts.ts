@@ -13,6 +13,7 @@ import { lintContextOf } from '../check/loadLintContext.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
+import type { OwnLibraryResult } from './clientFailures.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
 
 export interface KnownFacts {
@@ -29,8 +30,7 @@ export interface KnownFacts {
   readonly podRestarts?: readonly PodRestart[];
   /** The libraries of `--client`, which the caller's own runs have had in place of the project's. */
   readonly namedLibraries?: readonly Application[];
-  /** What fails in a whole test with one of the project's libraries, as a clause. */
-  readonly failedLibraries?: readonly (readonly [Application, string])[];
+  readonly ownLibraries?: readonly OwnLibraryResult[];
   readonly singleFaults?: TriedFaults;
   /** Null, as for the next two, if there is nothing to measure. */
   readonly forecasts?: Forecasts | null;
@@ -44,12 +44,12 @@ const knownOr = <Fact>(known: Fact | undefined, measure: () => Fact): (() => Fac
 export function factsOf(known: KnownFacts) {
   const { prepared, run, seed = run?.document.seed ?? 1, requirements = [], namedLibraries = [] } = known;
   const { deployment } = prepared.scenario;
-  const scriptAssumptions = [
+  const assumed = [
     ...(known.scriptAssumptions ?? []),
     ...(known.podRestarts ?? []).flatMap(({ runs }) => runs.flatMap((each) => each.scriptAssumptions ?? [])),
   ];
   const noted = <Runs extends Pick<KnownFacts, 'scriptAssumptions'> | null>(runs: Runs): Runs => {
-    scriptAssumptions.push(...(runs?.scriptAssumptions ?? []));
+    assumed.push(...(runs?.scriptAssumptions ?? []));
     return runs;
   };
   const plain = lazy(() => withoutFaultOptions(prepared));
@@ -60,16 +60,11 @@ export function factsOf(known: KnownFacts) {
     deployment,
     requirements,
     /** Grows with the runs that the rows cause. */
-    scriptAssumptions: () => [
-      ...(run ? scriptAssumptionsIn(run.document, deployment) : []),
-      ...scriptAssumptions,
-    ],
+    scriptAssumptions: () => [...(run ? scriptAssumptionsIn(run.document, deployment) : []), ...assumed],
     failoverTest,
     lintContext: lazy(() => lintContextOf(prepared)),
     singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
-    operations: lazy(() =>
-      noted(known.operations === undefined ? runOperations(prepared, seed) : known.operations),
-    ),
+    operations: lazy(() => noted(knownOr(known.operations, () => runOperations(prepared, seed))())),
     splitVote: knownOr(known.splitVote, () =>
       requirements.length === 0 ? null : assessSplitVote(withTestClients(prepared), requirements, seed),
     ),

@@ -3,21 +3,18 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
-import {
-  type Application,
-  untestedLibrariesOf,
-  withClientLibraries,
-} from '../../experiment/runner/applications.ts';
+import { untestedLibrariesOf, withClientLibraries } from '../../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { failoversIn } from '../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
-import { type SearchFinding, type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
+import { type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import { type SplitVote, splitVoteOfSearch } from '../search/splitVote.ts';
 import type { RunOutcome } from '../search/tally.ts';
+import type { OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
 import { failureText } from './faultSummary.ts';
@@ -33,12 +30,6 @@ export interface TestSetup {
 export interface DeploymentTest extends RecordedSearch {
   /** Takes further runs, which a search spares the candidates that it discards. `files` are edits in memory. */
   judge(files?: ReadonlyMap<string, string>): Promise<JudgedTest>;
-}
-
-export interface OwnLibraryResult {
-  readonly application: Application;
-  /** The first check that fails with the library. Null if all pass. */
-  readonly failure: SearchFinding | null;
 }
 
 export interface JudgedTest extends DeploymentTest {
@@ -76,7 +67,8 @@ async function testOwnLibraries(
     const own = { plan: { ...plan, space: { ...space, base } }, skipsShrinking: space.kind === 'single' };
     const { findings, interrupted } = (await testDeployment(base, setup, { ...options, ...own })).summary;
     if (interrupted) break;
-    results.push({ application, failure: findings.find(({ verdict }) => verdict === 'falsified') ?? null });
+    const failed = findings.find(({ verdict }) => verdict === 'falsified');
+    results.push({ application, failure: failed ? { ...failed, text: failureText(failed, plan) } : null });
   }
   return results;
 }
@@ -102,9 +94,7 @@ async function judgeTest(
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
     unboundedFigures: summary.figures.unbounded,
     scriptAssumptions: summary.scriptAssumptions,
-    failedLibraries: ownLibraries.flatMap(({ application, failure }) =>
-      failure === null ? [] : [[application, failureText(failure, plan)] as const],
-    ),
+    ownLibraries,
     ...((!needsForecasts || ownLibraries.length > 0) && { forecasts: null }),
   };
   const knownFailures = summary.interrupted

@@ -7,7 +7,7 @@ import type { LintContext } from '../../input/lint/lintContext.ts';
 import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
 import { findAll, type LintResult } from '../../input/lint/runRules.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { lineText, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import type { CheckRequest } from './arguments.ts';
 
 export function withApplicationFindings(
@@ -18,24 +18,13 @@ export function withApplicationFindings(
   const prepared =
     applicationWiringsOf(context).length > 0 && unlessInputError(() => prepare(request.target, request));
   if (!prepared) return found;
-  const reported = found.findings
-    .filter(({ rule }) => rule === clientNotFollowing)
-    .flatMap(({ at, repeats }) => [at, ...repeats.map((each) => each.at)]);
-  const hits = gatherEvidence('check', { prepared })
-    .filter(({ application }) => application!.neverWrites || reported.length === 0)
-    .filter(({ at }) => !reported.some(({ file, line }) => file === at!.file && line === at!.line))
-    .map(({ at, text, application }) => ({
-      at: at!,
-      message: text,
-      fix: `Give ${application!.name} the Sentinels' addresses, the master name and the passwords of this deployment, and a network that it shares with each node.`,
-      fault: null,
-    }));
-  const added = findAll(context, [{ ...clientNotFollowing, find: () => hits }]);
-  return {
-    ...found,
-    findings: bySeverity([
-      ...added.map((each) => ({ ...each, rule: clientNotFollowing })),
-      ...found.findings,
-    ]),
-  };
+  const rule = clientNotFollowing;
+  const reported = found.findings.flatMap((each) => (each.rule === rule ? lineText(each.at) : []));
+  const added = gatherEvidence('check', { prepared }).flatMap(({ at, text: message, application }) => {
+    // The rule itself finds the applications that write until a fault.
+    if (reported.some((line) => !application!.neverWrites || line === lineText(at!))) return [];
+    const fix = `Correct this line, so that ${application!.name} matches the servers and Sentinels.`;
+    return findAll(context, [{ ...rule, find: () => [{ at: at!, message, fix, fault: null }] }]);
+  });
+  return { ...found, findings: bySeverity([...added, ...found.findings]) };
 }

@@ -4,7 +4,7 @@ import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { prepareDespiteFailedStarts } from '../../analysis/check/failedStarts.ts';
 import { MAX_REPAIR_RUNS } from '../../analysis/repair/trials.ts';
 import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
-import { withFailureLimit } from '../../analysis/search/eventLimits.ts';
+import { maxFailingEventsOf } from '../../analysis/search/eventLimits.ts';
 import type { SearchFinding, SearchSummary } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { brokenClusterText, failureText } from '../../analysis/verdict/faultSummary.ts';
@@ -32,7 +32,7 @@ import { defaultRunCount, searchOptionsOf, setupWith, typicalScenarioOf } from '
 import { watchInputs } from '../../cli/watchInputs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
-import { isStartFailure } from '../../domain/verdict/verdict.ts';
+import { isStartFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
@@ -115,8 +115,7 @@ async function testOnce(request: TestRequest, host: CommandHost): Promise<Judged
     );
     printToStderr(output, warnings.at(-1)!);
   }
-  const options = searchOptionsOf(request, plan, worker);
-  const { runs, timeMs } = options;
+  const { runs, timeMs } = searchOptionsOf(request, plan, worker);
   const progress =
     request.runs === undefined
       ? startProgress(output, runs, timeMs, plan.space.kind === 'single' ? 'about ' : '')
@@ -130,7 +129,7 @@ async function testOnce(request: TestRequest, host: CommandHost): Promise<Judged
     printToStderr(output, line);
   };
   const judged = await testDeployment(base, setupWith(progress, '', request, host), {
-    ...(!request.watch && withFailureLimit(plan, options)),
+    ...(!request.watch && { maxFailingEvents: maxFailingEventsOf(plan) }),
     ...(!request.quiet && { onFailure }),
     plan,
     skipsShrinking: false,
@@ -141,12 +140,8 @@ async function testOnce(request: TestRequest, host: CommandHost): Promise<Judged
   const { summary } = judged;
   const { time, ...untimed } = request;
   const fixing = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
-  const setup = setupWith(
-    fixing,
-    'trying fixes',
-    time === undefined ? request : { ...untimed, runs: summary.runs },
-    host,
-  );
+  const sameExtent = time === undefined ? request : { ...untimed, runs: summary.runs };
+  const setup = setupWith(fixing, 'trying fixes', sameExtent, host);
   const test = await explainTest(base, judged, setup, request, out).finally(fixing.clear);
   if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
@@ -169,11 +164,7 @@ function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, 
   } else if (request.quiet) {
     const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : '';
     const { lines, rest } = headlineOf({ verdict, result: text, knownFailures }, paint);
-    if (
-      verdict === 'INCONCLUSIVE' ||
-      verdict === 'WARN' ||
-      knownFailures.some((each) => isStartFailure(each) || each.required)
-    )
+    if (verdict === 'INCONCLUSIVE' || verdictFields(verdict, knownFailures).knownFailures.length > 0)
       printText(output, [...lines, ...noteLines(rest)].join('\n'));
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
       printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
@@ -187,11 +178,11 @@ function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, 
         : plan.space.kind === 'single'
           ? suggestedArgs('survive', request, clientArgs(request))
           : continueCommandArgs(request, result);
-    printText(output, deploymentReportText(result, saved, { ...test, next, maxLines }, paint));
+    printText(output, deploymentReportText({ ...test, next, maxLines }, paint));
   } else {
     const next = continueCommandArgs(request, result);
     const context = { ...test, next, maxLines, skipped: skippedProperties(request, plan) };
-    printText(output, searchReportText(result, saved, context, paint));
+    printText(output, searchReportText(context, paint));
   }
 }
 

@@ -2,18 +2,23 @@
 
 import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
 import {
+  originOfTarget,
   type SavedCounterexample,
   type SavedSplitVote,
   saveCounterexamples,
+  saveRun,
   saveSplitVote,
 } from '../../analysis/search/saveCounterexamples.ts';
 import { verdictOfSearch } from '../../analysis/search/search.ts';
-import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
+import { failedOperationsOf, isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { JudgedTest, TestSetup } from '../../analysis/verdict/testDeployment.ts';
 import type { TestSettings } from '../../cli/testPlan.ts';
+import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isStartFailure } from '../../domain/verdict/verdict.ts';
+import { operationCaseText } from '../../experiment/runner/operationRuns.ts';
 import { InterruptedError } from '../../util/environmentError.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
 import type { OperationReport } from './report/operationReport.ts';
 
 export interface ExplainedTest extends JudgedTest {
@@ -21,6 +26,25 @@ export interface ExplainedTest extends JudgedTest {
   readonly saved: readonly SavedCounterexample[];
   readonly splitVote: SavedSplitVote | null;
   readonly advice?: FailureAdvice | undefined;
+}
+
+async function withFailedOperation(
+  base: PreparedRun,
+  { operations, plan }: JudgedTest,
+  folder: string | null,
+): Promise<OperationReport | null> {
+  const [worst] = operations ? failedOperationsOf(operations) : [];
+  if (!operations || !worst) return operations;
+  const { run, check, text, state } = worst.failure!;
+  const { adviseOnOperations } = await import('../../analysis/repair/adviseOnOperations.ts');
+  const advice = await interruptibly(() => adviseOnOperations(base, operations, plan.seed));
+  const texts = {
+    name: `counterexample-${SURVIVES_RESTARTS}`,
+    about: `${text} after ${operationCaseText(worst, base.scenario.deployment)}`,
+    expect: [`{ check: ${check} }`],
+  };
+  const replay = folder === null ? null : saveRun(run, originOfTarget(base), folder, texts);
+  return { ...operations, failure: { ...advice, state, replay } };
 }
 
 /** `folder` is null if no run can be saved. */
@@ -35,7 +59,7 @@ export async function explainTest(
   const hasFailedCheck = verdictOfSearch(summary, knownFailures.filter(isStartFailure)) === 'FAIL';
   const operations: OperationReport | null =
     !hasFailedCheck && knownFailures.some(isOperationFailure)
-      ? await (await import('./failedOperation.ts')).withFailedOperation(test.operations!, base, plan, folder)
+      ? await withFailedOperation(base, test, folder)
       : test.operations;
   const at = operations?.failure?.remedies[0]?.at;
   const isDefaultTest = plan.space.kind === 'single' && require.length === 0 && !client?.length;

@@ -33,9 +33,7 @@ async function runChecks(shape: DeploymentShape) {
   return {
     findingOf,
     text: deploymentReportText(
-      summary,
-      [],
-      { plan, next: [], maxLines: 30, isComplete: true, ownLibraries: [] },
+      { summary: { ...summary, coveredRuns: plan.space.cases.length }, plan, next: [], maxLines: 30 },
       createPaint(false),
     ).replace(/^(PASS|FAIL).*(\n {6}.*)*/, (verdict) => verdict.replaceAll('\n      ', ' ')),
   };

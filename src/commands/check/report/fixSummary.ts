@@ -5,7 +5,6 @@ import { newFindingsOf, repairCostsOf } from '../../../analysis/repair/repairCos
 import type { Revision } from '../../../analysis/repair/revision.ts';
 import { startErrorsOf } from '../../../analysis/repair/startErrors.ts';
 import type { Trials } from '../../../analysis/repair/trials.ts';
-import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '../../../cli/adviceText.ts';
 import { LABEL_WIDTH } from '../../../cli/footer.ts';
 import { operationAdviceTexts } from '../../../cli/operationText.ts';
@@ -32,8 +31,7 @@ async function verdictText(revision: Revision, trials: Trials): Promise<string> 
   const result = isOpen ? first : await trials.test(revision);
   if (result === null)
     return `not tested, because ${startErrorsOf(revision).length > 0 ? 'the cluster cannot start' : 'the files cannot be simulated'}`;
-  const knownFailures = await trials.knownFailures(revision);
-  const verdict = verdictOfSearch(result.summary, knownFailures);
+  const { verdict = 'FAIL', knownFailures = [] } = (await trials.judged(revision)) ?? {};
   const reasons = verdict === 'WARN' ? knownFailures.map(({ code }) => code) : failedTitlesOf(result.summary);
   // The lost writes of a test that has stopped early cannot be compared with those of a whole one.
   const costs = worstCostsOf(result.summary).slice(0, isOpen ? 1 : undefined);

@@ -9,7 +9,7 @@ import { deploymentSource, Revision } from '../../../analysis/repair/revision.ts
 import { MAX_REPAIR_RUNS, Trials } from '../../../analysis/repair/trials.ts';
 import type { Output } from '../../../cli/printing.ts';
 import { printText, startProgress } from '../../../cli/printing.ts';
-import { DEFAULT_TEST, testSetupOf } from '../../../cli/testSetup.ts';
+import { DEFAULT_TEST, setupWith } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
@@ -82,12 +82,7 @@ export async function offerFixes(
   const print = (lines: readonly string[]) => lines.length > 0 && printText(output, `\n${lines.join('\n')}`);
   if (snapshot !== undefined) print(['These files are a snapshot. Fixing them does not change the cluster.']);
   const progress = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
-  const setup = testSetupOf(
-    DEFAULT_TEST,
-    worker,
-    (runs) => progress.update(runs, 'testing fixes'),
-    interrupted,
-  );
+  const setup = setupWith(progress, 'testing fixes', DEFAULT_TEST, { worker, interrupted });
   const base = new Revision(sourceOf(request), context);
   const trials = new Trials(setup, base);
   const outcome = await fixDeployment(base, request, trials).finally(progress.clear);

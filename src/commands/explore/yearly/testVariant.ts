@@ -49,17 +49,11 @@ export async function testVariant(
     return { failure: 'a node cannot start', knownFailures: async () => startFailures };
   const { summary, judge } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: true });
   const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
-  const unmeasured = summary.findings.flatMap(({ check, verdict }): KnownFailure[] =>
-    failed === undefined && check.requirement !== null && verdict === 'not tested'
-      ? [
-          {
-            source: 'run',
-            code: 'test-inconclusive',
-            text: `sentinelsim test cannot measure "${check.name}".`,
-          },
-        ]
-      : [],
-  );
+  const unmeasured = summary.findings.flatMap(({ check, verdict }): KnownFailure[] => {
+    if (failed !== undefined || check.requirement === null || verdict !== 'not tested') return [];
+    const text = `sentinelsim test cannot measure "${check.name}".`;
+    return [{ source: 'run', code: 'test-inconclusive', text }];
+  });
   const missed = summary.findings.find(
     ({ verdict, check, atPercentile }) =>
       verdict === 'falsified' && check.requirement !== null && atPercentile === null,

@@ -1,7 +1,6 @@
 /** `sentinelsim test --baseline`: tests two deployments, and fails only on what has become worse. */
 
 import { saveCounterexamples } from '../../../analysis/search/saveCounterexamples.ts';
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { type JudgedTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
@@ -59,20 +58,6 @@ import {
 import { checkRollout } from './rollout/checkRollout.ts';
 import { isUnchanged } from './unchanged.ts';
 
-async function runTest(
-  request: TestRequest,
-  base: PreparedRun,
-  plan: SearchPlan,
-  label: string,
-  host: CommandHost,
-): Promise<JudgedTest> {
-  const { runs, timeMs } = searchOptionsOf(request, plan, host.worker);
-  const progress = startProgress(host.output, runs, timeMs);
-  return testDeployment(base, setupWith(progress, label, request, host), { plan })
-    .then(({ judge }) => judge())
-    .finally(progress.clear);
-}
-
 /** `old` is null if it is the same as `base`. */
 async function testBoth(
   request: TestRequest,
@@ -81,15 +66,19 @@ async function testBoth(
   host: CommandHost,
 ): Promise<[before: JudgedTest, after: JudgedTest]> {
   const { time, ...untimed } = request;
-  const plan = await interruptibly(() => buildSearchPlan(request, base));
-  if (time === undefined)
-    announceLongWork(
-      host.output,
-      (old === null ? [base] : [old, base]).map(typicalScenarioOf),
-      (old === null ? 1 : 2) * searchOptionsOf(request, plan, host.worker).runs,
-      request.workers,
-    );
-  const after = await runTest(request, base, plan, '', host);
+  const runTest = async (settings: TestRequest, prepared: PreparedRun): Promise<JudgedTest> => {
+    const plan = await interruptibly(() => buildSearchPlan(settings, prepared));
+    const { runs, timeMs } = searchOptionsOf(settings, plan, host.worker);
+    const scenarios = [old ?? [], base].flat().map(typicalScenarioOf);
+    if (time === undefined && prepared === base)
+      announceLongWork(host.output, scenarios, scenarios.length * runs, request.workers);
+    const progress = startProgress(host.output, runs, timeMs);
+    const setup = setupWith(progress, prepared === base ? '' : 'baseline', settings, host);
+    return testDeployment(prepared, setup, { plan })
+      .then(({ judge }) => judge())
+      .finally(progress.clear);
+  };
+  const after = await runTest(request, base);
   if (old === null || host.interrupted.aborted) return [after, after];
   // A threshold may name a node that the baseline lacks.
   const require = [...projectThresholdsOfTest(base), ...request.require].filter(
@@ -99,8 +88,7 @@ async function testBoth(
         unlessInputError(() => collectRequirements(withTestClients(old), [text]))),
   );
   const same = { ...untimed, require, ...(time !== undefined && { runs: after.summary.coveredRuns }) };
-  const oldPlan = await interruptibly(() => buildSearchPlan(same, old));
-  return [await runTest(same, old, oldPlan, 'baseline', host), after];
+  return [await runTest(same, old), after];
 }
 
 function resultText(
@@ -197,14 +185,8 @@ async function compare(
   );
   const differences = await interruptibly(() => differencesOf(before, after, difference));
   const verdict = verdictOfDifferences(differences, before, after);
-  const saved =
-    out === null
-      ? []
-      : saveCounterexamples(
-          differences.flatMap(({ finding }) => finding ?? []),
-          plan,
-          out,
-        );
+  const findings = differences.flatMap(({ finding }) => finding ?? []);
+  const saved = out === null ? [] : saveCounterexamples(findings, plan, out);
   const comparison: BaselineResult = {
     verdict,
     result:

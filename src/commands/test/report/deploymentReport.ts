@@ -1,13 +1,12 @@
 /** The terminal report of `sentinelsim test` for the built-in checks: verdict, table, and runs to replay. */
 
 import { adviceOn, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
 import { brokenClusterText, failureText, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
-import type { OwnLibraryResult } from '../../../analysis/verdict/testDeployment.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
@@ -149,13 +148,8 @@ function briefRows(search: SearchSummary, plan: SearchPlan, subjects: readonly R
   return [...failedRows(failed, plan), ...marked(marks), ...passedRow(search, subjects)];
 }
 
-export function deploymentReportText(
-  search: SearchSummary,
-  saved: readonly SavedCounterexample[],
-  context: ReportContext,
-  paint: Paint,
-): string {
-  const { plan, knownFailures = [], splitVote = null, operations = null } = context;
+export function deploymentReportText(context: ReportContext, paint: Paint): string {
+  const { summary: search, plan, knownFailures = [], splitVote = null, operations = null } = context;
   const isVerbose = context.maxLines === Number.POSITIVE_INFINITY;
   const verdict = verdictOfSearch(search, knownFailures);
   const result =
@@ -173,10 +167,10 @@ export function deploymentReportText(
           operations,
         });
   // The run that the report shows must be the one that its headline names.
-  const leadFirst = saved.toSorted(
+  const leadFirst = (context.saved ?? []).toSorted(
     (a, b) => Number(b.finding === failed[0]) - Number(a.finding === failed[0]),
   );
-  return assembleReport(search, leadFirst, context, paint, {
+  return assembleReport({ ...context, saved: leadFirst }, paint, {
     headline: headlineOf({ verdict, result, knownFailures }, paint),
     notes: [...(isVerbose ? downtimeReasonOf(search) : []), ...notesOf(search, context, verdict)],
     placementFix: failed

@@ -21,6 +21,7 @@ import { operationAdviceLines } from './operationReport.ts';
 
 export interface ReportContext extends Partial<ExplainedTest> {
   readonly plan: SearchPlan;
+  readonly summary: SearchSummary;
   /** The command to suggest if nothing failed, or if it writes the fix. */
   readonly next: readonly string[];
   /** Infinite with `--verbose`. */
@@ -142,14 +143,21 @@ function savedLines(runs: readonly SavedCounterexample[], replays: readonly stri
 const MIN_ROW_LINES = 4;
 
 export function assembleReport(
-  search: SearchSummary,
-  saved: readonly SavedCounterexample[],
   context: ReportContext,
   paint: Paint,
   { headline: { lines: verdict, rest }, notes = [], placementFix, rows, method, alsoNext = [] }: ReportParts,
 ): string {
+  const {
+    summary: search,
+    saved = [],
+    plan,
+    next,
+    maxLines,
+    advice,
+    operations,
+    knownFailures = [],
+  } = context;
   if (search.runs === 0) return 'No run finished.';
-  const { plan, next, maxLines, advice, operations, knownFailures = [] } = context;
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const cannotStart = knownFailures.some(isStartFailure);
   const runs = distinctRuns(saved);

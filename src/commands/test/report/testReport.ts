@@ -1,6 +1,5 @@
 /** The terminal report of `sentinelsim test` for protocol properties and requirements. */
 
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import { measuredText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
@@ -109,13 +108,8 @@ function countRows(findings: readonly SearchFinding[], paint: Paint): string[][]
 
 const ROW_ORDER: readonly SearchFinding['verdict'][] = ['falsified', 'held', 'not tested'];
 
-export function searchReportText(
-  search: SearchSummary,
-  saved: readonly SavedCounterexample[],
-  context: PropertyReportContext,
-  paint: Paint,
-): string {
-  const { plan, skipped, knownFailures = [] } = context;
+export function searchReportText(context: PropertyReportContext, paint: Paint): string {
+  const { summary: search, plan, skipped, knownFailures = [] } = context;
   const { findings } = search;
   const title = `  ${'Check'.padEnd(NAME_WIDTH)}${'Exercised in'.padStart(RUNS_WIDTH)}   `;
   const sorted = ROW_ORDER.flatMap((verdict) => findings.filter((each) => each.verdict === verdict));
@@ -125,7 +119,7 @@ export function searchReportText(
   const hasTimes = listed.some(({ tally, atPercentile }) => tally.tightest !== null || atPercentile !== null);
   const verdict = verdictOfSearch(search, knownFailures);
   const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search);
-  return assembleReport(search, saved, context, paint, {
+  return assembleReport(context, paint, {
     headline: headlineOf({ verdict, result: text, knownFailures }, paint),
     rows: [
       ...(listed.length === 0

@@ -107,7 +107,10 @@ function report(
   files: readonly SavedCounterexample[],
   reportContext = context,
 ) {
-  return searchReportText(searchOf(findings), files, reportContext, createPaint(false));
+  return searchReportText(
+    { ...reportContext, summary: searchOf(findings), saved: files },
+    createPaint(false),
+  );
 }
 
 describe('terminal report', () => {
