@@ -34,7 +34,7 @@ import { escapeLine } from '../../src/util/text/escapes.ts';
 import { pluralize } from '../../src/util/text/format.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
-import { isCheckError, orViolation } from './checkErrors.ts';
+import { isCheckError, isSkip, orViolation } from './checkErrors.ts';
 import { aProperty, checkRun, evaluateRun } from './checkRun.ts';
 import { saveCounterexample, shrinkAndSave } from './saveCounterexample.ts';
 import { isFastCheckProperty, syncPropertyOf } from './syncPropertyOf.ts';
@@ -181,10 +181,15 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
 
 const judgeOfProperty = (property: Property): Judge =>
   cachedJudge(({ prepared, seed }) => {
-    const evaluated = orViolation(() => evaluateRun(prepared, seed, [property]));
-    if ('property' in evaluated) return evaluated;
-    const { violation, violatedAtMs } = evaluated.judgements[0]!.verdict;
-    return violation === null ? null : { violation, violatedAtMs };
+    try {
+      const evaluated = orViolation(() => evaluateRun(prepared, seed, [property]));
+      if ('property' in evaluated) return evaluated;
+      const { violation, violatedAtMs } = evaluated.judgements[0]!.verdict;
+      return violation === null ? null : { violation, violatedAtMs };
+    } catch (error) {
+      if (isSkip(error)) return null;
+      throw error;
+    }
   });
 
 function assertOnDrawnRuns(
@@ -225,6 +230,7 @@ function assertOnDrawnRuns(
       return holds(run);
     } catch (error) {
       if (violated !== undefined) return true;
+      if (isSkip(error)) throw error;
       thrown = { error };
       throw new fc.PreconditionFailure(true);
     }
@@ -238,7 +244,7 @@ function assertOnDrawnRuns(
   if (details.failed) {
     const run = details.counterexample?.[0];
     if (!run || !violated)
-      throw new Error(`${details.errorInstance}\n${fc.defaultReportMessage(details)}`, {
+      throw new Error([details.errorInstance ?? [], fc.defaultReportMessage(details)].flat().join('\n'), {
         cause: details.errorInstance,
       });
     const { name } = violated.property;

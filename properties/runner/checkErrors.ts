@@ -1,5 +1,6 @@
 /** Tells an exception in a property's own code from a violation, and names the property. */
 
+import fc from 'fast-check';
 import type { Failure } from '../../src/experiment/shrinking/failingRun.ts';
 import type { CheckContext, Checker, Property } from '../definition/property.ts';
 
@@ -13,13 +14,16 @@ const checkErrors = new WeakSet<object>();
 
 export const isCheckError = (error: unknown): boolean => checkErrors.has(Object(error));
 
+/** What `fc.pre` throws. Unlike `instanceof`, this recognizes every copy and version of fast-check. */
+export const isSkip = (error: unknown): boolean => fc.PreconditionFailure.isFailure(error);
+
 /** Chai, vitest and Node name it `AssertionError`, and Jest adds `matcherResult`. */
 const isAssertionError = (error: unknown): error is Error =>
   Object(error).name === 'AssertionError' || 'matcherResult' in Object(error);
 
 function namedError(error: unknown, property: Property, { cluster, zeroUs, seed }: CheckContext): unknown {
   const { name } = property;
-  if (isCheckError(error)) return error;
+  if (isCheckError(error) || isSkip(error)) return error;
   if (isAssertionError(error)) {
     const violatedAtMs = (cluster.world.nowUs - zeroUs) / 1000;
     violations.set(error, {

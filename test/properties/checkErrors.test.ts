@@ -1,4 +1,5 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -61,4 +62,45 @@ test('a failed expect in a check is a violation', () => {
   );
   expect(existsSync(join(folder, 'counterexample-strict.yaml'))).toBe(true);
   expect(() => checkRun(run.prepared, run.seed, [strict])).toThrow('to have a length of');
+});
+
+// The CommonJS build is a second copy of fast-check, as a user's own is.
+const { pre } = createRequire(import.meta.url)('fast-check');
+
+test.each([
+  ['drawn runs', (property, options) => assertProperty(property, runs, options)],
+  [
+    'a predicate',
+    (property, options) =>
+      assertProperty(
+        fc.property(runs, (each) => violationOf(property, each) === null),
+        options,
+      ),
+  ],
+])('`fc.pre` in a check skips the run, with %s', (_, check) => {
+  let calls = 0;
+  const skipping = (name, applies, holds) =>
+    defineProperty({
+      name,
+      check: ({ atEnd, assert }) =>
+        atEnd(({ result }) => {
+          pre(applies(result));
+          assert(holds);
+        }),
+    });
+  const options = { seed: 1, numRuns: 3, out: join(folder, 'skipped') };
+  expect(
+    check(
+      skipping('every-other', () => ++calls % 2 === 0, true),
+      options,
+    ).runs,
+  ).toBe(3);
+  expect(calls).toBe(6);
+  // Shrinking tries the run without its fault, which is skipped.
+  expect(() =>
+    check(
+      skipping('with-fault', ({ actions }) => actions.length > 0, false),
+      options,
+    ),
+  ).toThrow(/skipped.*\.yaml/);
 });
