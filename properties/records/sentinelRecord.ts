@@ -97,6 +97,8 @@ export class SentinelRecord extends ProcessRecord {
   forgottenEpoch = -1;
   /** True once a command or an unsaved config file has made it forget nodes. */
   hasForgotten = false;
+  /** @deprecated Listen for `resolve-failed`. True once the lookup of a hostname has failed. */
+  hasFailedLookup = false;
   readonly masters = new Map<string, MasterRecord>();
   views: readonly View[] = [];
   /** The hello that the Sentinel has read last. */
@@ -185,6 +187,7 @@ export class SentinelRecord extends ProcessRecord {
     const isEarlyReset = name === '+reset-master' && this.incarnation !== this.process.incarnation;
     if (isUnclear || isEarlyReset || name === '+sentinel-address-switch') this.suspend();
     this.lastEvent = name;
+    this.hasFailedLookup ||= name === 'resolve-failed';
     if (name === '+monitor' || name === '+reset-master') this.seenHellos.clear();
     if (name === '+monitor' && this.incarnation !== this.process.incarnation) this.#start(atMs);
     if (name === '+new-epoch') this.epoch = event.epoch;
