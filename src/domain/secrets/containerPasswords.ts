@@ -2,8 +2,17 @@
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { likelyPasswordsIn, passwordReplacer } from '../../util/text/knownPasswords.ts';
 import { isPasswordPosition } from '../../util/text/passwordSyntax.ts';
-import { ASSIGNMENT, assignmentsIn, type ContainerText, isCode, unquoted } from './containerTexts.ts';
+import {
+  ASSIGNMENT,
+  assignmentsIn,
+  type ContainerText,
+  isCode,
+  isShellScript,
+  unquoted,
+  withoutComments,
+} from './containerTexts.ts';
 import { lowerWordsOf } from './publicWords.ts';
+import { passwordsInScripts, spellingPattern } from './scriptPasswords.ts';
 import type { StandIns } from './standIns.ts';
 
 /** Names such as `REDIS_AUTH` or `DB_PASS_FILE`. */
@@ -64,10 +73,15 @@ function addJoinedPasswords(values: readonly string[], code: string, standIns: S
   }
 }
 
+/** A sourced file needs neither a `#!` line nor an extension. */
+const mayBeScript = (each: ContainerText): boolean =>
+  isShellScript(each) || /(?:^|\s)\w+=|\$\{\w+:?[-=]|\b(?:echo|printf|cat) /.test(withoutComments(each.text));
+
 /** Adds the passwords that only the containers have to `standIns`, and returns the function that replaces all. */
 export function containerPasswordReplacer(
   texts: readonly ContainerText[],
   publicWords: ReadonlySet<string>,
+  settings: readonly string[],
   standIns: StandIns,
 ): (text: ContainerText) => string {
   const { replacements } = standIns;
@@ -89,13 +103,33 @@ export function containerPasswordReplacer(
   }
   for (const text of new Set(likelyPasswordsIn(all)))
     if (!isPublic(text) && isLiteralPassword(text, all)) standIns.add(text);
+  const scripts = new Set(texts.filter(mayBeScript).map(({ text }) => text));
+  const spelled = [...passwordsInScripts([...scripts])].filter(
+    ([, password]) => !settings.some((setting) => setting.includes(password)),
+  );
+  const passwords = spelled.map(([, password]) => password);
+  for (const password of passwords) standIns.add(password);
   addJoinedPasswords(
-    values.map(({ text }) => text).filter((text) => !isPublic(text)),
+    [...new Set([...values.map(({ text }) => text).filter((text) => !isPublic(text)), ...passwords])],
     code,
     standIns,
   );
+  for (const [spelling, password] of spelled) standIns.set(spelling, replacements.get(password)!);
 
-  const replace = passwordReplacer(replacements);
+  const replaceKnown = passwordReplacer(replacements);
+  // Even an ordinary word is replaced everywhere, because a script may compare it, or copy it into a file.
+  const words = spelled
+    .map(([spelling]) => spelling)
+    .sort((a, b) => b.length - a.length)
+    .map(
+      (word) =>
+        [new RegExp(String.raw`(?<!(?<!\\)\w)${spellingPattern(word)}(?!\.?\w|-\d|=\S)`, 'g'), word] as const,
+    );
+  const replace = (text: string) =>
+    words.reduce(
+      (result, [pattern, word]) => result.replace(pattern, () => replacements.get(word)!),
+      replaceKnown(text),
+    );
   const sources = passwordSourcesIn(code);
   const replaceAfter = (before: string, text: string) => {
     const lead = replace(before);

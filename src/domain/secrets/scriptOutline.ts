@@ -6,6 +6,8 @@
 export interface TextSpan {
   readonly start: number;
   readonly text: string;
+  /** True for a here-document that is not expanded. */
+  readonly isVerbatim?: boolean;
 }
 
 export interface OutlinedCommand {
@@ -13,6 +15,8 @@ export interface OutlinedCommand {
   readonly words: TextSpan[];
   /** Its here-documents and here-strings. */
   readonly inputs: TextSpan[];
+  /** The targets of its `>` and `>>`. */
+  readonly outputs: TextSpan[];
   readonly pipedFrom: OutlinedCommand | null;
 }
 
@@ -57,18 +61,19 @@ export function outlineOf(script: string): ScriptOutline {
     depth--;
   }
 
-  function readDocument(command: OutlinedCommand, delimiter: string): void {
+  function readDocument(command: OutlinedCommand, word: string): void {
+    const delimiter = word.replace(/["'\\]/g, '');
     const start = at;
     let end = at;
     while (at < script.length && take(/[^\n]*\n?/y).replace(/^\t+|\n$/g, '') !== delimiter) end = at;
     for (const spans of [command.inputs, outline.literals])
-      spans.push({ start, text: script.slice(start, end) });
+      spans.push({ start, text: script.slice(start, end), isVerbatim: delimiter !== word });
   }
 
   /** With `isData`, the words are those of an array or of arithmetic. */
   function readList(end: string, isData = false): void {
     const begin = (pipedFrom: OutlinedCommand | null): OutlinedCommand => {
-      const next = { words: [], inputs: [], pipedFrom };
+      const next = { words: [], inputs: [], outputs: [], pipedFrom };
       if (!isData) outline.commands.push(next);
       return next;
     };
@@ -85,9 +90,9 @@ export function outlineOf(script: string): ScriptOutline {
         isTest = command.words.at(-1)!.text === '[[' || (isTest && command.words.at(-1)!.text !== ']]');
       } else if (isTest) continue;
       else if (operator === '<<<') command.inputs.push(word());
-      else if (operator.startsWith('<<') && !isData)
-        documents.push([command, word().text.replace(/["'\\]/g, '')]);
-      else if (/[<>]/.test(operator)) word();
+      else if (operator.startsWith('<<') && !isData) documents.push([command, word().text]);
+      else if (operator.includes('>')) command.outputs.push(word());
+      else if (operator.includes('<')) word();
       else {
         if (operator === '(') readList(')', isData || script[at] === '(');
         if (operator === '\n') for (const each of documents.splice(0)) readDocument(...each);

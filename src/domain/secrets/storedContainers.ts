@@ -63,7 +63,7 @@ export function storedContainersOf(
   const settings = settingTextsOf({ ...deployment, ...mapTexts(used, () => '') });
   const publicWords = new Set([...redisWords(), ...lowerWordsOf(settings.join(' '))]);
 
-  const replacePasswords = containerPasswordReplacer(base64.textsOf(used), publicWords, standIns);
+  const replacePasswords = containerPasswordReplacer(base64.textsOf(used), publicWords, settings, standIns);
   const commented = base64.map(used, replacePasswords);
   for (const standIn of standIns.replacements.values())
     for (const word of lowerWordsOf(`${standIn} ${btoa(encodeURI(standIn))}`)) publicWords.add(word);

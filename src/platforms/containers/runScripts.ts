@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { distFile } from '../../util/distFile.ts';
 import { currentFileOverrides } from '../../util/parsing/readFiles.ts';
+import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { rememberTokenPrefixes } from '../../util/text/randomTokens.ts';
 import { type Container, failedStart, type StartResult } from './container.ts';
 import type { ScriptWorkerInput, ScriptWorkerMessage } from './firstStart/thread.ts';
@@ -97,6 +98,7 @@ export function runScripts(
       messageCount++;
       if (received.message === null) break;
       all[received.message.index] = received.message.start;
+      rememberPasswords(received.message.passwords);
       rememberTokenPrefixes(received.message.tokenPrefixes);
     } else if (Atomics.wait(counters, 0, messageCount, POLL_INTERVAL_MS) === 'timed-out') {
       if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) break;

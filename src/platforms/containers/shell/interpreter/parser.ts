@@ -347,8 +347,16 @@ const MAX_PARSED_LENGTH = 500_000;
 const syntaxTrees = new Map<string, Partial<Record<Dialect, Script>>>();
 let parsedLength = 0;
 
+let scriptObserver: ((text: string) => void) | undefined;
+
+/** The observer gets each text before it runs: a command, a script, a sourced file or the argument of `eval`. */
+export function observeScripts(observer: (text: string) => void): void {
+  scriptObserver = observer;
+}
+
 /** All processes that run the same text share its syntax tree. */
 export function parseScript(text: string, dialect: Dialect): Script {
+  scriptObserver?.(text);
   const known = syntaxTrees.get(text);
   if (known?.[dialect] !== undefined) return known[dialect];
   const script = new Parser(text, dialect).script();

@@ -1,0 +1,190 @@
+/** Finds the passwords that a shell script spells out. It reads the text, so it also covers branches that never run. */
+import { memoizeText } from '../../util/memoize.ts';
+import { likelyPasswordsIn, rememberPasswords } from '../../util/text/knownPasswords.ts';
+import { findPasswords, mayHavePassword } from '../../util/text/passwordSyntax.ts';
+import { lowerWordsOf, redisWords } from './publicWords.ts';
+import { callOf, innerScriptsOf, type OutlinedCommand, outlineOf } from './scriptOutline.ts';
+import { isShellWord } from './unsimulatedArguments.ts';
+
+/** Variables, keys and files such as `DBPASS`, `SECRET_KEY`, `PASSWORD_2` and `token.txt`. */
+const PASSWORD_NAME =
+  /(?:(?<!by)pass(?:w(?:or)?d|phrase)?|(?<![a-z])pwd?|secret|token|auth|(?:secret|access|api)_?key)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$/i;
+/** Patterns, formats, references, templates, paths, options and stand-ins. */
+const NOT_LITERAL =
+  /\.[*+]|%[sbq](?![a-z])|\[\^|\[:|\w-\w\]|\\[\d(]|\$[{(]|\{\{|^\$\w+$|^([%@]|__).*\1$|^<.*>$|^[.~]{0,2}\/[a-z.]|^\s*-|(?<![a-z][-_]?)secret[-_]\d{1,3}\b|^omitted$|\$\uE000|\n/;
+/** A generated password may contain any of those by chance. */
+const GENERATED =
+  /^(?=.*[a-z])(?=.*[A-Z])(?=.*\d)(?!\/|--|.*(?:\w-\w\]|\$\{\w+\}|\{\{.*\}\}|secret[-_]\d))[!-~]{8,}$/;
+/** A shorter text may be a counter, a switch or a separator. */
+const MIN_LENGTH = 4;
+const MAX_LENGTH = 1000;
+const MIN_PART_LENGTH = 6;
+
+/** Private-use characters enclose the name of an expansion, so that a literal `$` differs from it. */
+const EXPANSION = /\uE000(\w*)\uE001/;
+/** `$(…)`, `${…}` or backquotes, with one level of nesting. */
+const ENCLOSED = /\$\((?:[^()]|\([^()]*\))*\)|\$\{(?:[^{}]|\{[^{}]*\})*\}|`[^`]*`/.source;
+const ESCAPE_OR_EXPANSION = new RegExp(String.raw`\\(.)|${ENCLOSED}|\$(?:[A-Za-z_]\w*|[\d@*#?!$])`, 'gs');
+/** The closing quote is optional, which avoids exponential backtracking. */
+const WORD_PART = new RegExp(
+  String.raw`\$?'([^']*)'|"((?:\\.|${ENCLOSED}|[^"\\])*)"?|(?:\\.|${ENCLOSED}|(?!\$')[^'"\\])+`,
+  'gs',
+);
+const DEFAULT_VALUE = /\$\{(\w+):?[-=](?=((?:[^{}]|\{[^{}]*\})*)\})/g;
+const SUBSTITUTION = /\bs([/|#,@])(.*?)\1(.*?)\1/g;
+const COMPARISON = /\$\{?(\w+)\}?"? +[=!]?= +('[^']*'|"[^"]*"|[^\s;]+)/g;
+/** `key = value` and `key: value` in a file of another program, and the password of a `.netrc` entry. */
+const FILE_ENTRY =
+  /(?:\b(\w+)["']? *[=:] *|(?:^ *|\blogin \S+ +)(password) +(?![=:]))(?=("[^"\n]*"|'[^'\n]*'|[^\s"';,]+))/gm;
+
+const expanded = (text: string, isQuoted: boolean): string =>
+  text.replace(ESCAPE_OR_EXPANSION, (all, escaped?: string) => {
+    if (escaped === undefined) return `\uE000${/^\$\{?(\w+)/.exec(all)?.[1] ?? ''}\uE001`;
+    return isQuoted && !'"$`\\'.includes(escaped) ? all : escaped;
+  });
+
+/** A word without its quoting. */
+const decoded = (word: string): string =>
+  word.replace(
+    WORD_PART,
+    (all, single?: string, double?: string) => single ?? expanded(double ?? all, double !== undefined),
+  );
+
+/** What a command prints or passes on, as far as its text tells. */
+function outputOf(command: OutlinedCommand | null): string {
+  if (command === null) return '';
+  const [program, ...args] = callOf(command).map(({ text }) => decoded(text));
+  const operands = args.filter((arg) => !/^-[neE-]+$/.test(arg));
+  if (program === 'echo') return operands.join(' ').replaceAll('\\n', '\n');
+  if (program === 'printf') {
+    const filled = operands.shift()?.replace(/%[sbqd]/g, () => operands.shift() ?? '');
+    return [filled?.replaceAll('\\n', '\n'), ...operands].join('\n');
+  }
+  const inputs = command.inputs.map(({ text, isVerbatim }) => {
+    if (isVerbatim === undefined) return decoded(text);
+    return isVerbatim ? text : expanded(text, true);
+  });
+  return inputs.join('') + outputOf(command.pipedFrom);
+}
+
+/** A value that goes into a variable, key or file, with its word if that is quoted in pieces. */
+type Binding = readonly [name: string, value: string, word?: string];
+
+function assigned(name: string, word: string): Binding[] {
+  const [, list] = /^\((.*)\)$/s.exec(word) ?? [];
+  if (list !== undefined)
+    return outlineOf(list).commands.flatMap(({ words }) => words.flatMap(({ text }) => assigned(name, text)));
+  const [, substitution = ''] = /^"?(?:\$\(|`)(.*)[)`]"?$/s.exec(word) ?? [];
+  // A script that decodes a value needs its stand-in encoded, which `storedContainersOf` does.
+  const printing = /base64 -|\b(?:cut|sed|awk)\b/.test(substitution) ? [] : outlineOf(substitution).commands;
+  return [
+    (word.match(WORD_PART)?.length ?? 0) > 1 ? [name, decoded(word), word] : [name, decoded(word)],
+    ...printing.map((command): Binding => [name, outputOf(command).trim()]),
+  ];
+}
+
+function bindingsOf(command: OutlinedCommand): Binding[] {
+  const [program = '', ...args] = callOf(command).map(({ text }) => decoded(text));
+  const output = outputOf(command).trim();
+  const targets = [
+    ...command.outputs.map(({ text }) => decoded(text)),
+    ...(program === 'tee' || program === 'read' ? args : []),
+  ].filter((target) => !/^(?:\d$|\/dev\/)/.test(target));
+  const isMessage = targets.length === 0;
+  const operands = /^(?:echo|printf|sed|[ef]?grep|awk)$/.test(program) ? [] : args;
+  const line = [program, ...operands]
+    .map((word) => (/^[\w./-]+$/.test(word) ? word : JSON.stringify(word)))
+    .join(' ');
+  const substitutions = program === 'sed' ? args.flatMap((arg) => [...arg.matchAll(SUBSTITUTION)]) : [];
+  const passwords = [
+    ...operands.flatMap((arg) => (/\s/.test(arg) ? [] : likelyPasswordsIn(arg))),
+    ...findPasswords(line).filter((value) => operands.includes(value) || operands.includes(`>${value}`)),
+    ...substitutions.flatMap((each) => likelyPasswordsIn(each[3]!)),
+    // In a message, a plain word is prose, as in "auth failed".
+    ...likelyPasswordsIn(output).filter((value) => !isMessage || !/^[A-Za-z][a-z ]*\W*$/.test(value)),
+  ];
+  return [
+    ...command.words.flatMap(({ text }) => {
+      const [, name, word] = /^(\w+)\+?=(.*)$/s.exec(text) ?? [];
+      if (name === undefined) return [];
+      const within = likelyPasswordsIn(decoded(word!)).map((value): Binding => ['password', value]);
+      return [...assigned(name, word!), ...within];
+    }),
+    ...passwords.map((value): Binding => ['password', value]),
+    ...substitutions.flatMap(([, , marker, value]): Binding[] =>
+      /\s/.test(value!) || mayHavePassword(value!) ? [] : [[marker!.replace(/[\W_]+$/, ''), value!]],
+    ),
+    // The last field is the password in files such as `.pgpass`.
+    ...targets.flatMap((target): Binding[] =>
+      /\s|=./.test(output) ? [] : [[target, output.split(':').at(-1)!]],
+    ),
+    ...[...(isMessage ? '' : output).matchAll(FILE_ENTRY)].map(
+      ([, key, word, value]): Binding => [(key ?? word)!, value!.replace(/^["']|["']$/g, '')],
+    ),
+  ];
+}
+
+function bindingsIn(script: string): Binding[] {
+  const outline = outlineOf(script);
+  return [
+    ...outline.commands.flatMap(bindingsOf),
+    ...[...script.matchAll(DEFAULT_VALUE), ...script.matchAll(COMPARISON)].flatMap(([, name, word]) =>
+      assigned(name!, word!),
+    ),
+    ...innerScriptsOf(script, outline).flatMap(({ text }) => bindingsIn(text)),
+  ];
+}
+
+/** Matches a text with or without backslashes before its punctuation. */
+export const spellingPattern = (text: string): string => text.replace(/\W/g, (sign) => `\\\\{0,3}\\${sign}`);
+
+/** Whether the scripts depend on the text itself: it is a setting, a name, or a marker that they replace in a template. */
+function hasMeaning(value: string, code: string): boolean {
+  const words = lowerWordsOf(value);
+  const isKnown = (word: string) => redisWords().has(word) || isShellWord(word);
+  if (words.length === 0 || /^\d{1,5}$/.test(value) || likelyPasswordsIn(value).length > 0) return true;
+  if (/^\W*\w+\W*$|\s/.test(value) && words.every(isKnown)) return true;
+  if (
+    /\s/.test(value) &&
+    /^(?:requirepass|masterauth|sentinel|user|auth|noauth|wrongpass|err|authentication|invalid)$/.test(
+      words[0]!,
+    )
+  )
+    return true;
+  const uses = String.raw`\$\{?${spellingPattern(value)}\b|(?:\bs[/|#,@]|\$\{\w+//?|sub\(.)${spellingPattern(value)}`;
+  return /^(?:\w+|[^a-z]+|[^A-Z\d]+)$/.test(value) && new RegExp(uses).test(code);
+}
+
+/** Maps the passwords, and their other spellings in the scripts, to the passwords. */
+export function passwordsInScripts(scripts: readonly string[]): Map<string, string> {
+  const code = scripts.join('\n');
+  const passwords = new Map<string, string>();
+  if (!mayHavePassword(code) && !/key/i.test(code)) return passwords;
+  // In `/run/secrets/$SECRET`, the variable only names a file.
+  const inPaths = new Set([...code.matchAll(/[\s=]"?(?:\/[\w.-]+)+\/\$\{?(\w+)/g)].map(([, name]) => name));
+  const bindings = scripts.flatMap(bindingsIn).filter(([name]) => !inPaths.has(name));
+  const names = new Set(bindings.map(([name]) => name).filter((name) => PASSWORD_NAME.test(name)));
+  // The set grows by the variables that are copied into a password.
+  for (const name of names)
+    for (const [, value, word] of bindings.filter((binding) => binding[0] === name)) {
+      if (value.length > MAX_LENGTH || (NOT_LITERAL.test(value) && !GENERATED.test(value))) continue;
+      const parts = value.split(EXPANSION);
+      if (parts.length === 3 && parts[0] === '' && parts[2] === '') names.add(parts[1]!);
+      const isLiteral = (part: string) =>
+        parts.length === 1
+          ? part.length >= MIN_LENGTH
+          : part.length >= MIN_PART_LENGTH && !/[\s/]/.test(part);
+      for (const part of parts.filter((part, index) => index % 2 === 0 && isLiteral(part))) {
+        if (hasMeaning(part, code)) continue;
+        const spellings = code.match(new RegExp(spellingPattern(part), 'g')) ?? [];
+        for (const each of [part, ...spellings, ...(word && part === value ? [word] : [])])
+          passwords.set(each, part);
+      }
+    }
+  return passwords;
+}
+
+const passwordsOf = memoizeText((script) => [...passwordsInScripts([script]).keys()]);
+
+/** Tells the escapers the passwords of a script, which it may print, and which a diagnostic may quote. */
+export const rememberScript = (script: string): void => rememberPasswords(passwordsOf(script));

@@ -1,0 +1,118 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { embeddedScenarioJson } from '../../../src/commands/lab/embeddedScenario.ts';
+import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
+import { passwordsInScripts } from '../../../src/domain/secrets/scriptPasswords.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
+import { parseWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
+import { forgetPasswords, maskJson } from '../../../src/util/text/knownPasswords.ts';
+import { composeProject } from '../../platforms/runtime/clusters.ts';
+import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
+
+/** Each `§` becomes a password of its line, and `¤` starts the name of a variable, or reads it after `$`. */
+const LINES = String.raw`¤_PASSWORD=§; echo "app:$¤_PASSWORD" >> f; [ "$¤_PASSWORD" = § ] || exit 1
+export A=1 ¤_SECRET="§" B=2; echo $¤_SECRET >> f
+readonly ¤_TOKEN='§ and §x'; echo $¤_TOKEN >> f
+¤PASS='§$1;(a&b)/%'; echo $¤PASS >> f
+¤_PW="§\$\"x"; echo $¤_PW >> f
+¤_PW='§'\''s'"§"; echo $¤_PW >> f
+¤_SECRET_KEY=§ && echo $¤_SECRET_KEY >> f
+¤_PASSWORD="$\{UNSET:-$\{OTHER:-§}}"; echo $¤_PASSWORD >> f
+: "$\{¤_PASSWORD:=§}"; echo $¤_PASSWORD >> f
+¤_PASSWORD="§-$HOSTNAME"; echo $¤_PASSWORD >> f
+¤_PASSWORD=$(echo §); echo $¤_PASSWORD >> f
+¤=§; ¤_TOKEN=$¤; echo $¤_TOKEN >> f
+¤() { local token=§; echo $token >> f; }; ¤
+¤=postgres://app:§@db/main; echo $¤ | cut -d: -f3 >> f
+echo "machine db login app password §" >> f
+¤_PW=§-secret-24; ¤_TOKEN='$§.*X1'; echo $¤_PW $¤_TOKEN >> f
+echo § > password.txt
+echo "db:5432:*:app:§" | tee .pgpass
+printf 'user=%s\npassword=%s\nhost=db\n' app § >> f
+echo "{\"token\": \"§\", \"a\": 1}" >> f
+cat >> f <<E¶[default]¶secret_access_key = §¶E
+cat >> f <<'E'¶password = §$x§¶E
+sh -c '¤_PW=§; echo $¤_PW >> f'
+if false; then redis-cli -a § ping; echo §; fi
+if false; then redis-server --requirepass '§(1)'; fi
+if false; then ¤=§; redis-server --masterauth "$¤"; fi
+if false; then redis-cli ACL SETUSER app on '>§'; echo §; fi
+if false; then redis-cli -u redis://:§@r1 ping; echo §; fi
+if false; then echo "sentinel auth-pass m §" >> f; echo §; fi
+if false; then sed -i 's/^requirepass .*/requirepass §/' f; fi
+if false; then sed -i 's/__PASSWORD__/§/' f; fi`
+  .replaceAll('$\\{', '${')
+  .split('\n');
+
+const START = 'exec redis-server --replicaof r1 6379\n';
+const restartOf = (action) => ({ 's.yaml': `deployment: .\nduration: 20s\ntimeline: [${action}]` });
+const withServer = (command, files) =>
+  composeProject(
+    { r3: { image: 'redis:7.0', command } },
+    { ...files, ...restartOf('{ at: 1s, kill: r3 }, { at: 2s, start: r3 }') },
+  );
+const PLACES = {
+  'a mounted file': (script) => withServer('sh /in/start.sh', { 'in/start.sh': script + START }),
+  'a sourced file': (script) =>
+    withServer('sh /in/start.sh', { 'in/start.sh': `. /in/vars\n${START}`, 'in/vars': script }),
+  'a command': (script) => withServer(['sh', '-c', (script + START).replaceAll('$', '$$$$')]),
+  'a ConfigMap': (script) =>
+    writeFiles({
+      'redis.yaml': readFileSync('examples/kubernetes/redis.yaml', 'utf8').replace(
+        'server.sh: |\n',
+        (line) => line + script.replace(/^(?=.)/gm, '    '),
+      ),
+      ...restartOf('{ at: 1s, kill: "@master" }'),
+    }),
+};
+
+function load(place, script) {
+  forgetPasswords();
+  return prepare(join(PLACES[place](script), 's.yaml'));
+}
+
+test.each(Object.keys(PLACES).flatMap((place) => ['tulip#', 'Tulip-Field#-71'].map((form) => [place, form])))(
+  'passwords in %s, of the form %s, are not stored, and the stored run is the same',
+  (place, form) => {
+    const lines = LINES.map((line, index) =>
+      line
+        .replaceAll('§', form.replace('#', 'aeiou'[index % 5] + 'bdklmnrs'[Math.floor(index / 5)]))
+        .replaceAll('¤', `V${index}`)
+        .replaceAll('¶', '\n'),
+    );
+    const prepared = load(place, `${lines.join('\n')}\n`);
+    const { events } = simulate(prepared, 1).document;
+    const [json, yaml] = [embeddedScenarioJson(prepared), scenarioText(prepared, 1)];
+    expect((json + yaml).match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
+    for (const saved of [
+      parseWithMaps(maskJson(json)),
+      prepare(join(writeFiles({ 's.yaml': yaml }), 's.yaml')),
+    ])
+      expect(simulate(saved, 1).document.events).toEqual(events);
+  },
+);
+
+test('a word with capitals and digits is not stored, whatever its position', () => {
+  expect(embeddedScenarioJson(load('a mounted file', 'echo app:Tulip-Field-71 > f\n'))).not.toMatch(/Tulip/);
+});
+
+test.each(Object.keys(PLACES))('a diagnostic masks the password that %s prints', (place) => {
+  const diagnostics = diagnosticsOf(() =>
+    load(place, 'DBPASS=tulip-field-71; echo "gave up: $DBPASS"; exit 1\n'),
+  );
+  const text = diagnostics.map(formatDiagnostic).join();
+  expect(text).toContain('gave up: ******');
+  expect(text).not.toContain('tulip');
+});
+
+test.each([
+  'USE_PASSWORD=true; pass=1000; SECRET=/run/secrets/app; TOKEN=$(cat token)',
+  'SECRET=app-login; cat /run/secrets/$SECRET; NOAUTH="NOAUTH Authentication required."',
+  `PW="${'$(a)'.repeat(60)}`,
+  'echo "auth failed"; echo "password: missing" >&2',
+  'echo "requirepass FILL_IN" > f; sed -i "s/FILL_IN/$A/; s/^masterauth .*/masterauth $A/" f',
+  'AUTH="-a $A --no-auth-warning"; MASTERAUTH="masterauth $A"',
+])('%s has no password', (script) => expect([...passwordsInScripts([script])]).toEqual([]));
