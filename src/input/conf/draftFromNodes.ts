@@ -3,8 +3,9 @@
  * reach each other.
  */
 
-import { isLoopback, isNumeric } from '../../../models/network/address.ts';
+import { isNumeric } from '../../../models/network/address.ts';
 import { tlsOf } from '../../../models/tls.ts';
+import { bindAddressOf } from '../../domain/deployment/config/bindDirective.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -21,12 +22,6 @@ export interface UnplacedNode {
 }
 
 type DescribedNode = (RedisDraft | SentinelDraft) & { readonly place: ConfNode };
-
-/** The first `bind` address that is neither loopback nor a wildcard. Null if there is none. */
-function bindAddressOf(line: ConfLine | undefined): string | null {
-  const addresses = line?.words.slice(1).map(({ text }) => text.replace(/^-/, '')) ?? [];
-  return addresses.find((address) => !isLoopback(address) && !/^(0\.0\.0\.0|::|\*|)$/.test(address)) ?? null;
-}
 
 function referenceTo(
   { host, port }: { readonly host: string; readonly port: number },

@@ -3,13 +3,12 @@
 import { CHANNEL_DENIED, refuseByLimits } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
-import { secondConnectionOf } from '../../../models/redis/replication/secondConnection.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { FAILOVER_ABORT } from '../../../models/sentinel/slaveof.ts';
 import { helloBlocked, replicaRights, sentinelRights } from '../../domain/causes/accessCauses.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { serverHas, traitsOf } from '../../domain/deployment/versions/versions.ts';
+import { serverHas, usesDualChannel } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 import { type LoginResult, loginAsPeer, loginAsReplica, loginAsSentinel, peerCredentials } from './logins.ts';
@@ -47,9 +46,7 @@ const DUAL_CHANNEL_SYNC: RequiredCommand = {
 };
 
 function replicaCommands(replica: RedisNode, master: RedisNode): readonly RequiredCommand[] {
-  const withTraits = ({ server, config }: RedisNode) => ({ traits: traitsOf(server), config });
-  const isDualChannel = secondConnectionOf(withTraits(replica), withTraits(master)) === 'dual-channel';
-  return isDualChannel ? [...REPLICA_COMMANDS, DUAL_CHANNEL_SYNC] : REPLICA_COMMANDS;
+  return usesDualChannel(replica, master) ? [...REPLICA_COMMANDS, DUAL_CHANNEL_SYNC] : REPLICA_COMMANDS;
 }
 
 const NO_DISCOVERY = 'cannot discover each other through that server, which can prevent a failover';

@@ -57,6 +57,7 @@ import { quorumNeedsAll } from './rules/quorumNeedsAll.ts';
 import { quorumOne } from './rules/quorumOne.ts';
 import { quorumUnreachable } from './rules/quorumUnreachable.ts';
 import { rdbFormatTooNew } from './rules/rdbFormatTooNew.ts';
+import { replicaListedTwice } from './rules/replicaListedTwice.ts';
 import { replicasOnOneMachine } from './rules/replicasOnOneMachine.ts';
 import { replicaUnusable } from './rules/replicaUnusable.ts';
 import { rolesNotKept } from './rules/rolesNotKept.ts';
@@ -141,6 +142,7 @@ export const FILE_RULES: readonly LintRule[] = [
   clientDefaults,
   noDataVolume,
   minReplicasMasterOnly,
+  replicaListedTwice,
   singleSentinel,
   singleReplica,
   quorumOne,

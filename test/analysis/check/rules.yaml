@@ -516,6 +516,17 @@ rules:
   not-checked:
     yes: ["r2/redis.conf: + databases 4"]
     no: ["r2/redis.conf: + databases 16"]
+  replica-listed-twice:
+    yes:
+      - "compose.yaml: redis:7.2.5 → valkey/valkey:8.1.1"
+      - "compose.yaml: redis-server /data/redis.conf → redis-server /data/redis.conf --dual-channel-replication-enabled yes"
+      - "r2/redis.conf: + replica-announce-ip r2"
+      - "s1/sentinel.conf: + sentinel resolve-hostnames yes"
+      - "s1/sentinel.conf: + sentinel announce-hostnames yes"
+    no:
+      - "compose.yaml: redis:7.2.5 → valkey/valkey:8.1.1"
+      - "compose.yaml: redis-server /data/redis.conf → redis-server /data/redis.conf --dual-channel-replication-enabled yes"
+      - "r2/redis.conf: + replica-announce-ip 10.9.0.12"
   old-down-reports-count:
     yes: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.1.0"]
     no: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.0.3"]

@@ -3,8 +3,15 @@
  * `-` prefix.
  */
 
+import { isLoopback } from '../../../../models/network/address.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { type ConfLine, type ConfWord, TRAILING_COMMENT_HINT } from './confFile.ts';
+
+/** The first `bind` address that is neither loopback nor a wildcard. Null if there is none. */
+export function bindAddressOf(line: ConfLine | undefined): string | null {
+  const addresses = line?.words.slice(1).map(({ text }) => text.replace(/^-/, '')) ?? [];
+  return addresses.find((address) => !isLoopback(address) && !/^(0\.0\.0\.0|::|\*|)$/.test(address)) ?? null;
+}
 
 /** The addresses of a `bind` line that the server needs in order to start: those without a `-` prefix. */
 export function requiredBindAddresses(line: ConfLine | undefined): readonly ConfWord[] {

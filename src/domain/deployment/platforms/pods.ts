@@ -105,3 +105,10 @@ export function findCrowdedHost(
   }
   return undefined;
 }
+
+/** Whether a host is the name or address of a Service that forwards to its pods. */
+export function isClusterIpHost({ kubernetes }: Pick<Deployment, 'kubernetes'>, host: string): boolean {
+  return (kubernetes?.services ?? []).some(
+    ({ name, clusterIp }) => clusterIp !== null && (host === clusterIp || host.split('.')[0] === name),
+  );
+}

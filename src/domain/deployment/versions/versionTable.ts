@@ -83,6 +83,13 @@ export const FEATURES = {
     '8.0',
     'A full resync uses a second connection with `dual-channel-replication-enabled yes`',
   ),
+  dualChannelOmitsAnnouncedIp: {
+    ...onlyValkey(
+      '8.0',
+      'That second connection omits `replica-announce-ip`, which is reported but not simulated',
+    ),
+    until: '9.1',
+  },
   valkey8Defaults: onlyValkey('8.0', 'Defaults: `repl-backlog-size 10mb`, `replica-lazy-flush yes`'),
   primaryNames: onlyValkey('8.0', 'Commands and directives say `primary` as well as `master`'),
   quotesSavedValues: onlyRedis(

@@ -1,6 +1,7 @@
 /** Answers questions about a server's version from the table in versionTable.ts. */
 
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
+import { secondConnectionOf } from '../../../../models/redis/replication/secondConnection.ts';
 import type { RdbSupport, ServerTraits } from '../../../../models/serverTraits.ts';
 import type { Deployment, RedisNode } from '../deployment.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
@@ -41,6 +42,11 @@ export function serverHas(server: ServerVersion | undefined, name: FeatureName):
   return (
     hasFeature(known, feature) && (feature.until === undefined || !isAtLeast(known.version, feature.until))
   );
+}
+
+export function usesDualChannel(replica: RedisNode, master: RedisNode): boolean {
+  const withTraits = ({ server, config }: RedisNode) => ({ traits: traitsOf(server), config });
+  return secondConnectionOf(withTraits(replica), withTraits(master)) === 'dual-channel';
 }
 
 /** A sentence that names the version of a node on which a protocol property does not hold. Null if there is none. */

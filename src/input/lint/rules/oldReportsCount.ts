@@ -7,7 +7,7 @@ export const oldReportsCount: StaticRule = {
   severity: 'warning',
   when: 'A Sentinel runs Valkey 9.1, with a quorum above 1.',
   costs: 'After one outage, a single partitioned Sentinel can cause a false failover.',
-  fix: 'Run the Sentinels on Valkey 9.0, or restart them one at a time after each outage of the master.',
+  fix: 'Run the Sentinels on Valkey 9.0, or restart them one at a time after each outage of the master. Keep the servers on 9.1 if they use dual-channel replication: on 9.0, Sentinel can list a replica twice.',
   source: 'sentinelAskPrimaryStateToOtherSentinels; S-ASK-2',
   notSimulated: 'depends-on-load',
   find: ({ draft }) =>
