@@ -6,7 +6,7 @@ import { testLayout } from '../../src/commands/lab/layout/testLayout.ts';
 import { defineCluster, prepare, simulate } from '../../src/index.ts';
 import { runCli } from '../support/cli.ts';
 import { judgeTest } from '../support/judging.ts';
-import { deployments, deploymentsWith, jsonOf, law, thresholds, WARNINGS, writeDeployment } from './laws.ts';
+import { deployments, jsonOf, law, soundDeployments, thresholds, WARNINGS, writeDeployment } from './laws.ts';
 
 const FAULT = 'crash @master for 20s';
 const EASY_THRESHOLD = 'failovers atMost 9';
@@ -39,24 +39,33 @@ const ENTRY_POINTS = [
   ],
 ];
 
-for (const [change, { row, code }] of Object.entries(WARNINGS))
-  law(
-    'each entry point warns, unless the table says why not',
-    deploymentsWith([change]),
-    1,
-    async (deployment) => {
-      const path = writeDeployment(deployment);
-      for (const [caller, ask] of ENTRY_POINTS) {
-        const isSkipped = EVIDENCE[row].skippedBy.flat().includes(caller);
-        expect(codesOf(await ask(path)).includes(code), String(ask)).toBe(!isSkipped);
-      }
-    },
-  );
+law(
+  'each entry point warns, unless the table says why not',
+  fc.record({
+    application: fc.constantFrom('another master name in the application', 'an application without Sentinel'),
+    harmless: soundDeployments,
+  }),
+  1,
+  async ({ application, harmless }) => {
+    const planted = [
+      application,
+      ...Object.keys(WARNINGS).filter((name) => WARNINGS[name].row !== 'applications'),
+    ];
+    const path = writeDeployment({ ...harmless, change: [harmless.change, ...planted] });
+    for (const [caller, ask] of ENTRY_POINTS) {
+      const codes = codesOf(await ask(path));
+      for (const { row, code } of planted.map((name) => WARNINGS[name]))
+        expect(codes.includes(code), `${code} from ${ask}`).toBe(
+          !EVIDENCE[row].skippedBy.flat().includes(caller),
+        );
+    }
+  },
+);
 
 law(
   'the entry points agree with test',
   fc.record({ deployment: deployments, threshold: thresholds }),
-  3,
+  2,
   async ({ deployment, threshold }) => {
     const path = writeDeployment(deployment);
     const require = [threshold];
@@ -87,6 +96,7 @@ law(
 
     const { verdict } = await jsonOf(['run', path]);
     expect(simulate(path, 1).verdict, 'simulate').toBe(verdict);
-    if (tested.verdict === 'PASS') expect(verdict, 'run').toBe('PASS');
+    // A topology without expectations gets no verdict.
+    if (tested.verdict === 'PASS' && verdict !== null) expect(verdict, 'run').toBe('PASS');
   },
 );

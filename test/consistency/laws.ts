@@ -11,8 +11,12 @@ import { runCli } from '../support/cli.ts';
 
 /** Each case is a test of its own, so that a batch counts its failures. A case costs too much to be shrunk. */
 export function law(title, cases, numRuns, check) {
-  const drawn = fc.sample(cases, Number(process.env.LAW_RUNS ?? numRuns));
-  for (const each of drawn) test(`${title}: ${JSON.stringify(each)}`, () => check(each));
+  const numbers = [...Array(Number(process.env.LAW_RUNS ?? numRuns)).keys()];
+  test.for(numbers)(`${title}, case %i`, (number) => {
+    const { seed } = fc.readConfigureGlobal();
+    const options = { seed, path: String(number), numRuns: 1, unbiased: true, endOnFailure: true };
+    return fc.assert(fc.asyncProperty(cases, check), options);
+  });
 }
 
 /** A command that has accepted its input. */
@@ -30,7 +34,7 @@ const withApplication =
     const sentinels = Object.keys(services).filter((name) => name.startsWith('sentinel'));
     const REDIS_SENTINELS = sentinels.map((name) => `${name}:26379`).join();
     const wiring = environment.REDIS_URL ? environment : { REDIS_SENTINELS, ...environment };
-    services.web = { build: '.', networks: ['main'], environment: wiring };
+    services[`web${Object.keys(services).length}`] = { build: '.', networks: ['main'], environment: wiring };
   };
 
 const application = (environment) => ({
@@ -63,24 +67,26 @@ export const WARNINGS = {
 
 const CHANGES = { ...HARMLESS_CHANGES, ...DEFECTS, ...WARNINGS };
 
-/** Returns the path. A form that cannot express the change gives way to the next. */
+/** Returns the path. `change` is one name or several. A form that cannot express the change gives way to the next. */
 export function writeDeployment({ change, form, turn, downAfterMs }, rename = (_layout) => {}) {
-  const { size, plant, edit, files = {}, refusals = {} } = CHANGES[change];
+  const changes = [change].flat().map((name) => CHANGES[name]);
+  const [{ size, refusals = {} }] = changes;
   const layout = soundLayout(size);
   set(layout.sentinels, 'sentinel down-after-milliseconds main', downAfterMs);
-  plant?.(targetsOf(layout, turn));
+  for (const { plant } of changes) plant?.(targetsOf(layout, turn));
   rename(layout);
-  if (edit === undefined)
+  if (!changes.some(({ edit }) => edit))
     return (!refusals[form] && FORMS[form](layout)) || FORMS.Compose(layout) || FORMS.manifests(layout);
   const folder = FORMS.Compose(layout);
   const compose = parse(readFileSync(join(folder, 'compose.yaml'), 'utf8'));
-  edit(compose);
+  for (const { edit } of changes) edit?.(compose);
+  const files = Object.assign({}, ...changes.map((each) => each.files));
   const written = { ...files, Dockerfile: 'FROM node:22\nCOPY . .\n', 'compose.yaml': stringify(compose) };
   for (const [name, text] of Object.entries(written)) writeFileSync(join(folder, name), text);
   return folder;
 }
 
-export const deploymentsWith = (changes) =>
+const deploymentsWith = (changes) =>
   fc.record({
     change: fc.constantFrom(...changes),
     form: fc.constantFrom('Compose', 'config folder', 'topology'),
@@ -93,17 +99,15 @@ export const soundDeployments = deploymentsWith(Object.keys(HARMLESS_CHANGES));
 const defective = deploymentsWith(Object.keys(DEFECTS).filter((name) => !name.includes('of a day')));
 export const deployments = fc.oneof(soundDeployments, defective, deploymentsWith(Object.keys(WARNINGS)));
 
-export const seeds = fc.noBias(fc.integer({ min: 1, max: 99_999 }));
+export const seeds = fc.integer({ min: 1, max: 99_999 });
 
 export const faults = fc
   .tuple(fc.constantFrom('crash', 'pause', 'partition', 'down', 'shutdown'), fc.integer({ min: 1, max: 30 }))
   .map(([kind, forSec]) => `${kind} @master for ${forSec}s`);
 
-export const thresholds = fc.noBias(
-  fc.oneof(
-    fc.integer({ min: 2, max: 20 }).map((sec) => `downtime within ${sec}s`),
-    fc.integer({ min: 2, max: 10 }).map((sec) => `failover within ${sec}s`),
-    fc.integer({ min: 5, max: 40 }).map((sec) => `in sync within ${sec}s`),
-    fc.nat(500).map((count) => `lostWrites atMost ${count}`),
-  ),
+export const thresholds = fc.oneof(
+  fc.integer({ min: 2, max: 20 }).map((sec) => `downtime within ${sec}s`),
+  fc.integer({ min: 2, max: 10 }).map((sec) => `failover within ${sec}s`),
+  fc.integer({ min: 5, max: 40 }).map((sec) => `in sync within ${sec}s`),
+  fc.nat(500).map((count) => `lostWrites atMost ${count}`),
 );

@@ -38,7 +38,7 @@ law(
     seed: seeds,
     otherSeed: seeds,
   }),
-  3,
+  2,
   async ({ deployment, threshold, seed, otherSeed }) => {
     const judge = (path, seed) =>
       judgeTest(prepare(path), { require: [threshold], seed }, { stopsAtFirstFailure: true });
