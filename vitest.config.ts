@@ -1,37 +1,30 @@
 import { appendFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { pathToFileURL } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/node';
 
-const SLOW_TESTS = 'test/**/*.slow.test.ts';
+/** The simulator itself, and one call of each command. All other files are the slow tier. */
+const QUICK_TESTS = [
+  'test/{models,engine,simulation,properties,library,domain}/**/!(*.slow).test.ts',
+  'test/cli/everyCommand.test.ts',
+];
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
 
 /** In starting order. Those that only simulate come first: V8's code gets slower with each new kind of input. */
 const LONG_FILES = [
-  ...['conformance', 'advisedOptions', 'surprises', 'randomClusters'],
-  ...['deployments', 'consistency/advice', 'brokenLinks', 'repair/commands', 'everyOutput', 'pageLayout'],
-  ...['manual', 'installed', 'newUser', 'page', 'pageSteps'],
+  ...['everyCommand', 'conformance', 'advisedOptions', 'surprises', 'randomClusters'],
+  ...['deployments', 'consistency/advice', 'repair/commands', 'everyOutput', 'pageLayout'],
+  ...['manual', 'installed', 'newUser'],
 ];
 
-/** Sweeps over many recordings or inputs, and other long files, which a merge does not wait for. `.ci/run release` runs them. */
-const SWEEPS = [
-  ...['conformance/conformance', 'advisedOptions', 'realClients', 'surprises', 'realShells', 'clientsPage'],
-  ...[
-    'builtInTargets',
-    'listedFlags',
-    'brokenLinks',
-    'mutatedFiles',
-    'queueFailover',
-    'properties/counterexamples',
-  ],
-  ...['explore/goal', 'mutations/deployments', 'lab/pageSteps', 'lab/page', 'snapshotCommand'],
-].map((name) => `test/**/${name}.slow.test.ts`);
-const globalSetup = ['test/support/globalSetup.ts'];
+const STRIP_TYPES = JSON.stringify(new URL('test/support/stripTypes.js', import.meta.url));
+const REGISTER = encodeURIComponent(`import { register } from 'node:module'; register(${STRIP_TYPES});`);
+const TYPESCRIPT_FLAGS = Reflect.get(process.features, 'typescript')
+  ? []
+  : ['--enable-source-maps', '--import', `data:text/javascript,${REGISTER}`];
 
 function rank({ moduleId }: TestSpecification): number {
-  const index = LONG_FILES.findIndex((name) => moduleId.endsWith(`/${name}.slow.test.ts`));
+  const index = LONG_FILES.findIndex((name) => moduleId.replace('.slow.', '.').endsWith(`/${name}.test.ts`));
   return index < 0 ? LONG_FILES.length : index;
 }
 
@@ -64,9 +57,7 @@ export default defineConfig({
     // Node loads the product itself: in vitest's module runner every use of an import calls a getter, which
     // makes simulations much slower.
     execArgv: [
-      '--import',
-      // The path is absolute because threads inherit it, also in tests that change the working directory.
-      pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href,
+      ...TYPESCRIPT_FLAGS,
       // Fewer simulations are copied by a garbage collection before they end.
       '--max-semi-space-size=64',
     ],
@@ -75,9 +66,16 @@ export default defineConfig({
     maxWorkers: '100%',
     sequence: { sequencer: LongFilesFirst },
     projects: [
-      { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [SLOW_TESTS] } },
-      { extends: true, test: { name: 'slow', globalSetup, include: [SLOW_TESTS], exclude: SWEEPS } },
-      { extends: true, test: { name: 'sweeps', globalSetup, include: SWEEPS } },
+      { extends: true, test: { name: 'quick', include: QUICK_TESTS } },
+      {
+        extends: true,
+        test: {
+          name: 'slow',
+          globalSetup: ['test/support/globalSetup.ts'],
+          include: ['test/**/*.test.ts'],
+          exclude: QUICK_TESTS,
+        },
+      },
     ],
   },
 });

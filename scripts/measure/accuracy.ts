@@ -13,9 +13,10 @@ import {
   writeBatch,
 } from './differential/storedBatch.ts';
 
-const { batch, every, write } = new Command('npm run accuracy --')
+const { batch, every, offset, write } = new Command('npm run accuracy --')
   .option('--batch <file>', 'the batch to replay', COMMITTED_BATCH)
   .option('--every <n>', 'replay only every n-th input', integerParser(1, 1000), 1)
+  .option('--offset <n>', 'with --every, begin at this input', integerParser(0, Number.MAX_SAFE_INTEGER), 0)
   .addOption(
     new Option('--write', `save the results as ${COMMITTED_BATCH}, and update the figures`).conflicts(
       'every',
@@ -23,12 +24,14 @@ const { batch, every, write } = new Command('npm run accuracy --')
   )
   .exitOverride(({ exitCode }) => process.exit(exitCode && 2))
   .parse()
-  .opts<{ batch: string; every: number; write?: true }>();
+  .opts<{ batch: string; every: number; offset: number; write?: true }>();
 
 const outcomeOf = ({ replayed }: StoredTrial): string => replayed.map(({ kind }) => kind).join();
 
 tuneV8ForManyRuns();
-const stored = existsSync(batch) ? readBatch(batch).filter((_, index) => index % every === 0) : [];
+const stored = existsSync(batch)
+  ? readBatch(batch).filter((_, index) => index % every === offset % every)
+  : [];
 if (stored.length === 0) {
   process.stderr.write(`${batch} is missing or empty.\nFix: Record a batch with npm run differential.\n`);
   process.exit(2);

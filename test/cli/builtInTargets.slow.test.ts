@@ -4,6 +4,9 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { runShareOfTests } from '../support/share.ts';
+
+runShareOfTests(6);
 
 async function run(line: string, cwd = writeFiles({})) {
   const { status, out, err } = await runCli(line.split(' '), { cwd });

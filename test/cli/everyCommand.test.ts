@@ -47,7 +47,7 @@ function call(line, expectedStatus = 0, input = '') {
 
 test.each([
   ['check compose.yaml', 1, /^FAIL .*Sentinel/s],
-  ['test compose.yaml --runs 10 --workers 1', 1, /^FAIL .*Replay/s],
+  ['test example:basic --faults crash --max-faults 1 --runs 3 --workers 1', 0, /^PASS /],
   ['survive compose.yaml --runs 1', 1, /^FAIL .*single failure/s],
   ['explore study.yaml --runs 1', 0, /current +1 s/],
   ['alerts rules.yml compose.yaml --runs 1', 1, /master crashes.*RedisDown/],

@@ -1,6 +1,6 @@
 /**
  * Runs every command with each shared flag that its `--help` lists. Such a flag is defined once, so a command
- * can list it without handling it. The quick tier parses every flag.
+ * can list it without handling it. listedFlags.test.ts parses every flag.
  */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,10 @@ import { expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { runShareOfTests } from '../support/share.ts';
 import { DEPLOYMENT, INPUT_FILES, LISTED_FLAGS } from './listedFlags.ts';
+
+runShareOfTests(12);
 
 const SHARED_FLAGS = ['--file', '--set', '--hosts', '--change', '--client'];
 

@@ -5,11 +5,12 @@ import { libraryLabel, mergeOptions, planOfUsed } from '../../src/domain/clients
 import { adviceFor, recommendedFirst } from '../../src/domain/clients/optionFixes.ts';
 import { PROFILES } from '../../src/domain/clients/profiles.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
+import { shareOf } from '../support/share.ts';
 import { compareOutages } from './compareOutages.ts';
 import { recordingsOf } from './libraryRecordings.ts';
 import { readRuns } from './recordings.ts';
 
-const SEEDS = 21;
+const SEEDS = { first: 1, all: 21 };
 const TOLERANCE = { share: 0.25, ms: 1000 };
 
 const advised = Object.entries(PROFILES)
@@ -24,28 +25,36 @@ const advised = Object.entries(PROFILES)
     { ...plan, options: mergeOptions(plan.options, recommendedFirst(adviceFor(plan))[0] ?? {}) },
   ]);
 
-describe.each(advised)('%s with the advised options', (_label, library) => {
+/** Null if the prediction holds. */
+function differenceOf({ fixture, scenario, client }, seeds: number): string | null {
+  const runs = readRuns(fixture).map(({ clients }) => ({ clients }));
+  const [compared] = compareOutages({ ...scenario, clients: [client] }, runs, seeds);
+  const [real, simulated] = [compared.recorded, compared.simulated].map((all) =>
+    all.map(({ waitMs }) => waitMs),
+  );
+  const toleranceMs = Math.max(TOLERANCE.ms, TOLERANCE.share * median(simulated));
+  expect(real.length, fixture).toBeGreaterThanOrEqual(3);
+  // Where the real outages spread more widely than the tolerance, the ranges must overlap.
+  const isSpread = Math.max(...real) - Math.min(...real) > toleranceMs;
+  const holds = isSpread
+    ? Math.min(...real) <= Math.max(...simulated) && Math.min(...simulated) <= Math.max(...real)
+    : Math.abs(median(real) - median(simulated)) <= toleranceMs;
+  return holds ? null : `${fixture} ${client.name}: real ${real.join(', ')}; predicted ${median(simulated)}`;
+}
+
+const fullyCompared = shareOf(advised, 12).map(([label]) => label);
+
+describe.each(advised)('%s with the advised options', (label, library) => {
   test.each(['crash', 'freeze', 'host-down'])(
     '%s: the real outage is within 25 % or 1 s of the prediction',
     (fault) => {
       const recordings = recordingsOf(fault, library);
       expect(recordings).not.toEqual([]);
-      for (const { fixture, scenario, client } of recordings) {
-        const runs = readRuns(fixture).map(({ clients }) => ({ clients }));
-        const [compared] = compareOutages({ ...scenario, clients: [client] }, runs, SEEDS);
-        const [real, simulated] = [compared.recorded, compared.simulated].map((all) =>
-          all.map(({ waitMs }) => waitMs),
-        );
-        const toleranceMs = Math.max(TOLERANCE.ms, TOLERANCE.share * median(simulated));
-        const figures = `${fixture} ${client.name}: real ${real.join(', ')}; predicted ${median(simulated)}`;
-        expect(real.length, figures).toBeGreaterThanOrEqual(3);
-        // Where the real outages spread more widely than the tolerance, the ranges must overlap.
-        const isSpread = Math.max(...real) - Math.min(...real) > toleranceMs;
-        const holds = isSpread
-          ? Math.min(...real) <= Math.max(...simulated) && Math.min(...simulated) <= Math.max(...real)
-          : Math.abs(median(real) - median(simulated)) <= toleranceMs;
-        expect(holds, figures).toBe(true);
-      }
+      // One run can differ by chance, so only the comparison with all seeds may fail.
+      const doubtful = recordings.filter(
+        (each) => fullyCompared.includes(label) || differenceOf(each, SEEDS.first),
+      );
+      expect(doubtful.flatMap((each) => differenceOf(each, SEEDS.all) ?? [])).toEqual([]);
     },
   );
 });

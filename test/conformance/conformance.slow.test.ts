@@ -1,12 +1,97 @@
 /** Compares the simulation with all recordings of real clusters; see docs/contributing/conformance.md. */
-import { expect, test } from 'vitest';
-import { fisherExact } from '../../src/commands/compare/exactTests.ts';
-import { SCENARIOS } from './compareScenario.ts';
-import { LIBRARY_SCENARIOS, RECORDED_CLUSTERS } from './recordings.ts';
-import { comparisonOf, defineMeasureTests, defineOrderTests, defineOutageTests } from './scenarioTests.ts';
-import { UNCOVERED, type UncoveredKind } from './uncovered.ts';
 
-defineMeasureTests(SCENARIOS);
+import { describe, expect, test } from 'vitest';
+import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
+import { fisherExact } from '../../src/commands/compare/exactTests.ts';
+import { shareOf } from '../support/share.ts';
+import { compareOutages, mediansAgree } from './compareOutages.ts';
+import { compareScenario, recordedSequences, SCENARIOS, type ScenarioComparison } from './compareScenario.ts';
+import { orderViolations, type SentinelRole, sharedOrder } from './failoverOrder.ts';
+import { LIBRARY_SCENARIOS, RECORDED_CLUSTERS, readRuns, SEEDS, scenarioOf } from './recordings.ts';
+import {
+  formatUncoveredRow,
+  formatUncoveredTime,
+  listedRows,
+  UNCOVERED,
+  type UncoveredKind,
+} from './uncovered.ts';
+
+const cache = new Map<string, ScenarioComparison>();
+
+/** The scenarios that always get all seeds. Only these show which recorded results no seed covers. */
+const FULLY_COMPARED = shareOf(SCENARIOS, 12);
+const FIRST_SEEDS = 20;
+
+/** A small sample can differ by chance, so only the comparison with all seeds may fail a scenario. */
+function compareInTwoStages(name: string): ScenarioComparison {
+  const first = FULLY_COMPARED.includes(name) ? null : compareScenario(name, FIRST_SEEDS);
+  return first && agreeingShare(first.measures) >= MIN_AGREEING_SHARE ? first : compareScenario(name, SEEDS);
+}
+
+function comparisonOf(name: string): ScenarioComparison {
+  if (!cache.has(name)) cache.set(name, compareInTwoStages(name));
+  return cache.get(name);
+}
+
+describe.each(SCENARIOS)('conformance with the recordings of %s', (name) => {
+  test('at least 97 % of the measures agree', () => {
+    const { measures } = comparisonOf(name);
+    const differing = measures
+      .filter(({ agreement }) => !agreement.agrees)
+      .map(({ subject, part }) => `${subject} ${part}`);
+    expect(measures.length).toBeGreaterThan(15);
+    expect(agreeingShare(measures), differing.join(', ')).toBeGreaterThanOrEqual(MIN_AGREEING_SHARE);
+  });
+});
+
+/** Returns a table row for each recorded sequence of a role that no seed produces. */
+function findUncoveredSequences(name: string, role: SentinelRole): string[] {
+  const { recordedSequences: recorded, simulatedSequences: simulated } = comparisonOf(name);
+  const covered = new Set(simulated.flatMap((run) => run[role]).map((sequence) => sequence.join(' ')));
+  return recorded.flatMap((run, index) =>
+    run[role]
+      .map((sequence) => sequence.join(' '))
+      .filter((events) => !covered.has(events))
+      .map((events) => formatUncoveredRow(name, `${role} sequence`, `recording ${index + 1}: \`${events}\``)),
+  );
+}
+
+describe.each<SentinelRole>(['leader', 'voter'])('order of failover events on a %s', (role) => {
+  const shared = sharedOrder(recordedSequences(role));
+
+  test('all recordings share a partial order', () => {
+    expect(shared.size).toBeGreaterThan(15);
+  });
+
+  test.each(SCENARIOS)(
+    '%s: docs/contributing/conformance.md lists exactly the uncovered sequences, and no seed violates the shared order',
+    (name) => {
+      if (FULLY_COMPARED.includes(name))
+        expect(findUncoveredSequences(name, role).sort()).toEqual(listedRows(`${role} sequence`, name));
+      const sequences = comparisonOf(name).simulatedSequences.flatMap((run) => run[role]);
+      expect(sequences.flatMap((sequence) => orderViolations(sequence, shared))).toEqual([]);
+    },
+  );
+});
+
+test.each(LIBRARY_SCENARIOS.filter((name) => FULLY_COMPARED.includes(name)))(
+  '%s: docs/contributing/conformance.md lists exactly the outages outside the simulated range, and the medians agree',
+  (name) => {
+    const compared = compareOutages(
+      scenarioOf(name),
+      readRuns(name),
+      SEEDS,
+      comparisonOf(name).simulatedOutages,
+    );
+    const uncovered = compared.flatMap(({ client, outside }) =>
+      outside.map(({ waitMs }) =>
+        formatUncoveredRow(name, 'outage', `${client}: ${formatUncoveredTime(waitMs)}`),
+      ),
+    );
+    expect(uncovered.sort()).toEqual(listedRows('outage', name));
+    expect(compared.filter((outage) => !mediansAgree(outage)).map(({ client }) => client)).toEqual([]);
+  },
+);
 
 test('at least 98 % of the measures of all scenarios agree', () => {
   const measures = SCENARIOS.flatMap((name) => comparisonOf(name).measures);
@@ -32,9 +117,6 @@ test.each([
   expect(recorded.hits).toBeGreaterThan(minHits);
   expect(fisherExact(recorded.hits, recorded.runs, simulated.hits, simulated.runs)).toBeGreaterThan(0.01);
 });
-
-defineOrderTests(SCENARIOS);
-defineOutageTests(LIBRARY_SCENARIOS);
 
 test('every uncovered result in docs/contributing/conformance.md has a kind and scenario that some test checks', () => {
   const checked: Readonly<Record<string, readonly string[]>> = {

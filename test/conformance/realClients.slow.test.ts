@@ -6,8 +6,11 @@ import { expect, test } from 'vitest';
 import { findLibrary } from '../../models/client/libraries/index.ts';
 import { prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
 import { withCluster } from '../../src/testing/index.ts';
+import { runShareOfTests } from '../support/share.ts';
 import { ioredis, longestGapMs, nodeRedis, writeUntil } from '../testing/clients.ts';
 import { readRuns, scenarioOf } from './recordings.ts';
+
+runShareOfTests(9);
 
 const SEEDS = Number(process.env.REAL_CLIENT_SEEDS ?? 5);
 /** The writes end this long after the last recorded gap. By then the Sentinels have demoted an old master. */

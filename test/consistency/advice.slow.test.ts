@@ -1,4 +1,4 @@
-/** Runs every advising command on the examples and the sample deployments, and compares their advice. `ALL_ADVICE=1` takes every kind of sample. */
+/** Runs every advising command on the examples and the sample deployments, and compares their advice. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,6 +7,7 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { InputError } from '../../src/util/parsing/diagnostic.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
+import { shareOf } from '../support/share.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 import { contradictionsOf, pushesInJson, pushesInText } from './advice.ts';
 
@@ -43,9 +44,8 @@ const bySettings = new Map(
     path,
   ]),
 );
-const TARGETS = [...new Set([...EXAMPLES, ...bySettings.values()])].filter(
-  (_, index) => process.env.ALL_ADVICE || index % 4 === 0,
-);
+const [example, ...others] = new Set([...EXAMPLES, ...bySettings.values()]);
+const TARGETS = [example, ...shareOf(others, 12)];
 
 function studyPushes({ advice, variants }) {
   const recommended = variants.find(({ isRecommended }) => isRecommended);

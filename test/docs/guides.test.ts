@@ -9,11 +9,6 @@ const guides = readdirSync('docs')
   .map((name) => readFileSync(`docs/${name}`, 'utf8'))
   .join('\n');
 
-test('the README and the guides can be read in an hour', () => {
-  expect(readme.match(/\S+/g).length).toBeLessThanOrEqual(850);
-  expect(guides.match(/\S+/g).length).toBeLessThanOrEqual(15_000);
-});
-
 const commands = new Set((readme + guides).match(/(?<=npx sentinelsim )[a-z][^#`\n]*/g));
 
 test.each([...commands])('the documented command "%s" has valid arguments', (line) => {

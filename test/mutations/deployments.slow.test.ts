@@ -1,6 +1,7 @@
-/** Mutation testing of deployments. `ALL_MUTATIONS=1` runs every mutation in every form, instead of a fixed sample. */
+/** Mutation testing of deployments. */
 import { expect, test } from 'vitest';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { shareOf } from '../support/share.ts';
 import { FORMS } from './forms.ts';
 import { soundLayout, targetsOf } from './layout.ts';
 import { DEFECTS, HARMLESS_CHANGES, type Mutation } from './mutations.ts';
@@ -19,24 +20,24 @@ function layoutOf({ size, plant }: Mutation, turn: number) {
   return layout;
 }
 
-/** Each form gets the mutation on another node. The sample is every `step`th entry. */
-function matrixOf(mutations: Record<string, Mutation>, step: number) {
-  return Object.entries(mutations)
-    .flatMap(([name, mutation], row) =>
-      Object.entries(FORMS).flatMap(([form, write], column) => {
-        const path = write(layoutOf(mutation, row + column));
-        return path === null ? [] : [[name, form, path]];
-      }),
-    )
-    .filter((_, index) => process.env.ALL_MUTATIONS || index % step === 0);
+/** Each form gets the mutation on another node. */
+function matrixOf(mutations: Record<string, Mutation>) {
+  return Object.entries(mutations).flatMap(([name, mutation], row) =>
+    Object.entries(FORMS).flatMap(([form, write], column) => {
+      const path = write(layoutOf(mutation, row + column));
+      return path === null ? [] : [[name, form, path]];
+    }),
+  );
 }
 
-test.for(matrixOf(HARMLESS_CHANGES, 33))('harmless: %s, as %s', async ([, , path]) => {
+const defects = matrixOf(DEFECTS);
+
+test.for(shareOf(matrixOf(HARMLESS_CHANGES), 55))('harmless: %s, as %s', async ([, , path]) => {
   expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS', violation: undefined });
   expect(errorOfProperties(path)).toBeNull();
 });
 
-test.for(matrixOf(DEFECTS, 22))('fatal: %s, as %s', async ([name, form, path]) => {
+test.for(shareOf(defects, 22))('fatal: %s, as %s', async ([name, form, path]) => {
   const refusal = DEFECTS[name].refusals?.[form];
   if (refusal !== undefined) {
     await expect(verdictOfTest(path)).rejects.toThrow(refusal);
@@ -49,7 +50,7 @@ test.for(matrixOf(DEFECTS, 22))('fatal: %s, as %s', async ([name, form, path]) =
 
 const isSimulated = ([name, form]) => DEFECTS[name].refusals?.[form] === undefined;
 
-test.for(matrixOf(DEFECTS, 41).filter(isSimulated))(
+test.for(shareOf(defects.filter(isSimulated), 150))(
   'test, check, run and explain name the same line and fix: %s, as %s',
   async ([, , path], { skip }) => {
     const { findings, ...reports } = await adviceOf(path);
@@ -70,7 +71,7 @@ test.for(matrixOf(DEFECTS, 41).filter(isSimulated))(
 // The runs that explain a result simulate all of down-after, so a day takes too long for a test.
 const suitsSurvive = ([name, form]) => isSimulated([name, form]) && !name.startsWith('down-after of a day');
 
-test.for(matrixOf(DEFECTS, 37).filter(suitsSurvive))(
+test.for(shareOf(defects.filter(suitsSurvive), 150))(
   'survive and explore do not pass: %s, as %s',
   async ([, , path]) => {
     expect(await otherVerdictsOf(path)).not.toContain('PASS');

@@ -33,16 +33,19 @@ import { type TestCluster, withCluster } from 'sentinelsim/testing';
 export const run = () => withCluster({ seed: 1 }, async (cluster: TestCluster) => cluster.sleep('1s'));
 `;
 
-function run(cwd, command, expectedStatus = 0) {
+function run(cwd, command, expectedStatus = 0, PATH = USER_ENV.PATH) {
   const { status, stdout, stderr } = spawnSync(command, {
     cwd,
     shell: true,
     encoding: 'utf8',
-    env: USER_ENV,
+    env: { ...USER_ENV, PATH },
   });
   expect(status, stdout + stderr).toBe(expectedStatus);
   return stdout + stderr;
 }
+
+/** `.ci/run` runs this tier on a newer Node than users may have. */
+const runOnOldestNode = (cwd, command) => run(cwd, command, 0, process.env.OLDEST_NODE_PATH);
 
 /** Installs the last commit. */
 function projectWithGitDependency() {
@@ -62,7 +65,7 @@ describe.each([
   });
 
   test('the command runs the example, and has the protocol rules', () => {
-    const sentinelsim = (args) => run(project, `npx --no-install sentinelsim ${args}`);
+    const sentinelsim = (args) => runOnOldestNode(project, `npx --no-install sentinelsim ${args}`);
     expect(sentinelsim('run node_modules/sentinelsim/examples/redis-ha')).toContain('Failover in');
     expect(sentinelsim('explain --glossary S-SDOWN-2')).toContain('S-SDOWN-2');
   });
@@ -74,7 +77,7 @@ describe.each([
       project,
       `node "${TSC}" --strict --module nodenext --types node --lib es2023 program.mts program.cts`,
     );
-    expect(run(project, 'node program.mjs')).toBe('1 true true function mymaster\n');
+    expect(runOnOldestNode(project, 'node program.mjs')).toBe('1 true true function mymaster\n');
   });
 
   test('a stack trace names the source file and line', () => {

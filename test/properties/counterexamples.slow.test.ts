@@ -16,7 +16,10 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { expectGolden } from '../commands/run/report/golden.ts';
 import { reportText } from '../commands/run/report/reportText.ts';
+import { runShareOfTests } from '../support/share.ts';
 import { shortRunOf } from '../support/shortRuns.ts';
+
+runShareOfTests(10);
 
 const FOLDER = 'test/properties/counterexamples';
 const GOLDEN = new URL('./golden/', import.meta.url);

@@ -11,6 +11,9 @@ import { measureClients } from '../../scripts/generate/clients/measure.ts';
 import { linkOf, outcomeText } from '../../scripts/generate/clients/page.ts';
 import { formOf } from '../../src/domain/clients/optionFixes.ts';
 import { PROFILES } from '../../src/domain/clients/profiles.ts';
+import { runShareOfTests } from '../support/share.ts';
+
+runShareOfTests(12);
 
 const REGENERATE_HINT = 'npx tsx scripts/generate/clients.ts regenerates the page';
 const page = readFileSync('docs/reference/clients.md', 'utf8');

@@ -8,7 +8,7 @@ interface Row {
   readonly yes: Edits;
   readonly no: Edits;
   readonly message: RegExp;
-  /** Set if its runs are too long for every CI run. `ALL_POD_RULES=1` includes it. */
+  /** Set if its runs are too long for every merge, which takes a share of these rules. */
   readonly isLong?: true;
 }
 

@@ -6,6 +6,7 @@ import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts'
 import { simulateCost } from '../../../src/analysis/check/simulateCost.ts';
 import { runRules } from '../../../src/input/lint/runRules.ts';
 import { type Edits, edited, manifestFile } from '../../input/kubernetes/manifests.ts';
+import { shareOf } from '../../support/share.ts';
 import { POD_RULE_TABLE, WAITS_BETWEEN_PODS } from './podRuleTable.ts';
 
 function messagesOf(rule: string, edits: Edits): readonly string[] {
@@ -19,7 +20,9 @@ test('a correct manifest has no findings', () => {
   expect(checkDeployment(loadLintContext(manifestFile(edited(WAITS_BETWEEN_PODS)), {})).findings).toEqual([]);
 });
 
-test.each(POD_RULE_TABLE.filter(({ isLong }) => !isLong || process.env.ALL_POD_RULES === '1'))(
+const longRules = POD_RULE_TABLE.filter(({ isLong }) => isLong);
+
+test.each([...POD_RULE_TABLE.filter(({ isLong }) => !isLong), ...shareOf(longRules, 4)])(
   '$rule: $message, but not on a near miss',
   ({ rule, yes, no, message }) => {
     expect(messagesOf(rule, yes)).toEqual([expect.stringMatching(message)]);

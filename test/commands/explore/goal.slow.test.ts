@@ -6,7 +6,10 @@ import { searchGoal } from '../../../src/commands/explore/goal/searchGoal.ts';
 import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { searchTest } from '../../support/judging.ts';
+import { runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+runShareOfTests(10);
 
 const SMALL = ['example:basic', '--workers', '1'];
 const explored = (thresholds: string[], ...args: string[]) =>

@@ -29,7 +29,10 @@ import {
   textOf,
 } from '../../support/labBrowser.ts';
 import { pickMenuItem, showExample, showLesson, waitForTitle } from '../../support/labPage.ts';
+import { runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+runShareOfTests(10);
 
 describeLab('the lab in Chromium', () => {
   test('gzipped, the start page loads less than 100 kB, and the first lesson less than 261 kB in all', async () => {

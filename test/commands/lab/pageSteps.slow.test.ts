@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { accessibilityViolations, describeLab, open, openPage } from '../../support/labBrowser.ts';
 import { continueLesson, pickMenuItem, showLesson } from '../../support/labPage.ts';
 import { layoutProblems, PHONE } from '../../support/pageLayout.ts';
+import { shareOf } from '../../support/share.ts';
 import { laterTermsIn } from './builtInCourse.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
@@ -92,7 +93,7 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
     'at $viewport.width px, no label of any step is clipped, overlapped or crossed, or has a term of a later lesson',
     async (options) => {
       const page = await open('', options);
-      for (const [number, name] of LESSONS.entries()) {
+      for (const [number, name] of shareOf([...LESSONS.entries()], 12)) {
         if (name.includes('repair')) continue;
         await showLesson(page, number);
         let screen = 0;
@@ -111,7 +112,7 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
     600_000,
   );
 
-  test.each(SCREENS)(
+  test.each(shareOf(SCREENS, 6))(
     'at $viewport.width px, $colorScheme, axe-core finds nothing',
     async (options) => {
       const page = await openPage('', options);

@@ -7,7 +7,10 @@ import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { runShareOfTests } from '../../support/share.ts';
 import { NEGATIVE_CONTROLS } from './negativeControls.ts';
+
+runShareOfTests(11);
 
 const FOLDER = 'examples/surprises';
 const SEEDS = 25;

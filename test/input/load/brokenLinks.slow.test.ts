@@ -6,6 +6,7 @@ import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { runShareOfTests } from '../../support/share.ts';
 import {
   CERTIFICATES,
   inPod,
@@ -16,6 +17,8 @@ import {
   waitsFor,
   withPolicy,
 } from './clusterVariants.ts';
+
+runShareOfTests(12);
 
 async function tested(path, runs = 12) {
   const { status, out, err } = await runCli([

@@ -29,6 +29,7 @@ export function project({ port = 6379, lines = {}, services = {}, others = {}, f
     all[name] = Object.assign(
       {
         image: 'redis:7.2.5',
+        restart: 'always',
         command: `redis-${index < 3 ? 'server' : 'sentinel'} /data/node.conf`,
         volumes: [`./${name}:/data`],
         networks: { default: { ipv4_address: `10.9.0.1${index}` } },

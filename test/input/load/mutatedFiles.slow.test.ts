@@ -4,8 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
+import { runShareOfTests } from '../../support/share.ts';
 import { mutatedFile } from '../mutatedFiles/mutations.ts';
 import { createReaders, feed } from '../mutatedFiles/readers.ts';
+
+runShareOfTests(6);
 
 const folder = mkdtempSync(join(tmpdir(), 'mutated-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -18,7 +18,10 @@ import {
   stopNode,
   until,
 } from '../../../support/realNodes.ts';
+import { runShareOfTests } from '../../../support/share.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
+
+runShareOfTests(12);
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 

@@ -9,9 +9,12 @@ import type { Study } from '../../../../src/commands/explore/shared/studyDefinit
 import type { Answer } from '../../../../src/commands/explore/shared/studyResult.ts';
 import { explore } from '../../../../src/commands/explore/yearly/explore.ts';
 import { PRESETS } from '../../../../src/experiment/faults/yearlyRates.ts';
+import { runShareOfTests } from '../../../support/share.ts';
 import { exampleStudy } from '../exampleStudy.ts';
 import { build, ignoreLog, startWorker, stop, WORKER } from './builtWorker.ts';
 import { hasRedis, killAll, startServer } from './realRedis.ts';
+
+runShareOfTests(4);
 
 async function finalAnswer(study: Study, executor: JobExecutor): Promise<Answer> {
   let last: Answer | null = null;
