@@ -45,31 +45,35 @@ const timesReporter = (file: string): Reporter => ({
 });
 const { TEST_TIMES_FILE } = process.env;
 
+/** The tiers do not extend the root, whose `maxWorkers` would then override the flag. */
+const TIER = {
+  setupFiles: ['test/support/setup.ts'],
+  // No test depends on speed. This limit only ends a test that hangs.
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+  // Test files share modules and V8's optimised code, which saves a third of the time.
+  isolate: false,
+  // Node loads the product itself: in vitest's module runner every use of an import calls a getter, which
+  // makes simulations much slower.
+  execArgv: [
+    ...TYPESCRIPT_FLAGS,
+    // Fewer simulations are copied by a garbage collection before they end.
+    '--max-semi-space-size=64',
+  ],
+  server: { deps: { external: [PRODUCT_FILE] } },
+};
+
 export default defineConfig({
   test: {
     ...(TEST_TIMES_FILE && { reporters: ['default', timesReporter(TEST_TIMES_FILE)] }),
-    setupFiles: ['test/support/setup.ts'],
-    // No test depends on speed. This limit only ends a test that hangs.
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-    // Test files share modules and V8's optimised code, which saves a third of the time.
-    isolate: false,
-    // Node loads the product itself: in vitest's module runner every use of an import calls a getter, which
-    // makes simulations much slower.
-    execArgv: [
-      ...TYPESCRIPT_FLAGS,
-      // Fewer simulations are copied by a garbage collection before they end.
-      '--max-semi-space-size=64',
-    ],
-    server: { deps: { external: [PRODUCT_FILE] } },
     // The default leaves one core idle.
     maxWorkers: '100%',
     sequence: { sequencer: LongFilesFirst },
     projects: [
-      { extends: true, test: { name: 'quick', include: QUICK_TESTS } },
+      { test: { ...TIER, name: 'quick', include: QUICK_TESTS } },
       {
-        extends: true,
         test: {
+          ...TIER,
           name: 'slow',
           globalSetup: ['test/support/globalSetup.ts'],
           include: ['test/**/*.test.ts'],
