@@ -10,9 +10,13 @@ const QUICK_TESTS = [
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
 
-/** In starting order. Those that only simulate come first: V8's code gets slower with each new kind of input. */
+/**
+ * In starting order. Files that wait for real servers come first, while other steps of .ci/run can use the cores.
+ * Then those that only simulate: V8's code gets slower with each new kind of input.
+ */
 const LONG_FILES = [
-  ...['everyCommand', 'conformance', 'advisedOptions', 'surprises', 'randomClusters'],
+  ...['everyCommand', 'realHaproxy', 'queue', 'queueFailover', 'snapshotCommand'],
+  ...['conformance', 'advisedOptions', 'surprises', 'randomClusters'],
   ...['deployments', 'consistency/advice', 'repair/commands', 'everyOutput', 'pageLayout'],
   ...['manual', 'installed', 'newUser'],
 ];

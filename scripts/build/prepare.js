@@ -31,7 +31,8 @@ function newestMs(path) {
 const env = { ...process.env, npm_config_global: 'false' };
 
 /** @param {string[]} args */
-const npm = (...args) => spawnSync('npm', args, { stdio: 'inherit', shell: true, env }).status ?? 1;
+const npm = (...args) =>
+  spawnSync(`npm ${args.join(' ')}`, { stdio: 'inherit', shell: true, env }).status ?? 1;
 
 /**
  * Each script's last output marks its completion.

@@ -54,14 +54,7 @@ test.each([
 });
 
 test('test names only the defect that blocks every failover as the cause', async () => {
-  const text = await textOf(
-    'test',
-    withDefects('replicas without replicaof'),
-    '--workers',
-    '1',
-    '--out',
-    writeFiles({}),
-  );
+  const text = await textOf('test', withDefects('replicas without replicaof'), '--out', writeFiles({}));
   expect(text).toMatch(/Cause redis-0 has no replica to promote \S+ Fix/);
 });
 

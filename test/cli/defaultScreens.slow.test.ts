@@ -6,6 +6,7 @@ import { FORMS } from '../mutations/forms.ts';
 import { add, remove, soundLayout, targetsOf } from '../mutations/layout.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { runWithoutFix } from '../support/stages.ts';
 
 async function screenOf(command, path, ...flags) {
   const own = command === 'test' ? ['--runs', '12', '--workers', '1', '--out', writeFiles({})] : [];
@@ -76,7 +77,8 @@ test('all four commands give one line and one fix', async () => {
 
 test('a cluster that never recovers says so in its row', async () => {
   const path = folderWith(({ master }) => remove(master, 'masterauth'));
-  expect(await screenOf('test', path)).toContain('✗ Recovery the cluster does not recover');
+  const { out } = await runWithoutFix(['test', path, '--runs', '12']);
+  expect(out).toMatch(/✗ Recovery +the cluster does not recover/);
 });
 
 test('check shows each error with its fix, and first the one that blocks every failover', async () => {

@@ -168,7 +168,7 @@ export function unpacked(page) {
 /** These use signals, sockets or standard input. */
 const NEEDS_PROCESS = ['serve', 'shell', 'snapshot', 'worker'];
 
-async function call(folder, args, input) {
+export async function call(folder, args, input) {
   if (!NEEDS_PROCESS.includes(args[0])) {
     const { status, out, err } = await runCli(args, { cwd: folder });
     return { status, stdout: out, stderr: err };

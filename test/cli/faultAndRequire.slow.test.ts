@@ -6,9 +6,11 @@ import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
 import { runCli } from '../support/cli.ts';
+import { runWithoutFix } from '../support/stages.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'fault-and-require-'));
 const cli = (line) => runCli(splitCommandLine(line).words, { cwd });
+const judged = (line) => runWithoutFix(splitCommandLine(line).words, { cwd });
 const CRASH = 'example:basic --fault "crash @master"';
 const COMMANDS = ['run', 'run --runs 2', 'explain', 'test --runs 2', 'explore --runs 2 --vary quorum=1,2'];
 writeFileSync(
@@ -28,7 +30,7 @@ test.each([
   [`${CRASH} --require "uptime within 3s"`, 2],
 ])('every command answers %s with status %i', async (question, status) => {
   for (const command of COMMANDS) {
-    const result = await cli(`${command} ${question}`);
+    const result = await (status === 2 ? cli : judged)(`${command} ${question}`);
     expect(result.status, `${command}\n${result.out}${result.err}`).toBe(status);
   }
 });
@@ -79,8 +81,10 @@ test.each(['run', 'test --runs 2'])(
 
 test('test reports the named fault as it is, and says that it tested no other', async () => {
   const question = 'test example:basic --fault "down host-1" --runs 2 --require';
-  expect((await cli(`${question} "downtime within 3s"`)).out).toMatch(/^FAIL .* the host of redis-1 is down/);
-  expect((await cli(`${question} "downtime within 30s"`)).out).toMatch(/^PASS .*No other fault/);
+  expect((await judged(`${question} "downtime within 3s"`)).out).toMatch(
+    /^FAIL .* the host of redis-1 is down/,
+  );
+  expect((await judged(`${question} "downtime within 30s"`)).out).toMatch(/^PASS .*No other fault/);
 });
 
 test('test suggests check without the fault, which check does not take', async () => {
@@ -113,13 +117,13 @@ test.each(['run', 'explain', 'test --runs 1'])(
   async (command) => {
     const figures = [];
     for (const more of ['', '--fault "crash sentinel-1 for 5s"', '--require "failovers atMost 9"']) {
-      const { status, out } = await cli(`${command} example:basic ${NO_LOSS} ${more} --json`);
+      const { status, out } = await judged(`${command} example:basic ${NO_LOSS} ${more} --json`);
       expect(status, more).toBe(1);
       const { expectations, thresholds, laws } = JSON.parse(out);
-      const judged = (thresholds ?? expectations ?? laws).find((each) =>
+      const own = (thresholds ?? expectations ?? laws).find((each) =>
         (each.text ?? each.expect ?? each.name).includes(' when '),
       );
-      figures.push(judged.observed ?? judged.worst.value);
+      figures.push(own.observed ?? own.worst.value);
     }
     expect(figures[0]).toBeTruthy();
     expect(figures).toEqual([figures[0], figures[0], figures[0]]);
@@ -128,12 +132,12 @@ test.each(['run', 'explain', 'test --runs 1'])(
 
 test('random partitions beside a --fault lose the writes of a client beside the master', async () => {
   const question = '--fault "crash sentinel-1 for 1s" --faults partition --require "lostWrites atMost 5"';
-  expect(flat(await cli(`test example:basic ${question} --runs 10`))).toMatch(/^FAIL .*neighbour/);
+  expect(flat(await judged(`test example:basic ${question} --runs 10`))).toMatch(/^FAIL .*neighbour/);
 });
 
 test('test names the faults that its thresholds add to --fault', async () => {
   const thresholds = '--require "survives restarts" --require "no failover when pause @master for 1s"';
-  const text = flat(await cli(`test ${CRASH} ${thresholds} --runs 2`));
+  const text = flat(await judged(`test ${CRASH} ${thresholds} --runs 2`));
   expect(text).toMatch(/in 2 runs in which .* Separate runs tested "pause @master for 1s" and restarts\./);
   expect(text).not.toContain('No other fault');
 });
@@ -145,7 +149,7 @@ test('the thresholds of the project hold under test --fault, and a scenario says
   compose['x-sentinelsim'].require = ['downtime within 1s'];
   writeFileSync(join(folder, 'compose.yaml'), stringify(compose));
   writeFileSync(join(cwd, 'own.yaml'), 'deployment: project\ntimeline: [{ at: 0s, crash: "@master" }]\n');
-  const limited = await cli('test project --fault "crash @master" --runs 1');
+  const limited = await judged('test project --fault "crash @master" --runs 1');
   expect(flat(limited)).toMatch(/^FAIL .*downtime within 1s/);
   expect(flat(await cli('test own.yaml --runs 1'))).toContain('x-sentinelsim.require were not applied');
   const study = 'explore project --fault "crash @master" --vary quorum=1,2 --runs 1';

@@ -100,21 +100,23 @@ test.each([
   expect(status).toBe(2);
 });
 
-test('the lab replays a run result only if its scenario is intact', () => {
+test('the lab replays a run result only if its scenario is intact', async () => {
   const folder = folderWithScenario('duration: 45s\ntimeline: [{at: 1s, kill: r1}]');
   const json = shell(folder, 'sim run s.yaml --json').stdout;
-  const open = (text) => {
+  const open = async (text) => {
     writeFileSync(join(folder, 'run.json'), text);
-    const { status, stderr } = shell(folder, 'sim lab run.json --export lab.html');
-    if (status !== 0) return `${status} ${stderr}`;
+    const { status, err } = await runCli(['lab', 'run.json', '--export', 'lab.html'], { cwd: folder });
+    if (status !== 0) return `${status} ${err}`;
     return readFileSync(join(folder, 'lab.html'), 'utf8').includes('wrote it. This run is shown')
       ? 'recorded'
       : 'replayed';
   };
-  expect(open(json)).toBe('replayed');
-  expect(open(json.replace(/"downAfterMs":\d+/g, '"downAfterMs":7000'))).toBe('recorded');
-  expect(open(json.replaceAll('"do":"kill"', '"do":"kil"'))).toMatch(/^2 run.json:1:\d+: .* is damaged/);
-  expect(open(json.replace('"durationUs"', '"duration"'))).toMatch(/^2 run.json:1:\d+: .* is damaged/);
+  expect(await open(json)).toBe('replayed');
+  expect(await open(json.replace(/"downAfterMs":\d+/g, '"downAfterMs":7000'))).toBe('recorded');
+  expect(await open(json.replaceAll('"do":"kill"', '"do":"kil"'))).toMatch(
+    /^2 run.json:1:\d+: .* is damaged/,
+  );
+  expect(await open(json.replace('"durationUs"', '"duration"'))).toMatch(/^2 run.json:1:\d+: .* is damaged/);
 });
 
 test('--from says that a part is of an earlier build', () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
 import { expectGoldenFile } from '../support/golden.ts';
+import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const EXAMPLE = 'examples/redis-ha';
@@ -31,10 +32,7 @@ const WITH_JSON = {
 };
 
 const CALLS = [
-  ...Object.entries(WITH_JSON).flatMap(([name, line]) => [
-    [name, line],
-    [`${name}-json`, `${line} --json`],
-  ]),
+  ...Object.entries(WITH_JSON),
   ['run-many', `run ${EXAMPLE} --runs 5`],
   ['run-invalid', 'run examples/redis-ha-as-written'],
   ['shell-drill', `shell ${EXAMPLE} --drill --seed 1`],
@@ -51,19 +49,21 @@ function withoutTimings(text) {
 
 let folder = '';
 
-async function call(line) {
-  const { status, out, err } = await runCli(line.split(' '), { cwd: folder, input: SHELL_INPUT });
-  return { status, text: `$ sentinelsim ${line}\n${out}--- stderr\n${err}--- exit ${status}\n` };
-}
-
 beforeAll(async () => {
   folder = temporaryFolder();
   cpSync('examples', join(folder, 'examples'), { recursive: true });
   cpSync('test/input/logs/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
-  expect((await call(`run ${SCENARIO} --runs 3 --out runs.jsonl`)).status).toBe(0);
+  expect(
+    (await runCli(['run', SCENARIO, '--runs', '3', '--out', 'runs.jsonl'], { cwd: folder })).status,
+  ).toBe(0);
 });
 
 test.each(CALLS)('the output of %s equals the saved one', async (name, line) => {
-  const saved = new URL(`./savedOutputs/${name}.txt`, import.meta.url);
-  expectGoldenFile(saved, withoutTimings((await call(line)).text));
+  const formats = name in WITH_JSON ? [[], ['--json']] : [[]];
+  const outputs = await runInFormats(line.split(' '), formats, { cwd: folder, input: SHELL_INPUT });
+  for (const [index, { status, out, err }] of outputs.entries()) {
+    const text = `$ sentinelsim ${[line, ...formats[index]].join(' ')}\n${out}--- stderr\n${err}--- exit ${status}\n`;
+    const saved = new URL(`./savedOutputs/${name}${index === 0 ? '' : '-json'}.txt`, import.meta.url);
+    expectGoldenFile(saved, withoutTimings(text));
+  }
 });

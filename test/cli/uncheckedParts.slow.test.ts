@@ -2,11 +2,11 @@
 import { appendFileSync, cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCli } from '../support/cli.ts';
+import { runWithoutFix } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
-const screenOf = async (...args) => (await runCli(args)).out.replace(/\s+/g, ' ');
-const shortTest = (target) => screenOf('test', target, '--runs', '3', '--out', temporaryFolder());
+const screenOf = async (...args) => (await runWithoutFix(args)).out.replace(/\s+/g, ' ');
+const shortTest = (target) => screenOf('test', target, '--runs', '3');
 
 test('test warns if it cannot make a replica the master', async () => {
   const folder = temporaryFolder();

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCli } from '../support/cli.ts';
+import { runWithoutFix } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 test.each(['run', 'test --runs 5', 'survive --runs 1'])(
@@ -12,7 +12,7 @@ test.each(['run', 'test --runs 5', 'survive --runs 1'])(
     const script = join(cwd, 'redis/start-server.sh');
     const onRestart = 'if [ -f seen ]; then sort --debug redis.conf; fi; touch seen';
     writeFileSync(script, readFileSync(script, 'utf8').replace(/^exec /m, `${onRestart}\n$&`));
-    const { status, out } = await runCli([...command.split(' '), '.'], { cwd });
+    const { status, out } = await runWithoutFix([...command.split(' '), '.'], { cwd });
     expect(out.replace(/\s+/g, ' ')).toMatch(/^WARN .* Not checked: a command of redis-1 is not simulated/);
     expect(out.match(/--debug/g)).toHaveLength(1);
     expect(status).toBe(0);

@@ -44,8 +44,17 @@ const bySettings = new Map(
     path,
   ]),
 );
-const [example, ...others] = new Set([...EXAMPLES, ...bySettings.values()]);
-const TARGETS = [example, ...shareOf(others, 12)];
+const kinds = [...new Set([...EXAMPLES, ...bySettings.values()])];
+const TARGETS = [...new Set([...kinds.filter((_, index) => index % 4 === 0), ...shareOf(kinds, 12)])];
+
+/** cli/savedOutputs.slow.test.ts keeps these equal to what the commands print for examples/redis-ha. */
+const SAVED = { test: 'test', survive: 'survive-json' };
+
+function savedOutput(name: string) {
+  const text = readFileSync(`test/cli/savedOutputs/${name}.txt`, 'utf8');
+  const [, out, err, status] = /\n(.*)--- stderr\n(.*)--- exit (\d+)/s.exec(text);
+  return { out, err, status: Number(status) };
+}
 
 function studyPushes({ advice, variants }) {
   const recommended = variants.find(({ isRecommended }) => isRecommended);
@@ -60,7 +69,8 @@ function studyPushes({ advice, variants }) {
 async function pushesOf(target: string) {
   const out = ['--out', temporaryFolder()];
   const textOf = async (command: string, ...flags: string[]) => {
-    const result = await runCli([command, target, ...flags]);
+    const isSaved = target === 'examples/redis-ha' && command in SAVED;
+    const result = isSaved ? savedOutput(SAVED[command]) : await runCli([command, target, ...flags]);
     expect(result.status, result.err).toBeLessThanOrEqual(2);
     if (!flags.includes('--json'))
       expect((result.out + result.err).trimEnd().split('\n').length, command).toBeLessThanOrEqual(30);

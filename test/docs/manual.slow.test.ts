@@ -7,6 +7,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
+import { runCli } from '../support/cli.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 import { installedProject, USER_ENV } from '../support/installedPackage.ts';
 
@@ -24,9 +26,12 @@ function run(command, project, expectedStatus = 0) {
 }
 
 /** Returns a console block with the current output. A block that ends with "…" shows only the first lines. */
-function currentSession(block, project) {
-  const [, command, shown] = block.match(/^\$ ([^\n]+)\n(.*)\n$/s);
-  const printed = run(command, project, shown.startsWith('FAIL') ? 1 : 0);
+async function currentSession(block, project) {
+  const [, command, shown] = block.match(/^\$ (npx sentinelsim [^\n]+)\n(.*)\n$/s);
+  // The `sh` blocks call the installed command. These long calls would spend most of their time warming it up.
+  const { status, out, err } = await runCli(splitCommandLine(command).words.slice(2), { cwd: project });
+  expect(status, `${command}\n${out}${err}`).toBe(shown.startsWith('FAIL') ? 1 : 0);
+  const printed = out.trimEnd();
   // The text around the block depends on the verdict, so an update must not change it.
   expect(printed.split(' ')[0], printed).toBe(shown.split(' ')[0]);
   if (shown.endsWith('\n…') && printed.startsWith(shown.slice(0, -1))) return block;
@@ -40,12 +45,15 @@ test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md', 'docs
     const project = await installedProject();
     const text = readFileSync(page, 'utf8');
     expect(text).toMatch(/^```(sh|console)$/m);
-    const current = text.replace(CODE_BLOCK, (block, file, language, code) => {
+    // The test files of a page then load and warm up the package only once.
+    writeFileSync(join(project, 'vitest.config.mjs'), 'export default { test: { isolate: false } };');
+    let current = text;
+    for (const [, file, language, code] of text.matchAll(CODE_BLOCK)) {
       if (file !== undefined) writeFileSync(join(project, file), code);
       // The npm commands build and install the package, which .ci/run and installedProject have done.
       if (language === 'sh') run(code.replace(/^npm .*/gm, ''), project);
-      return language === 'console' ? block.replace(code, () => currentSession(code, project)) : block;
-    });
+      if (language === 'console') current = current.split(code).join(await currentSession(code, project));
+    }
     expectGoldenFile(pathToFileURL(page), current);
   },
 );

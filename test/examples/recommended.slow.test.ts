@@ -2,8 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { runCli } from '../support/cli.ts';
-import { writeFiles } from '../support/inputFiles.ts';
+import { runWithoutFix } from '../support/stages.ts';
 
 const FOLDER = 'examples/recommended';
 
@@ -12,11 +11,7 @@ test('check has no findings, and none is suppressed', () => {
 });
 
 test.each(['run', 'test', 'survive'])('%s passes', async (command) => {
-  const { status, out } = await runCli([
-    command,
-    FOLDER,
-    ...(command === 'test' ? ['--out', writeFiles({})] : []),
-  ]);
+  const { status, out } = await runWithoutFix([command, FOLDER]);
   expect(out).toMatch(/^PASS /);
   expect(status).toBe(0);
 });

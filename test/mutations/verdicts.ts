@@ -1,35 +1,21 @@
 /** What `test`, `propertiesOf` and `check --fix` make of a deployment, computed in this process. */
 import fc from 'fast-check';
 import { propertiesOf } from '../../properties/index.ts';
-import { evaluateProperties } from '../../properties/runner/evaluateProperties.ts';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { search, verdictOfSearch } from '../../src/analysis/search/search.ts';
-import { buildSearchPlan } from '../../src/cli/testPlan.ts';
+import { verdictOfSearch } from '../../src/analysis/search/search.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { searchTest } from '../support/judging.ts';
 
-/** The default plan of `test`, up to its first failure. Aborting the search also skips the shrinking. */
+/** The default plan of `test`, up to its first failure. */
 export async function verdictOfTest(path: string, flags: string[] = []) {
   const request = parseArguments(['test', path, ...flags]);
-  const plan = buildSearchPlan(request, prepare(path, request));
-  const runs = plan.space.cases.length;
-  const stop = new AbortController();
-  const progress = (done, failures) => (failures !== '' || done === runs) && stop.abort();
-  const options = {
-    runs,
-    isAdaptive: !flags.includes('--runs'),
-    timeMs: null,
-    processes: 1,
-    inProcessMs: Number.POSITIVE_INFINITY,
-    evaluateProperties,
-    progress,
-  };
-  const summary = await search(plan, options, stop.signal);
+  const { summary } = await searchTest(prepare(path, request), request, { stopsAtFirstFailure: true });
   const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
   return {
     verdict: verdictOfSearch(summary, []),

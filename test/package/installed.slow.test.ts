@@ -66,7 +66,7 @@ describe.each([
 
   test('the command runs the example, and has the protocol rules', () => {
     const sentinelsim = (args) => runOnOldestNode(project, `npx --no-install sentinelsim ${args}`);
-    expect(sentinelsim('run node_modules/sentinelsim/examples/redis-ha')).toContain('Failover in');
+    expect(sentinelsim('run example:redis-ha')).toContain('Failover in');
     expect(sentinelsim('explain --glossary S-SDOWN-2')).toContain('S-SDOWN-2');
   });
 
@@ -75,7 +75,7 @@ describe.each([
     writeFileSync(join(project, 'program.cts'), COMMON_JS_PROGRAM);
     run(
       project,
-      `node "${TSC}" --strict --module nodenext --types node --lib es2023 program.mts program.cts`,
+      `node "${TSC}" --strict --module nodenext --types node --lib es2023 --skipDefaultLibCheck program.mts program.cts`,
     );
     expect(runOnOldestNode(project, 'node program.mjs')).toBe('1 true true function mymaster\n');
   });

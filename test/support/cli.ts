@@ -24,10 +24,10 @@ function collector() {
 let previousCall: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs a command in this process, where V8 has optimised the simulator already: a new process needs seconds for
+ * Runs `work` in this process, where V8 has optimised the simulator already: a new process needs seconds for
  * that. Calls run one after another, because they share the working directory.
  */
-export function runCli(args: readonly string[], { cwd = '.', input = '', isTerminal = false } = {}) {
+export function withOutput(work, { cwd = '.', input = '', isTerminal = false } = {}) {
   const call = previousCall.then(async () => {
     const [out, err] = [collector(), Object.assign(collector(), isTerminal && { isTTY: true })];
     const originalFolder = process.cwd();
@@ -35,7 +35,7 @@ export function runCli(args: readonly string[], { cwd = '.', input = '', isTermi
     forgetPasswords();
     process.chdir(cwd);
     try {
-      const status = await runCommandLine(args, {
+      const status = await work({
         out,
         err,
         input: () => Readable.from([input]) as NodeJS.ReadStream,
@@ -53,6 +53,9 @@ export function runCli(args: readonly string[], { cwd = '.', input = '', isTermi
   previousCall = call.catch(() => {});
   return call;
 }
+
+export const runCli = (args: readonly string[], options = {}) =>
+  withOutput((host) => runCommandLine(args, host), options);
 
 /** Runs the built command line in a new process, with only the given environment. */
 export function runBuiltCli(

@@ -10,8 +10,10 @@ import { printConfigWarnings, printText, printToStderr, startProgress } from '..
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { loadNotesOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
@@ -40,14 +42,27 @@ const ADAPTIVE_SHARE = 0.35;
  * Runs the command and returns the exit status. If interrupted it prints no table, because a partial one
  * would mislead.
  */
-export async function surviveCommand(
+export async function surviveCommand(request: SurviveRequest, host: CommandHost): Promise<number> {
+  const result = await runSurvive(request, host);
+  return result === null ? EXIT_INTERRUPTED : reportSurvive(result, request, host);
+}
+
+interface SurviveResult {
+  readonly scenario: Scenario;
+  readonly survivals: readonly Survival[];
+  readonly knownFailures: readonly KnownFailure[];
+  readonly operations: OperationResults;
+}
+
+/** Null if it was interrupted. */
+export async function runSurvive(
   request: SurviveRequest,
   { worker, output, interrupted }: CommandHost,
-): Promise<number> {
+): Promise<SurviveResult | null> {
   const prepared = await interruptibly(() => prepare(request.target, request));
   const { scenario } = prepared;
   const topologies = topologiesOf(scenario.deployment);
-  const { seed, json } = request;
+  const { seed } = request;
   const isAdaptive = request.hasDefaultRuns === true;
   const runs = isAdaptive && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
   const requested = requestedApplications(request, prepared);
@@ -109,12 +124,22 @@ export async function surviveCommand(
   if (interrupted.aborted) {
     const hint = runs > 1 ? ` --runs ${runs > 5 && !isAdaptive ? 5 : 1} is faster.` : '';
     printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
-    return EXIT_INTERRUPTED;
+    return null;
   }
+  return { scenario, survivals, knownFailures, operations };
+}
+
+/** Gives the result in the requested formats, and returns the exit status. */
+export function reportSurvive(
+  { scenario, survivals, knownFailures, operations }: SurviveResult,
+  request: SurviveRequest,
+  { output }: CommandHost,
+): number {
+  const paint = createPaint(output.colour);
   const operationRows = operationRowsOf(operations, scenario.deployment);
   if (request.html !== undefined)
     writeReportPage(request.html, survivePage(survivals, knownFailures, operationRows), request);
-  if (json) printText(output, surviveJson(survivals, knownFailures, operationsJson(operations)));
+  if (request.json) printText(output, surviveJson(survivals, knownFailures, operationsJson(operations)));
   else {
     const { target, verbose } = request;
     const warnings = printConfigWarnings(output, loadNotesOf(scenario.deployment), target, verbose, request);

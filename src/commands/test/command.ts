@@ -58,15 +58,14 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
-  const testAlone = async (ownHost: CommandHost): Promise<number> => {
-    const { summary, verdict } = await testOnce(request, ownHost);
-    return summary.interrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
-  };
+  const testAlone = async (ownHost: CommandHost): Promise<number> =>
+    reportTest(await runTest(request, ownHost), request, ownHost);
   if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
   if (!request.watch) return testAlone(host);
   let previous: JudgedTest | undefined;
   await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
-    const tested = await testOnce(request, host);
+    const tested = await runTest(request, host);
+    await reportTest(tested, request, host);
     if (previous !== undefined && !tested.summary.interrupted)
       (request.json ? printToStderr : printText)(output, changedRow(previous, tested).join('\n'));
     previous = tested;
@@ -100,9 +99,14 @@ async function planWithProgress(
   }
 }
 
-/** `interrupted` stops the search early. */
-async function testOnce(request: TestRequest, host: CommandHost): Promise<JudgedTest> {
-  const { worker, labFolder, output, interrupted } = host;
+interface FinishedTest extends ExplainedTest {
+  /** The lines that are on the screen already. */
+  readonly warnings: readonly string[];
+}
+
+/** Loads, judges and explains. `interrupted` stops the search early. */
+export async function runTest(request: TestRequest, host: CommandHost): Promise<FinishedTest> {
+  const { worker, output } = host;
   const base = await interruptibly(() => prepareDespiteFailedStarts(request.target, request));
   const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
@@ -142,7 +146,16 @@ async function testOnce(request: TestRequest, host: CommandHost): Promise<Judged
   const fixing = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
   const sameExtent = time === undefined ? request : { ...untimed, runs: summary.runs };
   const setup = setupWith(fixing, 'trying fixes', sameExtent, host);
-  const test = await explainTest(base, judged, setup, request, out).finally(fixing.clear);
+  return { ...(await explainTest(base, judged, setup, request, out).finally(fixing.clear)), warnings };
+}
+
+/** Gives the result in the requested formats, and returns the exit status. */
+export async function reportTest(
+  test: FinishedTest,
+  request: TestRequest,
+  { labFolder, output, interrupted }: CommandHost,
+): Promise<number> {
+  const { plan, summary, verdict, warnings } = test;
   if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
   if (summary.interrupted) printToStderr(output, `Interrupted after ${pluralize(summary.runs, 'run')}`);
@@ -152,7 +165,7 @@ async function testOnce(request: TestRequest, host: CommandHost): Promise<Judged
     const { openInLab } = await import('../lab/report/serveLab.ts');
     await openInLab(findingInputs(test.saved, summary.findings, plan), labFolder, output, interrupted);
   }
-  return test;
+  return summary.interrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
 }
 
 function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, output: Output): void {

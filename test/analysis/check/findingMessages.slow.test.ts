@@ -6,9 +6,8 @@ import type { LintFinding } from '../../../src/input/lint/runRules.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 function findingFor(files: Readonly<Record<string, string>>, rule: string): LintFinding | undefined {
-  return checkDeployment(loadLintContext(writeFiles(files), {})).findings.find(
-    (finding) => finding.rule.id === rule,
-  );
+  const isWanted = (finding) => finding.rule.id === rule;
+  return checkDeployment(loadLintContext(writeFiles(files), {}), isWanted).findings.find(isWanted);
 }
 
 const SENTINEL = 'sentinel monitor m 10.0.0.1 6379 1\n';

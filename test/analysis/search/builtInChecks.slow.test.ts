@@ -1,15 +1,11 @@
 /** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { evaluateProperties } from '../../../properties/runner/evaluateProperties.ts';
-import { type SearchOptions, search } from '../../../src/analysis/search/search.ts';
-import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
-import type { TestRequest } from '../../../src/commands/test/arguments.ts';
 import { deploymentReportText } from '../../../src/commands/test/report/deploymentReport.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { parseArguments } from '../../../src/main.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { type DeploymentShape, writeDeployment } from '../../support/composeDeployment.ts';
+import { searchTest } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
@@ -18,17 +14,13 @@ let deploymentCount = 0;
 /** Runs the most dangerous single faults, with the long duration. */
 async function runChecks(shape: DeploymentShape) {
   const path = writeDeployment(join(folder, `d${++deploymentCount}`), { ...shape, announcesNames: true });
-  const plan = buildSearchPlan(parseArguments(['test', path]) as TestRequest, prepare(path));
   const nodes = shape.sentinels + (shape.masters ?? 1) * (1 + shape.replicas);
-  const options: SearchOptions = {
-    runs: 5 * nodes + (shape.masters ?? 1),
-    timeMs: null,
-    processes: 1,
-    worker: new URL('file:///nowhere'),
-    evaluateProperties,
-    progress: () => {},
-  };
-  const summary = await search(plan, options, new AbortController().signal);
+  const runs = 5 * nodes + (shape.masters ?? 1);
+  const { plan, summary } = await searchTest(
+    prepare(path),
+    {},
+    { runs, isAdaptive: false, omitsWorstRuns: false },
+  );
   const findingOf = (name: string) => summary.findings.find(({ check }) => check.name === name)!;
   return {
     findingOf,

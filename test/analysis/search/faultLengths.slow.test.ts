@@ -4,18 +4,9 @@ import { propertiesOf } from '../../../properties/index.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
 import { CaseSampler } from '../../../src/experiment/runner/caseSampler.ts';
 import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts';
-import { defineCluster } from '../../../src/index.ts';
-import { runCli } from '../../support/cli.ts';
-import { temporaryFolder } from '../../support/temporaryFolder.ts';
+import { defineCluster, prepare } from '../../../src/index.ts';
+import { judgeTest } from '../../support/judging.ts';
 
-const testBasic = async (...flags) =>
-  JSON.parse(
-    (
-      await runCli(['test', 'example:basic', '--json', '--workers', '1', ...flags], {
-        cwd: temporaryFolder(),
-      })
-    ).out,
-  );
 const casesOf = (cluster) => singleFaultCases(withTestClients(cluster.prepared), 1, { turnsUnder: [] }).cases;
 
 test('partitions end on both sides of each boundary', () => {
@@ -68,14 +59,8 @@ test.each([
   [1, 'lostWrites atMost 5000', []],
   [1, 'downtime within 5m of neighbour', ['unbounded']],
 ])('with min-replicas-to-write %i, "%s" warns of %j', async (minReplicas, threshold, codes) => {
-  const { verdict, knownFailures } = await testBasic(
-    '--runs',
-    '16',
-    '--change',
-    `min-replicas-to-write=${minReplicas}`,
-    '--require',
-    threshold,
-  );
+  const prepared = prepare('example:basic', { change: [`min-replicas-to-write=${minReplicas}`] });
+  const { verdict, knownFailures } = await judgeTest(prepared, { runs: 16, require: [threshold] });
   expect([verdict, knownFailures.map(({ code }) => code)]).toEqual([
     codes.length > 0 ? 'WARN' : 'PASS',
     codes,

@@ -3,16 +3,18 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { rateOf } from '../../../src/analysis/search/splitVote.ts';
 import { runCli } from '../../support/cli.ts';
+import { runInFormats, runWithoutFix } from '../../support/stages.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const cwd = temporaryFolder();
 const LIMIT = ['--require', 'downtime within 30s'];
 const SITES = ['--change', 'sites=3', '--change', 'site-latency=10ms'];
-const testBasic = (...flags) => runCli(['test', 'example:basic', '--runs', '1', ...flags], { cwd });
-const resultOf = async (...flags) => JSON.parse((await testBasic('--json', ...flags)).out);
+const TEST = ['test', 'example:basic', '--runs', '1'];
+const resultOf = async (...flags) => JSON.parse((await runWithoutFix([...TEST, '--json', ...flags])).out);
 
 test('a likely split vote that breaks a threshold is a WARN, and its saved run replays', async () => {
-  const { verdict, knownFailures, splitVote } = await resultOf(...SITES, ...LIMIT);
+  const tested = await runCli([...TEST, '--json', ...SITES, ...LIMIT], { cwd });
+  const { verdict, knownFailures, splitVote } = JSON.parse(tested.out);
   expect([verdict, knownFailures[0].code]).toEqual(['WARN', 'split-vote']);
   expect(splitVote).toMatchObject({ latencyUs: 10_000, failoverTimeoutMs: 20_000, isLowerBound: false });
   // down-after-milliseconds and twice failover-timeout, then an ordinary election.
@@ -24,9 +26,9 @@ test('a likely split vote that breaks a threshold is a WARN, and its saved run r
 });
 
 test('a rare one passes, and only the row of the election names it', async () => {
-  const { out } = await testBasic(...LIMIT);
+  const [{ out }, verbose] = await runInFormats([...TEST, ...LIMIT], [[], ['--verbose']], { cwd });
   expect(out).toMatch(/^PASS [^\n]*\n\n.*a split vote would stop writes for 4\d[^\n]*, over your limit/s);
-  expect((await testBasic(...LIMIT, '--verbose')).out).toMatch(
+  expect(verbose.out).toMatch(
     /! Split vote +20 s +4\d\.\d s .*failover-timeout\n.* at 0.05 ms latency \(95 % CI/,
   );
 });
@@ -48,10 +50,9 @@ test('with two masters, it is that of the master whose client has a threshold', 
   const clients = [{ name: 'shop', master: 'b', write: '100ms' }];
   writeFileSync(join(cwd, 'two.yaml'), JSON.stringify({ topology, clients }));
   const limit = 'downtime within 30s of shop';
-  const { out, err } = await runCli(['test', 'two.yaml', '--runs', '1', '--json', '--require', limit], {
+  const { out } = await runWithoutFix(['test', 'two.yaml', '--runs', '1', '--json', '--require', limit], {
     cwd,
   });
-  expect(out, err).not.toBe('');
   expect(JSON.parse(out).splitVote).toMatchObject({ master: 'b', breaks: [limit] });
 });
 

@@ -3,34 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { CheckRequest } from '../../../src/commands/check/arguments.ts';
-import { checkCommand } from '../../../src/commands/check/command.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { withChanges } from '../../analysis/check/ruleTable.ts';
+import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const SLOW = ['s*/sentinel.conf: m 5000 → m 30000'];
 const UNRESOLVED = ['s*/sentinel.conf: 10.9.0.11 → r1'];
 
-async function check(folder: string, ...args: readonly string[]) {
-  const texts = { out: '', err: '' };
-  const stream = (name: keyof typeof texts) => ({
-    write: (text: string) => {
-      texts[name] += text;
-      return true;
-    },
-    once: () => {},
-  });
-  const request = parseArguments(['check', folder, ...args]) as CheckRequest;
-  const output = { out: stream('out'), err: stream('err'), colour: false };
-  const status = await checkCommand(request, {
-    worker: new URL('file:///no-worker'),
-    output,
-    interrupted: new AbortController().signal,
-  });
-  return { status, ...texts };
-}
-
+const check = (...args: string[]) => runCli(['check', ...args]);
 const folderWith = (changes: readonly string[]) => writeFiles(withChanges(changes));
 
 describe('text output', () => {
@@ -189,7 +170,7 @@ describe('suppressing findings', () => {
 
   test('allowing an unknown rule is an input error', async () => {
     const folder = folderWith(['compose.yaml: one-machine: the → one-machin: the']);
-    await expect(check(folder)).rejects.toThrow('did you mean one-machine?');
+    expect((await check(folder)).err).toContain('did you mean one-machine?');
   });
 });
 

@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import type { JobExecutor } from '../../../src/commands/explore/jobs/jobs.ts';
 import { withResultCache } from '../../../src/commands/explore/jobs/resultCache.ts';
 import { runJob } from '../../../src/commands/explore/jobs/runJob.ts';
@@ -39,9 +39,13 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
   const study = exampleStudy(['down-after-milliseconds=1s,5s'], { faults }, 100);
 
+  const file = join(temporaryFolder(), 'results.jsonl');
+  let answer: Answer;
+  beforeAll(async () => {
+    answer = await finalAnswer(study, withResultCache(inProcessExecutor, file));
+  });
+
   test('the result is the same for any job order, and after resuming from a truncated cache', async () => {
-    const file = join(temporaryFolder(), 'results.jsonl');
-    const answer = await finalAnswer(study, withResultCache(inProcessExecutor, file));
     expect(await finalAnswer(study, reverseExecutor())).toEqual(answer);
     const bytes = readFileSync(file, 'utf8');
     writeFileSync(file, bytes.slice(0, bytes.length / 2));
@@ -54,8 +58,8 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
     expect(fullyCached.jobCount).toBe(0);
   });
 
-  test('the current 5 s has fewer false failovers, but is not recommended, because test fails it', async () => {
-    const { variants, recommended } = await finalAnswer(study, inProcessExecutor);
+  test('the current 5 s has fewer false failovers, but is not recommended, because test fails it', () => {
+    const { variants, recommended } = answer;
     const [fast, slow] = variants;
     expect(slow!.isCurrent).toBe(true);
     expect(fast!.year.needless.value).toBeGreaterThan(slow!.year.needless.value);
@@ -69,7 +73,7 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
       { faults, require: ['downtime within 1s'] },
       100,
     );
-    const { sentences, recommended } = await finalAnswer(strict, inProcessExecutor);
+    const { sentences, recommended } = await finalAnswer(strict, withResultCache(inProcessExecutor, file));
     expect(recommended).toBeNull();
     expect(sentences).toHaveLength(2);
     expect(sentences[0]).toBe('None of the 2 variants meets the requirement after a master crash.');

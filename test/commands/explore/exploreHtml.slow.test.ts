@@ -10,6 +10,7 @@ import { studyPage } from '../../../src/commands/explore/yearly/report/studyPage
 import { embeddedLabLinks } from '../../../src/commands/lab/report/labLinks.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { onlyFaultsArgs } from '../../support/fewFaults.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
@@ -31,23 +32,10 @@ async function runExplore(args: readonly string[]): Promise<string> {
 }
 
 test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', async () => {
-  const [page, faults] = [join(folder, 'report.html'), join(folder, 'faults.yaml')];
-  const disabledFaults = [
-    'crash',
-    'reboot',
-    'lost',
-    'cut',
-    'isolated',
-    'zone',
-    'loss',
-    'upgrade',
-    'disk',
-    'all',
-  ];
-  writeFileSync(faults, disabledFaults.map((name) => `${name}: 0\n`).join(''));
+  const page = join(folder, 'report.html');
   const vary = ['--vary', 'down-after-milliseconds=5s', '--runs', '8', '--workers', '1'];
   const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
-  const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
+  const printed = await runExplore(['examples/redis-ha', ...vary, ...onlyFaultsArgs('stall'), ...outputArgs]);
   const answer: Answer = JSON.parse(printed);
   const { links, lab } = embeddedLabLinks(worstRunInputs(answer), labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
@@ -62,18 +50,7 @@ test('two deployments keep their own worst runs and cached results in one --out 
   );
   writeFileSync(faults, `${disabled.join('')}pause: { length: 3s }\n`);
   const worstFileOf = async (...target: string[]) => {
-    const options = [
-      '--vary',
-      'quorum=2',
-      '--faults',
-      faults,
-      '--time',
-      '1m',
-      '--runs',
-      '1',
-      '--workers',
-      '1',
-    ];
+    const options = ['--vary', 'quorum=2', '--faults', faults, '--time', '1m', '--runs', '1'];
     const { variants }: Answer = JSON.parse(
       await runExplore([...target, ...options, '--json', '--out', out]),
     );

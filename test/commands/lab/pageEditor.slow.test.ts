@@ -1,7 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { judgeTest } from '../../support/judging.ts';
 import { describeLab, open, openLesson, openPage, textOf } from '../../support/labBrowser.ts';
 import { pickMenuItem, showLesson, waitForTitle } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -22,22 +23,11 @@ describeLab('hosts and the editor in Chromium', () => {
   async function expectSameVerdictAsTest(page: Page, verdict: string): Promise<void> {
     expect(await finalVerdict(page)).toBe(verdict);
     const [file] = await Promise.all([page.waitForEvent('download'), pressButton(page, 'Save scenario')]);
-    const out = temporaryFolder();
-    const saved = join(out, file.suggestedFilename());
+    const saved = join(temporaryFolder(), file.suggestedFilename());
     await file.saveAs(saved);
-    const { stdout } = spawnSync(process.execPath, [
-      'dist/cli.js',
-      'test',
-      saved,
-      '--json',
-      '--workers',
-      '1',
-      '--out',
-      out,
-    ]);
-    const result = JSON.parse(String(stdout));
+    const result = await judgeTest(prepare(saved));
     expect(result.verdict).toBe(verdict);
-    expect(await textOf(page, '.results')).toContain(`All ${result.runs} runs`);
+    expect(await textOf(page, '.results')).toContain(`All ${result.summary.runs} runs`);
   }
 
   test('the layout with two hosts is built by pointer, fails as test does, and opens its runs and its link', async () => {

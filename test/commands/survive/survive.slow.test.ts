@@ -8,6 +8,7 @@ import { surviveText } from '../../../src/commands/survive/report/text.ts';
 import { type Survival, surviveSingleFailures } from '../../../src/commands/survive/survive.ts';
 import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { lazy } from '../../../src/util/memoize.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -27,11 +28,9 @@ async function survivalOf(path: string, options = {}): Promise<Survival> {
   return first.finish();
 }
 
-describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
-  // Simulated once, during the first test.
-  let cached: Promise<Survival> | undefined;
-  const exampleSurvival = () => (cached ??= survivalOf('examples/redis-ha'));
+const exampleSurvival = lazy(() => survivalOf('examples/redis-ha'));
 
+describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
   test('survives every single failure, but not the failure of two machines', async () => {
     const survival = await exampleSurvival();
     expect(survival.one.survived).toBe(survival.one.all);
@@ -126,7 +125,7 @@ test('1 master without masterauth, 1 replica, 3 Sentinels: the old master cannot
 });
 
 test('ioredis with default options: a paused master is fatal, and a lost quorum stays fatal', async () => {
-  const generic = await survivalOf('examples/redis-ha');
+  const generic = await exampleSurvival();
   const survival = await survivalOf('examples/redis-ha', { library: { like: 'ioredis', options: {} } });
   const fatalOf = ({ lines }: Survival) =>
     lines.flatMap(({ isSurvived, failures }) =>

@@ -15,19 +15,7 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 const basicWith = (...edits: [string, string][]) =>
   editedExample('basic', (text) => edits.reduce((each, [from, to]) => each.replaceAll(from, to), text));
 const compared = (target: string, baseline: string, ...args: string[]) =>
-  runCli([
-    'test',
-    target,
-    '--baseline',
-    baseline,
-    '--runs',
-    '12',
-    '--workers',
-    '1',
-    '--out',
-    temporaryFolder(),
-    ...args,
-  ]);
+  runCli(['test', target, '--baseline', baseline, '--runs', '12', '--out', temporaryFolder(), ...args]);
 const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
 const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
 

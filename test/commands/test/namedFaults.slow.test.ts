@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { propertiesOf } from '../../../properties/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
+import { runWithoutFix } from '../../support/stages.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const tested = (...args: string[]) =>
@@ -41,7 +42,8 @@ test('the thresholds of a project apply, and a mistake in one has its line', asy
       'redis-ha',
       (file) => `x-sentinelsim:\n  require:\n    - ${text}\n${file.replace('x-sentinelsim:', 'x-unused:')}`,
     );
-  expect((await tested(projectWith(SHORT), '--verbose')).out).toContain(`✓ ${SHORT}`);
+  const { out } = await runWithoutFix(['test', projectWith(SHORT), '--runs', '3', '--verbose']);
+  expect(out).toContain(`✓ ${SHORT}`);
   expect((await tested(projectWith('no failover when pause nobody'))).err).toContain(
     'docker-compose.yml:3:7: error',
   );

@@ -10,6 +10,7 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { runWithoutFix } from '../../support/stages.ts';
 
 const recorded = (name) => resolve('test/conformance/docker/projects', name, 'compose.yaml');
 const OVERWRITTEN = recorded('sentinel-config-overwritten');
@@ -70,7 +71,15 @@ test('an operation that the baseline fails too does not hide one that newly fail
 });
 
 test('allow accepts it', async () => {
-  expect((await runTest(OVERWRITTEN, ['--set', 'allow=survives-restarts'])).out).toMatch(/^PASS/);
+  const { out } = await runWithoutFix([
+    'test',
+    OVERWRITTEN,
+    '--runs',
+    '1',
+    '--set',
+    'allow=survives-restarts',
+  ]);
+  expect(out).toMatch(/^PASS/);
 });
 
 test.each([

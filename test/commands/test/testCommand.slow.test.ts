@@ -39,8 +39,12 @@ async function outcomeOf(line: string | readonly string[], options: RunOptions =
     },
     once: () => {},
   });
-  const allArgs = args.includes('--out') ? args : [...args, '--out', out];
-  const request = parseArguments(['test', ...allArgs]) as TestRequest;
+  // Each worker process would warm up for seconds.
+  const defaults = [
+    ['--out', out],
+    ['--workers', '1'],
+  ].filter(([flag]) => !args.includes(flag));
+  const request = parseArguments(['test', ...args, ...defaults.flat()]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const status = await testCommand(request, {
@@ -49,7 +53,7 @@ async function outcomeOf(line: string | readonly string[], options: RunOptions =
     output,
     interrupted: signal,
   }).finally(vi.unstubAllEnvs);
-  return { ...printed, status };
+  return { text: printed.out, err: printed.err, status };
 }
 
 it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and three workers', async () => {
@@ -58,19 +62,15 @@ it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with
   const [file] = readdirSync(out);
   const saved = readFileSync(join(out, file!), 'utf8');
   const three = await outcomeOf(`${line} --workers 3`);
-  expect(three.out).toBe(one.out);
+  expect(three.text).toBe(one.text);
   expect(readFileSync(join(out, file!), 'utf8')).toBe(saved);
-  expect(JSON.parse(one.out)).toMatchObject({ schema: 'sentinelsim/test/1', seed: 1, runs: 27 });
+  expect(JSON.parse(one.text)).toMatchObject({ schema: 'sentinelsim/test/1', seed: 1, runs: 27 });
 });
 
 it('1 master, 2 replicas, 3 sentinels: saves a counterexample, and the replay command reproduces it', async () => {
   const junit = join(folder, 'report.xml');
   const args = [DEPLOYMENT, '--runs', '16', '--faults', 'crash', '--require', 'failover within 1s'];
-  const {
-    out: text,
-    err,
-    status,
-  } = await outcomeOf([...args, '--junit', junit], {
+  const { text, err, status } = await outcomeOf([...args, '--junit', junit], {
     environment: { GITHUB_ACTIONS: 'true' },
   });
   expect(status).toBe(1);
@@ -94,7 +94,7 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
     `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
   );
   const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
-  const { out: text, status } = await outcomeOf(args);
+  const { text, status } = await outcomeOf(args);
   expect(status).toBe(1);
   const file = join(out, 'counterexample-one-writable-master.yaml');
   expect(readFileSync(file, 'utf8')).toContain('# kept');
@@ -104,12 +104,12 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
     `${file} --property one-writable-master --faults none --runs 1 --seed ${seed}`,
   );
   expect(rerun.status).toBe(1);
-  expect(rerun.out).toContain('both accept writes');
+  expect(rerun.text).toContain('both accept writes');
 });
 
 it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
   const args = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
-  const { out: text, status } = await outcomeOf(args);
+  const { text, status } = await outcomeOf(args);
   expect(status).toBe(1);
   expect(text).toMatch(/p90 is \S+ s, threshold 2 s/);
   const [, file, seed] = /^Replay +sentinelsim run (\S+) --seed (\d+)$/m.exec(text)!;
@@ -118,17 +118,16 @@ it('a failed percentile requirement yields a counterexample that exceeds the lim
 
 it('an interrupted search keeps its finished runs and counterexamples, and exits 130', async () => {
   const controller = new AbortController();
-  const {
-    out: text,
-    err,
-    status,
-  } = await outcomeOf(`${DEPLOYMENT} --runs 4000 --property one-writable-master --workers 2`, {
-    signal: controller.signal,
-    isTTY: true,
-    onError: (chunk) => {
-      if (chunk.includes('1 failed')) controller.abort();
+  const { text, err, status } = await outcomeOf(
+    `${DEPLOYMENT} --runs 4000 --property one-writable-master --workers 2`,
+    {
+      signal: controller.signal,
+      isTTY: true,
+      onError: (chunk) => {
+        if (chunk.includes('1 failed')) controller.abort();
+      },
     },
-  });
+  );
   expect(status).toBe(130);
   expect(err).toMatch(/Interrupted after \d+ runs/);
   expect(text).toContain('not shrunk');
@@ -137,11 +136,7 @@ it('an interrupted search keeps its finished runs and counterexamples, and exits
 });
 
 it('a search interrupted before it starts reports that nothing was run', async () => {
-  const {
-    out: text,
-    err,
-    status,
-  } = await outcomeOf(`${DEPLOYMENT} --runs 5`, {
+  const { text, err, status } = await outcomeOf(`${DEPLOYMENT} --runs 5`, {
     signal: AbortSignal.abort(),
   });
   expect(status).toBe(130);
@@ -154,24 +149,24 @@ it('the progress bar appears only on a terminal, and never with --quiet', async 
   expect((await outcomeOf(line, { isTTY: true })).err).toMatch(/█.* of 40 runs, \d+ s left/);
   expect((await outcomeOf(line)).err).not.toContain('runs');
   const quiet = await outcomeOf(`${line} --quiet`, { isTTY: true });
-  expect(quiet).toEqual({ out: '', err: '', status: 0 });
+  expect(quiet).toEqual({ text: '', err: '', status: 0 });
 });
 
 it('--quiet prints nothing for a passing deployment, but still saves its worst runs', async () => {
-  const { out: text, status } = await outcomeOf('example:basic --runs 5 --quiet');
+  const { text, status } = await outcomeOf('example:basic --runs 5 --quiet');
   expect({ text, status }).toEqual({ text: '', status: 0 });
   expect(readdirSync(out)).toContain('worst-takes-over.yaml');
 });
 
 it('--laws ends with a command that continues the search on the next seeds', async () => {
-  const { out: text } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
+  const { text } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
   expect(text).toMatch(
     /Next +--verbose · sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/,
   );
 });
 
 it('--about describes a property and needs no deployment', async () => {
-  const { out: text, status } = await outcomeOf('--property epochs-grow --about');
+  const { text, status } = await outcomeOf('--property epochs-grow --about');
   expect(status).toBe(0);
   expect(text).toMatch(/^epochs-grow\n/);
 });
@@ -183,7 +178,7 @@ it('config warnings are summarized in one line on stderr', async () => {
 
 it('the saved runs of two deployments do not overwrite each other', async () => {
   const fileOf = async (target: string) => {
-    const { laws } = JSON.parse((await outcomeOf(`${target} --runs 1 --json`)).out);
+    const { laws } = JSON.parse((await outcomeOf(`${target} --runs 1 --json`)).text);
     return laws[0].counterexample.file;
   };
   const first = await fileOf(DEPLOYMENT);
@@ -209,7 +204,7 @@ it.each([
   mkdirSync(join(project, 'app'));
   writeFileSync(join(project, 'app/Dockerfile'), 'FROM node:22\nCOPY . .\nCMD ["node", "main.js"]\n');
   writeFileSync(join(project, 'app/package.json'), JSON.stringify({ dependencies: { [name]: '*' } }));
-  const { out: text, status } = await outcomeOf(`${project} --runs 5`);
+  const { text, status } = await outcomeOf(`${project} --runs 5`);
   expect(status).toBe(0);
   expect(text).toMatch(verdict);
   expect(text).not.toContain('Worst.');
@@ -253,6 +248,6 @@ describe('invalid input is rejected before anything is run or written', () => {
 it('fails a deployment whose servers lack their config file', async () => {
   expect(await outcomeOf('examples/redis-ha-as-written')).toMatchObject({
     status: 1,
-    out: expect.stringMatching(/^FAIL {2}Redis does not start/),
+    text: expect.stringMatching(/^FAIL {2}Redis does not start/),
   });
 });

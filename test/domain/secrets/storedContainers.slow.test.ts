@@ -1,6 +1,5 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { embeddedScenarioJson, runResultJson } from '../../../src/commands/lab/embeddedScenario.ts';
 import { scenarioText } from '../../../src/commands/lab/filesBundle.ts';
@@ -11,7 +10,7 @@ import { explore, runJob, studyOf } from '../../../src/study.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
-import { unpacked } from '../../cli/everyOutput.ts';
+import { call, unpacked } from '../../cli/everyOutput.ts';
 import { composeProject } from '../../platforms/runtime/clusters.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { plantedCompose, plantedManifests, planter } from './plantedValues.ts';
@@ -70,31 +69,28 @@ describe.each([
     expect(leaksIn([...new Set(received.map(({ cluster }) => cluster))].join())).toEqual([]);
   });
 
-  test('are in nothing that the commands print or write', () => {
+  test('are in nothing that the commands print or write', async () => {
     const commands = `${exec} env\n${exec} cat /in/notes /in/site.pem\n${print}\n`;
     const target = writeFiles({
       ...filesOf(plant),
       'RUNBOOK.md': `# Runbook\n\n\`\`\`sh\n${commands}\`\`\`\n`,
     });
     const cwd = writeFiles({});
-    const [json] = [
+    const printed = [];
+    for (const args of [
       ['run', target, '--json', '--out', 'run.json'],
       ['check', target, '--verbose', '--save', 'saved'],
       ['lab', target, '--export', 'lab.html'],
       ['test', target, '--runs', '1', '--workers', '1', '--verbose', '--junit', 'junit.xml'],
       ['rehearse', join(target, 'RUNBOOK.md'), target, '--verbose', '--html', 'runbook.html'],
       ['shell', target],
-    ].map((args) => {
-      const options = { cwd, input: `${commands}save session.yaml\n`, encoding: 'utf8' };
-      const { status, stdout, stderr } = spawnSync(
-        process.execPath,
-        [resolve('dist/cli.js'), ...args],
-        options,
-      );
+    ]) {
+      const { status, stdout, stderr } = await call(cwd, args, `${commands}save session.yaml\n`);
       expect.soft(status, stderr).toBeLessThan(2);
       expect.soft(leaksIn(stdout + stderr), args[0]).toEqual([]);
-      return stdout;
-    });
+      printed.push(stdout);
+    }
+    const [json] = printed;
     for (const file of readdirSync(cwd, { recursive: true }).map((name) => join(cwd, name))) {
       const text = statSync(file).isFile() ? readFileSync(file, 'utf8') : '';
       expect.soft(leaksIn([text, ...unpacked(text)].join()), file).toEqual([]);

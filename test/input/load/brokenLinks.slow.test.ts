@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { judgeTest } from '../../support/judging.ts';
 import { runShareOfTests } from '../../support/share.ts';
 import {
   CERTIFICATES,
@@ -21,16 +23,7 @@ import {
 runShareOfTests(12);
 
 async function tested(path, runs = 12) {
-  const { status, out, err } = await runCli([
-    'test',
-    path,
-    '--workers',
-    '1',
-    '--runs',
-    String(runs),
-    '--out',
-    writeFiles({}),
-  ]);
+  const { status, out, err } = await runCli(['test', path, '--runs', String(runs), '--out', writeFiles({})]);
   return { status, report: out.replace(/\s+/g, ' ') || err };
 }
 
@@ -67,7 +60,7 @@ test.each([
     () => project({ services: { r3: { image: 'redis:7.4' } }, lines: { r3: ['replica-priority 0'] } }),
   ],
 ])('test passes with %s (S-LINK-18)', async (_, input) => {
-  expect((await tested(input())).report).toMatch(/^PASS/);
+  expect((await judgeTest(prepare(input()), { runs: 12 })).verdict).toBe('PASS');
 });
 
 const saved = (topology) =>

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runSimulated } from '../../../scripts/verify/shell/runShells.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { runCli } from '../../support/cli.ts';
+import { runWithoutFix } from '../../support/stages.ts';
 import { composeProject, manifests } from '../runtime/clusters.ts';
 
 const HIDDEN = 'x=`echo 1 | sort -h 2>/dev/null | cat` || true';
@@ -40,7 +40,7 @@ test('a runbook does not pass', async () => {
     {},
     { 'steps.sh': `docker compose exec r1 sh -c '${HIDDEN}; redis-cli ping'\n` },
   );
-  const { out } = await runCli(['rehearse', 'steps.sh', '--json'], {
+  const { out } = await runWithoutFix(['rehearse', 'steps.sh', '--json'], {
     cwd: project.replace(/[^/]*\.yaml$/, ''),
   });
   expect(JSON.parse(out).verdict).toBe('INCONCLUSIVE');
@@ -63,7 +63,7 @@ test('a probe turns PASS into WARN', async () => {
   const project = manifests({
     redis: { livenessProbe: { exec: { command: ['sh', '-c', `${HIDDEN}; [ "$x" ]`] } } },
   });
-  const { out } = await runCli(['test', project, '--runs', '1', '--json']);
+  const { out } = await runWithoutFix(['test', project, '--runs', '1', '--json']);
   expect(JSON.parse(out)).toMatchObject({
     verdict: 'WARN',
     knownFailures: expect.arrayContaining([

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compareMeasured } from '../../../src/domain/verdict/propertyVerdict.ts';
-import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { runWithoutFix } from '../../support/stages.ts';
 
 async function call(command, scenario, ...flags) {
   const cwd = writeFiles({ 's.yaml': JSON.stringify({ deployment: 'example:basic', ...scenario }) });
-  const { status, out } = await runCli([command, join(cwd, 's.yaml'), ...flags], { cwd });
+  const { status, out } = await runWithoutFix([command, join(cwd, 's.yaml'), ...flags], { cwd });
   return { status, text: out.replace(/\s+/g, ' ') };
 }
 
