@@ -4,7 +4,7 @@ import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/nod
 
 /** The simulator itself, and one call of each command. All other files are the slow tier. */
 const QUICK_TESTS = [
-  'test/{models,engine,simulation,properties,library,domain}/**/!(*.slow).test.ts',
+  'test/{models,engine,simulation,properties,library}/**/!(*.slow).test.ts',
   'test/cli/everyCommand.test.ts',
 ];
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
