@@ -9,7 +9,7 @@ import { allowsSampling } from './judgeRun.ts';
 
 /** With another seed, a figure above this share of its limit may exceed it. */
 const VARIED_SHARE = 1 / 2;
-const RACE_VARIATIONS = 10;
+const RACE_VARIATIONS = 12;
 const WORST_KINDS = 4;
 const WORST_VARIATIONS = 5;
 
@@ -41,8 +41,8 @@ export function* neededCases(
       return isNear ? [done.toSorted((a, b) => figureOf(b) - figureOf(a))] : [];
     });
   const kindOf = (index: number): string => {
-    const { kind, nodes, master } = caseOf(index);
-    return `${kind} ${nodes.includes(master)}`;
+    const { kind, nodes, master, isAfterFailover } = caseOf(index);
+    return `${kind} ${nodes.includes(master)} ${isAfterFailover}`;
   };
   const varied = (indexes: readonly number[], first: number, length: number): number[] => [
     ...new Set(
@@ -51,7 +51,7 @@ export function* neededCases(
       ).flat(),
     ),
   ];
-  // Most runs of a race end like any other, so its rank says little.
+  // Most runs of a race end like any other, so its rank says little. A case after a failover cannot change its seed.
   const races = firstOfEach(
     rankings()
       .flat()

@@ -43,7 +43,10 @@ export function lintFailures(
       ...(rule.id === APPLICATION_RULE && { subject: applicationAt(at) }),
     };
     if (severity === 'error') return [failure];
-    const isAccepted = context.draft.isTopology || (outcome === 'data-lost' && allowsDataLoss(deployment));
+    // The runs of a topology show its other risks by themselves.
+    const isAccepted =
+      (context.draft.isTopology && !('notSimulated' in rule && rule.notSimulated === 'not-simulated')) ||
+      (outcome === 'data-lost' && allowsDataLoss(deployment));
     return isAccepted ? [] : [{ ...failure, at, allow: finding.allowId ?? rule.id }];
   });
 }

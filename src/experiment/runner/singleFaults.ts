@@ -52,7 +52,7 @@ export interface SingleFaultCase extends SingleFault {
   readonly turn?: Turn;
   /** Its length is at a boundary of replication or TCP, so other lengths say nothing about it. */
   readonly isAtBoundary?: true;
-  /** It ends as the Sentinels mark its master as down, so its outcome varies the most. */
+  /** It ends as the Sentinels mark the first master as down, so the seed decides its outcome. */
   readonly isRace?: true;
   /** Needed only if that case, which is a little shorter or longer, is among the worst. */
   readonly refines?: SingleFaultCase;
@@ -155,6 +155,7 @@ function casesWith(
       failover,
       ...length,
       ...(hit !== undefined &&
+        !isAfterFailover &&
         length.shortMs === lengthsMs.detection &&
         fault.fault.end.length > 0 && { isRace: true as const }),
       corner,
