@@ -8,7 +8,8 @@ import { runCli } from '../support/cli.ts';
 import { judgeTest } from '../support/judging.ts';
 import { deployments, jsonOf, law, soundDeployments, thresholds, WARNINGS, writeDeployment } from './laws.ts';
 
-const FAULT = 'crash @master for 20s';
+/** It fails no check, with any application. */
+const FAULT = 'pause sentinel-0 for 1s';
 const EASY_THRESHOLD = 'failovers atMost 9';
 
 const codesOf = ({ knownFailures }) => knownFailures.map(({ code }) => code);

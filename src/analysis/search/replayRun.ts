@@ -4,10 +4,9 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { type FirstFailover, findFirstFailovers } from '../../experiment/runner/firstFailovers.ts';
+import { failoverTo } from '../../experiment/runner/firstFailovers.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import { mastersAtZero } from '../../simulation/run/builtInChecks.ts';
-import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { generateRun } from './generateRuns.ts';
 import { type JudgedRun, judgeCase, type RunChecks } from './judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault } from './namedFaultRuns.ts';
@@ -25,17 +24,6 @@ export interface TestRun {
 export const REPETITION_SEED = 100_000;
 
 const IDEAL_BYTES_PER_SECOND = 10 * 2 ** 30;
-
-/** A failover that makes `master` the master of a healthy cluster. */
-export function failoverTo(base: PreparedRun, master: string, seed: number): FirstFailover | undefined {
-  const { failoverTest: _, ...scenario } = base.scenario;
-  const group = masterGroupsOf(scenario.deployment).find(({ servers }) => servers.includes(master))!;
-  const isCovered = (replica: string, reached: readonly string[]) =>
-    replica !== master || reached.includes(master);
-  return findFirstFailovers(scenario, group, seed, { isCovered, onAttempt() {} }).find(
-    ({ recoveredUs }) => recoveredUs !== null,
-  );
-}
 
 /** Clients follow the deployment: without their proxy they go, and without passwords they do not log in. */
 export function withDeployment(base: PreparedRun, deployment: Deployment): PreparedRun {

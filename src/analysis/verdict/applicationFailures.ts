@@ -16,7 +16,7 @@ import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import * as faults from '../../experiment/faults/catalogue.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
-import { promotableReplicas } from '../../experiment/runner/firstFailovers.ts';
+import { failoverTo, promotableReplicas } from '../../experiment/runner/firstFailovers.ts';
 import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
@@ -26,7 +26,6 @@ import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList } from '../../util/text/format.ts';
-import { failoverTo } from '../search/replayRun.ts';
 
 /** A way in which an application differs from the generic client. `value` is a clause about it. */
 interface Deviation extends Stated<string> {

@@ -2,12 +2,13 @@
 
 import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
-import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
+import { type PreparedRun, prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
 import { longFaultMs } from '../../domain/scenario/timeSpans.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, runningRedis, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
@@ -149,4 +150,15 @@ export function findFirstFailovers(
   );
   for (const replica of replicas) tryToPromote([replica], preferring(replica, replicas));
   return found;
+}
+
+/** A failover that makes `master` the master of a healthy cluster. */
+export function failoverTo(base: PreparedRun, master: string, seed: number): FirstFailover | undefined {
+  const { failoverTest: _, ...scenario } = base.scenario;
+  const group = masterGroupsOf(scenario.deployment).find(({ servers }) => servers.includes(master))!;
+  const isCovered = (replica: string, reached: readonly string[]) =>
+    replica !== master || reached.includes(master);
+  return findFirstFailovers(scenario, group, seed, { isCovered, onAttempt() {} }).find(
+    ({ recoveredUs }) => recoveredUs !== null,
+  );
 }

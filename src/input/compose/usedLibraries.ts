@@ -4,7 +4,8 @@ import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { predates } from '../../domain/clients/libraryChoice.ts';
 import type { Framework, LibraryProfile } from '../../domain/clients/libraryProfile.ts';
 import { PROFILES } from '../../domain/clients/profiles.ts';
-import type { UsedLibrary } from '../../domain/deployment/deployment.ts';
+import type { PinnedApplication, UsedLibrary } from '../../domain/deployment/deployment.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import type { ComposeService } from './composeProject.ts';
 import { type Dependencies, projectDependencies } from './dependencies/projectDependencies.ts';
 import { newestIn, versionIn } from './dependencies/versionRange.ts';
@@ -70,14 +71,18 @@ export function applicationServices(
   return services.filter(({ at }) => !nodeServices.has(at));
 }
 
-/** Lists each version of a modelled client library once, with the first service that uses it. */
 export function usedLibraries(services: readonly ComposeService[]): UsedLibrary[] {
-  const byUsage = new Map<string, UsedLibrary>();
-  for (const { name, build } of services) {
-    for (const usage of build === null ? [] : usagesIn(build.context)) {
-      const key = JSON.stringify(usage);
-      if (!byUsage.has(key)) byUsage.set(key, { ...usage, service: name });
-    }
-  }
-  return [...byUsage.values()];
+  return services.flatMap(({ name: service, build }) =>
+    (build === null ? [] : usagesIn(build.context)).map((usage) => ({ ...usage, service })),
+  );
+}
+
+/** Each version once, with the first service that uses it. One that does not ask Sentinel stands for no other. */
+export function distinctLibraries(
+  all: readonly UsedLibrary[],
+  pinned: readonly PinnedApplication[] = [],
+): UsedLibrary[] {
+  return firstOfEach(all, ({ service, ...usage }) =>
+    JSON.stringify([usage, usage.options ? service : pinned.some((each) => each.service === service)]),
+  );
 }

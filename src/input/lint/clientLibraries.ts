@@ -14,7 +14,7 @@ import {
 import type { LibraryPlan } from '../../domain/scenario/scenario.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { librariesWithOptions } from '../compose/clientOptions.ts';
-import { applicationServices } from '../compose/usedLibraries.ts';
+import { applicationServices, distinctLibraries } from '../compose/usedLibraries.ts';
 import { listSourceFiles, withoutProxyClients } from './applicationCode.ts';
 import { findClientEndpoints } from './composeServices.ts';
 import type { FindingFault } from './findingFault.ts';
@@ -57,29 +57,29 @@ export function findClientsWithDefaults(context: LintContext): readonly Simulate
   if (context.compose === null) return [];
   const { project, origins } = context.compose;
   // Loading has already reported the problems of the declared options.
-  return librariesWithOptions(
-    project,
-    withoutProxyClients(applicationServices(project.services, origins)),
-    [],
-  ).flatMap(({ service: name, ...used }): readonly SimulatedHit[] => {
-    const library = planOfUsed(used);
-    const service = project.services.find((each) => each.name === name)!;
-    if (
-      !adviceFor(library).isSticky ||
-      used.options !== undefined ||
-      isPinned(context, name) ||
-      setsRecommendedOption(service.build!.context, library)
-    )
-      return [];
-    const message = `${name} uses ${libraryLabel(library)}. With its default options, it can keep waiting for minutes after the master's host goes down, long after the failover.`;
-    const options = recommendedFirst(adviceFor(library))[0]!;
-    const fix = `Set these options (${evidenceFor(library, options)}): ${formatLibraryOptions(library, options).join(', ')}. ${howToStateOptions(name)}`;
-    const fault: FindingFault = {
-      outage: 'default-client',
-      group: context.groups[0],
-      application: name,
-      library,
-    };
-    return [{ at: service.build!.at, message, fix, fault }];
-  });
+  const clients = withoutProxyClients(applicationServices(project.services, origins)).filter(
+    ({ name }) => !isPinned(context, name),
+  );
+  return distinctLibraries(librariesWithOptions(project, clients, [])).flatMap(
+    ({ service: name, ...used }): readonly SimulatedHit[] => {
+      const library = planOfUsed(used);
+      const service = project.services.find((each) => each.name === name)!;
+      if (
+        !adviceFor(library).isSticky ||
+        used.options !== undefined ||
+        setsRecommendedOption(service.build!.context, library)
+      )
+        return [];
+      const message = `${name} uses ${libraryLabel(library)}. With its default options, it can keep waiting for minutes after the master's host goes down, long after the failover.`;
+      const options = recommendedFirst(adviceFor(library))[0]!;
+      const fix = `Set these options (${evidenceFor(library, options)}): ${formatLibraryOptions(library, options).join(', ')}. ${howToStateOptions(name)}`;
+      const fault: FindingFault = {
+        outage: 'default-client',
+        group: context.groups[0],
+        application: name,
+        library,
+      };
+      return [{ at: service.build!.at, message, fix, fault }];
+    },
+  );
 }

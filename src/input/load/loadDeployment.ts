@@ -57,7 +57,7 @@ import {
 } from '../compose/readCompose.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { scriptedContainersOf } from '../compose/scriptedContainers.ts';
-import { applicationServices } from '../compose/usedLibraries.ts';
+import { applicationServices, distinctLibraries } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, rejectOtherValues } from '../helm/chartDetection.ts';
 import { areHelmValues, valuesFileOf } from '../helm/valuesFiles.ts';
@@ -411,7 +411,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     wiring,
     ...(kubernetes && { kubernetes }),
     ...(containerSetup && { containerSetup }),
-    ...(libraries.length === 0 ? {} : { libraries }),
+    ...(libraries.length === 0 ? {} : { libraries: distinctLibraries(libraries, pinned) }),
     ...(pinned.length === 0 ? {} : { pinned }),
     ...(proxies.length === 0 ? {} : { proxies }),
     ...allowField(draft.allowed),

@@ -8,9 +8,10 @@ import {
   namedFaultIndexes,
 } from '../../../analysis/search/namedFaultRuns.ts';
 import { caseOfRun, faultClassOf } from '../../../analysis/search/recordedSearch.ts';
-import { failoverTo, REPETITION_SEED } from '../../../analysis/search/replayRun.ts';
+import { REPETITION_SEED } from '../../../analysis/search/replayRun.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { judgeDrawnRun } from '../../../analysis/search/searchTasks.ts';
+import { failoverTo } from '../../../experiment/runner/firstFailovers.ts';
 import { caseAt } from '../../../experiment/runner/singleFaults.ts';
 
 /** Takes the number of the repetition. Its result is valid until the next call. */
