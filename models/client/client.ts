@@ -28,7 +28,7 @@ import {
   wakeReader,
 } from './reader.ts';
 import { type ClientErrorKind, CONNECT_FAILURES, countRefusal, errorKind } from './refusals.ts';
-import { type ClientSpec, type ClientState, createClientState, writeKey } from './state.ts';
+import { type ClientDisk, type ClientSpec, type ClientState, createClientState, writeKey } from './state.ts';
 import { isSubscription, onSubscriptionLost, onSwitchMaster, subscribe } from './switchSubscription.ts';
 import { receivedKindOf, recordReceived, requestOf } from './tasks.ts';
 
@@ -49,10 +49,23 @@ function connectDirectly(state: ClientState, host: Host, node: { host: string; p
     failWrite(state, host, 'UNREACHABLE');
     return;
   }
-  state.connection = host.connect(address, node.port);
-  state.connectedTo = `${address}:${node.port}`;
-  state.skipReplies = authenticate(host, state.connection, state.password, state.user);
+  connect(state, host, address, node.port);
   sendWrite(state, host);
+}
+
+function connect(state: ClientState, host: Host, address: string, port: number): void {
+  state.connection = host.connect(address, port);
+  state.connectedTo = `${address}:${port}`;
+  state.skipReplies = authenticate(host, state.connection, state.password, state.user);
+}
+
+function continueFrom(disk: ClientDisk, state: ClientState, host: Host): void {
+  if (disk.record !== null) {
+    const { sequence, ackedSequences, ackedAtUs, ackedBy, refused } = disk.record;
+    Object.assign(state, { sequence, ackedSequences, ackedAtUs, ackedBy, refused });
+  }
+  disk.record = state;
+  if (disk.server !== null) connect(state, host, disk.server.host, disk.server.port);
 }
 
 function onDiscoveryProgress(state: ClientState, host: Host, progress: DiscoveryProgress): void {
@@ -176,11 +189,12 @@ function onConnectionLost(
   }
 }
 
-export const clientBehaviour: Behaviour<ClientSpec, ClientState, null> = {
+export const clientBehaviour: Behaviour<ClientSpec, ClientState, ClientDisk | null> = {
   format: () => null,
 
-  boot(spec, _disk, host) {
+  boot(spec, disk, host) {
     const state = createClientState(spec, host, createReader(spec, host));
+    if (disk !== null) continueFrom(disk, state, host);
     scheduleWake(state, host);
     return state;
   },

@@ -164,6 +164,16 @@ export interface ClientState extends WriteRecord {
   readonly reader: Reader | null;
 }
 
+/** What a client keeps if it is stopped and started during a run. */
+export interface ClientDisk {
+  /** That of its latest start, which the next one continues. */
+  record: WriteRecord | null;
+  /** The server that it connects to at its start, without asking the Sentinels. */
+  server: Candidate | null;
+  /** If true, the run result includes the record even though the process has ended. */
+  isCountedWhileDown?: boolean;
+}
+
 export function createClientState(spec: ClientSpec, host: Host, reader: Reader | null): ClientState {
   const { nowUs } = host;
   const timer = host.stream('timer');

@@ -14,7 +14,10 @@ export function withRecordedTimes(scenario: Scenario, { startUp, events }: Recor
     logged
       .flatMap(({ event, t }) => (event === name ? Math.round(1000 * t) : []))
       .find((atUs) => atUs > fromUs && atUs < scenario.durationUs) ?? null;
-  return { ...scenario, timeline: timeEntries(scenario.timeline, scenario.durationUs, nextEventUs) };
+  return {
+    ...scenario,
+    timeline: timeEntries(scenario.timeline, { endUs: scenario.durationUs }, nextEventUs),
+  };
 }
 
 /** Null if each awaited event came. */

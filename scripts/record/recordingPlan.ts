@@ -2,12 +2,14 @@
  * The machines, addresses and clients to set up for a recording on real processes. They are taken from the
  * simulated cluster, so that recording and simulation have the same ones.
  */
+
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec } from '../../models/client/state.ts';
 import { bitsOf, within } from '../../models/random.ts';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { clientProcessNames, createCluster } from '../../src/simulation/run/cluster.ts';
+import { createCluster } from '../../src/simulation/run/cluster.ts';
+import { connectionNamesOf } from '../../src/simulation/run/machineLayout.ts';
 import type { Network } from './network.ts';
 
 /** A simulated machine, recorded as one network namespace or one loopback address. */
@@ -47,7 +49,7 @@ export function planRecording(scenario: Scenario, seed: number): RecordingPlan {
   const { machines, programs, aliases } = world.plan;
   const { deployment } = scenario;
   const clients = scenario.clients.flatMap((client) =>
-    clientProcessNames(client).flatMap((name): PlannedClient[] => {
+    connectionNamesOf(client, scenario.deployment).flatMap((name): PlannedClient[] => {
       const process = processByName.get(name);
       if (process === undefined) return [];
       const { spec, machine } = programs[process]!;

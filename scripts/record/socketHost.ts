@@ -48,7 +48,7 @@ const IPV4_ADDRESS = /^\d+(\.\d+){3}$/;
 
 export class SocketHost<Spec, State> implements Host {
   readonly #process: SocketProcess<Spec>;
-  readonly #behaviour: Behaviour<Spec, State, null>;
+  readonly #behaviour: Behaviour<Spec, State, unknown>;
   readonly #names: ReadonlyMap<string, string>;
   readonly #connections = new Map<ConnectionId, Connection>();
   readonly #streams = new Map<string, RandomStream>();
@@ -60,7 +60,7 @@ export class SocketHost<Spec, State> implements Host {
   #stopped = false;
   #state: State | null = null;
 
-  constructor(process: SocketProcess<Spec>, behaviour: Behaviour<Spec, State, null>) {
+  constructor(process: SocketProcess<Spec>, behaviour: Behaviour<Spec, State, unknown>) {
     this.#process = process;
     this.#names = new Map(process.names);
     this.#behaviour = behaviour;

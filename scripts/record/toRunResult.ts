@@ -5,9 +5,9 @@ import { failoversOf } from '../../src/domain/runResult/failovers.ts';
 import { findLostWrites, summarizeLostWrites } from '../../src/domain/runResult/lostWrites.ts';
 import { measureClient } from '../../src/domain/runResult/measureClient.ts';
 import type { FinalView, RunAction, RunDocument } from '../../src/domain/runResult/runDocument.ts';
-import { clientProcessNames } from '../../src/simulation/run/cluster.ts';
 import { evaluateExpectations } from '../../src/simulation/run/evaluateExpectations.ts';
 import { toRunEvents } from '../../src/simulation/run/eventRecorder.ts';
+import { connectionNamesOf } from '../../src/simulation/run/machineLayout.ts';
 import type { LoggedEvent } from './logEvents.ts';
 import { withRecordedTimes } from './recordedTimes.ts';
 import type { RecordingPlan } from './recordingPlan.ts';
@@ -57,7 +57,7 @@ export function buildRecordedDocument(
   const history = { events, actions, zeroUs, nodeAtEndpoint, isEvicted, servers, master };
   const all = observations.clients.map(({ state }) => state);
   const clients = scenario.clients.flatMap((client) => {
-    const names = clientProcessNames(client);
+    const names = connectionNamesOf(client, scenario.deployment);
     const processes = observations.clients.filter(({ state }) => names.includes(state.name));
     if (processes.length === 0) return [];
     const lost = processes.flatMap(({ state, kept }) =>
@@ -107,6 +107,7 @@ export function unrecordedSettings({ deployment, clients, timeline }: RecordingP
       ? ['hostnames are replaced by addresses, unless the timeline has a names action']
       : []),
     ...readOnlyNodes.map(({ name }) => `${name}: its configuration file can be rewritten here`),
+    ...clients.flatMap(({ name, at, followsMaster }) => (followsMaster ? `${name}: it stays at ${at}` : [])),
     ...busyClients.map(({ name }) => `${name}: its core is as busy as this machine was`),
   ];
 }

@@ -6,6 +6,8 @@
 import { lookUp } from '../../models/lookUp.ts';
 import { isActionName } from '../../src/domain/scenario/actionTable.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
+import { OTHER_NODES } from '../../src/domain/scenario/targets.ts';
+import { targetsOf } from '../../src/simulation/run/timeline.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../src/util/parsing/problems.ts';
 import { readText } from '../../src/util/parsing/readFiles.ts';
 import { child, itemsOf, readYaml, type YamlEntry, type YamlNode } from '../../src/util/parsing/yamlTree.ts';
@@ -44,6 +46,12 @@ export function assertRecordable(path: string, scenario: Scenario, hasNamespaces
       expected: 'a Redis node or a sentinel',
     });
   }
+  if (
+    scenario.timeline.some(({ verb }) => 'wholeHost' in verb || targetsOf(verb).flat().includes(OTHER_NODES))
+  )
+    addError(problems, fileStart(path), `${OTHER_NODES} and the host of a role cannot be recorded`, {
+      hint: 'name the nodes',
+    });
   throwIfErrors(problems);
 }
 

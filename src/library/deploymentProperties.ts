@@ -166,6 +166,7 @@ export function deploymentPropertiesOf(
       singleFaults: singleFaults.plan()!,
       operations: operations(),
       unboundedFigures: [...singleFaults.unboundedFigures],
+      unmeasuredMasters: allRuns.flatMap((runs) => [...runs.unmeasuredMasters]),
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),
     });
   });

@@ -89,7 +89,6 @@ test.each([
   [() => basic.start(3), 'cluster.start'],
   [() => after({ crash: 42 }), 'crash'],
   [() => after({ paws: '@master' }), 'paws'],
-  [() => after({ down: '@master', at: '9s' }), 'not known in advance'],
   [() => after({ crash: 'redis-2' }, '5ms').inject({ crash: 'redis-3', at: 0 }), 'has passed'],
   [() => basic.start().on('+swich-master', () => {}), 'did you mean +switch-master?'],
   [() => basic.start().advance('30 secs'), '30 secs'],

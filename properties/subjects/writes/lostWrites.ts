@@ -2,6 +2,7 @@
  * Properties of lost writes: whether acknowledged writes are lost, and whether each loss has a known cause
  * (its class, such as `isolated-master`) and falls in the period that this cause can explain.
  */
+
 import { TIMEOUT_LATENESS_US } from '../../../models/client/calibration.ts';
 import type { ClientState } from '../../../models/client/state.ts';
 import type { EventName } from '../../../models/events.ts';
@@ -10,6 +11,7 @@ import { findLostWrites, type LostWrite } from '../../../src/domain/runResult/lo
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { createEndpointResolver } from '../../../src/simulation/run/addressResolution.ts';
+import { writeRecordsOf } from '../../../src/simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../../src/simulation/run/cluster.ts';
 import { lossContextOf } from '../../../src/simulation/run/lossContext.ts';
 import { firstMaster } from '../../../src/simulation/run/masterGroups.ts';
@@ -50,10 +52,9 @@ function findLosses(scope: PropertyScope, run: RunDocument, isUnbroken: boolean)
   const master = singleMaster(cluster, firstMaster(cluster.scenario.deployment));
   if (!oneFinalMaster.holds(cluster, master)) return null;
   const masterState = processOf(cluster, master!).state as RedisState;
-  const clients = cluster.scenario.clients.flatMap(({ name }) => {
-    const state = cluster.processByName.has(name) ? processOf(cluster, name).state : null;
-    return state === null ? [] : [state as ClientState];
-  });
+  const clients = cluster.scenario.clients.flatMap(
+    (client) => writeRecordsOf(cluster, client) as ClientState[],
+  );
   const acknowledged = clients.reduce((sum, { ackedSequences }) => sum + ackedSequences.length, 0);
   // Shortcut: every write has its own key, so if no server restarted, resynced or changed role, a master
   // with at least as many keys as acknowledged writes has lost none.

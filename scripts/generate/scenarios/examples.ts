@@ -59,13 +59,14 @@ export const EXPECTATION_EXAMPLES: Readonly<Record<ExpectationName, string>> = {
   check: '{ check: comes-back }',
 };
 
-export const ROLE_MEANINGS: Readonly<Record<Role, string>> = {
+export const ROLE_MEANINGS: Readonly<Record<Role | '@others', string>> = {
   '@master':
     'The node that most running Sentinels report as master. If none reports one, the first running master.',
   '@replicas': 'All running replicas.',
   '@sentinels': 'All Sentinels.',
   '@leader': 'The Sentinel that was last elected leader. Before any election, the first Sentinel.',
   '@selected': 'The replica that a leader last selected for promotion. Before any selection, no node.',
+  '@others': 'Only as one of two groups: the servers and Sentinels that are not in the other.',
 };
 
 export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: string, meaning: string]>> = {

@@ -18,7 +18,8 @@ import type { Program } from '../../engine/worldPlan.ts';
 import { runtimeOf } from '../../platforms/runtime/containerRuntime.ts';
 import { createEndpointResolver, isFormerAddress, nodeAt } from '../../simulation/run/addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
-import { type Cluster, clientProcessNames } from '../../simulation/run/cluster.ts';
+import type { Cluster } from '../../simulation/run/cluster.ts';
+import { clientProcessNames } from '../../simulation/run/machineLayout.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
@@ -100,11 +101,11 @@ function collectClientWaits(
   return new Map(
     scenario.clients.map((client) => [
       client.name,
-      clientProcessNames(client).flatMap((name) => {
+      clientProcessNames(client, scenario.deployment).flatMap((name) => {
         const tracker = trackers.get(name);
-        return tracker === undefined
-          ? []
-          : [[...tracker.waits, ...tracker.pending(world.nowUs)].map(toClientWait(client.name))];
+        if (tracker === undefined) return [];
+        const pending = processOf(cluster, name).status === 'down' ? [] : tracker.pending(world.nowUs);
+        return [[...tracker.waits, ...pending].map(toClientWait(client.name))];
       }),
     ]),
   );

@@ -98,6 +98,12 @@ export class WaitTracker {
     return [{ fromUs: this.#sinceUs, untilUs: null, awaited: this.#awaited(), ...rest }];
   }
 
+  /** A client does not wait while it is stopped. */
+  onBoot(): void {
+    this.#connections.clear();
+    this.#sinceUs = -1;
+  }
+
   // --- Client output
 
   onConnect(connection: ConnectionId, endpoint: string): void {
@@ -261,8 +267,10 @@ export function traceClient(client: Program, tracker: WaitTracker): Program {
     ...client,
     behaviour: {
       ...behaviour,
-      boot: (spec, disk, host) =>
-        track(TIMER_STIMULUS, host, (tracedHost) => behaviour.boot(spec, disk, tracedHost)),
+      boot(spec, disk, host) {
+        tracker.onBoot();
+        return track(TIMER_STIMULUS, host, (tracedHost) => behaviour.boot(spec, disk, tracedHost));
+      },
       wake: (state, host) => track(TIMER_STIMULUS, host, (tracedHost) => behaviour.wake(state, tracedHost)),
       connected: (state, host, connection) =>
         track({ endCause: 'answer', connection }, host, (tracedHost) =>

@@ -94,7 +94,7 @@ export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Re
       ...each,
       toChange: [...fixes.filter((fix) => ownerOf(fix, ranked) === each).map(triedFixText), ...each.toChange],
     })),
-    result: [...figuresText(figuresOf(original)), ...(outlook === null ? [] : [outlook])],
+    result: [...figuresText(figuresOf(original), original.document), ...(outlook === null ? [] : [outlook])],
     fixes,
     failedTries,
   };

@@ -20,7 +20,7 @@ import {
   type SingleFaultCase,
   singleFaultRun,
 } from '../../experiment/runner/singleFaults.ts';
-import { withTimeline } from '../../experiment/shrinking/failingRun.ts';
+import { withScenario, withTimeline } from '../../experiment/shrinking/failingRun.ts';
 import {
   builtInChecksFor,
   dependsOnDuration,
@@ -106,9 +106,9 @@ export function judgeRun(
   { experiment, propertyVerdicts } = start(planned, checks, stopsEarly),
 ): JudgedRun {
   const { questions, requirements } = checks;
-  const { timeline } = experiment.simulation.cluster.scenario;
+  const { timeline, durationUs, derivedDurationUs, resyncWait } = experiment.simulation.cluster.scenario;
   const run = planned.prepared.scenario.timeline.some(({ after }) => after)
-    ? withTimeline(planned, timeline)
+    ? withScenario(planned, { timeline, durationUs, derivedDurationUs, resyncWait })
     : planned;
   const { scenario } = run.prepared;
   const handledBefore = experiment.simulation.cluster.world.handled;

@@ -66,6 +66,8 @@ export interface SearchSummary {
   readonly timingDependence: TimingDependence | null;
   /** What any run assumed about a script that it could not simulate. */
   readonly scriptAssumptions: readonly string[];
+  /** The old masters whose lost writes a threshold has missed. */
+  readonly unmeasuredMasters?: readonly string[];
   readonly interrupted: boolean;
   /** Set if `maxFailingEvents` has ended it. */
   readonly isStoppedByFailures?: true;
@@ -293,6 +295,7 @@ export async function search(
       ...(tallies.missedSelection !== null && { missedSelection: tallies.missedSelection }),
       timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
+      unmeasuredMasters: [...tallies.unmeasuredMasters].sort(),
       interrupted: stop.aborted,
       ...(isOverLimit() && { isStoppedByFailures: true }),
     };

@@ -42,6 +42,7 @@ export class SharedRuns {
   readonly checks: readonly Check[];
   readonly requirements: readonly Requirement[];
   readonly unboundedFigures = new Set<string>();
+  readonly unmeasuredMasters = new Set<string>();
   readonly scriptAssumptions = new Set<string>();
   /** Null for the runs of a scenario's own timeline. */
   readonly plan: () => SingleFaultPlan | null;
@@ -140,6 +141,8 @@ export class SharedRuns {
     if (outcome)
       for (const figure of unboundedFiguresOf(document, run.prepared.scenario))
         this.unboundedFigures.add(figure);
+    for (const { unmeasuredMaster } of verdicts)
+      if (unmeasuredMaster) this.unmeasuredMasters.add(unmeasuredMaster);
     for (const text of scriptAssumptions) this.scriptAssumptions.add(text);
     if (this.#cache.size < this.count + MAX_CACHED_RUNS) this.#cache.set(key, { run, verdicts, outcome });
     return { run, verdicts, outcome };

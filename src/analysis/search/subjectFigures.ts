@@ -40,6 +40,8 @@ export interface SubjectFigures {
   readonly unrefusedMs: Span;
   /** The figures that a longer fault would have raised in some run. */
   readonly unbounded: readonly string[];
+  /** The first old master of a split brain that no client could reach. */
+  readonly unmeasuredMaster?: string | undefined;
   /** The number of runs with an outage that its random faults explain. */
   readonly expectedOutages: number;
   readonly partialResyncs: number;
@@ -111,6 +113,7 @@ export function subjectFiguresOf(
     splitVotes: split,
     detectionMs: spanOf(phases.flatMap(({ name, ms }) => (name === 'detect' ? ms : []))),
     promotionMs: spanOf(failovers.map((failover) => failoverTimeMs(failover, run))),
+    unmeasuredMaster: run.unmeasuredSplitBrain?.[0]?.node,
     unbounded: unboundedFiguresOf(run, scenario),
     expectedOutages: Number(hasExpectedOutage),
     partialResyncs: partial,
@@ -132,6 +135,7 @@ export function addFigures(a: SubjectFigures, b: SubjectFigures): SubjectFigures
     promotionMs: join(a.promotionMs, b.promotionMs),
     refusalMs: join(a.refusalMs, b.refusalMs),
     unrefusedMs: join(a.unrefusedMs, b.unrefusedMs),
+    unmeasuredMaster: a.unmeasuredMaster ?? b.unmeasuredMaster,
     unbounded: [...new Set([...a.unbounded, ...b.unbounded])],
     expectedOutages: a.expectedOutages + b.expectedOutages,
     partialResyncs: a.partialResyncs + b.partialResyncs,

@@ -83,6 +83,7 @@ const EMPTY_TALLY: CheckTally = { witnesses: 0, violations: 0, first: null, smal
 
 /** The tallies of all checks of a search. */
 export class Tallies {
+  readonly unmeasuredMasters = new Set<string>();
   readonly scriptAssumptions = new Set<string>();
   readonly reached = zeroSituationCounts();
   readonly masterFaults = new Set<MasterFault>();
@@ -114,6 +115,8 @@ export class Tallies {
 
   add(outcome: RunOutcome): void {
     if (outcome.figures !== undefined) this.#figures = addFigures(this.#figures, outcome.figures);
+    for (const { unmeasuredMaster } of outcome.verdicts)
+      if (unmeasuredMaster) this.unmeasuredMasters.add(unmeasuredMaster);
     for (const text of outcome.scriptAssumptions ?? []) this.scriptAssumptions.add(text);
     for (const name of outcome.reached ?? []) this.reached[name]++;
     this.masterFaults.add(outcome.masterFault ?? 'none');

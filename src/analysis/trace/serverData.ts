@@ -51,7 +51,9 @@ export class WriteLog {
     for (const plan of cluster.scenario.clients)
       for (const record of writeRecordsOf(cluster, plan)) {
         const { name, task, ackedSequences, ackedAtUs, ackedBy } = record;
-        const seen = this.#counts.get(record) ?? 0;
+        // A client that starts again continues the lists of its earlier record.
+        const seen =
+          this.#counts.get(record) ?? [...this.#counts].findLast(([each]) => each.name === name)?.[1] ?? 0;
         this.#counts.set(record, ackedSequences.length);
         if (task.command === 'RPUSH') this.queues.add(task.name);
         else if (task.command !== 'SET') continue;

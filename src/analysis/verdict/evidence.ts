@@ -14,6 +14,7 @@ import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { uncoveredFailures } from './uncoveredFailures.ts';
+import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 
 /**
  * `test` includes `--baseline`, `explore` and `check --fix`. `simulate` includes the `knownFailures` of a defined cluster
@@ -73,6 +74,15 @@ export const EVIDENCE = {
     rank: () => 'leading',
     isPerRun: true,
     skippedBy: [...NO_FAULTS, OWN_CHECKS, [NO_THRESHOLDS[0], 'survive', 'simulate']],
+  },
+  unmeasuredLoss: {
+    when: "A limit on lost writes is met in a run with split brain and no [client](#clients) on the old master's side.",
+    find: ({ run, unmeasuredMasters = [] }) =>
+      unmeasuredLossFailures(
+        run?.document.expectations.flatMap((each) => each.unmeasuredMaster ?? []) ?? unmeasuredMasters,
+      ),
+    isPerRun: true,
+    skippedBy: [...NO_FAULTS, NO_THRESHOLDS],
   },
   failedStarts: {
     when: 'A node cannot start. This gives FAIL.',

@@ -26,6 +26,7 @@ export interface KnownFacts {
   readonly requirements?: readonly Requirement[];
   readonly requiresRestarts?: boolean | undefined;
   readonly unboundedFigures?: readonly string[];
+  readonly unmeasuredMasters?: readonly string[];
   readonly scriptAssumptions?: readonly string[];
   readonly podRestarts?: readonly PodRestart[];
   /** The libraries of `--client`, which the caller's own runs have had in place of the project's. */

@@ -54,6 +54,7 @@ function entryText(entry: TimelineEntry, { deployment }: Scenario): string {
     return partitionedHostText(verb.target, deployment) + duration;
   }
   if (state === undefined || !('target' in verb)) return plainFaultText(entry);
+  if ('wholeHost' in verb) return `the host of ${verb.target.join(', ')} ${state}${duration}`;
   if (deployment.boxes.has(verb.target.join())) return `${verb.target[0]} ${state}${duration}`;
   const isHost = placementOf(deployment).hosts.some(({ nodes }) => nodes.join() === verb.target.join());
   if (!isHost) return plainFaultText(entry);

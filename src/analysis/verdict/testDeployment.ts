@@ -93,6 +93,7 @@ async function judgeTest(
     operations,
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
     unboundedFigures: summary.figures.unbounded,
+    unmeasuredMasters: summary.unmeasuredMasters ?? [],
     scriptAssumptions: summary.scriptAssumptions,
     ownLibraries,
     ...((!needsForecasts || ownLibraries.length > 0) && { forecasts: null }),

@@ -4,7 +4,7 @@ import { isOverBeforeZero, mayBeFault } from '../runResult/actions/classifyActio
 import { parseQuorum, parseSwitch } from '../runResult/eventPayloads.ts';
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../runResult/runDocument.ts';
 import { type DownSpan, downSpans, isDownAt } from '../runResult/stateSpans.ts';
-import { unreachableSince } from './outageStart.ts';
+import { faultsLastingTo, restartAt, unreachableSince } from './outageStart.ts';
 
 /**
  * The phases of a failover, each ending where the next begins:
@@ -85,22 +85,26 @@ export function lastFaultAt(
 }
 
 /**
- * Like {@link lastFaultAt}, but counts from the termination of the old master's pod if that came later, as in a
- * drain or a rolling update.
+ * The times of the old master's faults that had not ended by `at`, in order. In a drain or a rolling update, the
+ * termination of its pod is one too.
  */
-function lastCauseAt(
-  failover: Pick<RunFailover, 'from'>,
-  { actions, events }: Pick<RunDocument, 'actions' | 'events'>,
-  before: number,
-): number | null {
-  const faultAt = lastFaultAt(failover, actions, before);
-  if (!actions.some((action) => action.do === 'drain' || action.do === 'rollout')) return faultAt;
-  const termination = events.findLast(
+function ownFaultTimes(master: string, run: Pick<RunDocument, 'actions' | 'events'>, at: number): number[] {
+  const { actions, events } = run;
+  const mayEvict = actions.some((action) => action.do === 'drain' || action.do === 'rollout');
+  const terminations = (mayEvict ? events : []).filter(
     ({ t, node, event }) =>
-      t <= before && node === failover.from && (event === 'pod-terminating' || event === 'pod-evicted'),
+      node === master &&
+      (event === 'pod-terminating' || event === 'pod-evicted') &&
+      restartAt(events, node, t) >= at,
   );
-  return termination === undefined ? faultAt : Math.max(termination.t, faultAt ?? termination.t);
+  const faults = faultsLastingTo(run, master, at).filter(({ args }) => args.flat().includes(master));
+  return [...faults, ...terminations].map(({ t }) => t).sort((a, b) => a - b);
 }
+
+/** A Sentinel sends its next PING within this time of a reply: the period and one tick. */
+const NEXT_PING_MS = 1100;
+/** A forced failover starts within this time of the command that asks for it. */
+const COMMAND_MS = 1000;
 
 /** The SDOWN periods of the old master that were active when the attempt began, in order of their start. */
 function sdownsBehind(failover: RunFailover, events: readonly RunEvent[]): DownSpan[] {
@@ -114,33 +118,62 @@ function sdownsBehind(failover: RunFailover, events: readonly RunEvent[]): DownS
   );
 }
 
+/** A script forces a failover because its pod or container ends. An operator may force one long after a fault. */
+function forcedStartAt(
+  { from, leader }: RunFailover,
+  run: Pick<RunDocument, 'actions' | 'events'>,
+  before: number,
+): number | null {
+  const recentAt = before - COMMAND_MS;
+  const faults = faultsLastingTo(run, from, recentAt).filter(({ t }) => t <= before);
+  const isScripted = !faults.some((action) => action.do === 'command' && action.t > recentAt);
+  const isDown = unreachableSince(run, from, leader, before) !== null;
+  const own = isScripted || isDown ? ownFaultTimes(from, run, recentAt) : [];
+  return own.findLast((t) => t <= before) ?? faults.at(-1)?.t ?? null;
+}
+
 /**
- * The time of the fault, up to `before`, since which a quorum of Sentinels has not reached the old master. Further
- * faults during that outage do not move it.
+ * The time of the fault, up to `before`, since which a quorum of Sentinels has not reached the old master. Neither
+ * further faults during that outage nor those that ended before it count. Without a fault, the master's last reply.
  */
 export function outageStartAt(
   failover: RunFailover,
   run: Pick<RunDocument, 'actions' | 'events'>,
   before: number,
 ): number | null {
-  if (failover.odownAt === null) {
-    // A script forces a failover because its pod or container ends. An operator may force one long after a fault.
-    const isScripted = !run.actions.some(
-      (action) => action.do === 'command' && action.t <= before && action.t > before - 1000,
-    );
-    const isDown = unreachableSince(run, failover.from, failover.leader, before) !== null;
-    return isScripted || isDown ? lastCauseAt(failover, run, before) : null;
-  }
+  const { from: master, odownAt, leader } = failover;
+  if (odownAt === null) return forcedStartAt(failover, run, before);
   const odown = run.events.findLast(
-    ({ t, node, event }) => t <= failover.odownAt! && node === failover.leader && event === '+odown',
+    ({ t, node, event }) => t <= odownAt && node === leader && event === '+odown',
   );
   const quorum = (odown && parseQuorum(odown.message)?.needed) ?? 1;
-  const starts = sdownsBehind(failover, run.events)
-    .map(({ sentinel, from }) => unreachableSince(run, failover.from, sentinel, from) ?? from)
-    .sort((a, b) => a - b);
+  // The outage began between these times. Logs and recordings may give no lower bound.
+  const { earliest, latest } = sdownsBehind(failover, run.events)
+    .map(({ sentinel, from, began: { lastOkAt } }) => {
+      const since = unreachableSince(run, master, sentinel, from);
+      // A master that was made a replica goes on answering.
+      const demotion = run.events.find(
+        ({ t, node, event }) =>
+          t > (lastOkAt ?? from) && t < from && node === master && event === 'role-changed',
+      );
+      const failingAt = demotion?.t ?? Math.min(from, (lastOkAt ?? from) + NEXT_PING_MS);
+      return since !== null && since <= failingAt
+        ? { earliest: since, latest: since }
+        : { earliest: lastOkAt ?? -Infinity, latest: failingAt };
+    })
+    .sort((a, b) => a.latest - b.latest)
+    .slice(0, quorum)
+    .at(-1) ?? { earliest: -Infinity, latest: before };
+  const own = ownFaultTimes(master, run, earliest).filter((t) => t <= before);
+  const all = faultsLastingTo(run, master, earliest).filter(({ t }) => t <= Math.min(before, latest));
   return (
-    lastCauseAt(failover, run, Math.min(before, starts.slice(0, quorum).at(-1) ?? before)) ??
-    lastCauseAt(failover, run, before)
+    own.findLast((t) => t >= earliest && t <= latest) ??
+    all.findLast((action) => action.t >= earliest)?.t ??
+    // A slow shutdown, a full disk or packet loss takes effect some time after it begins.
+    own.findLast((t) => t <= latest) ??
+    all.findLast((action) => action.do === 'network')?.t ??
+    own[0] ??
+    (Number.isFinite(earliest) ? Math.min(before, earliest) : null)
   );
 }
 

@@ -1,5 +1,5 @@
 /** Finds the start of an outage that consists of several faults. */
-import { meaningOf } from '../runResult/actions/classifyActions.ts';
+import { isOverBeforeZero, mayBeFault, meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunDocument } from '../runResult/runDocument.ts';
 import { sleepMs } from '../scenario/timeSpans.ts';
 
@@ -29,7 +29,7 @@ function faultEndAt(fault: RunAction, { actions, events }: Run, server: string, 
   if (fault.do === 'command') return fault.t + sleepMs(fault.args.slice(1));
   const endedBy = meaningOf(fault)?.endedBy;
   const repair = actions
-    .slice(actions.indexOf(fault))
+    .slice(actions.indexOf(fault) + 1)
     .find(
       (action) =>
         action.do === endedBy &&
@@ -41,7 +41,32 @@ function faultEndAt(fault: RunAction, { actions, events }: Run, server: string, 
   return Math.min(repair?.t ?? Infinity, endsWithProcess ? restartAt(events, server, fault.t) : Infinity);
 }
 
-function restartAt(events: Run['events'], server: string, afterAt: number): number {
+/** Until when an action can disturb `server`, or else the first node that it names. */
+function effectEndAt(action: RunAction, run: Run, server: string): number {
+  if (action.do === 'network') {
+    // A run result has the same entry for a change and for its end.
+    const changes = run.actions.filter((each) => each.do === 'network');
+    const index = changes.indexOf(action);
+    return index % 2 === 0 ? (changes[index + 1]?.t ?? Infinity) : -Infinity;
+  }
+  const node = action.args.flat().includes(server) ? server : String(action.args.flat()[0]);
+  const endedBy = meaningOf(action)?.endedBy;
+  if (endedBy === 'start' || endedBy === null) return restartAt(run.events, node, action.t);
+  const otherSide = action.args.find((side) => Array.isArray(side) && !side.includes(node));
+  return faultEndAt(action, run, node, String([otherSide].flat()[0]));
+}
+
+/** The actions that may be faults, without those that had ended before `at`. */
+export function faultsLastingTo(run: Run, server: string, at: number): RunAction[] {
+  return run.actions.filter(
+    (action) =>
+      mayBeFault(action) &&
+      !isOverBeforeZero(action, run.actions) &&
+      (action.t >= at || effectEndAt(action, run, server) >= at),
+  );
+}
+
+export function restartAt(events: Run['events'], server: string, afterAt: number): number {
   return (
     events.find(({ t, node, event }) => t > afterAt && node === server && event === 'ready')?.t ?? Infinity
   );

@@ -130,15 +130,10 @@ export function sumByName(counts: readonly Readonly<Record<string, number>>[]): 
 
 type ActionsAndEvents = Pick<RunDocument, 'actions' | 'events'>;
 
-/** The start of the outage that a failover ends, or else the last action before the attempt. */
+/** The start of the outage that a failover ends, or the command that forces it. */
 export function failoverStartAt(failover: RunFailover, run: ActionsAndEvents): number {
   const { tryAt } = failover;
-  return (
-    outageStartAt(failover, run, tryAt) ??
-    run.actions.findLast(({ t }) => t <= tryAt)?.t ??
-    firstSdownAt(failover, run.events) ??
-    tryAt
-  );
+  return outageStartAt(failover, run, tryAt) ?? firstSdownAt(failover, run.events) ?? tryAt;
 }
 
 /** Returns the duration of a failover, up to the moment when clients can learn of the new master. */

@@ -7,7 +7,7 @@ import { isPodEvent } from '../../../models/events.ts';
 import { isOverBeforeZero, meaningOf } from '../runResult/actions/classifyActions.ts';
 import { parseInstance } from '../runResult/eventPayloads.ts';
 import { eventsOfIncarnation, startsAsReplica } from '../runResult/incarnations.ts';
-import type { RunDocument, RunEvent } from '../runResult/runDocument.ts';
+import type { RunDocument, RunEvent, ServerSpan } from '../runResult/runDocument.ts';
 import { initialMastersOf } from './initialMasters.ts';
 
 /** A condition that keeps a server from accepting writes. */
@@ -42,9 +42,30 @@ function withoutReplacedMasters(events: readonly RunEvent[]): readonly RunEvent[
 
 /** Returns the split-brain time in ms, summed over all master names. */
 export function splitBrainMs(run: MeasuredRun): number {
+  return oldMasterSpans(run).reduce((sum, { from, until }) => sum + (until - from), 0);
+}
+
+/** The parts of `spans` in which their server was the old master of a split brain. */
+export function splitBrainWithin(run: MeasuredRun, spans: readonly ServerSpan[]): ServerSpan[] {
+  if (spans.length === 0) return [];
+  return oldMasterSpans(run)
+    .flatMap(({ node, from, until }) =>
+      spans
+        .filter((span) => span.node === node)
+        .map((span) => ({ node, from: Math.max(from, span.from), until: Math.min(until, span.until) })),
+    )
+    .filter(({ from, until }) => until - from >= MIN_SPLIT_BRAIN_MS);
+}
+
+/** A clause that follows the mention of a split brain. */
+export const unmeasuredLossText = (oldMaster: string): string =>
+  `its lost writes were not measured, because no client was on the side of ${oldMaster}`;
+
+/** When a server accepted writes although one that was promoted later did too. */
+function oldMasterSpans(run: MeasuredRun): ServerSpan[] {
   // A pod can become a second master by starting as one. Then only the start-up may name the first master.
   const hasPods = run.events.some(({ event }) => isPodEvent(event));
-  if (!hasPods && !run.events.some(isPromotion)) return 0;
+  if (!hasPods && !run.events.some(isPromotion)) return [];
   const named = hasPods ? [...(run.startUp ?? []), ...run.events] : run.events;
   const masterNameOf = masterNamesByServer(named);
   const masters = initialMastersOf(run, hasPods ? withoutReplacedMasters(named) : named);
@@ -54,11 +75,19 @@ export function splitBrainMs(run: MeasuredRun): number {
       new Set<WriteBlocker>(masters.has(node) ? [] : ['replica']),
     ]),
   );
-  let total = 0;
+  const promotions = run.events.filter(isPromotion);
+  const spans: { node: string; from: number; until: number }[] = [];
   let since = 0;
   const advanceTo = (t: number) => {
     if (t <= since) return;
-    total += (t - since) * countExtraMasters(blockers, masterNameOf);
+    const rankOf = (node: string): number =>
+      promotions.findLast((each) => each.node === node && each.t <= since)?.t ??
+      (masters.has(node) ? -1 : -2);
+    for (const node of oldMastersOf(blockers, masterNameOf, rankOf)) {
+      const last = spans.findLast((span) => span.node === node);
+      if (last?.until === since) last.until = t;
+      else spans.push({ node, from: since, until: t });
+    }
     since = t;
   };
   for (const { t, node, what } of changesOf(run)) {
@@ -67,23 +96,22 @@ export function splitBrainMs(run: MeasuredRun): number {
     else blockers.get(node)?.add(what as WriteBlocker);
   }
   advanceTo(run.durationMs);
-  return total;
+  return spans;
 }
 
-/** Counts the surplus masters: for each master name, the servers that accept writes beyond the first. */
-function countExtraMasters(
+/** For each master name, the servers that accept writes, except the one with the highest rank. */
+function oldMastersOf(
   blockers: ReadonlyMap<string, ReadonlySet<WriteBlocker>>,
   masterNameOf: ReadonlyMap<string, string>,
-): number {
-  const taken = new Set<string>();
-  let count = 0;
-  for (const [node, own] of blockers) {
-    if (own.size > 0) continue;
-    const name = masterNameOf.get(node)!;
-    if (taken.has(name)) count++;
-    else taken.add(name);
-  }
-  return count;
+  rankOf: (node: string) => number,
+): string[] {
+  return [...blockers.keys()]
+    .filter((node) => blockers.get(node)!.size === 0)
+    .sort((a, b) => rankOf(b) - rankOf(a))
+    .filter(
+      (node, index, all) =>
+        all.findIndex((each) => masterNameOf.get(each) === masterNameOf.get(node)) < index,
+    );
 }
 
 function isPromotion({ event, message }: RunEvent): boolean {

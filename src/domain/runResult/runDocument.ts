@@ -9,6 +9,8 @@ export interface RunEvent {
   readonly event: string;
   readonly level: string;
   readonly message: string;
+  /** For a simulated `+sdown` of a master: the last time at which the Sentinel knew it to work. */
+  readonly lastOkAt?: number | undefined;
 }
 
 /**
@@ -156,6 +158,14 @@ export interface RunExpectation {
   readonly observed: string;
   /** Only set if the run did not exercise the expectation, whatever `held` says: what would exercise it. */
   readonly needs?: string;
+  /** For a limit on lost writes that holds: the old master whose lost writes no client has measured. */
+  readonly unmeasuredMaster?: string;
+}
+
+export interface ServerSpan {
+  readonly node: string;
+  readonly from: number;
+  readonly until: number;
 }
 
 export interface RunDocument {
@@ -182,6 +192,8 @@ export interface RunDocument {
   readonly load?: readonly RunLoad[] | undefined;
   /** Those from time zero on. Absent if there are none, and from a recording. */
   readonly fullResyncs?: readonly FullResync[] | undefined;
+  /** Split brain in which no writing client could reach the old master. Absent if there is none, and from a recording. */
+  readonly unmeasuredSplitBrain?: readonly ServerSpan[] | undefined;
   readonly final: readonly FinalView[];
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */

@@ -24,7 +24,7 @@ export const ACTION_SUMMARIES: Readonly<Record<ActionName, string>> = {
   restore:
     'Copy an earlier RDB file over dump.rdb. `backup` counts back from the newest file, which is 0 and the default.',
   'power-off':
-    'Take the host down (power loss). Connections are not closed, and unsynced AOF data can be lost. For a pod, its Kubernetes node is lost.',
+    'Take the host down (power loss). Connections are not closed, and unsynced AOF data can be lost. For a pod, its Kubernetes node is lost. `wholeHost` includes the other nodes of the host, as `down` does.',
   disk: 'Make the disk full, or writable again.',
   names: 'Make hostnames stop resolving, or resolve again. `after` is how long each lookup takes to fail.',
   'crash-container':

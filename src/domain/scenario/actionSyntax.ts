@@ -62,7 +62,8 @@ interface ActionParameters {
   clock: { readonly target: Target; readonly byUs: number };
   /** `backup` selects one of the node's RDB files, counting back from the newest (0). */
   restore: { readonly target: Target; readonly backup: number };
-  'power-off': Shutdown;
+  /** With `wholeHost`, it also hits the other nodes on the hosts of the target. */
+  'power-off': Shutdown & { readonly wholeHost?: true };
   disk: { readonly target: Target; readonly full: boolean; readonly forUs: number | null };
   /** `afterUs` is the time that each lookup takes to fail. Null makes the hostnames resolve again. */
   names: { readonly target: Target; readonly afterUs: number | null; readonly forUs: number | null };
@@ -126,7 +127,7 @@ function withFields(
 const BETWEEN_GROUPS: ActionSyntax<{ readonly groups: TargetPair }> = {
   schema: () => groupPairSchema,
   targetKind: 'pairs',
-  read: (value, names) => ({ groups: readGroups(value, names, 'machines') }),
+  read: (value, names) => ({ groups: readGroups(value, names, 'side') }),
   write: (params) => params.groups.map(targetValue),
 };
 
@@ -244,7 +245,7 @@ const SYNTAX: {
       const between = child(value, 'between');
       return {
         conditions: readConditions(value),
-        between: between === undefined ? null : readGroups(between, names, 'machines'),
+        between: between === undefined ? null : readGroups(between, names, 'side'),
       };
     },
     write: (params) => ({
@@ -271,7 +272,7 @@ const SYNTAX: {
     }),
     write: (params) => ({ node: targetValue(params.target), backup: params.backup }),
   },
-  'power-off': onTarget('processes'),
+  'power-off': withFields('processes', () => ({ wholeHost: z.literal(true) })),
   disk: {
     schema: () => z.strictObject({ node: targetSchema, full: z.boolean() }),
     hasDuration: true,

@@ -18,6 +18,11 @@ const text = () => z.string().min(1);
 
 const connectionFields = () => ({
   at: optionalKey(text(), 'The node whose network address the client shares. Default: a separate host.'),
+  followsMaster: optionalKey(
+    z.boolean(),
+    'When a fault begins, move from `at` to the server that is then the master, and go on there as the generic client. For a writer with one connection and `discover`.',
+    false,
+  ),
   discover: optionalKey(
     z.union([z.literal('sentinel'), z.array(text()).min(1)], {
       error: 'expected the word sentinel or a list of Sentinel names',

@@ -43,17 +43,15 @@ export const faultSchemas = lazy((): Record<FaultAlias, z.ZodType> => {
   };
 });
 
-function readHosts(value: YamlNode, names: ScenarioNames): Target {
+/** The host of a role is known only when the fault begins. */
+function readHosts(value: YamlNode, names: ScenarioNames): { target: Target; wholeHost?: true } {
   const { hosts } = placementOf(names.deployment);
   const target = readTarget(value, names, 'processes');
-  const onHosts = (names.resolveRoles?.(target) ?? target).flatMap((name) => {
-    if (name.startsWith('@'))
-      addError(names.problems, value.at, `it is not known in advance on which host ${name} will be`, {
-        hint: 'name the node or the host instead',
-      });
-    return hosts.find(({ nodes }) => nodes.includes(name))?.target ?? name;
-  });
-  return [...new Set(onHosts)];
+  const onHosts = (names.resolveRoles?.(target) ?? target).flatMap(
+    (name) => hosts.find(({ nodes }) => nodes.includes(name))?.target ?? name,
+  );
+  const hasRole = onHosts.some((name) => name.startsWith('@'));
+  return { target: [...new Set(onHosts)], ...(hasRole && { wholeHost: true }) };
 }
 
 function readFailover(value: YamlNode, { deployment, problems }: ScenarioNames): Action | null {
@@ -73,13 +71,13 @@ export function readFault(name: FaultAlias, entry: YamlNode, names: ScenarioName
   const forUs = readDurationUs(child(entry, 'for'));
   if (name === 'failover') return readFailover(value, names);
   if (name !== 'partition') {
-    const target = name === 'down' ? readHosts(value, names) : readTarget(value, names, 'processes');
-    return { do: FAULTS[name].action, target, ...(forUs !== null && { forUs }) };
+    const hit = name === 'down' ? readHosts(value, names) : { target: readTarget(value, names, 'processes') };
+    return { do: FAULTS[name].action, ...hit, ...(forUs !== null && { forUs }) };
   }
   if (from === undefined && itemsOf(value).some(({ kind }) => kind === 'list'))
-    return { do: 'cut', groups: readGroups(value, names, 'machines'), forUs };
+    return { do: 'cut', groups: readGroups(value, names, 'side'), forUs };
   const target = readTarget(value, names, 'machines');
-  if (from !== undefined) return { do: 'cut', groups: [target, readTarget(from, names, 'machines')], forUs };
+  if (from !== undefined) return { do: 'cut', groups: [target, readTarget(from, names, 'side')], forUs };
   const action: Action = { do: 'isolate', target, forUs };
   partitions.add(action);
   return action;

@@ -95,6 +95,7 @@ function readClient(node: YamlNode, names: ScenarioNames): ClientPlan {
     fromUs: readDurationUs(child(node, 'from')) ?? DEFAULT_CLIENT.fromUs,
     ...(connections === undefined ? {} : { connections: Number(connections) }),
     ...(childText(node, 'measuresLossOnly') === 'true' && { measuresLossOnly: true }),
+    ...(childText(node, 'followsMaster') === 'true' && { followsMaster: true }),
     ...readTask(node, names.problems),
     ...readLibrary(node, names.problems, 'file'),
   };
@@ -136,11 +137,25 @@ function checkPeriods(node: YamlNode, names: ScenarioNames): void {
   }
 }
 
+function checkFollower(node: YamlNode, { problems }: ScenarioNames): void {
+  const { at } = child(node, 'followsMaster')!;
+  if (child(node, 'at') === undefined)
+    addError(problems, at, 'followsMaster needs a node to start at', {
+      hint: 'add at: with the first master',
+    });
+  for (const key of ['connect', 'connections', 'reads', 'blpop'])
+    if (child(node, key) !== undefined)
+      addError(problems, at, `a client cannot have both followsMaster and ${key}`, {
+        hint: 'remove one of them',
+      });
+}
+
 /** Parses the list under the `clients` key. */
 export function readClients(node: YamlNode | undefined, names: ScenarioNames): readonly ClientPlan[] {
   return itemsOf(node).map((client) => {
     checkPeriods(client, names);
     const plan = readClient(client, names);
+    if (plan.followsMaster) checkFollower(client, names);
     checkSupportedTask(plan, client, names.problems);
     return plan;
   });

@@ -23,6 +23,8 @@ export interface ClientPlan {
   readonly name: string;
   /** The node whose machine the client shares. Null gives the client its own machine. */
   readonly at: string | null;
+  /** When a fault begins, the client moves from `at` to the machine of the server that is then the master. */
+  readonly followsMaster?: true;
   /**
    * The Sentinels to ask: `sentinel` for all in deployment order, or a list of names. Null if the client uses
    * `connect`.

@@ -16,8 +16,11 @@ export type Role = '@master' | '@replicas' | '@sentinels' | '@leader' | '@select
 
 export const ROLES: readonly Role[] = ['@master', '@replicas', '@sentinels', '@leader', '@selected'];
 
+/** In one of two groups: the servers and Sentinels that are not in the other. */
+export const OTHER_NODES = '@others';
+
 /** The kinds of name that a target accepts in a given position. */
-export type TargetScope = 'processes' | 'machines' | 'nodes';
+export type TargetScope = 'processes' | 'machines' | 'nodes' | 'side';
 
 /** The names that a scenario can refer to, and the list that collects parse errors. */
 export interface ScenarioNames {
@@ -36,10 +39,11 @@ function nodeNames(deployment: Deployment): readonly string[] {
 
 /**
  * Returns the valid names for a scope. Nodes and host groups are always valid; `processes` adds roles,
- * `nodes` adds clients, and `machines` adds both.
+ * `nodes` adds clients, and `machines` adds both. A `side` of a fault between machines can also be `@others`.
  */
 export function validNames(names: Omit<ScenarioNames, 'problems'>, scope: TargetScope): readonly string[] {
   const fixed = [...nodeNames(names.deployment), ...groupsOf(names.deployment).keys()];
+  if (scope === 'side') return [...validNames(names, 'machines'), OTHER_NODES];
   if (scope === 'machines') return [...fixed, ...names.clients, ...ROLES];
   return scope === 'processes' ? [...fixed, ...ROLES] : [...fixed, ...names.clients];
 }

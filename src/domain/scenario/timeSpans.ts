@@ -173,9 +173,13 @@ export function platformWorkMs({ verb }: TimelineEntry, scenario: Scenario): num
 
 /** Until the actions, rolling updates and hooks have ended, and the cluster has had time to recover. */
 export function defaultDurationUs(scenario: Scenario, awaited: Recovery = 'timeline'): number {
-  const endsUs = scenario.timeline.map(
-    (entry) => entryEndUs(entry) + 1_000_000 * Math.ceil(platformWorkMs(entry, scenario) / 1000),
-  );
+  // Entries wait for their events one after the other. Until a run gives their times, each event counts as immediate.
+  let actedUs = -Infinity;
+  const endsUs = scenario.timeline.map((entry) => {
+    if (entry.after) actedUs = Math.max(actedUs, entry.atUs) + entry.after.delayUs;
+    const endUs = entryEndUs(entry.after ? { ...entry, atUs: actedUs } : entry);
+    return endUs + 1_000_000 * Math.ceil(platformWorkMs(entry, scenario) / 1000);
+  });
   if (endsUs.length === 0) return 1000 * MIN_RUN_MS;
   const endUs = Math.max(0, ...endsUs);
   return Math.max(1000 * MIN_RUN_MS, endUs + 1000 * recoveryMs(scenario, awaited, endUs / 1000));

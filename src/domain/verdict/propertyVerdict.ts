@@ -9,6 +9,8 @@ export interface PropertyVerdict {
   /** Set if this violation is worse than others of its check, so that a report prefers it. */
   readonly outcome?: BadOutcome;
   readonly witnessed: boolean;
+  /** For a limit on lost writes that holds: the old master whose lost writes no client has measured. */
+  readonly unmeasuredMaster?: string;
   /**
    * For a timing property: its limit, and the observed time that came closest to the limit or exceeded it the
    * most, in ms.

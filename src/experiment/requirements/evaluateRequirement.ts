@@ -46,6 +46,7 @@ export function evaluateRequirement(
     value = Number.POSITIVE_INFINITY,
     isOpen,
     isInapplicable,
+    unmeasuredMaster,
   } = judgeExpectation(expectation, run, scenario);
   const isCutShort = held && canBreakLater(expectation) && unfinishedPartOf(run, scenario) !== null;
   const lacksEvidence =
@@ -55,6 +56,7 @@ export function evaluateRequirement(
   return {
     violation: held || percentile !== null ? null : `observed ${observed}`,
     witnessed: true,
+    ...(unmeasuredMaster && { unmeasuredMaster }),
     ...(limitOf(expectation) !== null && { value, ...(isOpen && { isOpen }) }),
   };
 }

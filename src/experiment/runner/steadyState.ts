@@ -234,6 +234,7 @@ function isClientSteady({ cluster, zeroUs }: Simulation, client: ClientPlan): bo
   if (client.library !== undefined && server.config.timeoutSec > 0) return false;
   const { nowUs } = cluster.world;
   return writeRecordsOf(cluster, client).every(({ name, ackedAtUs, ackedSequences }) => {
+    if (processOf(cluster, name).status === 'down') return true;
     const since = ackedAtUs.findLastIndex((atUs) => atUs <= nowUs - WRITING_US);
     return (
       since >= 0 &&

@@ -29,7 +29,7 @@ export function cachedJudge<Verdict>(judge: (run: ArbitraryRun) => Verdict): (ru
   };
 }
 
-function withScenario({ prepared, seed }: ArbitraryRun, change: Partial<Scenario>): ArbitraryRun {
+export function withScenario({ prepared, seed }: ArbitraryRun, change: Partial<Scenario>): ArbitraryRun {
   return { prepared: { ...prepared, scenario: { ...prepared.scenario, ...change } }, seed };
 }
 

@@ -15,6 +15,7 @@ import {
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import { isOperation, OPERATION_NAMES } from '../../domain/scenario/operations.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { OTHER_NODES } from '../../domain/scenario/targets.ts';
 import {
   asDerived,
   defaultDurationUs,
@@ -53,11 +54,11 @@ function takeTime(words: string[], keyword: string): number | undefined {
   return us === null || us < 0 ? reject(describeInvalidDuration(text)) : us;
 }
 
-/** The nodes that have a role at time zero. Roles move during a run, so they cannot say what to start again. */
+const isMovingRole = (name: string): boolean => name.startsWith('@') && name !== '@sentinels';
+
+/** The nodes that have a role at time zero. A role that may have moved stays, and the run resolves it. */
 function initialNodesOf(name: string, deployment: Deployment, mayRolesHaveMoved: boolean): readonly string[] {
-  if (!name.startsWith('@') || name === '@sentinels') return [name];
-  if (mayRolesHaveMoved || name === '@leader' || name === '@selected')
-    reject(`it is not known in advance which node ${name} will be`, { hint: 'name the node instead' });
+  if (mayRolesHaveMoved || (name !== '@master' && name !== '@replicas')) return [name];
   return name === '@master'
     ? [firstMaster(deployment)]
     : masterGroupsOf(deployment).flatMap(({ master, servers }) =>
@@ -74,6 +75,7 @@ function otherNodesOf(side: readonly string[], deployment: Deployment, mayRolesH
       : ([...hosts, ...sites].find((each) => each.name === name)?.nodes ??
         initialNodesOf(name, deployment, mayRolesHaveMoved)),
   );
+  if (named.some(isMovingRole)) return [OTHER_NODES];
   return hosts.flatMap(({ nodes }) => nodes).filter((node) => !named.includes(node));
 }
 
@@ -137,9 +139,10 @@ function entryValueOf(text: string, deployment: Deployment, firstActionUs: numbe
 /** An invalid time is reported when the fault is read. */
 const startUsOf = (text: string): number => parseDuration(/\bat:? +([^\s,}]+)/.exec(text)?.[1] ?? '') ?? 0;
 
-/** The restart gets an entry of its own, which the lab can move. */
+/** The restart gets an entry of its own, which the lab can move. A role cannot say what to start again. */
 function withSeparateStart({ atUs, verb }: TimelineEntry): TimelineEntry[] {
-  if (!isEndedByStart(verb.do) || !('target' in verb && 'forUs' in verb)) return [{ atUs, verb }];
+  if (!isEndedByStart(verb.do) || !('target' in verb && 'forUs' in verb) || verb.target.some(isMovingRole))
+    return [{ atUs, verb }];
   const { forUs, ...fault } = verb;
   return [
     { atUs, verb: fault as Action },

@@ -40,6 +40,7 @@ const eventSchema = z.object({
   event: z.string(),
   level: z.string().default(''),
   message: z.string().default(''),
+  lastOkAt: z.number().optional(),
 });
 
 const actionSchema = z.object({
@@ -156,6 +157,9 @@ export const runDocumentSchema = z.object({
   actions: z.array(actionSchema).default([]),
   clients: z.array(clientSchema).default([]),
   load: z.array(loadSchema).optional(),
+  unmeasuredSplitBrain: z
+    .array(z.object({ node: z.string(), from: z.number(), until: z.number() }))
+    .optional(),
   final: z.array(finalSchema).default([]),
   topology: topologySchema.optional(),
   played: z.unknown().optional(),
@@ -191,6 +195,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     failovers: failoversOf(events, sentinels),
     clients: raw.clients.map(clientOf),
     ...(raw.load && { load: raw.load }),
+    ...(raw.unmeasuredSplitBrain && { unmeasuredSplitBrain: raw.unmeasuredSplitBrain }),
     final,
     expectations: [],
     unmodelled: [],

@@ -120,6 +120,7 @@ function clientValue(client: ClientPlan): Record<string, unknown> {
     options: client.library?.options,
     busy: busyValue(client),
     at: client.at,
+    followsMaster: client.followsMaster,
     discover: client.discover,
     master: client.master,
     connect: client.connect,

@@ -12,6 +12,8 @@ interface Trial extends SimulationContext {
   readonly endUs: number;
   runTo(atUs: number): void;
   add(entry: TimelineEntry): void;
+  extendForTimeline(): void;
+  extendForOutage(): boolean;
 }
 
 /** The first instant at which an action can follow the next such event. Null if the run ends first. */
@@ -24,8 +26,11 @@ function runToEvent(trial: Trial, name: string, fromUs: number): number | null {
     if (event === name) eventUs ??= atUs - trial.zeroUs;
   };
   world.bus.on('announce', listen);
-  while (eventUs === null && world.nextUs - trial.zeroUs < trial.endUs)
-    trial.runTo(world.nextUs - trial.zeroUs);
+  while (eventUs === null) {
+    const nextUs = world.nextUs - trial.zeroUs;
+    if (nextUs < trial.endUs) trial.runTo(nextUs);
+    else if (!trial.extendForOutage()) break;
+  }
   world.bus.off('announce', listen);
   return eventUs === null ? null : Math.max(eventUs, trial.nowUs) + 1;
 }
@@ -53,7 +58,7 @@ export function waitingGroupsOf(timeline: readonly TimelineEntry[]): TimelineEnt
 /** The entries wait one after the other. One whose event does not come keeps its `after`, and so do the later ones. */
 export function timeEntries(
   timeline: readonly TimelineEntry[],
-  endUs: number,
+  run: { readonly endUs: number },
   nextEventUs: (name: string, fromUs: number) => number | null,
   onTimed?: (entry: TimelineEntry) => void,
 ): TimelineEntry[] {
@@ -62,6 +67,7 @@ export function timeEntries(
   for (const group of waitingGroupsOf(timeline)) {
     const { atUs, after } = group[0]!;
     const eventUs = nextEventUs(after!.event, Math.max(atUs, actedUs));
+    const { endUs } = run;
     actedUs = eventUs === null ? endUs : eventUs + after!.delayUs;
     for (const entry of group) {
       const { verb } = entry;
@@ -79,8 +85,11 @@ export function timeEntries(
 export function timeAwaitedEntries(timeline: readonly TimelineEntry[], trial: Trial): TimelineEntry[] {
   return timeEntries(
     timeline,
-    trial.endUs,
+    trial,
     (name, fromUs) => runToEvent(trial, name, fromUs),
-    (entry) => trial.add(entry),
+    (entry) => {
+      trial.add(entry);
+      trial.extendForTimeline();
+    },
   );
 }

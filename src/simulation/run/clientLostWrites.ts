@@ -1,18 +1,24 @@
 /** Reads the clients' write records from a simulation and finds the writes that are lost at the end. */
-import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
+
+import { type ClientDisk, type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState } from '../../../models/redis/index.ts';
 import { findLostWrites, type LostWrite } from '../../domain/runResult/lostWrites.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { type Cluster, clientProcessNames } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
 import { lossContextOf } from './lossContext.ts';
+import { clientProcessNames } from './machineLayout.ts';
 import { masterForClient, processOf } from './nodeRoles.ts';
 
-/** Returns one write record for each running connection of a client. */
+/** Returns one write record for each running connection of a client, and for each place that it has left. */
 export function writeRecordsOf(cluster: Cluster, client: ClientPlan): WriteRecord[] {
-  return clientProcessNames(client)
+  return clientProcessNames(client, cluster.scenario.deployment)
     .filter((name) => cluster.processByName.has(name))
-    .map((name) => processOf(cluster, name).state as WriteRecord | null)
+    .map((name) => {
+      const { state, disk } = processOf(cluster, name);
+      const kept = disk as ClientDisk | null;
+      return (state as WriteRecord | null) ?? (kept?.isCountedWhileDown ? kept.record : null);
+    })
     .filter((record) => record !== null);
 }
 

@@ -41,7 +41,7 @@ import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
 import { followVersions } from './currentDeployment.ts';
 import { addressPlanOf } from './dynamicAddresses.ts';
-import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
+import { clientProcessNames, hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { platformFor } from './platform.ts';
 import { proxyPrograms } from './proxies.ts';
 import { hasContainer } from './scriptedNodes.ts';
@@ -180,12 +180,12 @@ function workloadOf({
 
 function clientSpec(
   plan: ClientPlan,
-  name: string,
   scenario: Scenario,
   layout: MachineLayout,
   seed: number,
 ): ClientSpec | null {
   const { redis, sentinels } = scenario.deployment;
+  const { name } = plan;
   const { task, writeUs } = workloadOf(plan);
   if (writeUs === null && plan.readsUs === null) return null;
   const direct = redis.find((node) => node.name === plan.connect);
@@ -281,11 +281,6 @@ function clientProgram(plan: ClientPlan, spec: ClientSpec, machine: number): Pro
     : createProgram(spec.name, machine, 0, libraryBehaviour, applicationSpec(spec, library, busy), times);
 }
 
-/** Returns the process names of a client, one per connection. The first is the client's own name. */
-export const clientProcessNames = memoize(({ name, connections = 1 }: ClientPlan): readonly string[] =>
-  Array.from({ length: connections }, (_, index) => (index === 0 ? name : `${name}/${index + 1}`)),
-);
-
 function randomPhaseUs(periodUs: number, concern: string, seed: number): number {
   return below(bitsOf(seed, concern), periodUs);
 }
@@ -302,10 +297,13 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
   const platformPlan = platform?.planOf(deployment, machines, seed);
   const programs = nodePrograms(scenario, mode);
   for (const client of scenario.clients) {
-    for (const name of clientProcessNames(client)) {
-      const spec = clientSpec(client, name, scenario, layout, seed);
+    for (const name of clientProcessNames(client, scenario.deployment)) {
+      // A library cannot connect without the Sentinels, so the generic client takes over beside a later master.
+      const { library: _, ...generic } = client;
+      const plan = { ...(client.followsMaster && name !== client.name ? generic : client), name };
+      const spec = clientSpec(plan, scenario, layout, seed);
       if (spec === null) continue;
-      const own = clientProgram(client, spec, machineOf.get(client.name)!);
+      const own = clientProgram(plan, spec, machineOf.get(name)!);
       programs.push(mode.overhear?.(own) ?? own);
     }
   }

@@ -50,8 +50,14 @@ const hasSentRequests = (client: RunClient): boolean =>
 
 export function evaluateExpectations(scenario: Scenario, run: EvaluatedRun): RunExpectation[] {
   return scenario.expect.map((expectation) => {
-    const { held, observed, needs } = judgeExpectation(expectation, run, scenario);
-    return { expect: expectation.text, held, observed, ...(needs !== undefined && { needs }) };
+    const { held, observed, needs, unmeasuredMaster } = judgeExpectation(expectation, run, scenario);
+    return {
+      expect: expectation.text,
+      held,
+      observed,
+      ...(needs !== undefined && { needs }),
+      ...(unmeasuredMaster && { unmeasuredMaster }),
+    };
   });
 }
 
@@ -121,9 +127,11 @@ function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenari
       const lost = lostWritesOf(clients);
       if (lost === null)
         return { held: false, observed: 'no single master at the end', isInapplicable: true };
-      return clients.every(({ acked }) => acked === 0)
-        ? NO_ACKNOWLEDGED_WRITE
-        : evaluateCount(lost, expectation);
+      if (clients.every(({ acked }) => acked === 0)) return NO_ACKNOWLEDGED_WRITE;
+      const count = evaluateCount(lost, expectation);
+      const limitsAll = expectation.client === null && expectation.atMost !== null;
+      const unmeasuredMaster = count.held && limitsAll && run.unmeasuredSplitBrain?.[0]?.node;
+      return unmeasuredMaster ? { ...count, unmeasuredMaster } : count;
     }
     case 'downtime': {
       const downtime = writeDowntimeOf(run, expectation.client);

@@ -4,6 +4,8 @@
  */
 
 import { EVENTS, isLogged, isPodEvent } from '../../../models/events.ts';
+import { linkOf, type SentinelState } from '../../../models/sentinel/state.ts';
+import { downReason } from '../../../models/sentinel/subjectiveDown.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import { activeStateEvents } from '../../domain/runResult/stateSpans.ts';
 import type { SimulationEvent, World } from '../../engine/world.ts';
@@ -13,8 +15,30 @@ const RECENT_EVENTS = 1000;
 /** Redis logs no pause. A timeline shows its own commands, but not those of a pod's hook. */
 const PAUSE_EVENTS: ReadonlySet<string> = new Set(['writes-paused', 'writes-unpaused']);
 
+type RecordedEvent = SimulationEvent & { readonly lastOkUs?: number };
+
+/** Adds to the SDOWN of a master when its outage began, which no log line states. */
+function withOutageStart({ state }: World, sdown: SimulationEvent): RecordedEvent {
+  const process = state.processes[sdown.process]!;
+  const sentinel = process.state as SentinelState;
+  const master = sentinel.masterIds
+    .map((id) => sentinel.instances[id]!)
+    .find(({ name }) => sdown.message.startsWith(`master ${name} `));
+  if (master === undefined) return sdown;
+  const { clockOffsetUs } = state.machines[process.machine]!;
+  const link = linkOf(sentinel, master);
+  // Only the next INFO shows a new role or a reboot.
+  const infoUs = 1000 * sentinel.periods.infoMs;
+  const wallUs = {
+    silent: link.lastAvailUs,
+    'says-slave': master.roleReportedUs - infoUs,
+    rebooted: master.masterRebootSinceUs - infoUs,
+  }[downReason(sentinel, master, link, sdown.atUs + clockOffsetUs) ?? 'silent'];
+  return { ...sdown, lastOkUs: wallUs - clockOffsetUs };
+}
+
 export class Recorder {
-  readonly announcements: SimulationEvent[] = [];
+  readonly announcements: RecordedEvent[] = [];
   /** The causes of full resyncs, which no log line states. */
   readonly resyncEvents: SimulationEvent[];
 
@@ -23,7 +47,9 @@ export class Recorder {
     const listen = (simulationEvent: SimulationEvent) => {
       const { event } = simulationEvent;
       if (isLogged(event) || (world.podNetwork !== null && PAUSE_EVENTS.has(event)))
-        this.announcements.push(simulationEvent);
+        this.announcements.push(
+          event === '+sdown' ? withOutageStart(world, simulationEvent) : simulationEvent,
+        );
       else if (event === 'full-resync-needed' || event === 'replica-dropped')
         this.resyncEvents.push(simulationEvent);
     };
@@ -86,15 +112,16 @@ export function createEventConverter(
     const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(simulationEvent);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };
-  return (simulationEvent: SimulationEvent): RunEvent => {
-    const { atUs, node, event } = simulationEvent;
-    return {
+  return (simulationEvent: RecordedEvent): RunEvent => {
+    const { atUs, node, event, lastOkUs } = simulationEvent;
+    const converted = {
       t: toMs(atUs - zeroUs),
       node,
       event,
       level: EVENTS[event].level,
       message: textOf(simulationEvent),
     };
+    return lastOkUs === undefined ? converted : { ...converted, lastOkAt: toMs(lastOkUs - zeroUs) };
   };
 }
 

@@ -69,6 +69,7 @@ export function clientBesideMaster(client: ClientPlan, name: string, deployment:
     ...client,
     name,
     at: firstMaster(deployment, client.master),
+    ...(client.connect === null && { followsMaster: true }),
     isAdded: true,
     measuresLossOnly: true,
   };

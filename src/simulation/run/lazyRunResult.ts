@@ -3,6 +3,7 @@
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { fullResyncsOf } from '../../domain/metrics/resyncs.ts';
+import { splitBrainWithin } from '../../domain/metrics/splitBrain.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
 import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import { measureClient } from '../../domain/runResult/measureClient.ts';
@@ -12,6 +13,7 @@ import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { haveAddressesChanged, isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
+import { clientReachOf } from './clientReach.ts';
 import type { Cluster } from './cluster.ts';
 import type { HealthProblem } from './clusterHealth.ts';
 import { unfinishedWorkOf } from './clusterHealth.ts';
@@ -108,6 +110,12 @@ export class LazyDocument implements RunDocument {
     return fullResyncsOf(events.map(createEventConverter(nodeNamingOf(cluster), zeroUs)));
   }
 
+  get unmeasuredSplitBrain(): RunDocument['unmeasuredSplitBrain'] {
+    const { cluster, zeroUs } = this.#context;
+    const spans = splitBrainWithin(this, clientReachOf(cluster).unreachedSpans(zeroUs));
+    return spans.length === 0 ? undefined : spans;
+  }
+
   get final(): RunDocument['final'] {
     this.#final ??= finalViews(this.#context.cluster);
     return this.#final;
@@ -145,6 +153,7 @@ export class LazyDocument implements RunDocument {
       clients: this.clients,
       ...(this.load && { load: this.load }),
       ...(this.fullResyncs && { fullResyncs: this.fullResyncs }),
+      ...(this.unmeasuredSplitBrain && { unmeasuredSplitBrain: this.unmeasuredSplitBrain }),
       final: this.final,
       expectations: this.expectations,
       unmodelled: this.unmodelled,
@@ -203,6 +212,8 @@ function measureClients(
     const lost = findClientLostWrites(cluster, zeroUs, document, client);
     const times = { zeroUs, startUs: clientStartUs(context, client), endUs: world.nowUs };
     const measured = measureClient(records, lost === null ? null : summarizeLostWrites(lost), times, all);
-    return [client.measuresLossOnly ? { ...measured, measuresLossOnly: true } : measured];
+    const { connections: _, ...asOne } = measured;
+    const own = client.followsMaster ? { ...asOne, name: client.name } : measured;
+    return [client.measuresLossOnly ? { ...own, measuresLossOnly: true } : own];
   });
 }

@@ -17,6 +17,7 @@ import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Routes } from '../../engine/routes.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
+import { masterGroupOf } from './masterGroups.ts';
 
 export interface MachineLayout extends Pick<WorldPlan, 'machines' | 'aliases' | 'routes'> {
   /** Node or client name → the index of its machine. */
@@ -54,6 +55,29 @@ export function colocatedNodeOf(
   return isLoopback(sentinel.config.masters[0]?.host ?? '') ? sentinel.name : null;
 }
 
+const processesByClient = memoize((deployment: Deployment) =>
+  memoize((client: ClientPlan): ReadonlyMap<string, string | null> => {
+    const { name, connections = 1, followsMaster, master, library } = client;
+    const nodes = Array.from({ length: connections }, () => colocatedNodeOf(client, deployment));
+    const machineAt = (node: string | null): string | null => node && machineOf(node, deployment.wiring);
+    // Only a generic client can be started again, so a library's machine needs one too.
+    const skipped = library === undefined ? 0 : connections;
+    for (const server of (followsMaster && masterGroupOf(deployment, master)?.servers) || [])
+      if (!nodes.slice(skipped).map(machineAt).includes(machineAt(server))) nodes.push(server);
+    return new Map(nodes.map((node, index) => [index === 0 ? name : `${name}/${index + 1}`, node]));
+  }),
+);
+
+/** One for each connection, and with `followsMaster` for each further machine of a server. The first is the client's name. */
+export function clientProcessNames(client: ClientPlan, deployment: Deployment): readonly string[] {
+  return [...processesByClient(deployment)(client).keys()];
+}
+
+/** The processes with which a client starts. */
+export function connectionNamesOf(client: ClientPlan, deployment: Deployment): readonly string[] {
+  return clientProcessNames(client, deployment).slice(0, client.connections ?? 1);
+}
+
 /** Returns the distinct hosts of the published endpoints, such as `192.168.1.5:6379`. */
 function publishedHostsOf({ published }: Deployment['wiring']): string[] {
   return [...new Set([...published.keys()].map((endpoint) => endpoint.slice(0, endpoint.lastIndexOf(':'))))];
@@ -64,8 +88,8 @@ function machineNamesOf({ deployment, clients }: Scenario): Map<string, string> 
   const { redis, sentinels, wiring } = deployment;
   const machineNames = new Map([...redis, ...sentinels].map(({ name }) => [name, machineOf(name, wiring)]));
   for (const client of clients) {
-    const colocatedNode = colocatedNodeOf(client, deployment);
-    machineNames.set(client.name, colocatedNode === null ? client.name : machineNames.get(colocatedNode)!);
+    for (const [name, node] of processesByClient(deployment)(client))
+      machineNames.set(name, node === null ? client.name : machineNames.get(node)!);
   }
   for (const { name, machine } of proxyInstancesOf(deployment)) machineNames.set(name, machine);
   return machineNames;

@@ -86,9 +86,13 @@ export function isAmbiguousMasterName(deployment: Deployment, masterName?: strin
   return name !== undefined && ambiguousNames(deployment).has(name);
 }
 
+/** The group with this master name, or else the first. */
+export function masterGroupOf(deployment: Deployment, masterName?: string): MasterGroup | undefined {
+  return masterGroupsOf(deployment).find(({ name }) => name === (masterName ?? name));
+}
+
 /** Returns the initial master of the group with this master name, or of the first group. */
 export function firstMaster(deployment: Deployment, masterName?: string): string {
-  const groups = masterGroupsOf(deployment);
-  const group = groups.find(({ name }) => name === (masterName ?? name));
+  const group = masterGroupOf(deployment, masterName);
   return group?.master ?? configuredMastersOf(deployment)[0] ?? deployment.redis[0]!.name;
 }

@@ -10,18 +10,25 @@ import { bitsOf, within } from '../../../models/random.ts';
 import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
+import {
+  asDerived,
+  defaultDurationUs,
+  extendedRunLength,
+  hasDerivedDuration,
+} from '../../domain/scenario/timeSpans.ts';
 import type { WorldEvents } from '../../engine/world.ts';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { ActionResult } from './applyAction.ts';
 import { timeAwaitedEntries } from './awaitedEvents.ts';
-import { type Cluster, clientProcessNames, createCluster, type SimulationMode } from './cluster.ts';
+import { clientReachOf } from './clientReach.ts';
+import { type Cluster, createCluster, type SimulationMode } from './cluster.ts';
 import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
 import { dataHistoryOf } from './dataHistory.ts';
 import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
 import { LazyDocument } from './lazyRunResult.ts';
+import { connectionNamesOf } from './machineLayout.ts';
 import { detailedViewsOf } from './nodeViews.ts';
 import { addOomRestarts } from './oomRestarts.ts';
 import { outageWaitOf } from './outageWait.ts';
@@ -33,13 +40,14 @@ import { startWriteLoad } from './writeLoad.ts';
 
 const DEFAULT_MODE: SimulationMode = { literalTicks: false };
 
-/** The run in which each entry that waits for an event has the time at which it acts with this seed. */
+/** The run in which each entry that waits for an event has the time at which it acts with this seed. A derived duration includes them. */
 export function withEventTimes(prepared: PreparedRun, seed: number, mode = DEFAULT_MODE): PreparedRun {
   const { scenario } = prepared;
   if (scenario.timeline.every(({ after }) => after === undefined)) return prepared;
   const timeline = scenario.timeline.filter(({ after }) => after === undefined);
   const trial = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed, mode);
-  return { ...prepared, scenario: { ...scenario, timeline: timeAwaitedEntries(scenario.timeline, trial) } };
+  const timed = timeAwaitedEntries(scenario.timeline, trial);
+  return { ...prepared, scenario: { ...trial.prepared.scenario, timeline: timed } };
 }
 
 export class Simulation implements SimulationContext {
@@ -112,11 +120,11 @@ export class Simulation implements SimulationContext {
   runTo(atUs = Infinity): void {
     if (atUs >= this.endUs) this.#awaitResyncs();
     do this.cluster.world.runUntil(this.zeroUs + Math.min(atUs, this.endUs));
-    while (atUs > this.endUs && this.#extendForOutage());
+    while (atUs > this.endUs && this.extendForOutage());
   }
 
-  /** False if the outcome is known, or the duration is stated. */
-  #extendForOutage(): boolean {
+  /** Adds a second to the run. False if the outcome is known, or the duration is stated. */
+  extendForOutage(): boolean {
     if (this.test !== null || !hasDerivedDuration(this.#prepared.scenario)) return false;
     this.#outageWait ??= outageWaitOf(this);
     if (!this.#outageWait()) return false;
@@ -147,7 +155,7 @@ export class Simulation implements SimulationContext {
     const { world } = this.cluster;
     if (world.nextUs - this.zeroUs <= this.endUs) return world.step();
     this.runTo(this.endUs);
-    return this.#extendForOutage();
+    return this.extendForOutage();
   }
 
   /** Applies an action at the next microsecond and returns its result. Undefined if the run ends first. */
@@ -166,6 +174,15 @@ export class Simulation implements SimulationContext {
     if (entry.atUs <= this.nowUs)
       throw new RangeError('cannot add an action in the past; simulate the run again with it');
     this.timeline.add(entry);
+  }
+
+  /** Unless the duration is stated, leaves the cluster time to recover from the entries that were added. */
+  extendForTimeline(): void {
+    const { scenario } = this.prepared;
+    if (!hasDerivedDuration(scenario)) return;
+    const length = asDerived(extendedRunLength(scenario, defaultDurationUs));
+    this.#prepared = { ...this.#prepared, scenario: { ...scenario, ...length } };
+    this.#outageWait = null;
   }
 
   /** Moves the end of the run. */
@@ -240,11 +257,15 @@ export class Simulation implements SimulationContext {
 
   #startClients(): void {
     const { world, scenario, processByName } = this.cluster;
+    const reach = clientReachOf(this.cluster);
     for (const client of scenario.clients) {
-      for (const name of clientProcessNames(client)) {
+      for (const name of connectionNamesOf(client, scenario.deployment)) {
         const process = processByName.get(name);
         if (process === undefined) continue;
-        this.at(clientStartUs(this, client) - this.zeroUs, () => world.start(process));
+        this.at(clientStartUs(this, client) - this.zeroUs, () => {
+          world.start(process);
+          reach.update();
+        });
       }
     }
   }

@@ -1,8 +1,10 @@
 /** Applies the actions of a scenario's timeline to the cluster and records them. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
+import { isRepair, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf } from '../../domain/scenario/actionTable.ts';
 import { ALL_NODES, isOperation } from '../../domain/scenario/operations.ts';
@@ -12,10 +14,12 @@ import {
   type Target,
   type TimelineEntry,
 } from '../../domain/scenario/scenario.ts';
+import { OTHER_NODES } from '../../domain/scenario/targets.ts';
 import { rememberState } from '../../engine/rememberState.ts';
 import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
+import { followMasters } from './followMaster.ts';
 import { resolveTarget } from './nodeRoles.ts';
 import { beginOperation } from './operationSteps.ts';
 import { supervisorOf } from './platform.ts';
@@ -117,12 +121,13 @@ export class Timeline {
 
   #begin(entry: TimelineEntry, delayUs: number): void {
     const { verb } = entry;
+    const context = this.#context;
+    const { cluster, zeroUs } = context;
+    if (!isRepair(toRecordedAction(verb))) followMasters(cluster, this.#applied);
     if (!isOperation(verb.do)) {
       this.#started.set(entry, this.#apply(verb, delayUs));
       return;
     }
-    const context = this.#context;
-    const { cluster, zeroUs } = context;
     const groups = resolveGroups(context, verb);
     this.#started.set(entry, { atUs: cluster.world.nowUs, verb, groups, result: {} });
     beginOperation(verb.do, groups[0]!, {
@@ -203,8 +208,27 @@ export function resolveGroups(context: SimulationContext, action: Action): Targe
     resolveTarget(context, target),
   );
   if (inPods != null) return [inPods];
-  const targets = targetsOf(action).map((target) => resolveTarget(context, target));
-  return affectedNodes(action, targets, context.cluster.scenario.deployment);
+  const { deployment } = context.cluster.scenario;
+  const named = targetsOf(action).map((target) =>
+    resolveTarget(
+      context,
+      target.filter((word) => word !== OTHER_NODES),
+    ),
+  );
+  const targets = 'wholeHost' in action ? [nodesOnHostsOf(named[0]!, deployment)] : named;
+  const groups = affectedNodes(action, targets, deployment);
+  return groups.map((names, side) => {
+    if (!targetsOf(action)[side]!.includes(OTHER_NODES)) return names;
+    const all = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
+    return [...names, ...all.filter((node) => !groups.flat().includes(node))];
+  });
+}
+
+function nodesOnHostsOf(names: readonly string[], deployment: Deployment): string[] {
+  const { hosts } = placementOf(deployment);
+  return [
+    ...new Set(names.flatMap((name) => hosts.find(({ nodes }) => nodes.includes(name))?.nodes ?? name)),
+  ];
 }
 
 export function targetsOf(action: Action): readonly Target[] {

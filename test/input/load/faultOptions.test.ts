@@ -47,12 +47,7 @@ test.each([
   ['crash', 'needs a target'],
   ['down site-1', '--change sites=2'],
   ['pause redis-1 for 8', '8 has no unit'],
-  ['crash @leader at 20s for 5s', 'which node @leader will be'],
 ])('--fault "%s" is refused', (fault, message) => {
   expect(() => scenarioWith(fault)).toThrow(message);
 });
 
-test('after another fault, a role cannot say which node to start again', () => {
-  const fault = ['pause @master for 10s', 'crash @master at 20s for 5s'];
-  expect(() => prepare('example:basic', { fault })).toThrow('which node @master will be');
-});

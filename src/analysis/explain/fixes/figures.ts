@@ -137,10 +137,11 @@ export function effectsText(effects: readonly Effect[]): string {
 }
 
 /** Lost writes and write downtime, as far as the run measures them. */
-export function figuresText(figures: Figures): string[] {
-  return (['lostWrites', 'strandedWrites', 'downtimeMs'] as const).flatMap((name) =>
+export function figuresText(figures: Figures, { unmeasuredSplitBrain }: RunDocument): string[] {
+  const texts = (['lostWrites', 'strandedWrites', 'downtimeMs'] as const).flatMap((name) =>
     figures[name] === null || (name === 'strandedWrites' && sizeOf(figures[name]) === 0)
       ? []
       : `${FIGURES[name].label} ${valueText(name, figures[name])}`,
   );
+  return unmeasuredSplitBrain ? [...texts, 'the loss in the split brain was not measured'] : texts;
 }

@@ -38,7 +38,10 @@ export function combinations(dimensions: readonly Dimension[]): RequestedSetting
  * Connects a client directly to the master, for variants without Sentinels. The library is dropped because
  * library models require Sentinel discovery.
  */
-function withDirectConnection({ library: _, ...client }: ClientPlan, connect: string): ClientPlan {
+function withDirectConnection(
+  { library: _, followsMaster: __, ...client }: ClientPlan,
+  connect: string,
+): ClientPlan {
   return { ...client, discover: null, connect };
 }
 

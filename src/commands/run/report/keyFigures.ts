@@ -12,7 +12,7 @@ import {
   resyncCountText,
 } from '../../../domain/metrics/resyncs.ts';
 import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
-import { MIN_SPLIT_BRAIN_MS, splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
+import { MIN_SPLIT_BRAIN_MS, splitBrainMs, unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
@@ -36,8 +36,12 @@ export function keyFigureLines(
   const writers = document.clients.filter((client) => !writesNothing(client));
   const downtime = downtimeText(document) + (hasLibraries ? ' with the generic client' : '');
   const splitMs = splitBrainMs(document);
+  const unmeasured = document.unmeasuredSplitBrain?.[0];
+  const caveat = unmeasured ? `; ${unmeasuredLossText(unmeasured.node)}` : '';
   const splitBrain: Figure[] =
-    splitMs < MIN_SPLIT_BRAIN_MS ? [] : [['Split brain', `${formatDowntime(splitMs)} with two masters`]];
+    splitMs < MIN_SPLIT_BRAIN_MS
+      ? []
+      : [['Split brain', `${formatDowntime(splitMs)} with two masters${caveat}`]];
   const figures: Figure[] = [
     ['Write downtime', downtime],
     ...lostWritesFigure(writers, tests),

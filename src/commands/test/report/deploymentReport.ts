@@ -12,6 +12,7 @@ import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
+import { unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { outcomeRankOf } from '../../../domain/verdict/outcomes.ts';
 import { isStartFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
@@ -112,7 +113,7 @@ function faultsText({ space }: SearchPlan, isComplete: boolean): string {
 
 function notesOf(search: SearchSummary, context: ReportContext, verdict: Verdict): string[] {
   const { ownLibraries = [], knownFailures = [] } = context;
-  const { unbounded, expectedOutages } = search.figures;
+  const { unbounded, expectedOutages, unmeasuredMaster } = search.figures;
   if (knownFailures.some(isStartFailure)) return [];
   return [
     ...verdictNotes(search, context),
@@ -120,6 +121,11 @@ function notesOf(search: SearchSummary, context: ReportContext, verdict: Verdict
     verdict !== 'FAIL' &&
     knownFailures.every(({ code }) => code !== 'unbounded')
       ? [GROWING_LOSS]
+      : []),
+    ...(unmeasuredMaster &&
+    verdict !== 'FAIL' &&
+    knownFailures.every(({ code }) => code !== 'loss-not-measured')
+      ? [`There is split brain, and ${unmeasuredLossText(unmeasuredMaster)}.`]
       : []),
     ...(expectedOutages > 0 && verdict !== 'FAIL'
       ? [

@@ -179,7 +179,8 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     meanings: [{ effect: 'other', description: 'its data is replaced by an RDB backup', brief: 'restore' }],
   },
   'power-off': {
-    instruction: ({ target }) => `power off ${formatList(target)}`,
+    instruction: ({ target, wholeHost }) =>
+      `power off ${wholeHost ? 'the host of ' : ''}${formatList(target)}`,
     onPods: { description: 'its Kubernetes node loses power', life: 'ends' },
     meanings: [
       {
