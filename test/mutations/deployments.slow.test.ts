@@ -44,8 +44,9 @@ test.for(shareOf(defects, 22))('fatal: %s, as %s', async ([name, form, path]) =>
     expect(() => errorOfProperties(path)).toThrow(refusal);
     return;
   }
-  expect(await verdictOfTest(path)).toMatchObject({ verdict: 'FAIL' });
-  expect(errorOfProperties(path)).toMatch(/^[\w-]+: (?!INCONCLUSIVE)/);
+  const { verdict, check } = await verdictOfTest(path);
+  expect(verdict).toBe('FAIL');
+  expect(errorOfProperties(path, check)).toMatch(/^[\w-]+: (?!INCONCLUSIVE)/);
 });
 
 const isSimulated = ([name, form]) => DEFECTS[name].refusals?.[form] === undefined;
@@ -78,7 +79,7 @@ test.for(shareOf(defects.filter(suitsSurvive), 150))(
   },
 );
 
-test.each([['failover-timeout given in seconds', 'Compose']])(
+test.each(shareOf([['failover-timeout given in seconds', 'Compose']], 12))(
   'test passes once check --fix has repaired: %s, as %s',
   async (name, form) => {
     const path = FORMS[form](layoutOf(DEFECTS[name], 0));

@@ -19,14 +19,16 @@ export async function verdictOfTest(path: string, flags: string[] = []) {
   const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
   return {
     verdict: verdictOfSearch(summary, []),
-    runs: summary.runs,
+    check: failed?.check.name,
     violation: failed?.counterexample.violation,
   };
 }
 
 /** The first error of the properties, or null. One run of fast-check answers for all runs of `test`. */
-export function errorOfProperties(path: string): string | null {
-  for (const { property } of propertiesOf(path).toReversed()) {
+export function errorOfProperties(path: string, failedCheck?: string): string | null {
+  const all = propertiesOf(path);
+  // A property that passes takes all runs, so the one that should fail comes first.
+  for (const { property } of new Set([all.find(({ name }) => name === failedCheck) ?? all[0], ...all])) {
     const { failed, errorInstance } = fc.check(property, { numRuns: 1 });
     if (failed) return errorInstance.message;
   }

@@ -4,13 +4,15 @@ import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
 
+const NO_WORKER = new URL('no-worker.js', import.meta.url);
+
 /** What stands against a PASS in the files alone. */
 export const knownFailuresOf = (prepared) => gatherEvidence('alerts', { prepared });
 
 /** `settings` are the options of `test`, and `options` those of its search. */
 export function searchTest(prepared, settings = {}, options = {}) {
   const { signal } = new AbortController();
-  const setup = testSetupOf({ ...DEFAULT_TEST, workers: 1, ...settings }, null, () => {}, signal);
+  const setup = testSetupOf({ ...DEFAULT_TEST, workers: 1, ...settings }, NO_WORKER, () => {}, signal);
   return testDeployment(prepared, setup, options);
 }
 

@@ -10,7 +10,7 @@ import { studyPage } from '../../../src/commands/explore/yearly/report/studyPage
 import { embeddedLabLinks } from '../../../src/commands/lab/report/labLinks.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { parseArguments } from '../../../src/main.ts';
-import { onlyFaultsArgs } from '../../support/fewFaults.ts';
+import { onlyFaults } from '../../support/fewFaults.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
@@ -32,10 +32,11 @@ async function runExplore(args: readonly string[]): Promise<string> {
 }
 
 test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', async () => {
-  const page = join(folder, 'report.html');
+  const [page, faults] = [join(folder, 'report.html'), join(folder, 'faults.yaml')];
+  writeFileSync(faults, JSON.stringify(onlyFaults('stall')));
   const vary = ['--vary', 'down-after-milliseconds=5s', '--runs', '8', '--workers', '1'];
   const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
-  const printed = await runExplore(['examples/redis-ha', ...vary, ...onlyFaultsArgs('stall'), ...outputArgs]);
+  const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
   const answer: Answer = JSON.parse(printed);
   const { links, lab } = embeddedLabLinks(worstRunInputs(answer), labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
