@@ -41,8 +41,10 @@ const CALLS = [
   ['worker-help', 'worker --help'],
 ];
 
-function withoutTimings(text) {
+/** Without timings, and without the last digits of fractions, which differ between releases of Node. */
+function portable(text) {
   return text
+    .replace(/\d+\.\d{10,}/g, (number) => String(Number(Number(number).toPrecision(10))))
     .replace(/\s+([\d,]+ s simulated) in .*? real time/g, ' $1')
     .replace(/[\d,.]+ runs\/s per core.*/g, '<speed>');
 }
@@ -64,6 +66,6 @@ test.each(CALLS)('the output of %s equals the saved one', async (name, line) => 
   for (const [index, { status, out, err }] of outputs.entries()) {
     const text = `$ sentinelsim ${[line, ...formats[index]].join(' ')}\n${out}--- stderr\n${err}--- exit ${status}\n`;
     const saved = new URL(`./savedOutputs/${name}${index === 0 ? '' : '-json'}.txt`, import.meta.url);
-    expectGoldenFile(saved, withoutTimings(text));
+    expectGoldenFile(saved, portable(text));
   }
 });

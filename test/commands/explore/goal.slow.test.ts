@@ -105,7 +105,12 @@ test('an interruption keeps the best settings so far', async () => {
   const result = await searchGoal(prepare('example:basic'), [], {
     seed: 1,
     setupOf: (seed) =>
-      testSetupOf({ ...DEFAULT_TEST, require, seed, workers: 1 }, new URL('file:///no-worker'), () => {}, stop.signal),
+      testSetupOf(
+        { ...DEFAULT_TEST, require, seed, workers: 1 },
+        new URL('file:///no-worker'),
+        () => {},
+        stop.signal,
+      ),
     isOver: () => stop.signal.aborted,
     onCandidate: () => stop.abort(),
   });
