@@ -1,6 +1,6 @@
 /** A printed Replay, Try or Next command runs, keeps the thresholds, and shows the figure beside which it stands. */
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { saveCounterexamples } from '../../src/analysis/search/saveCounterexamples.ts';
 import { lostWritesOf } from '../../src/domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
@@ -80,13 +80,14 @@ law(
       stopsAtFirstFailure: ({ requirement }) => !requirement,
     };
     const { summary, plan } = await searchTest(prepared, settings, options);
-    for (const { finding, counterexample, replayArgs } of saveCounterexamples(
+    for (const { finding, counterexample, file, replayArgs } of saveCounterexamples(
       summary.findings,
       plan,
       temporaryFolder(),
     )) {
       const { check, verdict, worst } = finding;
       const run = await jsonOf(replayArgs.slice(1));
+      if (file === null) expect(replayArgs.join()).toContain(threshold);
       if (verdict === 'falsified') {
         const failures = run.expectations.flatMap(({ held, observed }) => (held ? [] : observed));
         expect(failures, check.name).toContain(counterexample.violation.replace(/^observed /, ''));
@@ -95,3 +96,13 @@ law(
     }
   },
 );
+
+test('a saved run lasts as long as its open outage has made it', async () => {
+  const prepared = prepare('example:basic', {
+    change: [{ name: 'quorum', value: '4' }],
+    fault: ['crash @master'],
+  });
+  const { summary, plan } = await searchTest(prepared, { runs: 1 });
+  const [{ replayArgs }] = saveCounterexamples(summary.findings, plan, temporaryFolder());
+  expect(downtimeOf(await jsonOf(replayArgs.slice(1)))).toBe(summary.findings[0].worst.value);
+});

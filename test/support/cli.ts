@@ -7,7 +7,7 @@ import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
 
 const CLI = resolve('dist/cli.js');
-const NO_WORKER = new URL('no-worker.js', import.meta.url);
+export const NO_WORKER = new URL('no-worker.js', import.meta.url);
 
 function collector() {
   const stream = {

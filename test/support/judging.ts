@@ -3,6 +3,7 @@
 import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
+import { NO_WORKER } from './cli.ts';
 
 const NO_WORKER = new URL('no-worker.js', import.meta.url);
 

@@ -3,6 +3,8 @@
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
 import {
   type CounterexampleOrigin,
   counterexampleText,
@@ -11,6 +13,7 @@ import {
 } from '../../input/scenarioWriter/counterexampleFile.ts';
 import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
+import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import { findRelevantCauses } from './counterexampleCauses.ts';
 import type { SearchFinding } from './search.ts';
@@ -63,8 +66,8 @@ function replayArgsOf(file: string, finding: SearchFinding, seed: number): reado
 }
 
 /** For `run` and `explain`, which take no percentile. */
-const thresholdArgsOf = ({ name, requirement }: Check): string[] =>
-  requirement?.percentile === null ? ['--require', name] : [];
+const thresholdArgsOf = ({ requirements }: SearchPlan): string[] =>
+  requirements.flatMap(({ text, percentile }) => (percentile === null ? ['--require', text] : []));
 
 /**
  * The replay command for when the user's own scenario is the counterexample. For a property or a percentile
@@ -72,12 +75,13 @@ const thresholdArgsOf = ({ name, requirement }: Check): string[] =>
  */
 function targetReplayArgsOf(
   { path, reading = {} }: PreparedRun,
+  plan: SearchPlan,
   { check }: SearchFinding,
   seed: number,
 ): readonly string[] {
   const trailingArgs = [...loadOptionsToArgs(reading), '--seed', String(seed)];
   if (check.property === null && !check.requirement?.percentile)
-    return ['sentinelsim', 'run', path, ...thresholdArgsOf(check), ...trailingArgs];
+    return ['sentinelsim', 'run', path, ...thresholdArgsOf(plan), ...trailingArgs];
   const checkArgs = check.requirement === null ? ['--property', check.name] : ['--require', check.name];
   return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
@@ -103,6 +107,12 @@ function isReplayedByTarget(space: RandomFaultSpace, finding: SearchFinding): bo
     (space.hasOwnClients || space.base.isDeployment) &&
     !(isBuiltIn && hasFailed(finding))
   );
+}
+
+/** A file states its duration, so it needs the one to which an open outage has extended the run. */
+function scenarioToSave({ prepared, seed, saved: scenario = prepared.scenario }: Counterexample): Scenario {
+  if (!hasDerivedDuration(scenario)) return scenario;
+  return { ...scenario, durationUs: withActualDuration({ ...prepared, scenario }, seed).scenario.durationUs };
 }
 
 /**
@@ -143,11 +153,11 @@ export function saveCounterexamples(
           finding,
           counterexample,
           file: null,
-          replayArgs: targetReplayArgsOf(space.base, finding, counterexample.seed),
+          replayArgs: targetReplayArgsOf(space.base, plan, finding, counterexample.seed),
           explainArgs: [
             ...explainArgsOf(space.base.path),
             ...loadOptionsToArgs(space.base.reading ?? {}),
-            ...thresholdArgsOf(finding.check),
+            ...thresholdArgsOf(plan),
           ],
         },
       ];
@@ -156,26 +166,20 @@ export function saveCounterexamples(
     const owner = space.kind === 'clusters' ? null : space.base.path;
     const file = savedRunPath(folder, name, owner);
     const replayArgs = replayArgsOf(file, finding, counterexample.seed);
-    const text = counterexampleText(
-      counterexample.saved ?? counterexample.prepared.scenario,
-      originOf(plan),
-      folder,
-      {
-        name,
-        about:
-          counterexample.violation === null
-            ? `the worst run for "${finding.check.statement}"`
-            : `fails ${finding.check.name}: ${counterexample.violation}`,
-        seed: counterexample.seed,
-        ...(hasFailed(finding) && {
-          property: finding.check.name,
-          violatedAtMs:
-            counterexample.violatedAtMs ?? findRelevantCauses(finding.check, counterexample)[0]?.at,
-        }),
-        expect: sharing.filter(hasFailed).flatMap(({ check }) => expectationsOf(check)),
-        head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
-      },
-    );
+    const text = counterexampleText(scenarioToSave(counterexample), originOf(plan), folder, {
+      name,
+      about:
+        counterexample.violation === null
+          ? `the worst run for "${finding.check.statement}"`
+          : `fails ${finding.check.name}: ${counterexample.violation}`,
+      seed: counterexample.seed,
+      ...(hasFailed(finding) && {
+        property: finding.check.name,
+        violatedAtMs: counterexample.violatedAtMs ?? findRelevantCauses(finding.check, counterexample)[0]?.at,
+      }),
+      expect: sharing.filter(hasFailed).flatMap(({ check }) => expectationsOf(check)),
+      head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
+    });
     makeRunFolder(folder);
     writeSavedRun(file, text);
     const saved: SavedCounterexample = {
