@@ -103,7 +103,7 @@ function ownFaultTimes(master: string, run: Pick<RunDocument, 'actions' | 'event
 
 /** A Sentinel sends its next PING within this time of a reply: the period and one tick. */
 const NEXT_PING_MS = 1100;
-/** A forced failover starts within this time of the command that asks for it. */
+/** A command takes effect within this time. */
 const COMMAND_MS = 1000;
 
 /** The SDOWN periods of the old master that were active when the attempt began, in order of their start. */
@@ -149,7 +149,8 @@ export function outageStartAt(
   const quorum = (odown && parseQuorum(odown.message)?.needed) ?? 1;
   // The outage began between these times. Logs and recordings may give no lower bound.
   const { earliest, latest } = sdownsBehind(failover, run.events)
-    .map(({ sentinel, from, began: { lastOkAt } }) => {
+    .map(({ sentinel, from }) => {
+      const lastOkAt = failover.lastOkAt?.[sentinel];
       const since = unreachableSince(run, master, sentinel, from);
       // A master that was made a replica goes on answering.
       const demotion = run.events.find(
@@ -158,7 +159,7 @@ export function outageStartAt(
       );
       const failingAt = demotion?.t ?? Math.min(from, (lastOkAt ?? from) + NEXT_PING_MS);
       return since !== null && since <= failingAt
-        ? { earliest: since, latest: since }
+        ? { earliest: Math.min(since, lastOkAt ?? since - COMMAND_MS), latest: since }
         : { earliest: lastOkAt ?? -Infinity, latest: failingAt };
     })
     .sort((a, b) => a.latest - b.latest)
@@ -172,7 +173,8 @@ export function outageStartAt(
     // A slow shutdown, a full disk or packet loss takes effect some time after it begins.
     own.findLast((t) => t <= latest) ??
     all.findLast((action) => action.do === 'network')?.t ??
-    own[0] ??
+    // A quick restart shows only in the next INFO. A fault that still lasts has merely joined the outage.
+    (unreachableSince(run, master, leader, before) === null ? own[0] : undefined) ??
     (Number.isFinite(earliest) ? Math.min(before, earliest) : null)
   );
 }

@@ -59,7 +59,7 @@ export function splitBrainWithin(run: MeasuredRun, spans: readonly ServerSpan[])
 
 /** A clause that follows the mention of a split brain. */
 export const unmeasuredLossText = (oldMaster: string): string =>
-  `its lost writes were not measured, because no client was on the side of ${oldMaster}`;
+  `its loss was not measured: no client could reach ${oldMaster}`;
 
 /** When a server accepted writes although one that was promoted later did too. */
 function oldMasterSpans(run: MeasuredRun): ServerSpan[] {

@@ -9,8 +9,6 @@ export interface RunEvent {
   readonly event: string;
   readonly level: string;
   readonly message: string;
-  /** For a simulated `+sdown` of a master: the last time at which the Sentinel knew it to work. */
-  readonly lastOkAt?: number | undefined;
 }
 
 /**
@@ -41,6 +39,8 @@ export interface RunFailover {
   readonly outcome: FailoverOutcome;
   /** Set for `SENTINEL FAILOVER … COORDINATED`: after an election, the old master hands over with FAILOVER. */
   readonly coordinated?: true;
+  /** For each Sentinel that marked the master as down: when it last knew it to work. Only in a simulated run. */
+  readonly lastOkAt?: Readonly<Record<string, number>>;
   /** When the leader marked the master as down (SDOWN). Null for a forced failover. */
   readonly sdownAt: number | null;
   readonly odownAt: number | null;

@@ -40,7 +40,6 @@ const eventSchema = z.object({
   event: z.string(),
   level: z.string().default(''),
   message: z.string().default(''),
-  lastOkAt: z.number().optional(),
 });
 
 const actionSchema = z.object({
@@ -155,6 +154,7 @@ export const runDocumentSchema = z.object({
   startUp: z.array(eventSchema).default([]),
   events: z.array(eventSchema),
   actions: z.array(actionSchema).default([]),
+  failovers: z.array(z.object({ lastOkAt: z.record(z.string(), z.number()).optional() })).catch([]),
   clients: z.array(clientSchema).default([]),
   load: z.array(loadSchema).optional(),
   unmeasuredSplitBrain: z
@@ -192,7 +192,10 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     startUp: raw.startUp,
     events,
     actions: raw.actions.filter((action) => action.do !== 'end').map(actionOf),
-    failovers: failoversOf(events, sentinels),
+    failovers: failoversOf(events, sentinels).map((failover, index) => {
+      const lastOkAt = raw.failovers[index]?.lastOkAt;
+      return lastOkAt ? { ...failover, lastOkAt } : failover;
+    }),
     clients: raw.clients.map(clientOf),
     ...(raw.load && { load: raw.load }),
     ...(raw.unmeasuredSplitBrain && { unmeasuredSplitBrain: raw.unmeasuredSplitBrain }),

@@ -6,7 +6,7 @@
 import { EVENTS, isLogged, isPodEvent } from '../../../models/events.ts';
 import { linkOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { downReason } from '../../../models/sentinel/subjectiveDown.ts';
-import type { RunEvent } from '../../domain/runResult/runDocument.ts';
+import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { activeStateEvents } from '../../domain/runResult/stateSpans.ts';
 import type { SimulationEvent, World } from '../../engine/world.ts';
 import { toMs } from '../../util/time.ts';
@@ -17,13 +17,15 @@ const PAUSE_EVENTS: ReadonlySet<string> = new Set(['writes-paused', 'writes-unpa
 
 type RecordedEvent = SimulationEvent & { readonly lastOkUs?: number };
 
+const isAbout = (message: string, master: string): boolean => message.startsWith(`master ${master} `);
+
 /** Adds to the SDOWN of a master when its outage began, which no log line states. */
 function withOutageStart({ state }: World, sdown: SimulationEvent): RecordedEvent {
   const process = state.processes[sdown.process]!;
   const sentinel = process.state as SentinelState;
   const master = sentinel.masterIds
     .map((id) => sentinel.instances[id]!)
-    .find(({ name }) => sdown.message.startsWith(`master ${name} `));
+    .find(({ name }) => isAbout(sdown.message, name));
   if (master === undefined) return sdown;
   const { clockOffsetUs } = state.machines[process.machine]!;
   const link = linkOf(sentinel, master);
@@ -54,6 +56,19 @@ export class Recorder {
         this.resyncEvents.push(simulationEvent);
     };
     world.bus.on('announce', listen);
+  }
+
+  withLastOkTimes(failover: RunFailover, zeroUs: number): RunFailover {
+    if (failover.odownAt === null) return failover;
+    const lastOkAt = new Map<string, number>();
+    for (const { atUs, node, message, lastOkUs } of this.announcements)
+      if (
+        lastOkUs !== undefined &&
+        toMs(atUs - zeroUs) <= failover.tryAt &&
+        isAbout(message, failover.master)
+      )
+        lastOkAt.set(node, toMs(lastOkUs - zeroUs));
+    return { ...failover, lastOkAt: Object.fromEntries(lastOkAt) };
   }
 
   /** For a simulation without an end. Keeps the events that the targets `@leader` and `@selected` need. */
@@ -112,16 +127,15 @@ export function createEventConverter(
     const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(simulationEvent);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };
-  return (simulationEvent: RecordedEvent): RunEvent => {
-    const { atUs, node, event, lastOkUs } = simulationEvent;
-    const converted = {
+  return (simulationEvent: SimulationEvent): RunEvent => {
+    const { atUs, node, event } = simulationEvent;
+    return {
       t: toMs(atUs - zeroUs),
       node,
       event,
       level: EVENTS[event].level,
       message: textOf(simulationEvent),
     };
-    return lastOkUs === undefined ? converted : { ...converted, lastOkAt: toMs(lastOkUs - zeroUs) };
   };
 }
 

@@ -90,7 +90,7 @@ export class LazyDocument implements RunDocument {
     this.#failovers ??= failoversOf(
       this.events,
       this.#scenario.deployment.sentinels.map(({ name }) => name),
-    );
+    ).map((each) => this.#context.recorder.withLastOkTimes(each, this.#context.zeroUs));
     return this.#failovers;
   }
 
