@@ -11,7 +11,7 @@ import type { RunDocument, RunEvent, ServerSpan } from '../runResult/runDocument
 import { initialMastersOf } from './initialMasters.ts';
 
 /** A condition that keeps a server from accepting writes. */
-type WriteBlocker = 'replica' | 'ended' | 'loading' | 'refusing' | 'paused';
+type WriteBlocker = 'replica' | 'ended' | 'suspended' | 'loading' | 'refusing' | 'paused';
 
 /** Event → the blocker that it adds, or removes if prefixed with `-`. */
 const BLOCKER_CHANGES: ReadonlyMap<string, WriteBlocker | `-${WriteBlocker}`> = new Map([
@@ -135,7 +135,8 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
     const ends = meaningOf(action)?.life === 'ends';
     // Skip `start`: a restarted server accepts writes only from its `ready` event on.
     if (!ends && action.do !== 'resume') continue;
-    const what = ends ? 'ended' : '-ended';
+    const blocker = action.do === 'pause' ? 'suspended' : 'ended';
+    const what = ends ? blocker : '-suspended';
     for (const node of action.args.flat()) changes.push({ t: action.t, node: String(node), what });
   }
   for (const each of events) {
@@ -146,6 +147,7 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
     const later = eventsOfIncarnation(events, each);
     changes.push(
       { t, node, what: '-paused' },
+      { t, node, what: '-suspended' },
       { t, node, what: startsAsReplica(later) ? 'replica' : '-replica' },
       { t, node, what: minReplicasBlockerAfterStart(later) },
     );

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { failoverStartAt, lostWritesOf, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
+import { splitBrainMs } from '../../../src/domain/metrics/splitBrain.ts';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { withOnlyFaults } from '../../../src/input/load/faultOptions.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
@@ -80,6 +81,14 @@ test.each([
     timeline: [{ at: '0s', ...fault, for: '20s' }],
   });
   expect(run.unmeasuredSplitBrain?.map(({ node }) => node)).toEqual(nodes);
+});
+
+test('the end of a pause does not make a dead master a second one', () => {
+  const timeline = [
+    { at: '0s', 'power-off': 'r1' },
+    { at: '1s', pause: 'r1', for: '1s' },
+  ];
+  expect(splitBrainMs(simulateTimeline({ timeline }))).toBe(0);
 });
 
 describe.each([{ crash: 'r1', for: '1s' }, { command: ['r1', 'PING'] }, { partition: 'r1', from: 'r2' }])(
