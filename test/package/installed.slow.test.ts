@@ -84,7 +84,7 @@ describe.each([
     writeFileSync(join(project, 'fail.mjs'), "import { simulate } from 'sentinelsim'; simulate({}, 1);");
     const trace = run(project, 'node --enable-source-maps fail.mjs', 1);
     const [, file, line] = /at simulate\d* \(.*sentinelsim\/(src\/\S+\.ts):(\d+)/.exec(trace);
-    expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain('simulatePrepared(');
+    expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain("readArguments('simulate'");
   });
 });
 

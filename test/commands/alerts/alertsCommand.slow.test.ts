@@ -7,6 +7,7 @@ import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { commandHost } from '../../support/commandHost.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const RULES = `groups:
@@ -28,23 +29,10 @@ async function alerts(args: readonly string[], files: Record<string, string> = {
   for (const [name, text] of Object.entries({ 'rules.yml': RULES, ...files })) {
     writeFileSync(join(folder, name), text);
   }
-  const captured = { out: '', err: '' };
-  const stream = (name: keyof typeof captured) => ({
-    write: (text: string) => {
-      captured[name] += text;
-      return true;
-    },
-    once: () => {},
-  });
+  const host = commandHost();
   const resolvedArgs = args.map((arg) => (arg === 'rules.yml' || arg in files ? join(folder, arg) : arg));
   const request = parseArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
-  const output = { out: stream('out'), err: stream('err'), colour: false };
-  const status = await alertsCommand(request, {
-    worker: new URL('file:///none'),
-    output,
-    interrupted: new AbortController().signal,
-  });
-  return { status, ...captured };
+  return { status: await alertsCommand(request, host), ...host.printed };
 }
 
 function runScenario(action: string) {

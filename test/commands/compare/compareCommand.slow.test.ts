@@ -9,10 +9,10 @@ import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { readRecordings, scenarioText } from '../../conformance/recordings.ts';
+import { commandHost } from '../../support/commandHost.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
-const NO_WORKER = new URL('file:///nowhere');
 
 function write(name: string, content: unknown): string {
   const path = join(folder, name);
@@ -25,22 +25,9 @@ const scenario = write('replica-kill.yaml', scenarioText(recordings[0]!));
 const real = write('real.json', recordings);
 
 async function compare(files: readonly string[], changes: Partial<CompareRequest> = {}) {
-  const printed = { out: '', err: '' };
-  const sink = (key: 'out' | 'err') => ({
-    write: (text: string) => {
-      printed[key] += text;
-      return true;
-    },
-    once: () => undefined,
-  });
+  const host = commandHost();
   const request = parseArguments(['compare', ...files, scenario, '--runs', '20']) as CompareRequest;
-  const output = { out: sink('out'), err: sink('err'), colour: false };
-  const signal = new AbortController().signal;
-  const status = await compareCommand(
-    { ...request, ...changes },
-    { worker: NO_WORKER, output, interrupted: signal },
-  );
-  return { status, ...printed };
+  return { status: await compareCommand({ ...request, ...changes }, host), ...host.printed };
 }
 
 async function errorMessageFor(content: unknown): Promise<string> {

@@ -10,6 +10,7 @@ import { studyPage } from '../../../src/commands/explore/yearly/report/studyPage
 import { embeddedLabLinks } from '../../../src/commands/lab/report/labLinks.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { commandHost } from '../../support/commandHost.ts';
 import { onlyFaults } from '../../support/fewFaults.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -21,14 +22,10 @@ for (const name of ['index.html', 'simulator.js', 'libraries.js', 'typed.js', 'r
 
 /** Runs `explore` in this process and returns its stdout. */
 async function runExplore(args: readonly string[]): Promise<string> {
-  const printed: string[] = [];
-  const silent = { isTTY: false, write: () => true, once: () => {} };
-  const out = { ...silent, write: (text: string) => printed.push(text) > 0 };
+  const host = commandHost();
   const request = parseArguments(['explore', ...args]) as ExploreRequest;
-  const worker = pathToFileURL(join(folder, 'none.mjs'));
-  const output = { out, err: silent, colour: false };
-  await exploreCommand(request, { worker, labFolder, output, interrupted: new AbortController().signal });
-  return printed.join('');
+  await exploreCommand(request, { ...host, labFolder });
+  return host.printed.out;
 }
 
 test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', async () => {

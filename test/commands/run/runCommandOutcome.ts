@@ -3,32 +3,12 @@ import { expect } from 'vitest';
 import type { RunRequest } from '../../../src/commands/run/arguments.ts';
 import { runCommand } from '../../../src/commands/run/command.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { commandHost } from '../../support/commandHost.ts';
 
-const NO_WORKER = new URL('file:///nowhere');
-
-export async function outcomeOf(
-  commandLine: string,
-  signal = new AbortController().signal,
-  onOut = (_text: string) => {},
-) {
-  const printed = { out: '', err: '' };
-  const sink = (key: 'out' | 'err') => ({
-    write: (text: string) => {
-      printed[key] += text;
-      if (key === 'out') onOut(text);
-      return true;
-    },
-    once: () => {},
-  });
-  const output = { out: sink('out'), err: sink('err'), colour: false };
+export async function outcomeOf(commandLine: string, signal?: AbortSignal, onOut?: () => void) {
+  const host = commandHost({ signal, onOut });
   const request = parseArguments(['run', ...commandLine.split(' ')]) as RunRequest;
-  const status = await runCommand(request, {
-    worker: NO_WORKER,
-    labFolder: NO_WORKER,
-    output,
-    interrupted: signal,
-  });
-  return { ...printed, status };
+  return { status: await runCommand(request, host), ...host.printed };
 }
 
 /** Checks a default screen: its verdict agrees with the exit status, and it fits 30 lines of 100 columns. */

@@ -7,38 +7,21 @@ import { testCommand } from '../../../src/commands/test/command.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { commandHost } from '../../support/commandHost.ts';
 import { soundProject } from '../../support/soundProject.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
 const out = join(folder, 'out');
-const worker = resolve('dist/worker.js');
+const worker = pathToFileURL(resolve('dist/worker.js'));
 const DEPLOYMENT = 'examples/redis-ha';
 
 beforeEach(() => rmSync(out, { recursive: true, force: true }));
 
-interface RunOptions {
-  readonly environment?: Readonly<Record<string, string>>;
-  readonly signal?: AbortSignal;
-  readonly isTTY?: boolean;
-  /** Called with everything written to stderr. */
-  readonly onError?: (text: string) => void;
-}
-
 /** Runs `sentinelsim test` with a space-separated line or a list of arguments. */
-async function outcomeOf(line: string | readonly string[], options: RunOptions = {}) {
-  const { environment = {}, signal = new AbortController().signal, isTTY = false, onError } = options;
+async function outcomeOf(line: string | readonly string[], { environment = {}, ...options } = {}) {
   const args = typeof line === 'string' ? line.split(' ') : line;
-  const printed = { out: '', err: '' };
-  const sink = (key: 'out' | 'err') => ({
-    isTTY,
-    write: (text: string) => {
-      printed[key] += text;
-      if (key === 'err') onError?.(text);
-      return true;
-    },
-    once: () => {},
-  });
+  const { printed, ...host } = commandHost(options);
   // Each worker process would warm up for seconds.
   const defaults = [
     ['--out', out],
@@ -46,13 +29,7 @@ async function outcomeOf(line: string | readonly string[], options: RunOptions =
   ].filter(([flag]) => !args.includes(flag));
   const request = parseArguments(['test', ...args, ...defaults.flat()]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
-  const output = { out: sink('out'), err: sink('err'), colour: false };
-  const status = await testCommand(request, {
-    worker: pathToFileURL(worker),
-    labFolder: pathToFileURL(worker),
-    output,
-    interrupted: signal,
-  }).finally(vi.unstubAllEnvs);
+  const status = await testCommand(request, { ...host, worker }).finally(vi.unstubAllEnvs);
   return { text: printed.out, err: printed.err, status };
 }
 

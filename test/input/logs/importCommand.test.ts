@@ -6,23 +6,16 @@ import type { ImportRequest } from '../../../src/commands/explain/import/argumen
 import { importCommand } from '../../../src/commands/explain/import/command.ts';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { commandHost } from '../../support/commandHost.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const FOLDER = 'test/input/logs/fixtures/one-host';
 const LOGS = ['s17011', 's17012', 's17013'].map((name) => `${FOLDER}/${name}/sentinel.log`);
 
 function runImport(...args: string[]) {
-  const output = { out: '', err: '' };
-  const sink = (key: 'out' | 'err') => ({
-    write: (text: string) => {
-      output[key] += text;
-      return true;
-    },
-    once: () => {},
-  });
+  const host = commandHost();
   const request = parseArguments(['import', ...args]) as ImportRequest;
-  const status = importCommand(request, { output: { out: sink('out'), err: sink('err'), colour: false } });
-  return { status, ...output };
+  return { status: importCommand(request, host), ...host.printed };
 }
 
 describe('sentinelsim import', () => {
