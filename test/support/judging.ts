@@ -5,8 +5,6 @@ import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
 import { NO_WORKER } from './cli.ts';
 
-const NO_WORKER = new URL('no-worker.js', import.meta.url);
-
 /** What stands against a PASS in the files alone. */
 export const knownFailuresOf = (prepared) => gatherEvidence('alerts', { prepared });
 

@@ -50,4 +50,3 @@ test.each([
 ])('--fault "%s" is refused', (fault, message) => {
   expect(() => scenarioWith(fault)).toThrow(message);
 });
-
