@@ -27,7 +27,10 @@ let previousCall: Promise<unknown> = Promise.resolve();
  * Runs `work` in this process, where V8 has optimised the simulator already: a new process needs seconds for
  * that. Calls run one after another, because they share the working directory.
  */
-export function withOutput(work, { cwd = '.', input = '', isTerminal = false } = {}) {
+export function withOutput<Status>(
+  work: (host: Parameters<typeof runCommandLine>[1]) => Promise<Status>,
+  { cwd = '.', input = '', isTerminal = false } = {},
+) {
   const call = previousCall.then(async () => {
     const [out, err] = [collector(), Object.assign(collector(), isTerminal && { isTTY: true })];
     const originalFolder = process.cwd();
