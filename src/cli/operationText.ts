@@ -1,7 +1,7 @@
 /** The results of the routine operations, for `test`, `survive` and `check --fix`. */
 
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
-import { slowestText } from '../analysis/verdict/measuredValues.ts';
+import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { operationText, platformOf } from '../domain/scenario/operations.ts';
@@ -18,7 +18,7 @@ export interface OperationRow {
 }
 
 export const plannedDowntimeText = (results: readonly OperationResult[]): string =>
-  `writes resumed after ${slowestText(Math.max(...results.map(({ downtimeMs }) => downtimeMs)))}`;
+  `writes resumed after ${durationCell(Math.max(...results.map(({ downtimeMs }) => downtimeMs)))} in the slowest run`;
 
 /** One for each operation, with the worse of its results before and after a failover. */
 export function operationRowsOf({ results }: OperationResults, deployment: Deployment): OperationRow[] {

@@ -1,5 +1,6 @@
+import { rmSync } from 'node:fs';
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { propertiesOf } from '../../properties/index.ts';
 import { EVIDENCE } from '../../src/analysis/verdict/evidence.ts';
 import { testLayout } from '../../src/commands/lab/layout/testLayout.ts';
@@ -55,9 +56,9 @@ law(
     const path = writeDeployment({ ...harmless, change: [harmless.change, ...planted] });
     for (const [caller, ask] of ENTRY_POINTS) {
       const codes = codesOf(await ask(path));
-      for (const { row, code } of planted.map((name) => WARNINGS[name]))
+      for (const { row, otherRow = row, code } of planted.map((name) => WARNINGS[name]))
         expect(codes.includes(code), `${code} from ${ask}`).toBe(
-          !EVIDENCE[row].skippedBy.flat().includes(caller),
+          [row, otherRow].some((each) => !EVIDENCE[each].skippedBy.flat().includes(caller)),
         );
     }
   },
@@ -101,3 +102,19 @@ law(
     if (tested.verdict === 'PASS' && verdict !== null) expect(verdict, 'run').toBe('PASS');
   },
 );
+
+const withDeadApplication = () =>
+  writeDeployment({ change: 'another master name in the application', turn: 0, downAfterMs: 1000 });
+
+test('a run without a verdict names an application that cannot write', async () => {
+  expect((await runCli(['run', withDeadApplication(), '--fault', FAULT])).out).toContain(
+    'cannot write at all',
+  );
+});
+
+test('a result that is read after its files are gone does not pass', () => {
+  const path = withDeadApplication();
+  const result = simulate(path, 1);
+  rmSync(path, { recursive: true });
+  expect(result.verdict).toBe('WARN');
+});

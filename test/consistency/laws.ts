@@ -49,6 +49,7 @@ export const WARNINGS = {
   'an application without Sentinel': application({ REDIS_URL: 'redis://redis-0:6379' }),
   'ioredis with its defaults': {
     row: 'libraries',
+    otherRow: 'testedLibraries',
     code: 'ioredis 6.2',
     edit: withApplication({}),
     files: { 'package.json': '{ "dependencies": { "ioredis": "6.2.0" } }' },

@@ -55,17 +55,22 @@ law(
 );
 
 // A host that returns just before the failover keeps its replicas waiting for 30 s, in about one run of five.
-law('a race breaks its limit with any seed', seeds, 4, async (seed) => {
-  const settings = {
-    'down-after-milliseconds': '30s',
-    'failover-timeout': '180s',
-    'min-replicas-max-lag': '10',
-  };
-  const change = Object.entries(settings).map(([name, value]) => ({ name, value }));
-  const { summary } = await searchTest(
-    prepare('example:basic', { change }),
-    { require: ['in sync within 25s'], seed },
-    { stopsAtFirstFailure: true },
-  );
-  expect(summary.findings.at(-1).verdict).toBe('falsified');
-});
+law(
+  'a race breaks its limit with any seed',
+  fc.tuple(seeds, fc.constantFrom({}, { runs: 100 })),
+  4,
+  async ([seed, extent]) => {
+    const settings = {
+      'down-after-milliseconds': '30s',
+      'failover-timeout': '180s',
+      'min-replicas-max-lag': '10',
+    };
+    const change = Object.entries(settings).map(([name, value]) => ({ name, value }));
+    const { summary } = await searchTest(
+      prepare('example:basic', { change }),
+      { require: ['in sync within 25s'], seed, ...extent },
+      { stopsAtFirstFailure: true },
+    );
+    expect(summary.findings.at(-1).verdict).toBe('falsified');
+  },
+);

@@ -104,5 +104,13 @@ test('a saved run lasts as long as its open outage has made it', async () => {
   });
   const { summary, plan } = await searchTest(prepared, { runs: 1 });
   const [{ replayArgs }] = saveCounterexamples(summary.findings, plan, temporaryFolder());
-  expect(downtimeOf(await jsonOf(replayArgs.slice(1)))).toBe(summary.findings[0].worst.value);
+  expect(downtimeOf(await jsonOf(replayArgs.slice(1)))).toBe(
+    summary.findings.find(({ check }) => check.name === 'takes-over').worst.value,
+  );
+});
+
+test('with any threshold, run gives a topology the clients of test', async () => {
+  const path = writeDeployment({ change: 'no passwords', form: 'topology', turn: 0, downAfterMs: 1000 });
+  const run = await jsonOf(['run', path, '--fault', 'crash @master', '--require', 'failover within 9s']);
+  expect(downtimeOf(run)).toBeGreaterThan(1000);
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { test } from 'vitest';
-import { ROWS } from '../../src/analysis/verdict/evidence.ts';
+import { expect, test } from 'vitest';
+import { EVIDENCE, ROWS } from '../../src/analysis/verdict/evidence.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
 const PAGE = new URL('../../docs/reference/checks.md', import.meta.url);
@@ -18,4 +18,10 @@ test('the manual lists the rows of the table of evidence', () => {
   const page = readFileSync(PAGE, 'utf8');
   const [old] = /^\| when \| left out by .*?\n\n1\. .*?(?=\n\n)/ms.exec(page);
   expectGoldenFile(PAGE, page.replace(old, lines.join('\n')));
+});
+
+test('check takes only the applications, so every other row says why not', () => {
+  expect(ROWS.filter(({ skippedBy }) => !skippedBy.flat().includes('check'))).toEqual([
+    EVIDENCE.applications,
+  ]);
 });

@@ -81,8 +81,10 @@ export async function outageRegression(
 
 /** The failing runs, each by its class of faults and its round, which the tests of two deployments have in common. */
 function failuresOf(test: RecordedSearch, check: string): Map<string, boolean> {
+  // Only a side that is near its limit has variations, so they must not count for their planned run.
+  const varied = test.outcomes.flatMap(({ index, isVariation }) => (isVariation ? index : []));
   const keyOf = (index: number) =>
-    `${faultClassOf(test.plan, index)} ${caseOfRun(test.plan, index)?.round ?? index}`;
+    `${faultClassOf(test.plan, index)} ${caseOfRun(test.plan, index)?.round ?? index} ${varied.includes(index)}`;
   const failed = runsOfCheck(test, check).flatMap(({ violation, index }) =>
     violation === null ? [] : keyOf(index),
   );

@@ -4,8 +4,7 @@ import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
-import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
+import { type PropertyVerdict, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import {
   evaluateRequirement,
@@ -200,7 +199,7 @@ export interface SingleFaultResult extends Pick<JudgedCase, 'run' | 'outcome' | 
   readonly lostWrites: number | null;
 }
 
-const builtInChecksOf = memoize(
+export const builtInChecksOf = memoize(
   ({ scenario }: PreparedRun): RunChecks => ({
     questions: builtInChecksFor(scenario.deployment).map(({ name }) => name),
     properties: [],

@@ -23,7 +23,7 @@ export function* neededCases(
   requirements: readonly Requirement[],
   outcomeOf: (index: number) => CaseOutcome,
 ): Generator<number[]> {
-  const caseOf = (index: number) => plan.cases[index % plan.cases.length]!;
+  const caseOf = (index: number) => plan.cases[index]!;
   const sampler = allowsSampling(requirements) ? new CaseSampler(deployment) : null;
   const done: number[] = [];
   for (const round of groupBy([...plan.cases.keys()], (index) => sampler && caseOf(index).round).values()) {
@@ -32,11 +32,27 @@ export function* neededCases(
     for (const index of needed) sampler?.add(caseOf(index), outcomeOf(index));
     done.push(...needed);
   }
+  yield* variationsNearLimits(plan, requirements, done, outcomeOf);
+}
+
+/** `earlier` are the runs so far. A test that is too short to try each fault once gets no variation. */
+export function* variationsNearLimits(
+  plan: SingleFaultPlan,
+  requirements: readonly Requirement[],
+  earlier: readonly number[],
+  outcomeOf: (index: number) => CaseOutcome,
+): Generator<number[]> {
+  if (plan.cases[earlier.length]?.round === 0) return;
+  const caseOf = (index: number) => plan.cases[index % plan.cases.length]!;
+  const done = [...earlier];
   /** For each limit that is near but not exceeded: all runs, the highest figure first. */
   const rankings = (): number[][] =>
     requirements.flatMap(({ expectation, percentile }, position) => {
       const figureOf = (index: number) => outcomeOf(index).figures[position]!;
-      const [worst, limit] = [Math.max(...done.map(figureOf)), limitOf(expectation) ?? 0];
+      const [worst, limit] = [
+        done.reduce((most, index) => Math.max(most, figureOf(index)), 0),
+        limitOf(expectation) ?? 0,
+      ];
       const isNear = (percentile ?? 100) === 100 && worst > VARIED_SHARE * limit && worst <= limit;
       return isNear ? [done.toSorted((a, b) => figureOf(b) - figureOf(a))] : [];
     });
@@ -52,10 +68,9 @@ export function* neededCases(
     ),
   ];
   // Most runs of a race end like any other, so its rank says little. A case after a failover cannot change its seed.
+  const candidates = rankings().flatMap((ranking) => [...ranking, ...plan.cases.keys()]);
   const races = firstOfEach(
-    rankings()
-      .flat()
-      .filter((index) => caseOf(index).isRace),
+    candidates.filter((index) => caseOf(index).isRace),
     kindOf,
   );
   const raceRuns = varied(races, 1, RACE_VARIATIONS);

@@ -66,22 +66,24 @@ function replayArgsOf(file: string, finding: SearchFinding, seed: number): reado
 }
 
 /** For `run` and `explain`, which take no percentile. */
-const thresholdArgsOf = ({ requirements }: SearchPlan): string[] =>
-  requirements.flatMap(({ text, percentile }) => (percentile === null ? ['--require', text] : []));
+const thresholdArgsOf = ({ requirements }: SearchPlan, { expect }: Scenario): string[] =>
+  requirements.flatMap(({ text, percentile }) =>
+    percentile === null && expect.every((own) => own.text !== text) ? ['--require', text] : [],
+  );
 
 /**
  * The replay command for when the user's own scenario is the counterexample. For a property or a percentile
  * it is `sentinelsim test`, because `run` does not take those.
  */
 function targetReplayArgsOf(
-  { path, reading = {} }: PreparedRun,
+  { path, scenario, reading = {} }: PreparedRun,
   plan: SearchPlan,
   { check }: SearchFinding,
   seed: number,
 ): readonly string[] {
   const trailingArgs = [...loadOptionsToArgs(reading), '--seed', String(seed)];
   if (check.property === null && !check.requirement?.percentile)
-    return ['sentinelsim', 'run', path, ...thresholdArgsOf(plan), ...trailingArgs];
+    return ['sentinelsim', 'run', path, ...thresholdArgsOf(plan, scenario), ...trailingArgs];
   const checkArgs = check.requirement === null ? ['--property', check.name] : ['--require', check.name];
   return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
@@ -157,7 +159,7 @@ export function saveCounterexamples(
           explainArgs: [
             ...explainArgsOf(space.base.path),
             ...loadOptionsToArgs(space.base.reading ?? {}),
-            ...thresholdArgsOf(plan),
+            ...thresholdArgsOf(plan, space.base.scenario),
           ],
         },
       ];

@@ -14,7 +14,7 @@ import { MAX_SHRINK_ATTEMPTS } from '../../experiment/shrinking/shrinkCounterexa
 import { canBreakLater } from '../../simulation/run/unfinishedTimeline.ts';
 import { CornerTally } from './cornerTally.ts';
 import { defaultNamedFaultSeeds, isNamedFaultRun, namedFaultIndexes } from './namedFaultRuns.ts';
-import { neededCases } from './neededCases.ts';
+import { neededCases, variationsNearLimits } from './neededCases.ts';
 import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
 import {
   type Counterexample,
@@ -119,19 +119,24 @@ async function* outcomesOf(
   workers: Workers<SearchTask, SearchTaskResult>,
   stop: AbortSignal,
 ): AsyncGenerator<RunOutcome> {
+  const outcomes = new Map<number, CaseOutcome>();
   async function* play(tasks: Iterable<SearchTask>): AsyncGenerator<RunOutcome> {
-    for await (const result of workers.results(tasks, stop)) if ('outcome' in result) yield result.outcome;
+    for await (const result of workers.results(tasks, stop)) {
+      if (!('outcome' in result)) continue;
+      if (result.outcome.caseOutcome) outcomes.set(result.outcome.index, result.outcome.caseOutcome);
+      yield result.outcome;
+    }
   }
   const named = namedFaultIndexes(requirements, options.namedFaultSeeds);
   if (named.length > 0) yield* play(named.map((index) => ({ do: 'play', index })));
-  if (space.kind !== 'single' || !options.isAdaptive) return yield* play(simulationTasks(options));
-  const { deployment } = space.base.scenario;
-  const outcomes = new Map<number, CaseOutcome>();
-  for (const round of neededCases(space, deployment, requirements, (index) => outcomes.get(index)!)) {
-    for await (const outcome of play(round.map((index) => ({ do: 'play', index })))) {
-      outcomes.set(outcome.index, outcome.caseOutcome!);
-      yield outcome;
-    }
+  if (space.kind !== 'single' || !options.isAdaptive) yield* play(simulationTasks(options));
+  if (space.kind !== 'single') return;
+  const outcomeOf = (index: number) => outcomes.get(index)!;
+  const rounds = options.isAdaptive
+    ? neededCases(space, space.base.scenario.deployment, requirements, outcomeOf)
+    : variationsNearLimits(space, requirements, [...outcomes.keys()], outcomeOf);
+  for (const round of rounds) {
+    yield* play(round.map((index) => ({ do: 'play', index })));
     if (stop.aborted) return;
   }
 }
@@ -224,7 +229,7 @@ export async function search(
         tallies.violatedChecks > 0 ? -1 : outcome.verdicts.findIndex(({ violation }) => violation !== null);
       for (const each of [tallies, corners]) each.add(outcome);
       options.onOutcome?.(outcome);
-      if (!isNamedFaultRun(outcome.index)) coveredRuns = Math.min(options.runs, outcome.index + 1);
+      if (!isNamedFaultRun(outcome.index) && !outcome.isVariation) coveredRuns = outcome.index + 1;
       if (checkIndex >= 0 && options.onFailure !== undefined) {
         const result = workers.runInProcess({
           do: 'shrink',

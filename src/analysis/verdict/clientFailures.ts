@@ -65,20 +65,19 @@ function libraryFailure(application: Application, text: string): KnownFailure {
 
 export interface OwnLibraryResult {
   readonly application: Application;
-  /** The first check of `test` that fails with the library. */
-  readonly failure: { readonly check: { readonly name: string }; readonly text: string } | null;
+  readonly failedCheck?: string | undefined;
+  /** What fails first with the library, as a clause. */
+  readonly failure: string | undefined;
 }
 
-/** The libraries that fail a test, and those that do not follow a failover promptly, each with its worst fault. */
-export function libraryFailures(tested: readonly OwnLibraryResult[], all: Forecasts | null): KnownFailure[] {
-  const slow = (all?.forecasts ?? []).filter(({ recoversPromptly }) => !recoversPromptly);
-  return [
-    ...tested.flatMap(({ application, failure }) =>
-      failure ? libraryFailure(application, failure.text) : [],
-    ),
-    ...slow.map((each) => libraryFailure(each, failureText(each))),
-  ];
-}
+export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): KnownFailure[] =>
+  tested.flatMap(({ application, failure }) => (failure ? libraryFailure(application, failure) : []));
+
+/** The libraries that do not follow a failover promptly, each with its worst fault. */
+export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
+  (all?.forecasts ?? []).flatMap((each) =>
+    each.recoversPromptly ? [] : libraryFailure(each, failureText(each)),
+  );
 
 type FailoverTest = Pick<RunResult, 'document' | 'tests'>;
 

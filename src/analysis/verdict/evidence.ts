@@ -6,7 +6,7 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
 import { unboundedFailures } from '../search/unboundedFigures.ts';
 import { applicationFailures } from './applicationFailures.ts';
-import { libraryFailures, pinnedApplicationFailures } from './clientFailures.ts';
+import { pinnedApplicationFailures, slowLibraryFailures, testedLibraryFailures } from './clientFailures.ts';
 import { shortageFailures } from './exhaustedResources.ts';
 import { type Facts, factsOf, type KnownFacts } from './facts.ts';
 import { lintFailures } from './lintFailures.ts';
@@ -51,18 +51,18 @@ interface Row {
   readonly skippedBy: readonly Skip[];
 }
 
+const OTHER_ROW = 'Another row covers it.';
+const FEW_FAULTS = 'They try only the given faults, as `test --fault` does.';
+const NO_RECOVERY = 'They judge settings or alert rules, and search no faults.';
 const OWN_FINDINGS: Skip = ['They list these among their own findings.', 'check'];
 const OWN_CODE: Skip = [
   'They judge your code, on a cluster that may be defective on purpose.',
   'rehearse',
   'assertions',
 ];
-const NO_FAULTS: readonly Skip[] = [
-  OWN_CODE,
-  ['They judge settings or alert rules, and not the recovery.', 'check', 'alerts'],
-];
-const NO_SEARCH: readonly Skip[] = [...NO_FAULTS, ['They try only the given faults.', 'run', 'simulate']];
-const NO_THRESHOLDS: Skip = ['They take no threshold.', 'survive', 'lab'];
+const NO_FAULTS: readonly Skip[] = [OWN_CODE, [NO_RECOVERY, 'check', 'alerts']];
+const NO_SEARCH: readonly Skip[] = [...NO_FAULTS, [FEW_FAULTS, 'run', 'simulate']];
+const NO_THRESHOLDS: Skip = ['They take no threshold, not even from the files.', 'survive', 'lab'];
 const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesOf', 'lab'];
 
 /** Of two rows that report one thing, the earlier is more exact, and is kept. */
@@ -119,30 +119,30 @@ export const EVIDENCE = {
     when: 'The first run of one of the [faults of `test`](#faults-of-test) fails.',
     find({ singleFaults }) {
       const { failure } = singleFaults();
-      return failure ? [{ source: 'run', code: 'test-fails', text: failure }] : [];
+      return failure ? [{ source: 'run', code: 'test-fails', text: `${failure}.` }] : [];
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
   },
   libraries: {
     when: "The project's [client library](#clients) does not follow a failover.",
-    find: ({ ownLibraries = [], forecasts }) => libraryFailures(ownLibraries, forecasts()),
-    skippedBy: NO_FAULTS,
+    find: ({ forecasts }) => slowLibraryFailures(forecasts()),
+    skippedBy: [OWN_FINDINGS, OWN_CODE, [NO_RECOVERY, 'alerts'], [OTHER_ROW, 'propertiesOf', 'lab']],
+  },
+  testedLibraries: {
+    when: 'A run of `test` fails with that library.',
+    find: ({ ownLibraries }) => testedLibraryFailures(ownLibraries()),
+    skippedBy: NO_SEARCH,
   },
   podRestarts: {
     when: 'After a container crash or a pod deletion, pods write again but stay degraded.',
     find: ({ podRestarts = [] }) => podRestartDegradations(podRestarts),
-    skippedBy: [
-      ...NO_FAULTS,
-      OWN_CHECKS,
-      ['Another row covers it.', 'survive'],
-      ['They try only the given faults.', 'simulate'],
-    ],
+    skippedBy: [...NO_FAULTS, OWN_CHECKS, [OTHER_ROW, 'survive'], [FEW_FAULTS, 'simulate']],
   },
   directConnections: {
     when: 'In the failover test, an application that connects to one fixed server cannot write.',
     find: ({ prepared, deployment, failoverTest }) =>
       prepared.isDeployment ? pinnedApplicationFailures(deployment, failoverTest) : [],
-    skippedBy: [...NO_FAULTS, ['Another row covers it.', 'test', 'propertiesOf', 'lab']],
+    skippedBy: [...NO_FAULTS, [OTHER_ROW, 'test', 'propertiesOf', 'lab']],
   },
   unboundedFigures: {
     when: 'A longer fault would break a [threshold](#thresholds).',

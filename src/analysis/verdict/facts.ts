@@ -54,6 +54,8 @@ export function factsOf(known: KnownFacts) {
     return runs;
   };
   const plain = lazy(() => withoutFaultOptions(prepared));
+  const libraries = () =>
+    plain().isDeployment && !namedLibraries.length ? untestedLibrariesOf(prepared) : [];
   const failoverTest = knownOr(prepared.isDeployment ? run : undefined, () => simulate(plain(), seed));
   return {
     ...known,
@@ -69,10 +71,15 @@ export function factsOf(known: KnownFacts) {
     splitVote: knownOr(known.splitVote, () =>
       requirements.length === 0 ? null : assessSplitVote(withTestClients(prepared), requirements, seed),
     ),
-    forecasts: knownOr(known.forecasts, () => {
-      const own = plain().isDeployment && namedLibraries.length === 0 ? untestedLibrariesOf(prepared) : [];
-      return own.length === 0 ? null : forecastsOf(plain(), failoverTest(), own);
-    }),
+    forecasts: knownOr(known.forecasts, () =>
+      libraries().length === 0 ? null : forecastsOf(plain(), failoverTest(), libraries()),
+    ),
+    ownLibraries: knownOr(known.ownLibraries, () =>
+      libraries().map((application) => ({
+        application,
+        failure: trySingleFaults(plain(), seed, [application], requirements).failure,
+      })),
+    ),
   };
 }
 

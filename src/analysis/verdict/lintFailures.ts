@@ -3,23 +3,29 @@
 import { allowsDataLoss, DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
+import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { LIVE_RULES } from '../check/snapshotRules.ts';
 
 export function lintFailures(
-  { isDeployment, scenario: { deployment } }: PreparedRun,
+  prepared: PreparedRun,
   context: LintContext | null,
   isOneRun: boolean,
 ): KnownFailure[] {
+  const { deployment } = prepared.scenario;
+  if (context === null && isAsLoaded(prepared) && pathKind(prepared.path) === 'missing')
+    return notCheckedInRun(deployment, 'files', 'the rules of check, because the files are gone');
   if (context === null) return [];
   // A scenario's own topology has only the nodes and settings that its timeline needs, so it mostly omits persistence.
   const omitsPersistence =
-    isOneRun && !isDeployment && deployment.redis.every(({ lines }) => lines === undefined);
+    isOneRun && !prepared.isDeployment && deployment.redis.every(({ lines }) => lines === undefined);
   const applicationAt = ({ file, line }: Position) =>
     applicationWiringsOf(context).find(({ route: { at } }) => at.file === file && at.line === line)?.name;
   return lintDeployment(context).findings.flatMap((finding): KnownFailure[] => {

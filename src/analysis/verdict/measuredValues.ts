@@ -18,9 +18,6 @@ export function durationCell(ms: number): string {
   return ms < 100 ? formatMs(ms) : formatDowntime(ms);
 }
 
-/** The maximum of a sample is no guarantee, so it is never printed with "within". */
-export const slowestText = (ms: number): string => `${durationCell(ms)} in the slowest run`;
-
 /** Formats a measured value in the unit of its requirement. */
 export function measuredText(expectation: Expectation, value: number): string {
   if (!Number.isFinite(value)) return 'never';

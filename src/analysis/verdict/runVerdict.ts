@@ -32,6 +32,8 @@ export function overallVerdictOf(
   return runVerdictOf([...checks, ...podRestartChecksOf(podRestarts), ...inCorners], knownFailures);
 }
 
+const CAUTIONS = [EVIDENCE.podRestarts, EVIDENCE.directConnections];
+
 /** Known failures only qualify a PASS, so they are not gathered if the only run does not pass. */
 export function furtherEvidenceOf(
   prepared: PreparedRun,
@@ -56,7 +58,8 @@ export function furtherEvidenceOf(
   // Each run of a batch adds its own.
   const rows = ROWS.filter(({ isPerRun }) => runs === 1 || !isPerRun);
   const knownFailures = mayPass ? gatherEvidence('run', facts, rows) : startFailuresOf(deployment);
-  const cautions = gatherEvidence('run', facts, [EVIDENCE.podRestarts, EVIDENCE.directConnections]);
+  const isUnjudged = verdict === null && prepared.isDeploymentWithFaults;
+  const cautions = gatherEvidence('run', facts, isUnjudged ? [EVIDENCE.applications] : CAUTIONS);
   return { podRestarts, cornerTests, forecasts, knownFailures, cautions };
 }
 

@@ -1,44 +1,64 @@
-/** Tries each fault of `test` once, so that `survive` does not pass what `test` fails. */
+/** Tries the faults of `test` in this process, so that other callers do not pass what `test` fails. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
-import type { Application } from '../../experiment/runner/applications.ts';
-import { withClientLibraries } from '../../experiment/runner/applications.ts';
-import type { SingleFaultCase } from '../../experiment/runner/singleFaults.ts';
-import { type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
+import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
+import { type Application, withClientLibraries } from '../../experiment/runner/applications.ts';
+import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
+import {
+  caseAt,
+  type SingleFaultCase,
+  type SingleFaultPlan,
+  singleFaultCases,
+} from '../../experiment/runner/singleFaults.ts';
 import { formatList } from '../../util/text/format.ts';
-import { judgeSingleFault } from '../search/judgeRun.ts';
+import { builtInChecksOf, judgeCase, turnsFor } from '../search/judgeRun.ts';
+import { neededCases } from '../search/neededCases.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
-  /** A sentence. */
+  /** A clause. */
   readonly failure?: string;
   readonly scriptAssumptions?: readonly string[];
 }
 
 function failureOf({ kind, nodes, master, isAfterFailover }: SingleFaultCase, violation: string): string {
   const fault = `${kind === 'host-down' ? 'loss of the host' : kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
-  return `sentinelsim test fails (${fault}), because ${violation}.`;
+  return `sentinelsim test fails (${fault}), because ${violation.replace(/^observed/, 'a threshold is missed with')}`;
 }
 
-/** These are the first runs of `test` with the same seed. They end at the first failure. */
+/** The runs of `test` with the same seed, up to the first failure. Without `requirements`, each fault gets only one. */
 export function trySingleFaults(
   prepared: PreparedRun,
   seed: number,
   applications: readonly Application[],
+  requirements?: readonly Requirement[],
 ): TriedFaults {
   const base = withClientLibraries(withTestClients(prepared), applications);
-  const { cases, untriedMasters } = singleFaultCases(base, seed, { turnsUnder: [] });
+  const checks = { ...builtInChecksOf(base), ...(requirements && { requirements }) };
+  const plan = singleFaultCases(base, seed, turnsFor(checks.requirements));
+  const outcomes = new Map<number, CaseOutcome>();
   const scriptAssumptions: string[] = [];
-  for (const faultCase of cases.filter(({ round }) => round === 0)) {
-    const result = judgeSingleFault(base, faultCase);
-    scriptAssumptions.push(...result.scriptAssumptions);
-    if (result.violation !== null)
-      return { failure: failureOf(faultCase, result.violation), untriedMasters: [], scriptAssumptions };
+  for (const round of neededCases(
+    plan,
+    base.scenario.deployment,
+    checks.requirements,
+    (at) => outcomes.get(at)!,
+  )) {
+    for (const index of round) {
+      const faultCase = caseAt(plan, index, seed + index);
+      const run = judgeCase(base, faultCase, checks);
+      outcomes.set(index, run.outcome);
+      scriptAssumptions.push(...run.scriptAssumptions);
+      const violation = run.verdicts.find((each) => each.violation)?.violation;
+      if (violation)
+        return { failure: failureOf(faultCase, violation), untriedMasters: [], scriptAssumptions };
+    }
+    if (requirements === undefined) break;
   }
-  return { untriedMasters, scriptAssumptions };
+  return { untriedMasters: plan.untriedMasters, scriptAssumptions };
 }
 
 /** A replica that could not be made the master leaves its faults untried. */

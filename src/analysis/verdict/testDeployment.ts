@@ -68,7 +68,11 @@ async function testOwnLibraries(
     const { findings, interrupted } = (await testDeployment(base, setup, { ...options, ...own })).summary;
     if (interrupted) break;
     const failed = findings.find(({ verdict }) => verdict === 'falsified');
-    results.push({ application, failure: failed ? { ...failed, text: failureText(failed, plan) } : null });
+    results.push({
+      application,
+      failedCheck: failed?.check.name,
+      failure: failed && failureText(failed, plan),
+    });
   }
   return results;
 }

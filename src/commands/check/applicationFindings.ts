@@ -1,7 +1,7 @@
 /** Adds to the findings of `check` the applications that only a run shows to be unable to write. */
 
 import { bySeverity } from '../../analysis/check/findings.ts';
-import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import { EVIDENCE, gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
@@ -20,11 +20,13 @@ export function withApplicationFindings(
   if (!prepared) return found;
   const rule = clientNotFollowing;
   const reported = found.findings.flatMap((each) => (each.rule === rule ? lineText(each.at) : []));
-  const added = gatherEvidence('check', { prepared }).flatMap(({ at, text: message, application }) => {
-    // The rule itself finds the applications that write until a fault.
-    if (reported.some((line) => !application!.neverWrites || line === lineText(at!))) return [];
-    const fix = `Correct this line, so that ${application!.name} matches the servers and Sentinels.`;
-    return findAll(context, [{ ...rule, find: () => [{ at: at!, message, fix, fault: null }] }]);
-  });
+  const added = gatherEvidence('check', { prepared }, [EVIDENCE.applications]).flatMap(
+    ({ at, text: message, application }) => {
+      // The rule itself finds the applications that write until a fault.
+      if (reported.some((line) => !application!.neverWrites || line === lineText(at!))) return [];
+      const fix = `Correct this line, so that ${application!.name} matches the servers and Sentinels.`;
+      return findAll(context, [{ ...rule, find: () => [{ at: at!, message, fix, fault: null }] }]);
+    },
+  );
   return { ...found, findings: bySeverity([...added, ...found.findings]) };
 }

@@ -5,7 +5,6 @@ import type { RunExpectation } from '../../domain/runResult/runDocument.ts';
 import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
-import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { withWritingClient } from '../faults/testClients.ts';
@@ -47,7 +46,7 @@ const expecting = (base: PreparedRun, expect: readonly Expectation[]): PreparedR
 });
 
 /**
- * As in `test`, a scenario in which no client writes gets a generic client, if a threshold needs one.
+ * As in `test`, a scenario in which no client writes gets a generic client.
  * @throws InputError if a threshold is invalid, or one run cannot judge it.
  */
 export function withThresholds(
@@ -59,20 +58,17 @@ export function withThresholds(
   if (texts.length === 0) return { prepared: loaded, namedRuns: [] };
   assertFitOneRun(texts);
   const hasWriter = loaded.scenario.clients.some(({ writeUs }) => writeUs !== null);
-  const withWriter = hasWriter ? loaded : withWritingClient(loaded);
-  const requirements = readRequirementsFor(withWriter, texts).map(({ text, expectation, faults }) => ({
+  const base = hasWriter ? loaded : withWritingClient(loaded);
+  const requirements = readRequirementsFor(base, texts).map(({ text, expectation, faults }) => ({
     faults,
     expectation: { ...expectation, text },
   }));
   const added = requirements.flatMap(({ faults, expectation }) => (faults ? [] : expectation));
-  const base = added.some(({ kind }) => kind === 'refused' || thresholdNamed(kind)?.takesClient)
-    ? withWriter
-    : loaded;
   // The clients of a deployment depend on the fault, so they get their libraries afterwards.
   const runUnder = (faults: readonly string[]): PreparedRun =>
     target.isDeploymentWithFaults
       ? withClientLibraries(underNamedFaults(target, faults), applications)
-      : underNamedFaults(withWriter, faults);
+      : underNamedFaults(base, faults);
   const own = base.scenario.expect.filter(({ text }) => !added.some((each) => each.text === text));
   return {
     prepared: expecting(base, [...own, ...added]),

@@ -44,6 +44,11 @@ export function repeaterOf(plan: SearchPlan & RunChecks, source: SearchPlan, ind
       (own.isAfterFailover && failoverTo(space.base, own.master, seedOf(FAILOVER_SEEDS * count))) ||
       own.failover;
     const cases = [{ ...own, failover, shortMs: wanted.shortMs, corner: wanted.corner }];
-    return judgeCase(space.base, caseAt({ ...space, cases }, cases.length, seedOf(count)), plan);
+    const repeated = caseAt({ ...space, cases }, cases.length, seedOf(count));
+    return judgeCase(
+      space.base,
+      wanted.isAfterFailover ? repeated : { ...repeated, atUs: wanted.atUs },
+      plan,
+    );
   };
 }

@@ -88,10 +88,10 @@ export function testJson(test: ExplainedTest, target: string): object {
   const laws = search.findings
     .toSorted((a, b) => rank(a) - rank(b))
     .map((finding) => findingJson(finding, findSaved(saved, finding)));
-  const libraries = ownLibraries.map(({ application, failure }) => ({
+  const libraries = ownLibraries.map(({ application, failedCheck = null }) => ({
     library: findLibrary(application.library.like)!.library,
     version: findLibrary(application.library.like)!.version,
-    failedCheck: failure?.check.name ?? null,
+    failedCheck,
   }));
   return {
     schema: 'sentinelsim/test/1',

@@ -64,7 +64,7 @@ function verdictText({ findings, runs, coveredRuns }: SearchSummary, context: Re
 /** A library that fails is a known failure, which the headline names. */
 function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult): string[] {
   const options = hasDefaultOptions(library) ? 'its default' : 'your';
-  return failure === null
+  return failure === undefined
     ? [`Your project uses ${libraryLabel(library)}. With ${options} options this test passes too.`]
     : [];
 }

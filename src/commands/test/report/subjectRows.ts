@@ -5,7 +5,7 @@ import type { SearchSummary } from '../../../analysis/search/search.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
-import { durationCell, slowestText } from '../../../analysis/verdict/measuredValues.ts';
+import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
@@ -70,7 +70,7 @@ function observeMinReplicas(
       'a partitioned master keeps accepting writes, which are lost',
       'it is not set, so a partitioned master accepts writes that are later lost',
     ];
-  const refusal = refusalMs && `a partitioned master refused writes after ${slowestText(refusalMs[1])}`;
+  const refusal = refusalMs && `a partitioned master refuses writes (slowest: ${durationCell(refusalMs[1])})`;
   if (unset.length > 0)
     return ['!', `${refusal === null ? '' : `${refusal}; `}not set on ${formatList(unset)}`];
   if (unrefusedMs !== null && unrefusedMs[1] > (refusalMs?.[1] ?? 0))
@@ -103,7 +103,7 @@ function observeFailoverTime({ figures: { detectionMs, promotionMs } }: SearchSu
   if (promotionMs === null) return ['·', 'no failover followed a single fault'];
   const detection =
     detectionMs === null ? '' : `detection ${[...new Set(detectionMs.map(durationCell))].join(' to ')}, `;
-  const promotion = `the slowest promotion took ${durationCell(promotionMs[1])}`;
+  const promotion = `slowest promotion took ${durationCell(promotionMs[1])}`;
   return ['✓', detection.replace(' s to ', ' to ') + promotion, promotion];
 }
 
@@ -197,7 +197,7 @@ function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean):
   const hasResynced = partialResyncs + fullResyncs > 0;
   const isAvoidable = mainFullResync !== undefined && /limit|backlog|timeout/.test(mainFullResync.cause);
   const count = hasResynced ? resyncCountText(partialResyncs, fullResyncs) : 'no run had a resync';
-  const syncTime = recovery?.worst && `in sync after ${slowestText(recovery.worst.value)}`;
+  const syncTime = recovery?.worst && `slowest recovery took ${durationCell(recovery.worst.value)}`;
   const end = isStuck ? 'some runs do not end in sync' : syncTime;
   const showsReason = mainFullResync !== undefined && (isAvoidable || (!isBrief && lostLoad !== null));
   return {
@@ -205,7 +205,7 @@ function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean):
     label: 'Replication',
     setting: settingText(deployment.redis.map(({ config }) => formatBytes(config.replBacklogSizeBytes))),
     texts: [
-      isBrief && syncTime && !isStuck ? `back ${syncTime}` : count + (end ? `; ${end}` : ''),
+      isBrief && syncTime && !isStuck ? syncTime : count + (end ? `; ${end}` : ''),
       ...(showsReason ? [`a full resync of ${fullResyncText(mainFullResync)}`] : []),
       ...(lostLoad?.bytes ? [`lost load in the worst run: ${lostLoadText(lostLoad)}`] : []),
     ],
