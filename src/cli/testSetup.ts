@@ -14,8 +14,7 @@ import { LIMITS } from '../util/limits.ts';
 import type { CommandHost } from './command.ts';
 import { withTypicalFault } from './longWork.ts';
 import type { Progress } from './printing.ts';
-import type { TestSettings } from './testPlan.ts';
-import { buildSearchPlan, isAdaptive } from './testPlan.ts';
+import { buildSearchPlan, isAdaptive, type TestSettings } from './testPlan.ts';
 
 export function defaultRunCount({ space }: SearchPlan): number {
   return space.kind === 'single' ? space.cases.length : DEFAULT_RUNS;

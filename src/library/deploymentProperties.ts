@@ -8,8 +8,7 @@ import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../analysis/se
 import { EVIDENCE, gatherEvidence } from '../analysis/verdict/evidence.ts';
 import { failedOperationsOf } from '../analysis/verdict/operationFailures.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
-import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
-import { isAsLoaded } from '../domain/scenario/preparedRun.ts';
+import { isAsLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
 import { projectThresholdsOf } from '../experiment/requirements/requirements.ts';

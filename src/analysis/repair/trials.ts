@@ -13,8 +13,7 @@ import { recoversFrom } from '../check/outageRecovery.ts';
 import { maxFailingEventsOf, maxReplayEventsOf } from '../search/eventLimits.ts';
 import { faultClassOf, type RecordedSearch } from '../search/recordedSearch.ts';
 import { replayRun, type TestRun, withDeployment } from '../search/replayRun.ts';
-import type { SearchPlan } from '../search/searchPlan.ts';
-import { checksOf } from '../search/searchPlan.ts';
+import { checksOf, type SearchPlan } from '../search/searchPlan.ts';
 import type { RunOutcome } from '../search/tally.ts';
 import {
   type DeploymentTest,

@@ -1,8 +1,7 @@
 /** The default runs of `test`, with its seeds. Each is simulated once, for all checks. */
 
 import { quantile } from '../../domain/metrics/quantile.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
+import { isAsLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';

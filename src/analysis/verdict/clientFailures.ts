@@ -4,21 +4,13 @@ import { basename } from 'node:path';
 import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
-import type { Deployment, PinnedApplication } from '../../domain/deployment/deployment.ts';
-import { totalOutageMs } from '../../domain/metrics/writeOutage.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../../experiment/runner/clientOutcomes.ts';
 import { isAllowedAt } from '../../input/lint/readAllowed.ts';
-import { pinnedClientName } from '../../simulation/run/failoverTest.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
-import {
-  formatDowntime,
-  formatExactMs,
-  formatList,
-  formatNumber,
-  pluralize,
-} from '../../util/text/format.ts';
+import { formatDowntime, formatNumber } from '../../util/text/format.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import type { Forecast, Forecasts } from '../clients/libraryForecasts.ts';
 
@@ -79,45 +71,15 @@ export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
     each.recoversPromptly ? [] : libraryFailure(each, failureText(each)),
   );
 
-type FailoverTest = Pick<RunResult, 'document' | 'tests'>;
-
-/** Describes what a failover costs the applications that connect to one fixed server. */
+/** The applications that connect to a master which the failover test has replaced. */
 export function pinnedApplicationFailures(
   { pinned = [], allow }: Deployment,
-  test: () => FailoverTest,
+  test: () => Pick<RunResult, 'tests'>,
 ): KnownFailure[] {
-  const reported = pinned.filter(({ at }) => !isAllowedAt(at, APPLICATION_RULE));
-  if (reported.length === 0 || allow?.includes(APPLICATION_RULE)) return [];
-  return pinnedApplicationTexts(test(), reported).map((text) => ({
-    source: 'run',
-    code: 'direct-connection',
-    text,
-  }));
-}
-
-function pinnedApplicationTexts(
-  { document: run, tests }: FailoverTest,
-  pinned: readonly PinnedApplication[],
-): string[] {
-  return tests.flatMap(({ master, heir, crashAt, endAt }) => {
-    const affected = pinned.flatMap((each) => {
-      const client =
-        run.clients.find(({ name }) => name === pinnedClientName(each.service)) ??
-        run.clients.find(({ name }) => name === each.service);
-      return each.node === master && client !== undefined ? [{ ...each, client }] : [];
-    });
-    const [first, ...others] = affected;
-    if (heir === null || first === undefined) return [];
-    const downtimesMs = affected.map(({ client }) => totalOutageMs.within(client.gaps, crashAt, endAt));
-    const lost = Math.max(...affected.map(({ client }) => client.lost?.count ?? 0));
-    const target = `directly to ${master}, without Sentinel (${basename(first.at.file)}:${first.at.line})`;
-    const downtime = `${formatDowntime(Math.max(...downtimesMs))} of the ${formatExactMs(endAt - crashAt)} after the crash`;
-    const writes = pluralize(lost, 'acknowledged write');
-    if (others.length === 0) {
-      const loses = lost === 0 ? '' : `, and loses ${writes}`;
-      return `${first.service} connects ${target}. It cannot write for ${downtime}${loses}.`;
-    }
-    const lose = lost === 0 ? '' : `, and lose up to ${writes} each`;
-    return `${formatList(affected.map(({ service }) => service))} connect ${target}. They cannot write for up to ${downtime}${lose}.`;
+  return pinned.flatMap(({ service, node, at }) => {
+    if (allow?.includes(APPLICATION_RULE) || isAllowedAt(at, APPLICATION_RULE)) return [];
+    if (!test().tests.some(({ master, heir }) => master === node && heir !== null)) return [];
+    const text = `${service} connects directly to ${node}, without Sentinel (${basename(at.file)}:${at.line}).`;
+    return { source: 'run', code: 'direct-connection', text };
   });
 }

@@ -139,7 +139,7 @@ export const EVIDENCE = {
     skippedBy: [...NO_FAULTS, OWN_CHECKS, [OTHER_ROW, 'survive'], [FEW_FAULTS, 'simulate']],
   },
   directConnections: {
-    when: 'In the failover test, an application that connects to one fixed server cannot write.',
+    when: 'The failover test replaces the one server to which an application connects.',
     find: ({ prepared, deployment, failoverTest }) =>
       prepared.isDeployment ? pinnedApplicationFailures(deployment, failoverTest) : [],
     skippedBy: [...NO_FAULTS, [OTHER_ROW, 'test', 'propertiesOf', 'lab']],

@@ -2,8 +2,7 @@
 
 import { allowsDataLoss, DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
+import { isAsLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';

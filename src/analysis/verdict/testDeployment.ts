@@ -8,7 +8,6 @@ import { type OperationResults, runOperations } from '../../experiment/runner/op
 import { failoversIn } from '../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
-import { firstOfEach } from '../../util/sorted.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
@@ -60,19 +59,14 @@ async function testOwnLibraries(
   if (space.kind === 'clusters' || !space.base.isDeployment || plan.questions.length === 0) return [];
   const results: OwnLibraryResult[] = [];
   const options = { runs: summary.coveredRuns, timeMs: null, stopsAtFirstFailure: true };
-  for (const application of firstOfEach(untestedLibrariesOf(space.base), (each) =>
-    JSON.stringify(each.library),
-  )) {
+  for (const application of untestedLibrariesOf(space.base)) {
     const base = withClientLibraries(space.base, [application]);
     const own = { plan: { ...plan, space: { ...space, base } }, skipsShrinking: space.kind === 'single' };
     const { findings, interrupted } = (await testDeployment(base, setup, { ...options, ...own })).summary;
     if (interrupted) break;
     const failed = findings.find(({ verdict }) => verdict === 'falsified');
-    results.push({
-      application,
-      failedCheck: failed?.check.name,
-      failure: failed && failureText(failed, plan),
-    });
+    const failure = failed && failureText(failed, plan);
+    results.push({ application, failedCheck: failed?.check.name, failure });
   }
   return results;
 }

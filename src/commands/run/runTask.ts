@@ -1,6 +1,5 @@
 import { gatherEvidence, PER_RUN_ROWS } from '../../analysis/verdict/evidence.ts';
-import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
-import { overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
+import { overallVerdictOf, type VerdictContext, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { withNamedRuns } from '../../experiment/requirements/runThresholds.ts';

@@ -15,6 +15,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseLibrary } from '../../domain/scenario/conditionSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, LibraryPlan } from '../../domain/scenario/scenario.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 
 export interface Application {
   /** The name shown in reports. */
@@ -65,7 +66,8 @@ export function selectApplications(
 /** The deployment's own libraries, unless a client of the run has one already. */
 export function untestedLibrariesOf({ scenario: { deployment, clients } }: PreparedRun): Application[] {
   if (deployment.sentinels.length === 0 || clients.some(({ library }) => library)) return [];
-  return selectApplications([], deployment).filter(({ isOwn }) => isOwn);
+  const own = selectApplications([], deployment).filter(({ isOwn }) => isOwn);
+  return firstOfEach(own, ({ library }) => JSON.stringify(library));
 }
 
 /** Replaces each client of the scenario with one copy per library. */

@@ -10,8 +10,7 @@ import {
   runsOfCheck,
   verdictOfCheck,
 } from '../../../analysis/search/recordedSearch.ts';
-import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { checksOf } from '../../../analysis/search/searchPlan.ts';
+import { type Check, checksOf, type SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded, unboundedFiguresOf } from '../../../analysis/search/unboundedFigures.ts';
 import type { TestSetup } from '../../../analysis/verdict/testDeployment.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
@@ -19,8 +18,7 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type PropertyVerdict, upperBoundOf } from '../../../domain/verdict/propertyVerdict.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
-import type { SingleFaultCase } from '../../../experiment/runner/singleFaults.ts';
-import { variationOf, variedIndexOf } from '../../../experiment/runner/singleFaults.ts';
+import { type SingleFaultCase, variationOf, variedIndexOf } from '../../../experiment/runner/singleFaults.ts';
 import { withChanges } from '../../../library/defineCluster.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';

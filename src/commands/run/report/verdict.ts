@@ -2,8 +2,7 @@
 
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
-import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
-import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
+import { overallVerdictOf, type VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { headlineOf } from '../../../cli/screen.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../../domain/deployment/platforms/proxy.ts';

@@ -1,8 +1,7 @@
 /** The terminal report of `sentinelsim test` for the built-in checks: verdict, table, and runs to replay. */
 
 import { adviceOn, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
-import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import { verdictOfSearch } from '../../../analysis/search/search.ts';
+import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';

@@ -3,8 +3,7 @@
 import { dirname } from 'node:path';
 import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import { isRequested } from '../../../analysis/search/search.ts';
+import { isRequested, type SearchFinding, type SearchSummary } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { adviceLines } from '../../../cli/adviceText.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';

@@ -2,8 +2,7 @@
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
-import type { SplitVote } from '../../../analysis/search/splitVote.ts';
-import { splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/splitVote.ts';
+import { type SplitVote, splitVoteCountText, splitVoteTimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { plannedDowntimeText } from '../../../cli/operationText.ts';

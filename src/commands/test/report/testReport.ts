@@ -1,7 +1,6 @@
 /** The terminal report of `sentinelsim test` for protocol properties and requirements. */
 
-import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import { verdictOfSearch } from '../../../analysis/search/search.ts';
+import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
 import { measuredText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import {
