@@ -12,7 +12,7 @@ import {
   withoutComments,
 } from './containerTexts.ts';
 import { lowerWordsOf } from './publicWords.ts';
-import { passwordsInScripts, spellingPattern } from './scriptPasswords.ts';
+import { controlValuesIn, passwordsInScripts, spellingPattern } from './scriptPasswords.ts';
 import type { StandIns } from './standIns.ts';
 
 /** Names such as `REDIS_AUTH` or `DB_PASS_FILE`. */
@@ -101,10 +101,11 @@ export function containerPasswordReplacer(
     const isHashedInAcl = replacements.has(sha256(text));
     if ((isNamedAsPassword(name, text, code) && !isPublic(text)) || isHashedInAcl) standIns.add(text);
   }
+  const scripts = [...new Set(texts.filter(mayBeScript).map(({ text }) => text))];
+  const controlValues = controlValuesIn(scripts);
   for (const text of new Set(likelyPasswordsIn(all)))
-    if (!isPublic(text) && isLiteralPassword(text, all)) standIns.add(text);
-  const scripts = new Set(texts.filter(mayBeScript).map(({ text }) => text));
-  const spelled = [...passwordsInScripts([...scripts])].filter(
+    if (!isPublic(text) && !controlValues.has(text) && isLiteralPassword(text, all)) standIns.add(text);
+  const spelled = [...passwordsInScripts(scripts)].filter(
     ([, password]) => !settings.some((setting) => setting.includes(password)),
   );
   const passwords = spelled.map(([, password]) => password);

@@ -82,17 +82,6 @@ function keysInCode(text: string, vocabulary: Vocabulary): string[] {
   });
 }
 
-/** Such as `Tulip-Garden-42`. Scripts have no keywords like these, so their position does not matter. */
-function mixedWordsIn(code: string, vocabulary: Vocabulary): string[] {
-  const variables = new Set(code.match(/(?<=\$\{?)\w+/g));
-  return (code.replace(STAND_IN, ' ').match(/(?<![\\%])\w[\w!+-]{7,}/g) ?? []).filter(
-    (token) =>
-      /^(?=.*[a-z]{3})(?=.*[A-Z])(?=.*\d)/.test(token) &&
-      !token.split(/\W/).some((word) => variables.has(word)) &&
-      wordsOf(token).some((word) => /[A-Za-z]{4}/.test(word) && !isPublic(word, vocabulary)),
-  );
-}
-
 /** The values of an env file, or those that a script assigns and no script reads. */
 function dataOf(each: ContainerText, readNames: ReadonlySet<string>): string[] {
   if (!isCode(each) && !isEnvFile(each.text)) return [each.text];
@@ -122,8 +111,7 @@ export function opaqueValuesIn(
     ...data.flatMap((text) => opaqueInData(text, vocabulary)),
   ];
   const withoutValues = remover(values);
-  const keys = texts.flatMap(({ text }) => keysInCode(withoutValues(text), vocabulary));
-  return [...values, ...keys, ...mixedWordsIn(remover(keys)(withoutValues(code)), vocabulary)];
+  return [...values, ...texts.flatMap(({ text }) => keysInCode(withoutValues(text), vocabulary))];
 }
 
 const remover = (values: readonly string[]) => valueReplacer(new Map(values.map((value) => [value, ' '])));

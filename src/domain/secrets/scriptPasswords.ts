@@ -3,15 +3,26 @@ import { memoizeText } from '../../util/memoize.ts';
 import { likelyPasswordsIn, rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { findPasswords, mayHavePassword } from '../../util/text/passwordSyntax.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
+import { commandNamesIn, controlVariablesIn } from './scriptControl.ts';
 import { callOf, innerScriptsOf, type OutlinedCommand, outlineOf } from './scriptOutline.ts';
 import { isShellWord } from './unsimulatedArguments.ts';
 
-/** Variables, keys and files such as `DBPASS`, `SECRET_KEY`, `PASSWORD_2` and `token.txt`. */
+/** Variables, keys and files such as `DBPASS`, `SECRET_KEY`, `DB_PASSWORD_PROD` and `token.txt`. */
 const PASSWORD_NAME =
-  /(?:(?<!by)pass(?:w(?:or)?d|phrase)?|(?<![a-z])pwd?|secret|token|auth|(?:secret|access|api)_?key)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$/i;
-/** Patterns, formats, references, templates, paths, options and stand-ins. */
+  /(?:(?<!by)pass(?:w(?:or)?d|phrase)?|(?<![a-z])pwd?|secret|token|auth|(?:secret|access|api)_?key)s?\d*(?:_\w+|\.txt)?$/i;
+/** `PASSWORD_FILE` and the like describe a password, but hold none. */
+const METADATA_NAME =
+  /_(?:file(?:name)?|path|dir|ur[il]|host|port|user(?:name)?|name|var|cmd|command|arg|opt(?:ion)?|flag|mode|type|method|policy|source|enabled|required|len(?:gth)?|ttl|timeout|pattern|regex|format|prompt|msg|message|error)s?(?:_?\d+)?$/i;
+/** `TLS_AUTH`, `USE_PASSWORD` and `TOKEN_STORE` may as well hold a setting. */
+const AMBIGUOUS_NAME =
+  /(?<!master_?|cli_)auth$|^(?:use|enable|allow|skip|has)_|^(?!.*(?:passw|(?:pass|phrase|pwd?|secret|token|key|auth)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$))/i;
+/** The name for a password that is found within a longer text, which may be a pattern or a format. */
+const EMBEDDED = 'embedded password';
+/** References, templates, paths, options, stand-ins, and patterns or formats without text of their own. */
 const NOT_LITERAL =
-  /\.[*+]|%[sbq](?![a-z])|\[\^|\[:|\w-\w\]|\\[\d(]|\$[{(]|\{\{|^\$\w+$|^([%@]|__).*\1$|^<.*>$|^[.~]{0,2}\/[a-z.]|^\s*-|(?<![a-z][-_]?)secret[-_]\d{1,3}\b|^omitted$|\$\uE000|\n/;
+  /\$\{.*\}|\$\(.*\)|\{\{.*\}\}|^\$\w+$|^([%@]|__).*\1$|^<.*>$|^[.~]{0,2}\/[a-z.][\w./*\uE000\uE001-]*$|^\s*(?:-\w|--[a-z-]+)(?:[\s=\uE000]|$)|(?<![a-z\d][-_]?)secret[-_]\d{1,3}\b|^omitted$|\$\uE000|\n|^(?:[^\w[]|(?<=[%\\])\w|\[[^\]]*\])*$/;
+/** Signs of those, which do not count if a name says that the whole value is a password. */
+const MAY_BE_SYNTAX = /\.[*+]|%[sbq](?![a-z])|\[\^|\[:|\w-\w\]|\\[\d(]|\$[{(]|\{\{|^[.~]{0,2}\/[a-z.]|^\s*-/;
 /** A generated password may contain any of those by chance. */
 const GENERATED =
   /^(?=.*[a-z])(?=.*[A-Z])(?=.*\d)(?!\/|--|.*(?:\w-\w\]|\$\{\w+\}|\{\{.*\}\}|secret[-_]\d))[!-~]{8,}$/;
@@ -107,12 +118,14 @@ function bindingsOf(command: OutlinedCommand): Binding[] {
     ...command.words.flatMap(({ text }) => {
       const [, name, word] = /^(\w+)\+?=(.*)$/s.exec(text) ?? [];
       if (name === undefined) return [];
-      const within = likelyPasswordsIn(decoded(word!)).map((value): Binding => ['password', value]);
+      const within = likelyPasswordsIn(decoded(word!)).map((value): Binding => [EMBEDDED, value]);
       return [...assigned(name, word!), ...within];
     }),
-    ...passwords.map((value): Binding => ['password', value]),
+    ...passwords.map((value): Binding => [operands.includes(value) ? 'password' : EMBEDDED, value]),
     ...substitutions.flatMap(([, , marker, value]): Binding[] =>
-      /\s/.test(value!) || mayHavePassword(value!) ? [] : [[marker!.replace(/[\W_]+$/, ''), value!]],
+      /\s/.test(value!) || (mayHavePassword(value!) && /[=:]/.test(value!))
+        ? []
+        : [[marker!.replace(/[\W_]+$/, ''), value!]],
     ),
     // The last field is the password in files such as `.pgpass`.
     ...targets.flatMap((target): Binding[] =>
@@ -139,7 +152,10 @@ function bindingsIn(script: string): Binding[] {
 export const spellingPattern = (text: string): string => text.replace(/\W/g, (sign) => `\\\\{0,3}\\${sign}`);
 
 /** Whether the scripts depend on the text itself: it is a setting, a name, or a marker that they replace in a template. */
-function hasMeaning(value: string, code: string): boolean {
+function hasMeaning(value: string, code: string, commandNames: string): boolean {
+  // A plain word is replaced only as a whole, and any other text also within a name.
+  if (/^[a-z]{1,13}$/i.test(value) ? commandNames.split(/\W/).includes(value) : commandNames.includes(value))
+    return true;
   const words = lowerWordsOf(value);
   const isKnown = (word: string) => redisWords().has(word) || isShellWord(word);
   if (words.length === 0 || /^\d{1,5}$/.test(value) || likelyPasswordsIn(value).length > 0) return true;
@@ -155,6 +171,27 @@ function hasMeaning(value: string, code: string): boolean {
   return /^(?:\w+|[^a-z]+|[^A-Z\d]+)$/.test(value) && new RegExp(uses).test(code);
 }
 
+/** Adds the variables that are copied into the given ones. */
+function withSources(targets: readonly string[], bindings: readonly Binding[]): Set<string> {
+  const names = new Set(targets);
+  for (const name of names)
+    for (const [target, value] of bindings)
+      if (target === name && EXPANSION.exec(value)?.[0] === value) names.add(value.slice(1, -1));
+  return names;
+}
+
+/** The values that steer the scripts, in variables whose names only may mean a password. */
+export function controlValuesIn(scripts: readonly string[]): Set<string> {
+  const controls = controlVariablesIn(scripts.join('\n'), scripts.flatMap(commandNamesIn).join('\n'));
+  const isSetting = ([name]: Binding): boolean => controls.has(name) && AMBIGUOUS_NAME.test(name);
+  return new Set(
+    scripts
+      .flatMap(bindingsIn)
+      .filter(isSetting)
+      .map(([, value]) => value),
+  );
+}
+
 /** Maps the passwords, and their other spellings in the scripts, to the passwords. */
 export function passwordsInScripts(scripts: readonly string[]): Map<string, string> {
   const code = scripts.join('\n');
@@ -163,19 +200,31 @@ export function passwordsInScripts(scripts: readonly string[]): Map<string, stri
   // In `/run/secrets/$SECRET`, the variable only names a file.
   const inPaths = new Set([...code.matchAll(/[\s=]"?(?:\/[\w.-]+)+\/\$\{?(\w+)/g)].map(([, name]) => name));
   const bindings = scripts.flatMap(bindingsIn).filter(([name]) => !inPaths.has(name));
-  const names = new Set(bindings.map(([name]) => name).filter((name) => PASSWORD_NAME.test(name)));
-  // The set grows by the variables that are copied into a password.
-  for (const name of names)
+  const candidates = bindings
+    .map(([name]) => name)
+    .filter((name) => PASSWORD_NAME.test(name) && !METADATA_NAME.test(name));
+  const commandNames = scripts.flatMap(commandNamesIn).join('\n');
+  const controls = controlVariablesIn(code, commandNames);
+  const certain = withSources(
+    candidates.filter((name) => !AMBIGUOUS_NAME.test(name)),
+    bindings,
+  );
+  const likely = [...withSources(candidates, bindings)].filter(
+    (name) => certain.has(name) || !controls.has(name),
+  );
+  for (const name of likely)
     for (const [, value, word] of bindings.filter((binding) => binding[0] === name)) {
-      if (value.length > MAX_LENGTH || (NOT_LITERAL.test(value) && !GENERATED.test(value))) continue;
+      if (value.length > MAX_LENGTH) continue;
+      const isWholeValue = certain.has(name) && /^[\w./-]+$/.test(name);
+      const isSyntax = NOT_LITERAL.test(value) || (!isWholeValue && MAY_BE_SYNTAX.test(value));
+      if (isSyntax && !GENERATED.test(value)) continue;
       const parts = value.split(EXPANSION);
-      if (parts.length === 3 && parts[0] === '' && parts[2] === '') names.add(parts[1]!);
       const isLiteral = (part: string) =>
         parts.length === 1
           ? part.length >= MIN_LENGTH
           : part.length >= MIN_PART_LENGTH && !/[\s/]/.test(part);
       for (const part of parts.filter((part, index) => index % 2 === 0 && isLiteral(part))) {
-        if (hasMeaning(part, code)) continue;
+        if (hasMeaning(part, code, commandNames)) continue;
         const spellings = code.match(new RegExp(spellingPattern(part), 'g')) ?? [];
         for (const each of [part, ...spellings, ...(word && part === value ? [word] : [])])
           passwords.set(each, part);

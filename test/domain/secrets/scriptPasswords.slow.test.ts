@@ -29,6 +29,11 @@ readonly ¤_TOKEN='§ and §x'; echo $¤_TOKEN >> f
 ¤=postgres://app:§@db/main; echo $¤ | cut -d: -f3 >> f
 echo "machine db login app password §" >> f
 ¤_PW=§-secret-24; ¤_TOKEN='$§.*X1'; echo $¤_PW $¤_TOKEN >> f
+¤_PASSWORD_PROD=§; case $¤_PASSWORD_PROD in¶x) exit 1;;¶§|y) ;;¶*) exit 1;; esac
+¤_PASSWORD=-§; ¤_PW="§%s77"; echo "a $¤_PASSWORD $¤_PW" >> f
+¤_PASSWORD='§.*77'; ¤_PW="§\$(77"; ¤_TOKEN=/§+Ab; echo "$¤_PASSWORD $¤_PW $¤_TOKEN" >> f
+¤_AUTH=§; [ $¤_AUTH = § ] || exit 1
+if false; then redis-cli -a '§.*7' ping; fi
 echo § > password.txt
 echo "db:5432:*:app:§" | tee .pgpass
 printf 'user=%s\npassword=%s\nhost=db\n' app § >> f
@@ -95,8 +100,15 @@ test.each(Object.keys(PLACES).flatMap((place) => ['tulip#', 'Tulip-Field#-71'].m
   },
 );
 
-test('a word with capitals and digits is not stored, whatever its position', () => {
-  expect(embeddedScenarioJson(load('a mounted file', 'echo app:Tulip-Field-71 > f\n'))).not.toMatch(/Tulip/);
+test('values that steer a script are stored unchanged', () => {
+  const script = `TIER=Production-EU1; case $TIER in Prod*) ;; *) exit 1;; esac
+PEER_AUTH=lenient
+case $PEER_AUTH in len*) ;; *) exit 1;; esac
+TLS_AUTH=mutual
+mutual() { :; }; case $TLS_AUTH in mut*) ;; *) exit 1;; esac
+`;
+  const stored = embeddedScenarioJson(load('a mounted file', script));
+  for (const line of script.split('\n')) expect(stored).toContain(line);
 });
 
 test.each(Object.keys(PLACES))('a diagnostic masks the password that %s prints', (place) => {
@@ -112,6 +124,10 @@ test.each([
   'USE_PASSWORD=true; pass=1000; SECRET=/run/secrets/app; TOKEN=$(cat token)',
   'SECRET=app-login; cat /run/secrets/$SECRET; NOAUTH="NOAUTH Authentication required."',
   `PW="${'$(a)'.repeat(60)}`,
+  'TLS_AUTH=mutual; M=$TLS_AUTH; case "$M" in mut*) ;; esac',
+  'USE_PASSWORD=Sometimes; [[ $USE_PASSWORD == Some* ]]; TOKEN_STORE=vault; setup_$TOKEN_STORE',
+  'A_PW=mutual; mutual() { :; }; B_PW=tulip2; function go_tulip2 { :; }; C_PW=garden; . /garden/env.sh',
+  'PASSWORD_FILE=tulip.txt; SECRET_NAME=app-login; PASS="--tulip-option=$A"; PW="^[a-z]+.*"',
   'echo "auth failed"; echo "password: missing" >&2',
   'echo "requirepass FILL_IN" > f; sed -i "s/FILL_IN/$A/; s/^masterauth .*/masterauth $A/" f',
   'AUTH="-a $A --no-auth-warning"; MASTERAUTH="masterauth $A"',

@@ -1,0 +1,42 @@
+/** Finds the texts that decide what a script does, so that a stand-in for them would change the replay. */
+import { callOf, innerScriptsOf, outlineOf } from './scriptOutline.ts';
+
+/** The functions and programs that a script defines or calls, and the files that it runs. */
+export function commandNamesIn(script: string): string[] {
+  const outline = outlineOf(script);
+  const names = outline.commands.flatMap((command) => {
+    if (command.words[0]?.text === 'function') return command.words.slice(1, 2);
+    const call = callOf(command);
+    if (call[0] === undefined) return [];
+    const { start, text } = call[0];
+    if (/^(?:\.|source|(?:ba)?sh)$/.test(text)) return call.slice(1, 2);
+    const isDefinition = /^ *\( *\)/.test(script.slice(start + text.length));
+    // A file of data may have been taken for a script, and a line of it may be a password.
+    return isDefinition || /^"?\.?\/|(?:^|["_-])\$/.test(text) || /^#!|\bexec /.test(script) ? [call[0]] : [];
+  });
+  return [
+    ...names
+      // The outline takes the patterns of `case` for commands.
+      .filter(({ start, text }) => !/^(?: *\| *[^\s|()]+)* *\)/.test(script.slice(start + text.length)))
+      .map(({ text }) => text)
+      .filter((text) => /^[\w./${}"-]+$/.test(text)),
+    ...innerScriptsOf(script, outline).flatMap(({ text }) => commandNamesIn(text)),
+  ];
+}
+
+/** A test for equality is not among these, because both sides get the same stand-in. */
+const INSPECTIONS: readonly RegExp[] = [
+  /\bcase +"?\$\{?(\w+)/g,
+  /\$\{(\w+)(?:[#%/^,]|:\d)/g,
+  /\$\{?(\w+)\}?"? +(?:=~|[=!]?= +\S*[*?[]|-(?:eq|ne|[lg][te])\b|\| *(?:[ef]?grep|cut|tr|sed|awk)\b)/g,
+  /\b[ef]?grep(?: +-\w+)* +"?\^?\$\{?(\w+)/g,
+];
+
+/** The variables that are matched with a pattern, taken apart, compared as numbers or run. */
+export function controlVariablesIn(code: string, commandNames: string): Set<string> {
+  const uses = INSPECTIONS.flatMap((pattern) => [...code.matchAll(pattern)]);
+  const names = new Set([...uses, ...commandNames.matchAll(/\$\{?(\w+)/g)].map(([, name]) => name!));
+  const copies = [...code.matchAll(/\b(\w+)="?\$\{?(\w+)/g)];
+  for (const name of names) for (const [, target, source] of copies) if (target === name) names.add(source!);
+  return names;
+}
