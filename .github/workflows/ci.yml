@@ -10,7 +10,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: ${{ matrix.group == 'sweeps' && 60 || 30 }}
     strategy:
       fail-fast: false
       matrix:

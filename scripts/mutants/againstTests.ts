@@ -80,7 +80,7 @@ async function runTests(files: readonly string[], mutant: Mutant): Promise<strin
   const args = ['run', '--config', CONFIG, '--bail', '1', '--reporter', 'json', '--outputFile', outputFile];
   const child = spawn(process.execPath, [VITEST, ...args, ...files], {
     cwd: ROOT,
-    env: { ...process.env, MUTANT: mutant.id },
+    env: { ...process.env, MUTANT: mutant.id, SHARE: 'all' },
     stdio: 'ignore',
   });
   let finishedInTime = true;

@@ -74,22 +74,24 @@ describe.each<SentinelRole>(['leader', 'voter'])('order of failover events on a 
   );
 });
 
+const outagesOf = (name: string, seeds: number) =>
+  compareOutages(scenarioOf(name), readRuns(name), seeds, comparisonOf(name).simulatedOutages);
+
+test.each(LIBRARY_SCENARIOS)('%s: the medians of the outages agree', (name) => {
+  const first = FULLY_COMPARED.includes(name) ? null : outagesOf(name, FIRST_SEEDS);
+  const compared = first?.every(mediansAgree) ? first : outagesOf(name, SEEDS);
+  expect(compared.filter((outage) => !mediansAgree(outage)).map(({ client }) => client)).toEqual([]);
+});
+
 test.each(LIBRARY_SCENARIOS.filter((name) => FULLY_COMPARED.includes(name)))(
-  '%s: docs/contributing/conformance.md lists exactly the outages outside the simulated range, and the medians agree',
+  '%s: docs/contributing/conformance.md lists exactly the outages outside the simulated range',
   (name) => {
-    const compared = compareOutages(
-      scenarioOf(name),
-      readRuns(name),
-      SEEDS,
-      comparisonOf(name).simulatedOutages,
-    );
-    const uncovered = compared.flatMap(({ client, outside }) =>
+    const uncovered = outagesOf(name, SEEDS).flatMap(({ client, outside }) =>
       outside.map(({ waitMs }) =>
         formatUncoveredRow(name, 'outage', `${client}: ${formatUncoveredTime(waitMs)}`),
       ),
     );
     expect(uncovered.sort()).toEqual(listedRows('outage', name));
-    expect(compared.filter((outage) => !mediansAgree(outage)).map(({ client }) => client)).toEqual([]);
   },
 );
 

@@ -16,7 +16,7 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { expectGolden } from '../commands/run/report/golden.ts';
 import { reportText } from '../commands/run/report/reportText.ts';
-import { runShareOfTests } from '../support/share.ts';
+import { IN_EVERY_SHARE, runShareOfTests } from '../support/share.ts';
 import { shortRunOf } from '../support/shortRuns.ts';
 
 runShareOfTests(10);
@@ -27,7 +27,7 @@ const SEEDS = 5;
 const failingProperties = catalogue.filter(({ holds }) => !holds);
 const { deployment } = prepare('examples/redis-ha').scenario;
 
-test('exactly the properties that do not hold have a counterexample', () => {
+test('exactly the properties that do not hold have a counterexample', IN_EVERY_SHARE, () => {
   const files = readdirSync(FOLDER).map((file) => file.replace(/\.yaml$/, ''));
   expect(files.sort()).toEqual(failingProperties.map(({ counterexample }) => counterexample).sort());
   for (const { holds, counterexample } of catalogue) if (holds) expect(counterexample).toBeUndefined();

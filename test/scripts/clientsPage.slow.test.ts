@@ -11,9 +11,7 @@ import { measureClients } from '../../scripts/generate/clients/measure.ts';
 import { linkOf, outcomeText } from '../../scripts/generate/clients/page.ts';
 import { formOf } from '../../src/domain/clients/optionFixes.ts';
 import { PROFILES } from '../../src/domain/clients/profiles.ts';
-import { runShareOfTests } from '../support/share.ts';
-
-runShareOfTests(12);
+import { shareOf } from '../support/share.ts';
 
 const REGENERATE_HINT = 'npx tsx scripts/generate/clients.ts regenerates the page';
 const page = readFileSync('docs/reference/clients.md', 'utf8');
@@ -42,7 +40,7 @@ describe('1 master, 2 replicas, 3 sentinels, SENTINEL FAILOVER', () => {
     },
   );
 
-  test.each(CONFIGURATIONS)(
+  test.each(shareOf(CONFIGURATIONS, 12))(
     '$client has the same outcome alone as alongside all other clients',
     (configuration) => {
       const alone = measureClients('planned', [configuration]).outcomes;

@@ -1,4 +1,4 @@
-/** The real Compose client reads repaired projects with the printed options. `ALL_COMPOSE_SAMPLES=1` takes every sample. */
+/** The real Compose client reads repaired projects with the printed options. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -9,6 +9,7 @@ import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { encodeVerbatim } from '../../../src/util/text/rawBytes.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { COMPOSE, hasProgram } from '../../support/programs.ts';
+import { shareOf } from '../../support/share.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 import { withAllRepairs } from './repairedFiles.ts';
 
@@ -118,13 +119,12 @@ describe.runIf(hasProgram(COMPOSE))('the printed commands select the repaired se
     expect(readFileSync(services['sentinel-3'].volumes[0].source, 'utf8')).toContain('sentinel monitor');
   });
 
-  const samples = (process.env.ALL_COMPOSE_SAMPLES ? ['test/deployments', 'examples'] : []).flatMap(
-    (folder) =>
-      readdirSync(folder, { withFileTypes: true }).flatMap((each) =>
-        each.isDirectory() ? `${folder}/${each.name}` : [],
-      ),
+  const samples = ['test/deployments', 'examples'].flatMap((folder) =>
+    readdirSync(folder, { withFileTypes: true }).flatMap((each) =>
+      each.isDirectory() ? `${folder}/${each.name}` : [],
+    ),
   );
-  test.for(samples)('of the sample %s', (sample, { skip }) => {
+  test.for(shareOf(samples, 12))('of the sample %s', (sample, { skip }) => {
     expectSameServices(repairSample(sample) ?? skip('no Compose project with a repair'));
   });
 });

@@ -170,7 +170,10 @@ describe('suppressing findings', () => {
 
   test('allowing an unknown rule is an input error', async () => {
     const folder = folderWith(['compose.yaml: one-machine: the → one-machin: the']);
-    expect((await check(folder)).err).toContain('did you mean one-machine?');
+    expect(await check(folder)).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('did you mean one-machine?'),
+    });
   });
 });
 

@@ -9,7 +9,7 @@ import { searchTest } from '../../support/judging.ts';
 import { runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-runShareOfTests(10);
+runShareOfTests(9);
 
 const SMALL = ['example:basic', '--workers', '1'];
 const explored = (thresholds: string[], ...args: string[]) =>

@@ -29,27 +29,31 @@ import {
   textOf,
 } from '../../support/labBrowser.ts';
 import { pickMenuItem, showExample, showLesson, waitForTitle } from '../../support/labPage.ts';
-import { runShareOfTests } from '../../support/share.ts';
+import { IN_EVERY_SHARE, runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 runShareOfTests(10);
 
 describeLab('the lab in Chromium', () => {
-  test('gzipped, the start page loads less than 100 kB, and the first lesson less than 261 kB in all', async () => {
-    const page = await browser.newPage();
-    page.setDefaultTimeout(120_000);
-    let bytes = 0;
-    page.on('request', (request) => {
-      if (request.url().startsWith('file:')) bytes += gzipSync(readFileSync(new URL(request.url()))).length;
-    });
-    await page.goto(address);
-    await page.waitForSelector('#course');
-    expect(bytes).toBeGreaterThan(0);
-    expect(bytes).toBeLessThan(100_000);
-    await page.click('#course');
-    await page.waitForSelector('#page:has(.node) header .loading:empty', { state: 'attached' });
-    expect(bytes).toBeLessThan(261_000);
-  });
+  test(
+    'gzipped, the start page loads less than 100 kB, and the first lesson less than 261 kB in all',
+    IN_EVERY_SHARE,
+    async () => {
+      const page = await browser.newPage();
+      page.setDefaultTimeout(120_000);
+      let bytes = 0;
+      page.on('request', (request) => {
+        if (request.url().startsWith('file:')) bytes += gzipSync(readFileSync(new URL(request.url()))).length;
+      });
+      await page.goto(address);
+      await page.waitForSelector('#course');
+      expect(bytes).toBeGreaterThan(0);
+      expect(bytes).toBeLessThan(100_000);
+      await page.click('#course');
+      await page.waitForSelector('#page:has(.node) header .loading:empty', { state: 'attached' });
+      expect(bytes).toBeLessThan(261_000);
+    },
+  );
 
   test('client libraries and operator commands load on demand and behave as on the command line', async () => {
     const scenarioFile = join(temporaryFolder(), 'typed.yaml');

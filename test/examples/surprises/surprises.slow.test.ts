@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { runShareOfTests } from '../../support/share.ts';
+import { IN_EVERY_SHARE, runShareOfTests } from '../../support/share.ts';
 import { NEGATIVE_CONTROLS } from './negativeControls.ts';
 
 runShareOfTests(11);
@@ -27,14 +27,18 @@ function simulateSeeds(name: string, text: string, seeds: number): RunDocument[]
   );
 }
 
-test('the scenarios, their negative controls and the sections of docs/reference/surprises.md match one to one', () => {
-  expect(Object.keys(NEGATIVE_CONTROLS).sort()).toEqual([...surprises].sort());
-  const page = readFileSync('docs/reference/surprises.md', 'utf8');
-  const documented = [...page.matchAll(/\]\(\.\.\/\.\.\/examples\/surprises\/(\S+)\.yaml\)/g)].map(
-    ([, name]) => name,
-  );
-  expect(documented.sort()).toEqual([...surprises].sort());
-});
+test(
+  'the scenarios, their negative controls and the sections of docs/reference/surprises.md match one to one',
+  IN_EVERY_SHARE,
+  () => {
+    expect(Object.keys(NEGATIVE_CONTROLS).sort()).toEqual([...surprises].sort());
+    const page = readFileSync('docs/reference/surprises.md', 'utf8');
+    const documented = [...page.matchAll(/\]\(\.\.\/\.\.\/examples\/surprises\/(\S+)\.yaml\)/g)].map(
+      ([, name]) => name,
+    );
+    expect(documented.sort()).toEqual([...surprises].sort());
+  },
+);
 
 describe.each(surprises)('%s', (name) => {
   test(`has a two-sentence description, and its expectations pass for ${SEEDS} seeds`, () => {

@@ -13,8 +13,9 @@ describe.skipIf(!hasProgram('busybox', 'v1.35', '--help'))('bash, dash and ash o
   ])('%s', async (_, samples, leastEqualShare) => {
     const comparisons = await compareShells(shareOf(samples, 10));
     expect(comparisons.filter(({ verdict }) => verdict === 'different')).toEqual([]);
-    // The limit is that of all samples, because the refusals need not be spread evenly.
-    const others = comparisons.filter(({ verdict }) => verdict !== 'equal');
-    expect(others.length).toBeLessThan((1 - leastEqualShare) * samples.length);
+    // A share gets a looser limit, because the refusals are not spread evenly.
+    const limit = comparisons.length === samples.length ? leastEqualShare : leastEqualShare - 0.2;
+    const equal = comparisons.filter(({ verdict }) => verdict === 'equal');
+    expect(equal.length / comparisons.length).toBeGreaterThan(limit);
   });
 });

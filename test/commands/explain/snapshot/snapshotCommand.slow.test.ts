@@ -18,7 +18,7 @@ import {
   stopNode,
   until,
 } from '../../../support/realNodes.ts';
-import { runShareOfTests } from '../../../support/share.ts';
+import { IN_EVERY_SHARE, runShareOfTests } from '../../../support/share.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 
 runShareOfTests(12);
@@ -74,16 +74,20 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
     );
   });
 
-  test('the documented rules are enough, every ACL LOG stays empty, and no password is written', async () => {
-    const { master, replicas, sentinels } = cluster;
-    const { text, saved, folder } = await snapshot(urlOf(sentinels[0]), PATIENT, LOGINS);
-    expect(text).toMatch(/^Saved a snapshot in .*: 3 servers and 3 Sentinels answered/);
-    expect(text).toContain('cannot see what happens when a node restarts');
-    expect(saved.nodes.flatMap(({ errors }) => errors)).toEqual([]);
-    for (const { cli } of [master, ...replicas, ...sentinels]) expect(cli('acl', 'log').trim()).toBe('');
-    for (const password of [ADMIN, SERVER_PASSWORD, SENTINEL_PASSWORD])
-      expect(text + textIn(folder)).not.toContain(password);
-  });
+  test(
+    'the documented rules are enough, every ACL LOG stays empty, and no password is written',
+    IN_EVERY_SHARE,
+    async () => {
+      const { master, replicas, sentinels } = cluster;
+      const { text, saved, folder } = await snapshot(urlOf(sentinels[0]), PATIENT, LOGINS);
+      expect(text).toMatch(/^Saved a snapshot in .*: 3 servers and 3 Sentinels answered/);
+      expect(text).toContain('cannot see what happens when a node restarts');
+      expect(saved.nodes.flatMap(({ errors }) => errors)).toEqual([]);
+      for (const { cli } of [master, ...replicas, ...sentinels]) expect(cli('acl', 'log').trim()).toBe('');
+      for (const password of [ADMIN, SERVER_PASSWORD, SENTINEL_PASSWORD])
+        expect(text + textIn(folder)).not.toContain(password);
+    },
+  );
 
   test('test takes a URL with a password, and its saved scenario replays', async () => {
     const out = join(temporaryFolder(), 'found');
@@ -242,19 +246,23 @@ test.each([
   expect(await snapshot(urlOf(address))).toMatchObject({ status: 2, err: expect.stringContaining(reason) });
 });
 
-test('bad input does not show the password, and a folder with other config files is left alone', async () => {
-  const folder = temporaryFolder();
-  writeFileSync(join(folder, 'redis-1.conf'), 'port 1\n');
-  const url = `redis://:a/b-Secret-1@127.0.0.1:${await freePort()}`;
-  const results = await Promise.all(
-    [
-      ['check', url],
-      ['check', `${url}x`],
-      ['check', '.', url],
-      ['snapshot', url, '--out', folder],
-    ].map((args) => runBuiltCli(args)),
-  );
-  expect(results.map(({ status }) => status)).toEqual([2, 2, 2, 2]);
-  expect(results.map(({ err }) => err).join()).not.toContain('Secret');
-  expect(results[3].err).toContain('it has redis-1.conf');
-});
+test(
+  'bad input does not show the password, and a folder with other config files is left alone',
+  IN_EVERY_SHARE,
+  async () => {
+    const folder = temporaryFolder();
+    writeFileSync(join(folder, 'redis-1.conf'), 'port 1\n');
+    const url = `redis://:a/b-Secret-1@127.0.0.1:${await freePort()}`;
+    const results = await Promise.all(
+      [
+        ['check', url],
+        ['check', `${url}x`],
+        ['check', '.', url],
+        ['snapshot', url, '--out', folder],
+      ].map((args) => runBuiltCli(args)),
+    );
+    expect(results.map(({ status }) => status)).toEqual([2, 2, 2, 2]);
+    expect(results.map(({ err }) => err).join()).not.toContain('Secret');
+    expect(results[3].err).toContain('it has redis-1.conf');
+  },
+);
