@@ -5,6 +5,6 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 
 export function unmeasuredLossFailures([oldMaster]: readonly string[]): KnownFailure[] {
   if (oldMaster === undefined) return [];
-  const text = `There is split brain, and ${unmeasuredLossText(oldMaster)}. In a scenario, add a client with "at: ${oldMaster}".`;
+  const text = `There is split brain, and ${unmeasuredLossText(oldMaster)}. In a scenario, give a client "at: ${oldMaster}" and "followsMaster: true" (or "connect: ${oldMaster}", which needs no Sentinel).`;
   return [{ source: 'run', code: 'loss-not-measured', text }];
 }

@@ -43,12 +43,7 @@ function faultEndAt(fault: RunAction, { actions, events }: Run, server: string, 
 
 /** Until when an action can disturb `server`, or else the first node that it names. */
 function effectEndAt(action: RunAction, run: Run, server: string): number {
-  if (action.do === 'network') {
-    // A run result has the same entry for a change and for its end.
-    const changes = run.actions.filter((each) => each.do === 'network');
-    const index = changes.indexOf(action);
-    return index % 2 === 0 ? (changes[index + 1]?.t ?? Infinity) : -Infinity;
-  }
+  if (action.do === 'network') return action.t + (action.remainingMs ?? Infinity);
   const node = action.args.flat().includes(server) ? server : String(action.args.flat()[0]);
   const endedBy = meaningOf(action)?.endedBy;
   if (endedBy === 'start' || endedBy === null) return restartAt(run.events, node, action.t);
@@ -61,6 +56,7 @@ export function faultsLastingTo(run: Run, server: string, at: number): RunAction
   return run.actions.filter(
     (action) =>
       mayBeFault(action) &&
+      action.remainingMs !== 0 &&
       !isOverBeforeZero(action, run.actions) &&
       (action.t >= at || effectEndAt(action, run, server) >= at),
   );

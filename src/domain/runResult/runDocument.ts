@@ -27,6 +27,8 @@ export interface RunAction {
   readonly reply?: RespJson;
   /** The Kubernetes pods that the action affected as a whole. */
   readonly pods?: readonly string[];
+  /** For `network` with a duration: the ms until the change ends. 0 in the entry that ends it. */
+  readonly remainingMs?: number;
 }
 
 export interface RunFailover {

@@ -48,6 +48,7 @@ const actionSchema = z.object({
   do: z.string(),
   args: z.array(z.union([argSchema, z.array(z.string())])).default([]),
   reply: z.unknown().optional(),
+  remainingMs: z.number().optional(),
 });
 
 const lostSchema = z.object({
@@ -221,6 +222,7 @@ function actionOf(action: RawRun['actions'][number]): RunAction {
     args: isSigterm ? action.args.slice(0, 1) : action.args,
     ...(typeof action.reply === 'string' ? { reply: action.reply } : {}),
     ...(action.pods === undefined ? {} : { pods: action.pods }),
+    ...(action.remainingMs === undefined ? {} : { remainingMs: action.remainingMs }),
   };
 }
 

@@ -13,7 +13,7 @@ import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { haveAddressesChanged, isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
-import { clientReachOf } from './clientReach.ts';
+import { clientReachOf, withoutWrites } from './clientReach.ts';
 import type { Cluster } from './cluster.ts';
 import type { HealthProblem } from './clusterHealth.ts';
 import { unfinishedWorkOf } from './clusterHealth.ts';
@@ -112,7 +112,9 @@ export class LazyDocument implements RunDocument {
 
   get unmeasuredSplitBrain(): RunDocument['unmeasuredSplitBrain'] {
     const { cluster, zeroUs } = this.#context;
-    const spans = splitBrainWithin(this, clientReachOf(cluster).unreachedSpans(zeroUs));
+    const spans = splitBrainWithin(this, clientReachOf(cluster).unreachedSpans(zeroUs)).flatMap((span) =>
+      withoutWrites(cluster, zeroUs, span),
+    );
     return spans.length === 0 ? undefined : spans;
   }
 

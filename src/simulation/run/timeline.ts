@@ -187,6 +187,8 @@ function toRunActions(
       reply,
     }));
   }
+  if (verb.do === 'network' && verb.forUs !== null)
+    return [{ atUs, do: verb.do, args: [], remainingMs: result.end ? toMs(verb.forUs) : 0 }];
   const { reply } = result;
   if (reply === undefined) {
     const pods = affectedPods(deployment, verb, groups);

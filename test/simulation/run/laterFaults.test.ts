@@ -75,6 +75,9 @@ test.each([
   [{ partition: 'r1' }, { at: 'r1' }, undefined],
   [{ partition: 'r1', from: '@sentinels' }, {}, undefined],
   [{ crash: 'r1' }, {}, undefined],
+  [{ partition: 'r1' }, { at: 'r1', from: '2s' }, ['r1']],
+  [{ partition: 'r1' }, { at: 'r1', from: '2s', connect: 'r1' }, undefined],
+  [{ partition: ['r1', 's1'] }, { at: 'r1', from: '2s' }, undefined],
 ])('the unmeasured split brain of %j, with a client %j', (fault, place, nodes) => {
   const run = simulateTimeline({
     clients: [{ ...APP, ...place }],
@@ -82,6 +85,23 @@ test.each([
   });
   expect(run.unmeasuredSplitBrain?.map(({ node }) => node)).toEqual(nodes);
 });
+
+test.each(['0s', '15s'])('a client that loses its connection at %s measures no more', (at) => {
+  const run = withOptions(unprotected(), `pause redis-1 at ${at} for 3s`, 'partition redis-1 at 2s for 30s');
+  expect(run.unmeasuredSplitBrain).toMatchObject([{ node: 'redis-1', until: 32_000 }]);
+});
+
+test.each([{}, { for: '5s' }, { for: '11s' }])(
+  'packet loss starts the outage after a latency with %j',
+  (end) => {
+    const timeline = [
+      { at: '0s', network: { latency: '1ms', between: ['r2', 'r3'] }, ...end },
+      { at: '10s', network: { loss: '60%', between: ['r1', '@sentinels'] }, for: '60s' },
+    ];
+    const run = simulateTimeline({ clients: [], timeline, durationS: 70 });
+    expect(failoverStartAt(run.failovers[0], run)).toBe(10_000);
+  },
+);
 
 test('the end of a pause does not make a dead master a second one', () => {
   const timeline = [
@@ -116,4 +136,9 @@ test('a run waits for its delayed entries, unless it has a duration', () => {
   expect(promotionsOf(run)).toHaveLength(3);
   expect(run.durationMs).toBeCloseTo(run.actions.at(-1).t + 30_000, 0);
   expect(runWith({ duration: '50s' }).durationMs).toBe(50_000);
+});
+
+test('a client with WAIT measures a loss of none', () => {
+  const run = withOptions(unprotected({ settings: { wait: 1 } }), 'partition @master for 30s');
+  expect([lostWritesOf(run.clients), run.unmeasuredSplitBrain]).toEqual([0, undefined]);
 });
