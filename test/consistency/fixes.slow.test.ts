@@ -66,7 +66,9 @@ function expectEffect(printed: string, before, after): void {
   const lost = /lost writes (\S+) → ([\w,]+)/.exec(compared)?.slice(1) ?? [before.lost, before.lost];
   expect(lost, printed).toEqual([before.lost, after.lost]);
   const [, old = 'none', now = 'none'] =
-    /write downtime (.*?) → (none|.*? (?:s|min))(?:;|\.(?: |$))/.exec(printed) ?? [];
+    /write downtime (.*?) → (none|.*? (?:s|min))(?:;|\.(?: |$))/.exec(
+      printed.replace(/downtime ([^;→]*?), as before/, 'downtime $1 → $1'),
+    ) ?? [];
   expect([/\d$/.test(old) ? `${old} s` : old, now], printed).toEqual([before.downtime, after.downtime]);
 }
 

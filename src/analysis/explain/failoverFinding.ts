@@ -3,7 +3,7 @@
 import { isPodEvent } from '../../../models/events.ts';
 import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { failoverStartAt } from '../../domain/metrics/runMetrics.ts';
-import { isFault, isOverBeforeZero, mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
+import { isFault, isOverBeforeZero } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { downSpans } from '../../domain/runResult/stateSpans.ts';
 import { formatDowntime } from '../../util/text/format.ts';
@@ -79,8 +79,8 @@ function startText(
   if (action === undefined && document.events.some(({ t, event }) => t === startAt && isPodEvent(event)))
     return 'its pod began to terminate';
   if (isCommand) return 'a manual command';
-  if (action === undefined) return 'the first SDOWN';
-  return mayBeFault(action) ? 'the fault' : 'the last action';
+  if (action !== undefined) return 'the fault';
+  return Object.values(failover.lastOkAt ?? {}).includes(startAt) ? 'its last reply' : 'the first SDOWN';
 }
 
 const UNKNOWN_FROM_LOG =

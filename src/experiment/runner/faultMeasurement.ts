@@ -12,7 +12,7 @@ import { FAILOVER_IN_PROGRESS, O_DOWN } from '../../../models/sentinel/flags.ts'
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { lacksInitialKeys } from '../../domain/metrics/lostDataset.ts';
-import { countFalseFailovers, failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { countFalseFailovers, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
 import {
   type Gap,
@@ -387,8 +387,7 @@ export class FaultMeasurement {
       ...figures,
       needless: countFalseFailovers(run),
       twoMasters: splitBrainMs(run),
-      failover:
-        first === undefined ? null : this.#skipped.withWaitsMs(failoverTimeMs(first, run), first.promotedAt!),
+      failover: first === undefined ? null : this.#skipped.failoverTimeMs(first, run),
     };
   }
 

@@ -2,7 +2,10 @@
  * Tracks the parts of a run that are skipped instead of simulated. The cost of each (such as downtime or lost
  * writes) is extrapolated from a window simulated just before it.
  */
+
+import { failoverTimeMs } from '../../domain/metrics/runMetrics.ts';
 import type { Gap, Skip } from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 
 /** Returns the cost of an interval of simulated time. */
 export type CostFunction = (fromMs: number, toMs: number) => number;
@@ -31,8 +34,12 @@ export class SkippedTime {
     );
   }
 
-  /** Adds the skipped waits to a simulated duration that ends at `endMs`. */
-  withWaitsMs(durationMs: number, endMs: number): number {
+  /** The time of a promotion, with the skipped waits. */
+  failoverTimeMs(failover: RunFailover, run: RunDocument): number {
+    const endMs = failover.promotedAt!;
+    // A skip backdates the last replies that the Sentinels have seen, which would count it twice.
+    const hasSkipped = this.waitedUs(0, 1000 * endMs) > 0;
+    const durationMs = failoverTimeMs(hasSkipped ? { ...failover, lastOkAt: {} } : failover, run);
     return durationMs + this.waitedUs(1000 * (endMs - durationMs), 1000 * endMs) / 1000;
   }
 

@@ -6,8 +6,9 @@ import { runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const SENTINEL = ['sentinel monitor m 10.5.0.1 6379 2', 'sentinel down-after-milliseconds m 3000'];
+const UNRELATED_RULES = ['roles-not-kept', 'no-data-volume'];
 
-function project({ flags = '--appendonly yes', servers = [1, 2, 3], proxy = '', allow = [] as string[] }) {
+function project({ flags = '--appendonly yes', servers = [1, 2, 3], proxy = '', allow = UNRELATED_RULES }) {
   const folder = temporaryFolder();
   const services = {};
   for (const n of servers)

@@ -53,7 +53,7 @@ describe('with Compose', () => {
   test('a harmless option passes with its downtime, also in the saved run', async () => {
     const rollout = rolloutOf('ci', [withOption('--hz 12')], [], temporaryFolder());
     expect(rollout).toMatchObject({ status: 'passed', nodes: SERVERS });
-    expect(rollout.notes).toEqual([expect.stringMatching(/^docker compose up -d costs up to [\d.]+ s/)]);
+    expect(rollout.notes).toEqual([expect.stringMatching(/^docker compose up -d costs [\d.]+ s/)]);
     expect((await runCli(['run', rollout.replay.split(' ')[2]])).status).toBe(0);
   });
 

@@ -137,7 +137,7 @@ test('servers prefer their own variables to the URL, and REDISCLI_AUTH comes las
 
 test.each([
   ['secret-1', 'PASS', false],
-  ['secret-2', 'PASS', true],
+  ['secret-2', 'WARN', true],
   ['', 'FAIL', true],
 ])('with the masterauth "%s" on the master, the failover test gives %s', (masterauth, verdict, isKnown) => {
   const cluster = clusterOn(HOSTS);
