@@ -46,6 +46,10 @@ law(
       await judge(writeDeployment(deployment), seed),
       await judge(writeDeployment(deployment, rename), otherSeed),
     ];
+    // One warning must not hide that another has gone.
+    const codesOf = ({ knownFailures }) =>
+      knownFailures.flatMap(({ code }) => (code === 'split-vote' ? [] : code));
+    if (both.every(({ verdict }) => verdict !== 'FAIL')) expect(codesOf(both[1])).toEqual(codesOf(both[0]));
     const figures = both.map(({ summary }) => summary.findings.at(-1).worst?.value);
     expect(
       both[0].verdict === both[1].verdict || both.some(dependsOnChance),
