@@ -1,6 +1,6 @@
 /** The real Compose client reads repaired projects with the printed options. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { instructionsFor } from '../../../src/input/lint/repairs/steps.ts';
@@ -58,6 +58,9 @@ function expectSameServices({ commands, project }) {
 function repairSample(sample) {
   const folder = writeFiles(OTHER);
   cpSync(sample, `${folder}/the samples/${sample}`, { recursive: true });
+  // The report tells the user to copy the template, without which Compose may not start.
+  if (existsSync(`${sample}/.env.example`))
+    cpSync(`${sample}/.env.example`, `${folder}/the samples/${sample}/.env`, { force: false });
   return repair(folder, `the samples/${sample}`);
 }
 
