@@ -130,7 +130,9 @@ export const EVIDENCE = {
   },
   testedLibraries: {
     when: 'A run of `test` fails with that library.',
-    find: ({ ownLibraries }) => testedLibraryFailures(ownLibraries()),
+    // A library is not to blame for what fails with the generic client too.
+    find: ({ singleFaults, ownLibraries }) =>
+      singleFaults().failure ? [] : testedLibraryFailures(ownLibraries()),
     skippedBy: NO_SEARCH,
   },
   podRestarts: {
