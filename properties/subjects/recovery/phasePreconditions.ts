@@ -121,11 +121,11 @@ export const nodesKnown: PhasePrecondition = {
 
 export const noConflictingLeaders: PhasePrecondition = {
   name: 'no-conflicting-leaders',
-  text: 'Overlapping failovers have not left two masters with one configuration epoch (S-HELLO-10), and no leader waits for a promoted replica that has failed (S-RECONF-8).',
+  text: 'Overlapping failovers have not left two masters with one configuration epoch (S-HELLO-10), and no leader waits for a promoted replica that has failed (S-RECONF-8), or for its hostname to resolve (S-SWITCH-4).',
   holds(phase) {
     const masters = newestMastersOf(phase);
     const isStuck = ({ master, announced }: Voter): boolean =>
-      master.failoverState === RECONF_SLAVES &&
+      master.failoverState >= RECONF_SLAVES &&
       masters.includes(announced) &&
       !phase.servers.some(({ name }) => name === announced);
     return (masters.length === 1 || phase.history.epochChanges < 2) && !phase.voters.some(isStuck);

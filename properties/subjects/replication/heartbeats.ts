@@ -172,7 +172,8 @@ function checkPings(scope: PropertyScope, server: ServerRecord): void {
     pingMs = atMs;
   });
   onMessage(scope, server.index, 'read', ['PSYNC', 'REPLICAOF', 'FAILOVER'], () => {
-    interruptedMs = server.nowMs + 1000;
+    // The state of the replicas is sampled only from time zero on.
+    interruptedMs = Math.max(0, server.nowMs + 1000);
   });
   scope.everySecond(() => {
     const state = stateOf(server);
