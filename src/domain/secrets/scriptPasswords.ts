@@ -15,7 +15,7 @@ const METADATA_NAME =
   /_(?:file(?:name)?|path|dir|ur[il]|host|port|user(?:name)?|name|var|cmd|command|arg|opt(?:ion)?|flag|mode|type|method|policy|source|enabled|required|len(?:gth)?|ttl|timeout|pattern|regex|format|prompt|msg|message|error)s?(?:_?\d+)?$/i;
 /** `TLS_AUTH`, `USE_PASSWORD` and `TOKEN_STORE` may as well hold a setting. */
 const AMBIGUOUS_NAME =
-  /(?<!master_?|cli_)auth$|^(?:use|enable|allow|skip|has)_|^(?!.*(?:passw|(?:pass|phrase|pwd?|secret|token|key|auth)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$))/i;
+  /(?<!master_?|(?:cli|redis|valkey|sentinel)_)auth$|^(?:use|enable|allow|skip|has)_|^(?!.*(?:passw|_(?:pass|pwd?)_|(?:pass|phrase|pwd?|secret|token|key|auth)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$))/i;
 /** The name for a password that is found within a longer text, which may be a pattern or a format. */
 const EMBEDDED = 'embedded password';
 /** References, templates, paths, options, stand-ins, and patterns or formats without text of their own. */

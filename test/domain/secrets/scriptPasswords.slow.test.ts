@@ -132,3 +132,10 @@ test.each([
   'echo "requirepass FILL_IN" > f; sed -i "s/FILL_IN/$A/; s/^masterauth .*/masterauth $A/" f',
   'AUTH="-a $A --no-auth-warning"; MASTERAUTH="masterauth $A"',
 ])('%s has no password', (script) => expect([...passwordsInScripts([script])]).toEqual([]));
+
+test.each([
+  'REDIS_AUTH=Tulip-Field-71; echo $REDIS_AUTH | tr -d " " > f',
+  'DB_PASS_PROD=Tulip-Field-71; case $DB_PASS_PROD in "") exit 1;; esac',
+])('the password of %s is not stored', (script) =>
+  expect(embeddedScenarioJson(load('a mounted file', `${script}\n`)).match(/tulip/i)?.[0]).toBeUndefined(),
+);
