@@ -11,7 +11,9 @@ import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import { isAsLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
+import { withoutFaultOptions } from '../experiment/requirements/namedFaults.ts';
 import { projectThresholdsOf } from '../experiment/requirements/requirements.ts';
+import { untestedLibrariesOf } from '../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../experiment/runner/operationRuns.ts';
 import { failoversIn } from '../experiment/runner/singleFaults.ts';
 import { simulate } from '../simulation/run/simulate.ts';
@@ -62,6 +64,15 @@ function findFailure({ allRuns, listed }: Suite, check: Check): RunVerdict | und
       const failure = owner?.name === check.name ? runs.failureOf(each) : undefined;
       if (failure !== undefined) return failure;
     }
+  }
+  return undefined;
+}
+
+/** As a clause. */
+function firstFailureOf(runs: SharedRuns): string | undefined {
+  for (const check of runs.checks) {
+    const failure = runs.failureOf(check);
+    if (failure) return `"${check.name}" is not met: ${failure.verdict.violation}`;
   }
   return undefined;
 }
@@ -159,10 +170,19 @@ export function deploymentPropertiesOf(
   const operations = lazy(() => runOperations(target, 1, { failovers: failoversIn(singleFaults.plan()!) }));
   const knownFailures = lazy(() => {
     for (const runs of allRuns) runs.all(runs.checks[0]!);
+    const plain = withoutFaultOptions(target);
+    // A library is not to blame for what fails with the generic client too.
+    const libraries = plain.isDeployment
+      ? untestedLibrariesOf(target).filter(() => !firstFailureOf(singleFaults))
+      : [];
     return gatherEvidence('propertiesOf', {
       prepared: target,
       requirements: singleFaults.requirements,
       singleFaults: singleFaults.plan()!,
+      ownLibraries: libraries.map((application) => ({
+        application,
+        failure: firstFailureOf(new SharedRuns(plain, 'single', thresholds, protocol, [application])),
+      })),
       operations: operations(),
       unboundedFigures: [...singleFaults.unboundedFigures],
       unmeasuredMasters: allRuns.flatMap((runs) => [...runs.unmeasuredMasters]),

@@ -1,6 +1,7 @@
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { propertiesOf } from '../../properties/index.ts';
 import { EVIDENCE } from '../../src/analysis/verdict/evidence.ts';
 import { testLayout } from '../../src/commands/lab/layout/testLayout.ts';
@@ -117,4 +118,38 @@ test('a result that is read after its files are gone does not pass', () => {
   const result = simulate(path, 1);
   rmSync(path, { recursive: true });
   expect(result.verdict).toBe('WARN');
+});
+
+const withIoredis = () =>
+  writeDeployment({ change: 'ioredis with its defaults', turn: 0, downAfterMs: 1000 });
+
+test.each(['p99 downtime within 6s', 'downtime within 6s when pause @master for 20s'])(
+  'propertiesOf warns of a library that misses "%s"',
+  (threshold) => {
+    const path = withIoredis();
+    const compose = parse(readFileSync(`${path}/compose.yaml`, 'utf8'));
+    compose['x-sentinelsim'].clientOptions = {
+      web6: { socketTimeout: 8000, connectTimeout: 1000, sentinelCommandTimeout: 1000 },
+    };
+    writeFileSync(`${path}/compose.yaml`, stringify(compose));
+    expect(codesOf(propertiesOf(path, [threshold])[0])).toContain('ioredis 6.2');
+  },
+);
+
+test('explore warns of the library beside a failed built-in check', async () => {
+  const args = [
+    '--fault',
+    'crash redis-0',
+    '--fault',
+    'crash sentinel-0',
+    '--fault',
+    'crash sentinel-1',
+    '--vary',
+    'quorum=1,2',
+    '--runs',
+    1,
+  ];
+  const codes = codesOf(await jsonOf(['explore', withIoredis(), ...args, '--require', EASY_THRESHOLD]));
+  expect(codes).toContain('ioredis 6.2');
+  expect(codes).toContain('takes-over');
 });

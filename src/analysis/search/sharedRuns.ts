@@ -7,6 +7,7 @@ import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts'
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
+import { type Application, withClientLibraries } from '../../experiment/runner/applications.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import {
   caseAt,
@@ -54,6 +55,7 @@ export class SharedRuns {
     faults: 'single' | 'timeline',
     thresholds: readonly string[],
     protocol: ProtocolChecks,
+    libraries: readonly Application[] = [],
   ) {
     const base = faults === 'single' ? withTestClients(target) : withWritingClient(target);
     const questions = builtInChecksFor(base.scenario.deployment).flatMap(({ name, canFail }) =>
@@ -63,7 +65,7 @@ export class SharedRuns {
       hasFile: isAsLoaded(target),
       isOwnTimeline: faults === 'timeline',
     });
-    this.#base = base;
+    this.#base = withClientLibraries(base, libraries);
     this.requirements = requirements;
     this.#runChecks = {
       ...protocol,

@@ -77,7 +77,7 @@ export function factsOf(known: KnownFacts) {
     ownLibraries: knownOr(known.ownLibraries, () =>
       libraries().map((application) => ({
         application,
-        failure: trySingleFaults(plain(), seed, [application], requirements).failure,
+        failure: trySingleFaults(plain(), seed, [application], { repeats: true }).failure,
       })),
     ),
   };

@@ -5,7 +5,6 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
-import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { type Application, withClientLibraries } from '../../experiment/runner/applications.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import {
@@ -26,18 +25,18 @@ export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
 
 function failureOf({ kind, nodes, master, isAfterFailover }: SingleFaultCase, violation: string): string {
   const fault = `${kind === 'host-down' ? 'loss of the host' : kind} of ${formatList(nodes)}${isAfterFailover ? `, after a failover to ${master}` : ''}`;
-  return `sentinelsim test fails (${fault}), because ${violation.replace(/^observed/, 'a threshold is missed with')}`;
+  return `sentinelsim test fails (${fault}), because ${violation}`;
 }
 
-/** The runs of `test` with the same seed, up to the first failure. Without `requirements`, each fault gets only one. */
+/** The runs of `test` with the same seed, up to the first failure. Without `repeats`, each fault gets only one. */
 export function trySingleFaults(
   prepared: PreparedRun,
   seed: number,
   applications: readonly Application[],
-  requirements?: readonly Requirement[],
+  { repeats = false } = {},
 ): TriedFaults {
   const base = withClientLibraries(withTestClients(prepared), applications);
-  const checks = { ...builtInChecksOf(base), ...(requirements && { requirements }) };
+  const checks = builtInChecksOf(base);
   const plan = singleFaultCases(base, seed, turnsFor(checks.requirements));
   const outcomes = new Map<number, CaseOutcome>();
   const scriptAssumptions: string[] = [];
@@ -56,7 +55,7 @@ export function trySingleFaults(
       if (violation)
         return { failure: failureOf(faultCase, violation), untriedMasters: [], scriptAssumptions };
     }
-    if (requirements === undefined) break;
+    if (!repeats) break;
   }
   return { untriedMasters: plan.untriedMasters, scriptAssumptions };
 }

@@ -76,7 +76,7 @@ export function clientBesideMaster(client: ClientPlan, name: string, deployment:
 }
 
 /** Returns the name for one of the `pinnedClients` if another client already has the name of its service. */
-export function pinnedClientName(service: string): string {
+function pinnedClientName(service: string): string {
   return `${service}-alone`;
 }
 

@@ -3,6 +3,7 @@
 import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { type DeploymentTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
@@ -123,8 +124,13 @@ export async function runTrial(
   const knownFailures = async (): Promise<KnownFailure[]> => {
     const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
     const others = (await judge()).knownFailures;
-    const text = failed && `${capitalize(failureText(failed, plan))}.`;
-    return [...(failed ? [{ source: 'run', code: failed.check.name, text: text! } as const] : []), ...others];
+    if (!failed) return [...others];
+    // `test` tries no library after a failed check, but here the thresholds decide.
+    const libraries = await interruptibly(() =>
+      gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
+    );
+    const text = `${capitalize(failureText(failed, plan))}.`;
+    return [{ source: 'run', code: failed.check.name, text }, ...others, ...libraries];
   };
   const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);
   return {
