@@ -20,8 +20,10 @@ import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/ot
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
+import { nextRunOf, withNextRun } from '../../src/library/furtherRuns.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import {
+  aBoolean,
   aString,
   aWholeNumber,
   checkOptions,
@@ -44,10 +46,20 @@ export interface AssertOptions {
   readonly seed?: number;
   /** Default: 100. `fc.configureGlobal` sets the default only with fast-check 4. */
   readonly numRuns?: number;
-  /** At least one run must reach each of these. */
+  /** At least one run must reach each of these. Until then, further runs are drawn. */
   readonly mustReach?: readonly Situation[];
   /** The folder for a counterexample. Default: `found`. */
   readonly out?: string;
+  /** No further run is drawn beyond this number. Default: `numRuns` + 200. */
+  readonly maxRuns?: number;
+  /** With `seed`, replays the failure whose message printed both. */
+  readonly path?: string;
+  /** Reports the first failure without shrinking it. */
+  readonly endOnFailure?: boolean;
+  /** As in fast-check: the failure of a predicate lists all failing values, and with 2 all values. */
+  readonly verbose?: boolean | 0 | 1 | 2;
+  /** How often `fc.pre` may skip, on average, for each run. Default: 100. */
+  readonly maxSkipsPerRun?: number;
 }
 
 export interface Evidence {
@@ -63,12 +75,44 @@ const OPTIONS: OptionChecks<AssertOptions> = {
   numRuns: aWholeNumber(1),
   mustReach: listOf(oneOf('situation', SITUATION_NAMES)),
   out: aString,
+  maxRuns: aWholeNumber(1),
+  path: expecting(
+    'a path such as "3:1:0"',
+    (value) => typeof value === 'string' && /^\d+(?::\d+)*$/.test(value),
+  ),
+  endOnFailure: aBoolean,
+  verbose: expecting('true, false, 0, 1 or 2', (value) =>
+    [true, false, 0, 1, 2].some((each) => each === value),
+  ),
+  maxSkipsPerRun: aWholeNumber(),
 };
 
-const parametersOf = ({ seed, numRuns }: AssertOptions): { seed?: number; numRuns?: number } => ({
-  ...(seed !== undefined && { seed }),
-  ...(numRuns !== undefined && { numRuns }),
-});
+/** Checks `numRuns` runs, and further ones while evidence is missing. */
+function check<Values>(
+  property: fc.IProperty<Values>,
+  { mustReach: _, out: __, maxRuns, ...options }: AssertOptions,
+  missingEvidence: () => readonly string[],
+): fc.RunDetails<Values> {
+  // An undefined member would hide the value of `fc.configureGlobal`.
+  const parameters = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  let details = fc.check(property, parameters);
+  while (missingEvidence().length > 0) {
+    const next = nextRunOf(details, maxRuns);
+    if (next === null) break;
+    details = withNextRun(details, fc.check(property, { ...parameters, ...next }));
+  }
+  return details;
+}
+
+/** A name stands for that property of the catalogue. */
+type Properties = Property | string | readonly (Property | string)[];
+
+function resolveName(property: Property | string): Property {
+  if (typeof property !== 'string') return property;
+  const names = catalogue.map(({ name }) => name);
+  oneOf('property', names)(property, 'assertProperty');
+  return catalogue[names.indexOf(property)]!;
+}
 
 const sampleText = ({ numRuns, seed }: { numRuns: number; seed: number }): string =>
   `${pluralize(numRuns, 'run')} from seed ${seed}`;
@@ -89,12 +133,12 @@ export function assertProperty<Values>(
  * @throws Error if a property is violated or never exercised, or if no run reaches a situation of `mustReach`.
  */
 export function assertProperty(
-  property: Property | readonly Property[],
+  property: Properties,
   runs: FastCheckArbitrary<ArbitraryRun>,
   options?: AssertOptions,
 ): Evidence;
 export function assertProperty(
-  property: Property | readonly Property[] | FastCheckProperty<unknown>,
+  property: Properties | FastCheckProperty<unknown>,
   second?: FastCheckArbitrary<ArbitraryRun> | AssertOptions,
   options?: AssertOptions,
 ): Evidence {
@@ -157,15 +201,16 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     }
     return failure;
   };
-  const details = fc.check(observed, parametersOf(options));
+  const details = check(observed, options, () => unreachedTexts(options, reached));
   if (details.failed) {
     const about = `fails for ${fc.stringify(details.counterexample)}`;
     // Such a property has no name, and the tests of a suite must not overwrite each other's files.
     const saved = failedRuns.map(({ run, replay }) =>
       saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),
     );
-    const reports =
-      saved.length > 0 ? [NOT_REPEATED, ...saved] : reportOnDrawnValue(property, details, options.out);
+    const shrinkingReport = (): string[] =>
+      saved.length > 0 ? [NOT_REPEATED] : reportOnDrawnValue(property, details, options.out);
+    const reports = [...(options.endOnFailure ? [] : shrinkingReport()), ...saved];
     throw new Error(
       [details.errorInstance ?? [], fc.defaultReportMessage(details), reports].flat().join('\n'),
       { cause: details.errorInstance },
@@ -193,11 +238,11 @@ const judgeOfProperty = (property: Property): Judge =>
   });
 
 function assertOnDrawnRuns(
-  property: Property | readonly Property[],
+  property: Properties,
   runs: fc.Arbitrary<ArbitraryRun>,
   options: AssertOptions = {},
 ): Evidence {
-  const properties = [property].flat();
+  const properties = [property].flat().map(resolveName);
   listOf(aProperty, false)(properties, 'assertProperty: the properties');
   expecting('an arbitrary, such as runOf(cluster)', (value) => 'generate' in Object(value))(
     runs,
@@ -235,9 +280,16 @@ function assertOnDrawnRuns(
       throw new fc.PreconditionFailure(true);
     }
   };
-  const details = fc.check(
+  const missingEvidence = (): string[] => [
+    ...properties
+      .filter((_, index) => exercised[index] === 0)
+      .map(({ name, witness }) => `${name} was never exercised: it needs a run in which ${witness}.`),
+    ...unreachedTexts(options, reached),
+  ];
+  const details = check(
     fc.property(fc.limitShrink(runs, MAX_SHRINK_ATTEMPTS), predicate),
-    parametersOf(options),
+    options,
+    missingEvidence,
   );
   if (thrown !== undefined) throw thrown.error;
   const sample = sampleText(details);
@@ -248,25 +300,22 @@ function assertOnDrawnRuns(
         cause: details.errorInstance,
       });
     const { name } = violated.property;
-    const draws = catalogue.includes(violated.property)
-      ? undefined
-      : fc.sample(runs, { ...LENGTH_SAMPLE, seed: details.seed });
+    const draws =
+      options.endOnFailure || catalogue.includes(violated.property)
+        ? undefined
+        : fc.sample(runs, { ...LENGTH_SAMPLE, seed: details.seed });
     const { failure, text } = shrinkAndSave(run, violated.judge, {
       name,
       sample: draws,
       folder: options.out,
+      endOnFailure: options.endOnFailure,
     });
     throw new Error(
       `${escapeLine(`${name} is violated after ${sample}: ${failure.violation}`)}\n${text}`,
       failure.cause === undefined ? {} : { cause: failure.cause },
     );
   }
-  const missing = [
-    ...properties
-      .filter((_, index) => exercised[index] === 0)
-      .map(({ name, witness }) => `${name} was never exercised: it needs a run in which ${witness}.`),
-    ...unreachedTexts(options, reached),
-  ];
+  const missing = missingEvidence();
   if (missing.length > 0)
     throw new Error(
       `INCONCLUSIVE after ${sample}. ${missing.join(' ')}\nFix: raise numRuns or minFaults, or allow other kinds of fault.`,

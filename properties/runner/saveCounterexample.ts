@@ -61,13 +61,15 @@ interface SaveOptions {
   /** That of the property. A fast-check predicate has none. */
   readonly name?: string;
   readonly folder: string | undefined;
+  /** Saves the run as it was drawn. */
+  readonly endOnFailure?: boolean | undefined;
 }
 
 /** `drawn` must fail. `text` is what to tell the user after the violation. */
 export function shrinkAndSave(
   drawn: ArbitraryRun,
   judge: Judge,
-  { name, folder, sample }: SaveOptions,
+  { name, folder, sample, endOnFailure }: SaveOptions,
 ): { readonly failure: Failure; readonly text: string } {
   // A check that fails on one run may throw on another, such as one without a failover.
   const errors = new Set<string>();
@@ -91,8 +93,9 @@ export function shrinkAndSave(
       },
       folder,
     );
-  if (tolerant(drawn) === null) {
-    const failure = {
+  const repeated = tolerant(drawn);
+  if (repeated === null || endOnFailure) {
+    const failure = repeated ?? {
       violation: 'it holds when the same run is repeated, so the check depends on more than the run',
     };
     return { failure, text: fileOf(drawn, failure) };

@@ -37,7 +37,8 @@ test('Git ignores the default folder', () => {
 });
 
 test('it counts the situations of the runs that the property starts', () => {
-  const check = (mustReach) => assertProperty(failsOverWithout(1), { seed: 1, numRuns: 2, mustReach });
+  const check = (mustReach) =>
+    assertProperty(failsOverWithout(1), { seed: 1, numRuns: 2, maxRuns: 3, mustReach });
   expect(check(['failover']).reached.failover).toBe(2);
   expect(() => check(['tilt'])).toThrow(/INCONCLUSIVE.*No run reached tilt/);
 });

@@ -16,10 +16,11 @@ const quorum = defineProperty({
 
 test('fails without evidence, and rejects an unknown situation', () => {
   const quiet = runOf(cluster, { maxFaults: 0 });
-  expect(() => assertProperty(quorum, quiet, { numRuns: 2, mustReach: ['tilt'] })).toThrow(
-    /quorum was never exercised.*No run reached tilt/,
+  expect(() => assertProperty(quorum, quiet, { numRuns: 2, maxRuns: 3, mustReach: ['tilt'] })).toThrow(
+    /after 3 runs .*quorum was never exercised.*No run reached tilt/,
   );
   expect(() => assertProperty(quorum, quiet, { mustReach: ['split-vot'] })).toThrow('split-vote');
+  expect(() => assertProperty('odown-withn', quiet)).toThrow('odown-within');
   expect(() => assertProperty([], quiet)).toThrow(TypeError);
 });
 
