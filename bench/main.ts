@@ -15,6 +15,7 @@ interface Options {
   readonly rounds: number;
   readonly quick?: true;
   readonly counts?: true;
+  readonly share?: number;
   readonly write?: true;
   readonly instructions?: true;
 }
@@ -112,13 +113,16 @@ new Command('npm run bench --')
   .option('--rounds <n>', 'measurements of each figure', integerParser(1, 100), 3)
   .option('--quick', 'check that the benchmark works: single runs, without analyses or another commit')
   .option('--counts', 'only count runs and events, and fail if bench/counts.md has other figures')
-  .addOption(new Option('--write', 'update bench/counts.md').implies({ counts: true }))
+  .addOption(new Option('--write', 'update bench/counts.md').implies({ counts: true }).conflicts('share'))
+  .option('--share <n>', 'with --counts, chooses one of the long analyses', integerParser(0, 2 ** 32))
   .option('--instructions', 'only count the instructions of a warm run; needs valgrind and some minutes')
   .action((file: string | undefined, options: Options) => {
     const scratch = mkdtempSync(join(tmpdir(), 'sentinelsim-bench-'));
     try {
       if (options.counts)
-        process.exitCode = checkCounts(buildCheckout(), scratch, options.write === true) ? 0 : 1;
+        process.exitCode = checkCounts(buildCheckout(), scratch, options.write === true, options.share)
+          ? 0
+          : 1;
       else if (options.instructions) compareInstructions(options.against);
       else bench(file, options, scratch);
     } catch (error) {
