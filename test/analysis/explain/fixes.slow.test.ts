@@ -60,6 +60,11 @@ test('a later restart is no fix where no failover can happen', async () => {
   expect(textsOf(await explained(...args)).join()).not.toContain('instead of');
 });
 
+test('a fix that lowers a setting names its cost', async () => {
+  const { fixes } = await explained(...basic(['quorum=3'], 'crash sentinel-1', 'crash redis-1'));
+  expect(fixes.find(({ text }) => text.startsWith('lower the quorum')).tradeOff).toMatch(/false failovers/);
+});
+
 test('a run without harm gets no fix', async () => {
   const args = basic([], 'partition redis-1 from sentinel-3 for 15s');
   expect(await screenOf('explain', ...args)).not.toContain('Fix');
