@@ -9,10 +9,12 @@ import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { showExample, showLesson } from '../support/labPage.ts';
 import { DESKTOP, layoutProblems, PHONE } from '../support/pageLayout.ts';
 import { findChromium } from '../support/programs.ts';
+import { shareOf } from '../support/share.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const chromiumPath = findChromium();
 const LESSONS = readdirSync('examples/lessons').filter((name) => name.endsWith('.md'));
+const EXERCISES = LESSONS.filter((name) => name.includes('repair'));
 
 /** Runs a command that ends with the option for its HTML file, and returns the URL of that file. */
 async function pageWrittenBy(command: string, more = []): Promise<string> {
@@ -100,7 +102,7 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
       expect(await problemsAtBothWidths(EVENT_LIST)).toEqual([]);
     });
 
-    test.each(LESSONS.filter((name) => name.includes('repair')))('%s, with its solution', async (name) => {
+    test.each(shareOf(EXERCISES, 2))('%s, with its solution', async (name) => {
       await showLesson(page, LESSONS.indexOf(name));
       await page.waitForSelector('.results [data-verdict]');
       await page.click('#reveal');
@@ -108,13 +110,12 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
     });
   });
 
-  const QUICK_STUDY = 'explore examples/redis-ha --runs 1';
   const GRID =
     '--vary down-after-milliseconds=1s,2s,5s --vary failover-timeout=10s,60s --vary min-replicas-to-write=0,1';
+  const STUDIES = ['--vary down-after-milliseconds=2s,5s', GRID];
 
   test.each([
-    `${QUICK_STUDY} --vary down-after-milliseconds=2s,5s --html`,
-    `${QUICK_STUDY} ${GRID} --html`,
+    ...shareOf(STUDIES, 2).map((variants) => `explore examples/redis-ha --runs 1 ${variants} --html`),
     'survive examples/redis-ha --runs 1 --html',
     'rehearse examples/redis-ha/RUNBOOK.md --html',
     'rehearse examples/redis-ha/test_redis_failover.sh --html',

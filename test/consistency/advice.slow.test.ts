@@ -28,7 +28,7 @@ function sampleOf(path: string) {
       hasSpareSentinel: sentinels.length > 2,
       hasLongDownAfter: masters.some(({ downAfterMs }) => downAfterMs > 10_000),
     });
-    return { path, settings, hasScripts: containerSetup !== undefined };
+    return { path, settings, isSlow: containerSetup !== undefined || redis.length + sentinels.length > 8 };
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;
@@ -36,16 +36,13 @@ function sampleOf(path: string) {
 }
 
 // Most samples differ only in how they are written. A study takes seconds, so one of each kind stands for the rest:
-// if possible one without start scripts, which make a run several times slower.
+// if possible a small one without start scripts, which is several times faster.
 const samples = [...EXAMPLES, ...SAMPLES].reverse().flatMap((path) => sampleOf(path) ?? []);
 const bySettings = new Map(
-  [...samples, ...samples.filter(({ hasScripts }) => !hasScripts)].map(({ settings, path }) => [
-    settings,
-    path,
-  ]),
+  [...samples, ...samples.filter(({ isSlow }) => !isSlow)].map(({ settings, path }) => [settings, path]),
 );
-const kinds = [...new Set([...EXAMPLES, ...bySettings.values()])];
-const TARGETS = [...new Set([...kinds.filter((_, index) => index % 4 === 0), ...shareOf(kinds, 12)])];
+const [mainExample, ...kinds] = new Set([...EXAMPLES, ...bySettings.values()]);
+const TARGETS = [mainExample, ...shareOf(kinds, kinds.length)];
 
 /** cli/savedOutputs.slow.test.ts keeps these equal to what the commands print for examples/redis-ha. */
 const SAVED = { test: 'test', survive: 'survive-json' };

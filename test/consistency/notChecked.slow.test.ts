@@ -8,6 +8,7 @@ import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { soundProject } from '../support/soundProject.ts';
+import { runInFormats } from '../support/stages.ts';
 
 const cwd = soundProject({
   servers: ['min-replicas-to-write 1'],
@@ -22,16 +23,15 @@ const STUDY = ['--runs', '20', '--workers', '1', ...onlyFaultsArgs('crash'), '--
 test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])(
   '%s names the line, and obeys --fail-on and allow',
   async (command, ...flags) => {
-    const call = (...more) => runCli([command, '.', ...flags, ...more], { cwd });
-    const warned = await call();
+    const args = [command, '.', ...flags];
+    const [warned, strict] = await runInFormats(args, [[], ['--fail-on', 'warning', '--json']], { cwd });
     expect(warned.status).toBe(0);
     expect(flat(warned)).toMatch(/^WARN .*Not checked \(redis-1.redis.conf:9\): loadmodule/);
-    const strict = await call('--fail-on', 'warning', '--json');
     expect(strict.status).toBe(1);
     expect(JSON.parse(strict.out).knownFailures).toMatchObject([
       { allow: 'not-checked/loadmodule', at: { line: 9 } },
     ]);
-    expect(await call('--fail-on', 'warning', ...ALLOW)).toMatchObject({
+    expect(await runCli([...args, '--fail-on', 'warning', ...ALLOW], { cwd })).toMatchObject({
       status: 0,
       out: expect.stringMatching(/^PASS/),
     });
@@ -62,24 +62,14 @@ test('explore and rehearse warn too', async () => {
 });
 
 test('explore judges the variant that it recommends, not the files', async () => {
-  const path = FORMS.topology(soundLayout({ sentinels: 2 }));
-  const judge = async (...more) =>
+  const twoSentinels = FORMS.topology(soundLayout({ sentinels: 2 }));
+  const judge = async (path, ...more) =>
     JSON.parse((await runCli(['explore', path, ...more, ...STUDY, '--json'])).out).knownFailures.map(
       ({ code }) => code,
     );
-  expect(await judge('--vary', 'hz=10')).toEqual(['quorum-needs-all', 'test-fails']);
+  expect(await judge(twoSentinels, '--vary', 'hz=10')).toEqual(['quorum-needs-all', 'test-fails']);
   const repaired = FORMS.topology(soundLayout({ quorum: 4 }));
-  const { out } = await runCli([
-    'explore',
-    repaired,
-    '--vary',
-    'quorum=2,4',
-    '--require',
-    'p50 downtime within 20s',
-    ...STUDY,
-    '--json',
-  ]);
-  expect(JSON.parse(out).knownFailures).toEqual([]);
+  expect(await judge(repaired, '--vary', 'quorum=2,4', '--require', 'p50 downtime within 20s')).toEqual([]);
 });
 
 test.each([['run'], ['survive', '--runs', '1']])(

@@ -25,13 +25,17 @@ function run(command, project, expectedStatus = 0) {
   return stdout.trimEnd();
 }
 
+/** The installed command would spend most of a long call warming up. */
+async function runInProcess(command, project, expectedStatus = 0) {
+  const { status, out, err } = await runCli(splitCommandLine(command).words.slice(2), { cwd: project });
+  expect(status, `${command}\n${out}${err}`).toBe(expectedStatus);
+  return out.trimEnd();
+}
+
 /** Returns a console block with the current output. A block that ends with "…" shows only the first lines. */
 async function currentSession(block, project) {
   const [, command, shown] = block.match(/^\$ (npx sentinelsim [^\n]+)\n(.*)\n$/s);
-  // The `sh` blocks call the installed command. These long calls would spend most of their time warming it up.
-  const { status, out, err } = await runCli(splitCommandLine(command).words.slice(2), { cwd: project });
-  expect(status, `${command}\n${out}${err}`).toBe(shown.startsWith('FAIL') ? 1 : 0);
-  const printed = out.trimEnd();
+  const printed = await runInProcess(command, project, shown.startsWith('FAIL') ? 1 : 0);
   // The text around the block depends on the verdict, so an update must not change it.
   expect(printed.split(' ')[0], printed).toBe(shown.split(' ')[0]);
   if (shown.endsWith('\n…') && printed.startsWith(shown.slice(0, -1))) return block;
@@ -50,8 +54,10 @@ test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md', 'docs
     let current = text;
     for (const [, file, language, code] of text.matchAll(CODE_BLOCK)) {
       if (file !== undefined) writeFileSync(join(project, file), code);
+      if (language === 'sh' && /^npx sentinelsim check [\w -]+\n$/.test(code))
+        await runInProcess(code, project);
       // The npm commands build and install the package, which .ci/run and installedProject have done.
-      if (language === 'sh') run(code.replace(/^npm .*/gm, ''), project);
+      else if (language === 'sh') run(code.replace(/^npm .*/gm, ''), project);
       if (language === 'console') current = current.split(code).join(await currentSession(code, project));
     }
     expectGoldenFile(pathToFileURL(page), current);

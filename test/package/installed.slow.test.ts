@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { installedProject, npmInstall, USER_ENV } from '../support/installedPackage.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -47,21 +48,12 @@ function run(cwd, command, expectedStatus = 0, PATH = USER_ENV.PATH) {
 /** `.ci/run` runs this tier on a newer Node than users may have. */
 const runOnOldestNode = (cwd, command) => run(cwd, command, 0, process.env.OLDEST_NODE_PATH);
 
-/** Installs the last commit. */
-function projectWithGitDependency() {
-  const folder = temporaryFolder();
-  const commit = run('.', 'git rev-parse HEAD').trim();
-  npmInstall(folder, `git+${pathToFileURL(resolve('.'))}#${commit}`, '@types/node@20');
-  return folder;
-}
-
-describe.each([
-  ['npm pack', installedProject],
-  ['a git URL', projectWithGitDependency],
-])('installed from %s', (_, install) => {
-  let project = '';
-  beforeAll(async () => {
-    project = await install();
+// npm packs the last commit, so this covers the files of `npm pack` too, in a project without the optional peers.
+describe('installed from a git URL', () => {
+  const project = temporaryFolder();
+  beforeAll(() => {
+    const commit = run('.', 'git rev-parse HEAD').trim();
+    npmInstall(project, `git+${pathToFileURL(resolve('.'))}#${commit}`, '@types/node@20');
   });
 
   test('the command runs the example, and has the protocol rules', () => {
@@ -114,10 +106,8 @@ test('the workflow of examples/ci passes, and the replay of a counterexample fai
     run(project, command.replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532'));
   expect(readFileSync(join(project, 'several.xml'), 'utf8')).toContain('<testcase');
   expect(readFileSync(join(project, 'failover.xml'), 'utf8')).toContain('<testcase');
-  const report = run(
-    project,
-    'npx --no-install sentinelsim test . --property no-lost-write --faults failover --runs 20',
-    1,
-  );
-  run(project, `npx --no-install ${/^Replay +(.*)/m.exec(report)[1]}`, 1);
+  const failing = 'test . --property no-lost-write --faults failover --runs 20';
+  const { status, out } = await runCli(failing.split(' '), { cwd: project });
+  expect(status).toBe(1);
+  run(project, `npx --no-install ${/^Replay +(.*)/m.exec(out)[1]}`, 1);
 });

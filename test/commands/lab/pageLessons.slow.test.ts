@@ -5,6 +5,7 @@ import { plainTextOf } from '../../../src/commands/lab/richText.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { browser, describeLab, open, openLesson, secondsShown, textOf } from '../../support/labBrowser.ts';
 import { exploreRun, pickMenuItem, showLesson } from '../../support/labPage.ts';
+import { shareOf } from '../../support/share.ts';
 
 describeLab('lessons in Chromium', () => {
   test('an answer is followed by the correct one, the votes and the next lesson', async () => {
@@ -31,7 +32,7 @@ describeLab('lessons in Chromium', () => {
   test('no lesson shows anything of its outcome before the user has chosen an answer', async () => {
     const page = await open();
     const names = readdirSync('examples/lessons').filter((name) => name.endsWith('.md'));
-    for (const [index, name] of names.entries()) {
+    for (const [index, name] of shareOf([...names.entries()], 4)) {
       const lesson = loadLesson(`examples/lessons/${name}`, prepare);
       if ('layout' in lesson) continue;
       const { prediction } = lesson;

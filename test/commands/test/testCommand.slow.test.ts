@@ -85,7 +85,7 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
 });
 
 it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
-  const args = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
+  const args = ['example:basic', '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
   const { text, status } = await outcomeOf(args);
   expect(status).toBe(1);
   expect(text).toMatch(/p90 is \S+ s, threshold 2 s/);
@@ -135,8 +135,9 @@ it('--quiet prints nothing for a passing deployment, but still saves its worst r
   expect(readdirSync(out)).toContain('worst-takes-over.yaml');
 });
 
-it('--laws ends with a command that continues the search on the next seeds', async () => {
-  const { text } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
+it('--laws summarizes config warnings on stderr, and ends with a command for the next seeds', async () => {
+  const { text, err } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
+  expect(err).toMatch(/^The configuration has warnings\. See: sentinelsim check examples\/redis-ha$/m);
   expect(text).toMatch(
     /Next +--verbose · sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/,
   );
@@ -146,11 +147,6 @@ it('--about describes a property and needs no deployment', async () => {
   const { text, status } = await outcomeOf('--property epochs-grow --about');
   expect(status).toBe(0);
   expect(text).toMatch(/^epochs-grow\n/);
-});
-
-it('config warnings are summarized in one line on stderr', async () => {
-  const { err } = await outcomeOf(`${DEPLOYMENT} --runs 1 --property epochs-grow`);
-  expect(err).toMatch(/^The configuration has warnings\. See: sentinelsim check examples\/redis-ha$/m);
 });
 
 it('the saved runs of two deployments do not overwrite each other', async () => {
