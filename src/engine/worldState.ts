@@ -26,6 +26,8 @@ export interface Process {
   status: ProcessStatus;
   /** Set once a rollout has reached it. */
   isReplaced?: true;
+  /** Set while its node is no part of the cluster: before it is added, or after it is removed. */
+  isAbsent?: boolean;
   /** The number of starts so far. A pending event of an older incarnation is stale. */
   incarnation: number;
   /** The time of the last start. */

@@ -40,6 +40,7 @@ export interface TestRequest extends LoadOptions, FailOnOption, TestSettings, Ve
   readonly watch?: true;
   /** The deployment or git revision to compare with. */
   readonly baseline?: string;
+  readonly accept?: readonly string[];
   readonly md?: true;
   readonly quiet?: true;
   /** False when `--no-color` was given. */
@@ -115,6 +116,7 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
         'fail only on what is worse than in this deployment or git revision',
       ).conflicts(['watch', 'lab']),
     )
+    .option('--accept <id>', 'with --baseline, accept the one change that has this id', collectRepeated)
     .addOption(new Option('--md', 'with --baseline, print Markdown for a pull request').conflicts('json'))
     .option('--json', 'print the result as JSON')
     .option('--lab', 'then open the failing and worst runs in the browser')
@@ -133,8 +135,8 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
         const conflict = labOptionConflict(options);
         if (conflict !== null) throw new UsageError(`error: ${conflict}`);
         if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
-        if (options.md && options.baseline === undefined)
-          throw new UsageError('error: --md needs a --baseline');
+        if ((options.md || options.accept) && options.baseline === undefined)
+          throw new UsageError(`error: --${options.md ? 'md' : 'accept'} needs a --baseline`);
         const targetOptions = about
           ? { ...options, target: '' }
           : withTarget(target, options, 'sentinelsim test --help');

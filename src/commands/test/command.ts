@@ -2,7 +2,6 @@
 
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
 import { prepareDespiteFailedStarts } from '../../analysis/check/failedStarts.ts';
-import { MAX_REPAIR_RUNS } from '../../analysis/repair/trials.ts';
 import { outcomeOfCheck } from '../../analysis/search/checkAdvice.ts';
 import { maxFailingEventsOf } from '../../analysis/search/eventLimits.ts';
 import type { SearchFinding, SearchSummary } from '../../analysis/search/search.ts';
@@ -41,12 +40,13 @@ import { createPaint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
 import { baselineCommand } from './baseline/command.ts';
 import { changedRow } from './baseline/report.ts';
-import { type ExplainedTest, explainTest } from './explainTest.ts';
+import type { ExplainedTest } from './explainTest.ts';
 import { testAnnotations, testJson, testJunit } from './report/ciOutputs.ts';
 import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
 import { operationAdviceLines } from './report/operationReport.ts';
+import { explainWithProgress } from './report/progress.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
 
@@ -141,12 +141,7 @@ export async function runTest(request: TestRequest, host: CommandHost): Promise<
   })
     .then(({ judge }) => judge())
     .finally(progress.clear);
-  const { summary } = judged;
-  const { time, ...untimed } = request;
-  const fixing = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
-  const sameExtent = time === undefined ? request : { ...untimed, runs: summary.runs };
-  const setup = setupWith(fixing, 'trying fixes', sameExtent, host);
-  return { ...(await explainTest(base, judged, setup, request, out).finally(fixing.clear)), warnings };
+  return { ...(await explainWithProgress(base, judged, request, host, out)), warnings };
 }
 
 /** Gives the result in the requested formats, and returns the exit status. */

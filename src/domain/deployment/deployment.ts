@@ -266,6 +266,11 @@ export interface Deployment {
   readonly notes: readonly Diagnostic[];
 }
 
+export const nodeIn = (
+  { redis, sentinels }: Deployment,
+  node: string,
+): RedisNode | SentinelNode | undefined => [...redis, ...sentinels].find(({ name }) => name === node);
+
 /** The maximum of a setting over all masters of all Sentinels, in ms; 0 if no master is monitored. */
 export function maxMasterSetting(
   { sentinels }: Deployment,

@@ -117,3 +117,9 @@ export function addressPoolsOf(deployment: Deployment): string[][][] {
     return new Set(pool.flat().map((node) => machineOf(node, wiring))).size > 1 ? [pool] : [];
   });
 }
+
+/** The nodes whose address the files choose, and neither Docker nor Kubernetes. */
+export function chosenAddressesOf({ addresses, wiring, kubernetes }: Deployment): Map<string, string> {
+  const dynamic = [...(wiring.dynamicAddresses?.values() ?? [])].flat(2);
+  return new Map([...addresses].filter(([node]) => kubernetes === undefined && !dynamic.includes(node)));
+}

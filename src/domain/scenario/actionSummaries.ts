@@ -41,6 +41,10 @@ export const ACTION_SUMMARIES: Readonly<Record<ActionName, string>> = {
     'Restart the targets, or `all` nodes, one at a time, the master last. Each waits for the cluster to be healthy. For pods, this is `rollout`.',
   deploy:
     'Replace the targets, or `all` nodes, with their version of `nextTopology`, or else with the same version: by `docker compose up -d`, by a rolling update, or one at a time on hosts.',
+  'add-node':
+    'Start the named nodes, or their pods, for the first time, with empty volumes. The deployment declares them, and they are absent until then.',
+  'remove-node':
+    'Shut the targets, or their pods, down for good. No check misses them, but the Sentinels remember them until `SENTINEL RESET`.',
   'rolling-reboot':
     'Reboot the hosts of the targets, or of `all` nodes, one at a time. Docker then starts only the containers with the restart policy `always` or `unless-stopped`.',
 };

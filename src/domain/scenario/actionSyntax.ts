@@ -76,6 +76,8 @@ interface ActionParameters {
   'rolling-restart': { readonly target: Target };
   'rolling-reboot': { readonly target: Target };
   deploy: { readonly target: Target };
+  'add-node': { readonly target: Target };
+  'remove-node': { readonly target: Target };
 }
 
 export type Action = { [Name in ActionName]: { readonly do: Name } & ActionParameters[Name] }[ActionName];
@@ -313,6 +315,11 @@ const SYNTAX: {
   'rolling-restart': OPERATION,
   'rolling-reboot': OPERATION,
   deploy: OPERATION,
+  'add-node': {
+    ...onTarget('processes'),
+    read: (value, names) => ({ target: readTarget(value, names, 'declared') }),
+  },
+  'remove-node': onTarget('processes'),
 };
 
 export const timeFields = lazy(() => ({

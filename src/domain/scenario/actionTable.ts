@@ -56,6 +56,8 @@ const ACTIONS = {
   'rolling-restart': ON_PROCESS,
   'rolling-reboot': BY_OPERATOR,
   deploy: BY_OPERATOR,
+  'add-node': { ...BY_OPERATOR, onPods: 'pod' },
+  'remove-node': { ...BY_OPERATOR, onPods: 'pod' },
 } as const satisfies Record<string, ActionRow>;
 
 export type ActionName = keyof typeof ACTIONS;
@@ -81,6 +83,12 @@ export const isPodAction = (name: string): name is PodActionName => actionRowOf(
 export const isKubeletAction = (name: string): name is KubeletActionName => actionRowOf(name).onPods !== null;
 
 export const isEndedByStart = (name: string): name is EndingActionName => actionRowOf(name).ends !== null;
+
+export const MEMBERSHIP_ACTIONS = ['add-node', 'remove-node'] as const;
+export type MembershipAction = (typeof MEMBERSHIP_ACTIONS)[number];
+
+export const changesMembership = (name: string): name is MembershipAction =>
+  MEMBERSHIP_ACTIONS.includes(name as MembershipAction);
 
 export const isPowerLoss = (name: string): boolean => actionRowOf(name).ends === 'power-loss';
 

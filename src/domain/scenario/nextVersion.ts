@@ -5,6 +5,10 @@ import type { Kubernetes } from '../deployment/platforms/kubernetes.ts';
 
 /** What happens to a node's files. By default it is re-created, and keeps its volumes, data and saved config. */
 export interface Replacement {
+  readonly isAdded?: true | undefined;
+  readonly isRemoved?: true | undefined;
+  /** An operator also makes the change in the config that the node has saved. Not for pods. */
+  readonly editsSavedConfig?: true | undefined;
   /** Set if only mounted files were edited, so that the container is restarted instead. */
   readonly keepsContainer?: true | undefined;
   /** The folders of the container that are anonymous volumes of its image. */
@@ -17,10 +21,13 @@ export interface Replacement {
 }
 
 export interface NextVersion {
-  /** It has the same nodes, ports and addresses. */
+  /** Both versions declare the same nodes, the added and the removed ones too. */
   readonly deployment: Deployment;
   readonly replacements: Readonly<Record<string, Replacement>>;
 }
+
+export const nodesThat = (flag: 'isAdded' | 'isRemoved', next: NextVersion | undefined): string[] =>
+  Object.entries(next?.replacements ?? {}).flatMap(([node, replacement]) => (replacement[flag] ? node : []));
 
 function mixPods(old: Kubernetes, next: Kubernetes, machines: ReadonlySet<string>): Kubernetes {
   const workloads = old.workloads.map((workload) => {

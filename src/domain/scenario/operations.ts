@@ -22,8 +22,17 @@ export const isRestartRequirement = (text: string): boolean =>
 
 export type PlatformName = 'hosts' | 'containers' | 'pods';
 
-export function platformOf({ kubernetes, containers }: Deployment): PlatformName {
-  return kubernetes !== undefined ? 'pods' : containers ? 'containers' : 'hosts';
+export function platformOf({
+  kubernetes,
+  containers,
+  keepsNames,
+  redis,
+  sentinels,
+}: Deployment): PlatformName {
+  if (kubernetes !== undefined) return 'pods';
+  // A saved topology of hosts states their grace periods under `containers`.
+  const areHosts = keepsNames && [...redis, ...sentinels].every(({ lifecycle }) => lifecycle === undefined);
+  return containers && !areHosts ? 'containers' : 'hosts';
 }
 
 /** What `test` tries: each kind of restart on all nodes, and `recreate` on one kind of node. */

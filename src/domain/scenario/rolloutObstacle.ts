@@ -1,9 +1,9 @@
-/** Finds the changes whose rollout cannot be simulated, because a world has fixed nodes, ports and clients. */
+/** Finds the changes whose rollout cannot be simulated, because a world has fixed machines, ports and routes. */
 
-import { tlsOf } from '../../../models/tls.ts';
+import { listensOn, tlsOf } from '../../../models/tls.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
-import { operatorCredentials } from '../deployment/credentials.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import { chosenAddressesOf } from '../deployment/placement.ts';
 import { platformOf } from './operations.ts';
 
 /** JSON without the places in the files. */
@@ -15,49 +15,24 @@ export const contentJson = (value: unknown): string =>
 const nodesOf = ({ redis, sentinels }: Deployment) =>
   [...redis, ...sentinels].sort((a, b) => (a.name < b.name ? -1 : 1));
 
-/** Each is a clause, and what must be equal for it not to apply. */
-const OBSTACLES: readonly (readonly [string, (deployment: Deployment) => unknown])[] = [
-  ['the platform changes', platformOf],
-  ['nodes are added, removed or renamed', (each) => nodesOf(each).map(({ name, kind }) => [name, kind])],
-  ['a node does not start in one version', (each) => nodesOf(each).map(({ neverStarts }) => neverStarts)],
-  ['ports or TLS change', (each) => nodesOf(each).map(({ config }) => [config.port, tlsOf(config)])],
-  [
-    'a password changes, and the files do not say when the applications get it',
-    (each) => nodesOf(each).map(operatorCredentials),
-  ],
-  [
-    'the master name changes, and the files do not say when the applications get it',
-    ({ sentinels }) => [
-      ...new Set(sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name))),
-    ],
-  ],
-  [
-    'networks, addresses or Services change',
-    ({ wiring, addresses, kubernetes }) => [
-      [wiring.shared, wiring.published, wiring.networks, addresses].map((map) => [...map].sort()),
-      kubernetes?.services,
-      kubernetes?.blockedTraffic,
-    ],
-  ],
-  ['a proxy changes', ({ proxies }) => proxies],
-  [
-    'the name, Service, pod management or claims of a workload change',
-    ({ kubernetes, containerSetup }) =>
-      kubernetes && [
-        kubernetes.workloads.map(({ kind, name, subdomain, podManagement }) => [
-          kind,
-          name,
-          subdomain,
-          podManagement,
-        ]),
-        containerSetup!.volumes.flatMap(({ name, kind }) => (kind === 'persistent' ? name : [])).sort(),
-      ],
-  ],
-  [
-    'containers or start scripts are added or removed',
-    ({ containerSetup }) => (containerSetup?.containers ?? []).map(({ name }) => name).sort(),
-  ],
-];
+export interface RolloutObstacle {
+  /** A clause. */
+  readonly text: string;
+  /** Matches the lines of the files that can cause it. Default: any. */
+  readonly lines?: RegExp;
+}
+
+interface Rule extends RolloutObstacle {
+  applies(old: Deployment, next: Deployment): boolean;
+}
+
+const unlessEqual = (text: string, lines: RegExp, partOf: (deployment: Deployment) => unknown): Rule => ({
+  text,
+  lines,
+  applies: (old, next) => contentJson(partOf(old)) !== contentJson(partOf(next)),
+});
+
+const sorted = (items: Iterable<unknown> = []): string[] => [...items].map(contentJson).sort();
 
 /** Whether a config of `one` names a host that `other` lacks. */
 function usesOwnHostname(one: Deployment, other: Deployment): boolean {
@@ -66,9 +41,122 @@ function usesOwnHostname(one: Deployment, other: Deployment): boolean {
   return used.some(([alias, node]) => other.aliases.get(alias) !== node);
 }
 
-/** Returns a clause that says why, or null if the rollout can be simulated. */
-export function rolloutObstacleOf(old: Deployment, next: Deployment): string | null {
-  const found = OBSTACLES.find(([, partOf]) => contentJson(partOf(old)) !== contentJson(partOf(next)));
-  if (found !== undefined) return found[0];
-  return usesOwnHostname(old, next) || usesOwnHostname(next, old) ? 'a hostname changes' : null;
+/** Only a container can move, and only to an address that the files state. */
+function losesAddress(old: Deployment, next: Deployment): boolean {
+  const addresses = chosenAddressesOf(next);
+  return [...chosenAddressesOf(old)].some(([node, address]) =>
+    platformOf(old) === 'containers' ? !addresses.has(node) : addresses.get(node) !== address,
+  );
+}
+
+/** A further Service matters only if a pod uses it, and a further port only if a node listens there. */
+function changesServices(old: Deployment, next: Deployment): boolean {
+  const words = new Set(contentJson(next.containerSetup).match(/[\w-]+/g));
+  for (const { name } of old.kubernetes?.services ?? []) words.add(name);
+  const servicesOf = ({ kubernetes }: Deployment): string[] =>
+    sorted(
+      kubernetes?.services
+        .filter(({ name }) => words.has(name))
+        .map(({ clusterIp, ports, pods, ...service }) => [
+          service,
+          clusterIp === null,
+          sorted(pods),
+          sorted(
+            ports.filter(({ targetPort }) =>
+              nodesOf(old).some(({ config }) => listensOn(config, targetPort)),
+            ),
+          ),
+        ]),
+    );
+  return String(servicesOf(old)) !== String(servicesOf(next));
+}
+
+const PLATFORM = [unlessEqual('the platform changes', /./, platformOf)];
+const NODES = [
+  unlessEqual('the nodes differ', /./, (each) => nodesOf(each).map(({ name, kind }) => [name, kind])),
+  unlessEqual('a node does not start in one version', /./, (each) =>
+    nodesOf(each).map(({ neverStarts }) => neverStarts),
+  ),
+  unlessEqual('ports or TLS change', /port|tls/i, (each) =>
+    nodesOf(each).map(({ config }) => [config.port, tlsOf(config)]),
+  ),
+];
+/** It describes the surroundings or the test, and deploys nothing. Each version is tested with its own. */
+const NOT_DEPLOYED: readonly Rule[] = [];
+
+/** Has every field, so a new one does not compile until it is judged here. */
+const RULES: Readonly<Record<keyof Deployment, readonly Rule[]>> = {
+  containers: PLATFORM,
+  keepsNames: PLATFORM,
+  redis: NODES,
+  sentinels: NODES,
+  hasChartTls: [unlessEqual('TLS changes', /tls|enabled/, ({ hasChartTls }) => hasChartTls)],
+  wiring: [
+    unlessEqual('published ports change', /ports|\d:\d/, ({ wiring }) => sorted(wiring.published)),
+    unlessEqual('networks change', /network/, ({ wiring }) =>
+      [wiring.shared, wiring.networks].map((map) =>
+        sorted([...map].map(([key, names]) => [key, sorted(names)])),
+      ),
+    ),
+  ],
+  addresses: [{ text: 'a node gives up its address', lines: /\d\.\d+\.\d+\.\d/, applies: losesAddress }],
+  proxies: [unlessEqual('a proxy changes', /./, ({ proxies }) => proxies)],
+  kubernetes: [
+    unlessEqual('a workload is added, removed or replaced', /name|kind|podManagement/i, ({ kubernetes }) =>
+      sorted(
+        kubernetes?.workloads.map(({ kind, name, subdomain, podManagement }) => [
+          kind,
+          name,
+          subdomain,
+          podManagement,
+        ]),
+      ),
+    ),
+    { text: 'a Service changes', applies: changesServices },
+    unlessEqual('a NetworkPolicy blocks other traffic', /./, ({ kubernetes }) =>
+      sorted(kubernetes?.blockedTraffic),
+    ),
+  ],
+  containerSetup: [
+    unlessEqual(
+      'the claims of a workload change',
+      /name|claim|enabled/i,
+      ({ kubernetes, containerSetup }) =>
+        kubernetes &&
+        sorted(containerSetup!.volumes.flatMap(({ name, kind }) => (kind === 'persistent' ? name : []))),
+    ),
+    unlessEqual(
+      'containers or start scripts are added or removed',
+      /command|entrypoint|image/i,
+      ({ containerSetup }) => sorted(containerSetup?.containers.map(({ name }) => name)),
+    ),
+  ],
+  aliases: [
+    {
+      text: 'a hostname changes',
+      lines: /name|alias/,
+      applies: (old, next) => usesOwnHostname(old, next) || usesOwnHostname(next, old),
+    },
+  ],
+  name: NOT_DEPLOYED,
+  isRandom: NOT_DEPLOYED,
+  boxes: NOT_DEPLOYED,
+  sites: NOT_DEPLOYED,
+  siteLatencyUs: NOT_DEPLOYED,
+  conditions: NOT_DEPLOYED,
+  ideal: NOT_DEPLOYED,
+  libraries: NOT_DEPLOYED,
+  pinned: NOT_DEPLOYED,
+  allow: NOT_DEPLOYED,
+  require: NOT_DEPLOYED,
+  notes: NOT_DEPLOYED,
+};
+
+/** Null if the rollout can be simulated. Both versions must declare the nodes that only one of them runs. */
+export function rolloutObstacleOf(old: Deployment, next: Deployment): RolloutObstacle | null {
+  return (
+    Object.values(RULES)
+      .flat()
+      .find((rule) => rule.applies(old, next)) ?? null
+  );
 }

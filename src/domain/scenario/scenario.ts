@@ -87,10 +87,11 @@ export function actionDurationUs(action: Action): number | null {
   return 'forUs' in action ? (action.forUs ?? null) : null;
 }
 
-/** True for `start`, for an operation, and for an action such as `kill` whose duration ends with one. */
+/** True for `start` and `add-node`, for an operation, and for an action such as `kill` whose duration ends with one. */
 export function startsNodes(action: Action): boolean {
   return (
     action.do === 'start' ||
+    action.do === 'add-node' ||
     isOperation(action.do) ||
     (isEndedByStart(action.do) && actionDurationUs(action) !== null)
   );

@@ -70,6 +70,9 @@ export const deploymentSchema = lazy(() =>
 
 const replacementSchema = () =>
   z.strictObject({
+    isAdded: optionalKey(z.literal(true), 'It is absent until `deploy`.'),
+    isRemoved: optionalKey(z.literal(true), '`deploy` removes it.'),
+    editsSavedConfig: optionalKey(z.literal(true), 'Without pods: its saved config gets the change too.'),
     keepsContainer: optionalKey(z.literal(true), 'It is restarted, and not re-created.'),
     keptFolders: optionalKey(z.array(z.string()), 'The anonymous volumes of its image.'),
     newPaths: optionalKey(z.array(z.string()), 'Its edited files and new mounts, by path in the container.'),

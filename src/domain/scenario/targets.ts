@@ -20,7 +20,7 @@ export const ROLES: readonly Role[] = ['@master', '@replicas', '@sentinels', '@l
 export const OTHER_NODES = '@others';
 
 /** The kinds of name that a target accepts in a given position. */
-export type TargetScope = 'processes' | 'machines' | 'nodes' | 'side';
+export type TargetScope = 'processes' | 'machines' | 'nodes' | 'side' | 'declared';
 
 /** The names that a scenario can refer to, and the list that collects parse errors. */
 export interface ScenarioNames {
@@ -43,6 +43,7 @@ function nodeNames(deployment: Deployment): readonly string[] {
  */
 export function validNames(names: Omit<ScenarioNames, 'problems'>, scope: TargetScope): readonly string[] {
   const fixed = [...nodeNames(names.deployment), ...groupsOf(names.deployment).keys()];
+  if (scope === 'declared') return fixed;
   if (scope === 'side') return [...validNames(names, 'machines'), OTHER_NODES];
   if (scope === 'machines') return [...fixed, ...names.clients, ...ROLES];
   return scope === 'processes' ? [...fixed, ...ROLES] : [...fixed, ...names.clients];
@@ -66,9 +67,15 @@ function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): rea
       : `unknown target ${node.text}`,
     {
       found: node.text,
-      code: isClient ? undefined : 'unknown-target',
-      expected: isClient ? 'a Redis node or a Sentinel' : 'a node, a client, a role, a host or a site',
-      hint: typoSuggestion(node.text, known),
+      code: isClient || scope === 'declared' ? undefined : 'unknown-target',
+      expected:
+        isClient || scope === 'declared'
+          ? 'a Redis node or a Sentinel'
+          : 'a node, a client, a role, a host or a site',
+      hint:
+        scope === 'declared'
+          ? 'name a node of the deployment; --change replicas=N or sentinels=N declares more'
+          : typoSuggestion(node.text, known),
     },
   );
   return [];

@@ -6,7 +6,9 @@ import {
   ACTION_NAMES,
   type ActionName,
   actionRowOf,
+  changesMembership,
   isPodAction,
+  type MembershipAction,
   POD_ACTION_NAMES,
   type PodActionName,
 } from '../../domain/scenario/actionTable.ts';
@@ -68,15 +70,15 @@ const KINDS = [
 
 /**
  * Timeline actions that also serve as fault kinds: all but `command` and `redis-cli`, which need a command
- * line, those that need pods, and the operations.
+ * line, those that need pods or change the members, and the operations.
  */
-type ActionKind = Exclude<ActionName, CommandAction | PodActionName | OperationName>;
+type ActionKind = Exclude<ActionName, CommandAction | PodActionName | OperationName | MembershipAction>;
 type CommandAction = 'command' | 'redis-cli';
 const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
 export type FaultKind = (typeof KINDS)[number] | ActionKind | PodActionName;
 
 const isActionKind = (name: ActionName): name is ActionKind =>
-  !COMMAND_ACTIONS.includes(name) && !isPodAction(name) && !isOperation(name);
+  !COMMAND_ACTIONS.includes(name) && !isPodAction(name) && !isOperation(name) && !changesMembership(name);
 
 /**
  * All fault kinds without pods, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`

@@ -1,6 +1,8 @@
 /** Runs one operation until the cluster is back, or has had all the time that it could need. */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { placementOf } from '../../domain/deployment/placement.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { hasLostEarlierWrites } from '../../domain/metrics/earlierWrites.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -19,8 +21,10 @@ import {
 } from '../../simulation/run/clusterHealth.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import { currentMaster } from '../../simulation/run/nodeRoles.ts';
+import { nextMasterNameOf } from '../../simulation/run/nextClients.ts';
+import { currentMaster, isPresent } from '../../simulation/run/nodeRoles.ts';
 import { finalViews } from '../../simulation/run/nodeViews.ts';
+import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { replicationRootOf } from '../faults/testClients.ts';
@@ -40,6 +44,11 @@ export interface OperationFailure {
   readonly run: { readonly prepared: PreparedRun; readonly seed: number };
 }
 
+export type OperationOutcome = OperationFailure | { readonly downtimeMs: number };
+
+/** Commands that an operator sends. It advances the run. */
+export type OperatorStep = (experiment: Experiment) => void;
+
 const STEP_US = 2 * SECOND_US;
 
 const isWorking = ({ cluster, timeline }: Simulation): boolean =>
@@ -49,12 +58,14 @@ const isWorking = ({ cluster, timeline }: Simulation): boolean =>
 export function waitUntilWorking(experiment: Experiment): boolean {
   const { simulation } = experiment;
   simulation.runTo(-1);
-  if (!isWorking(simulation)) experiment.runUntil({ stepUs: STEP_US, stopWhen: () => isWorking(simulation) });
+  if (isWorking(simulation)) return true;
+  const isLooping = loopDetectorOf(simulation);
+  experiment.runUntil({ stepUs: STEP_US, stopWhen: () => isWorking(simulation) || isLooping() });
   return isWorking(simulation);
 }
 
 /** The time limit counts from the last step of the operation. */
-function runUntilBack(experiment: Experiment, entry: TimelineEntry): void {
+function runUntilBack(experiment: Experiment, entry: TimelineEntry, afterwards?: OperatorStep): void {
   const { simulation } = experiment;
   const { scenario } = simulation.cluster;
   const { deployment } = scenario;
@@ -66,7 +77,9 @@ function runUntilBack(experiment: Experiment, entry: TimelineEntry): void {
     stepUs: STEP_US,
     stopWhen: () => !simulation.timeline.isOperating,
   });
-  simulation.endAt(simulation.nowUs + waitUs + (platformOf(deployment) === 'pods' ? workUs : 0));
+  afterwards?.(experiment);
+  const isWorkLeft = platformOf(deployment) === 'pods' && entry.verb.do !== 'deploy';
+  simulation.endAt(simulation.nowUs + waitUs + (isWorkLeft ? workUs : 0));
   let brokenUs = simulation.nowUs;
   const stopWhen = (): boolean => {
     if (!isWorking(simulation)) brokenUs = simulation.nowUs;
@@ -101,33 +114,74 @@ function membershipOf({ cluster }: Simulation, { name }: MasterGroup): string {
     .join();
 }
 
-/** Crashes the master. If a replica takes over, the run is rewound; otherwise it goes on to the master's return. */
-function failsOver(experiment: Experiment, { name }: MasterGroup): boolean {
+/** The harder one first. */
+const MASTER_LOSSES = ['power-off', 'kill'] as const;
+
+/**
+ * Takes the master of `version` down, or its whole host. If a replica takes over and accepts writes, the run is rewound;
+ * otherwise it goes on to the master's return.
+ */
+function failsOver(
+  experiment: Experiment,
+  version: Deployment,
+  name: string | undefined,
+  loss: (typeof MASTER_LOSSES)[number],
+): boolean {
   const { simulation } = experiment;
   const { cluster, nowUs } = simulation;
+  const { scenario } = cluster;
   const master = currentMaster(cluster, name)!;
-  const forUs = 1000 * recoveryMs(cluster.scenario, 'thirdAttempt');
-  const isReplaced = () => currentMaster(cluster, name) !== master;
+  const forUs =
+    1000 *
+    Math.max(
+      ...[scenario, { ...scenario, deployment: version }].map((each) => recoveryMs(each, 'thirdAttempt')),
+    );
+  const host = placementOf(version).hosts.find(({ nodes }) => nodes.includes(master))!;
+  const target =
+    loss === 'kill' || platformOf(version) === 'pods'
+      ? [master]
+      : host.nodes.filter((node) => isPresent(cluster, node));
+  const isReplaced = (): boolean =>
+    currentMaster(cluster, name) !== master &&
+    simulation.nowUs > nowUs + 2 * STEP_US &&
+    (loss === 'kill' || (isWritable(cluster) && simulation.nowUs < nowUs + forUs));
   const rewind = simulation.checkpoint();
   simulation.endAt(nowUs + forUs + 2 * STEP_US);
-  simulation.add({ atUs: nowUs + STEP_US, verb: { do: 'kill', target: [master], forUs } });
+  simulation.add({ atUs: nowUs + STEP_US, verb: { do: loss, target, forUs } });
   experiment.runUntil({ stepUs: STEP_US, stopWhen: isReplaced });
   if (!isReplaced()) return false;
   rewind();
   return true;
 }
 
+/** A rollout must survive only what the cluster has survived before it. */
+function hardestSurvivedLoss(
+  experiment: Experiment,
+  { name }: MasterGroup,
+): (typeof MASTER_LOSSES)[number] | undefined {
+  const { simulation } = experiment;
+  const rewind = simulation.checkpoint();
+  return MASTER_LOSSES.find((loss) => {
+    const isSurvived = failsOver(experiment, simulation.cluster.scenario.deployment, name, loss);
+    rewind();
+    return isSurvived;
+  });
+}
+
 export function judgeOperation(
   experiment: Experiment,
   entry: TimelineEntry,
-): OperationFailure | { readonly downtimeMs: number } {
+  afterwards?: OperatorStep,
+): OperationOutcome {
   const { simulation } = experiment;
   const { cluster, seed } = simulation;
   const { scenario } = cluster;
   const groups = masterGroupsOf(scenario.deployment);
   const before = groups.map((group) => membershipOf(simulation, group));
+  const next = entry.verb.do === 'deploy' ? scenario.next?.deployment : undefined;
+  const survived = next && groups.map((group) => hardestSurvivedLoss(experiment, group));
   simulation.add(entry);
-  runUntilBack(experiment, entry);
+  runUntilBack(experiment, entry, afterwards);
   const run = simulation.said;
   const fail = (outcome: BadOutcome, check: CheckName, text: string, state: string): OperationFailure => {
     simulation.endAt(simulation.nowUs);
@@ -159,13 +213,20 @@ export function judgeOperation(
   }
   const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
   // Sentinels that have lost or doubled their peers look healthy until they are needed.
-  const changed = groups.filter((group, index) => membershipOf(simulation, group) !== before[index]);
-  return changed.every((group) => failsOver(experiment, group))
-    ? { downtimeMs }
-    : fail(
-        'writes-stop',
-        'writes-go-on',
-        'no failover is possible',
-        'the Sentinels no longer know the same peers and replicas',
-      );
+  for (const [index, group] of groups.entries()) {
+    const hasOtherMembers = membershipOf(simulation, group) !== before[index];
+    const loss = survived ? survived[index] : hasOtherMembers && 'kill';
+    const name = next ? nextMasterNameOf(scenario.deployment, next, group.name) : group.name;
+    if (!loss || failsOver(experiment, next ?? scenario.deployment, name, loss)) continue;
+    const state = next
+      ? `writes stop once the master${loss === 'kill' ? ' crashes' : "'s host is lost"}`
+      : 'the Sentinels no longer know the same peers and replicas';
+    return fail(
+      'writes-stop',
+      'writes-go-on',
+      next ? 'the next failover fails' : 'no failover is possible',
+      state,
+    );
+  }
+  return { downtimeMs };
 }

@@ -1,6 +1,7 @@
 /** Runs the routine operations, before and after a healed failover, and judges whether the cluster comes back. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
@@ -21,7 +22,13 @@ import { rolloutTargetsOf } from '../faults/podFaults.ts';
 import { withTestClients } from '../faults/testClients.ts';
 import { Experiment } from './experiment.ts';
 import { type FirstFailover, findFirstFailovers, promotableReplicas } from './firstFailovers.ts';
-import { judgeOperation, type OperationFailure, waitUntilWorking } from './operationOutcome.ts';
+import {
+  judgeOperation,
+  type OperationFailure,
+  type OperationOutcome,
+  type OperatorStep,
+  waitUntilWorking,
+} from './operationOutcome.ts';
 import { singleFaultRun } from './singleFaults.ts';
 import { hasHadTurn, symmetryOf } from './takingTurns.ts';
 
@@ -53,9 +60,10 @@ interface OperationOptions {
   readonly acceptsUnhealthy?: boolean;
   /** The nodes of `deploy`. */
   readonly deployed?: Target;
-  /** Called before each operation, and at the end of each that came back. */
-  readonly prepare?: (experiment: Experiment) => void;
-  readonly inspect?: (experiment: Experiment, operation: OperationCase) => void;
+  /** Called before each operation, after its last step, and once it has been judged. */
+  readonly prepare?: OperatorStep;
+  readonly afterwards?: OperatorStep;
+  readonly inspect?: (experiment: Experiment, outcome: OperationOutcome) => void;
 }
 
 /** An operation is a race, so one seed can pass by chance. A comparison repeats it with these. */
@@ -165,9 +173,10 @@ function healedFailovers(
   const { deployment } = scenario;
   const symmetry = symmetryOf(scenario, []);
   const lifecycleOf = (node: string) =>
-    JSON.stringify(deployment.redis.find(({ name }) => name === node)?.lifecycle);
+    JSON.stringify([nodeIn(deployment, node)?.lifecycle, scenario.next?.replacements[node]]);
   const found: FirstFailover[] = [];
   const isCovered = (replica: string, reached: readonly string[] = []): boolean => {
+    if (scenario.next?.replacements[replica]?.isAdded) return true;
     const masters = [...reached, ...found.map(({ promoted }) => promoted!)];
     return hasHadTurn(
       replica,
@@ -234,11 +243,11 @@ export function runOperations(
           atUs: simulation.nowUs + 1 + index * TRY_OFFSET_US,
           verb: { do: isOperation(result.operation) ? result.operation : ('recreate' as const), target },
         };
-        const outcome = judgeOperation(experiment, entry);
+        const outcome = judgeOperation(experiment, entry, options.afterwards);
         result.runs++;
         if ('downtimeMs' in outcome) result.downtimeMs = Math.max(result.downtimeMs, outcome.downtimeMs);
         else result.failure = outcome;
-        if ('downtimeMs' in outcome) options.inspect?.(experiment, result);
+        options.inspect?.(experiment, outcome);
         for (const text of scriptAssumptionsOf(simulation.cluster.world)) assumptions.add(text);
         rewind();
       }

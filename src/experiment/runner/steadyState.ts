@@ -22,6 +22,7 @@ import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import {
+  isPresent,
   masterForClient,
   processOf,
   runningRedis,
@@ -80,7 +81,10 @@ function areNodesSteady({ cluster }: Simulation): boolean {
   const { state } = cluster.world;
   if (!hasOnlyRoutineEvents(state) || hasScriptConnection(cluster.world)) return false;
   const [servers, sentinels] = [runningRedis(cluster), runningSentinels(cluster)];
-  if (servers.length + sentinels.length < deployment.redis.length + deployment.sentinels.length) return false;
+  const members = [...deployment.redis, ...deployment.sentinels].filter(({ name }) =>
+    isPresent(cluster, name),
+  );
+  if (servers.length + sentinels.length < members.length) return false;
   const serverByRunId = new Map(servers.map((server) => [server.state.runId, server.state]));
   return (
     sentinels.every((sentinel) => isSentinelSteady(sentinel.state, serverByRunId, state.names)) &&

@@ -135,6 +135,14 @@ function setupOf(
   for (const each of [...draft.redis, ...draft.sentinels]) simulated.add(each.node.name);
   const hosts = [...container.hosts.keys(), ...instance.service.extraHosts.keys()];
   const { words, environment, folder, isRoot } = container.call;
+  const { firstStart } = firstStartOf(
+    new Map([...origins].map(([node, origin]) => [node, origin.server])),
+    mounts.map(({ target }) => target),
+  );
+  const readBefore = entryReader(container.files, '');
+  const created = [...files.written].flatMap(([path, { kind }]) =>
+    kind === 'file' && mountOf(files, path) && readBefore(path).length === 0 ? path : [],
+  );
   const definition: ContainerDefinition = {
     name,
     machine: machineOf(nodes[0]!, draft.wiring),
@@ -151,10 +159,7 @@ function setupOf(
     nodes,
     otherHosts: hosts.filter((host) => !simulated.has(host)),
     ...(container.placement.isRestarted && { isRestarted: true }),
-    ...firstStartOf(
-      new Map([...origins].map(([node, origin]) => [node, origin.server])),
-      mounts.map(({ target }) => target),
-    ),
+    ...(firstStart && { firstStart: { ...firstStart, ...(created.length > 0 && { created }) } }),
     at: instance.service.at,
   };
   return { containers: [definition], volumes: volumes.map(({ volume }) => volume) };

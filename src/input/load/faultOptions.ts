@@ -3,7 +3,12 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { namesInUse, placementOf } from '../../domain/deployment/placement.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
-import { ACTION_NAMES, isActionName, isEndedByStart } from '../../domain/scenario/actionTable.ts';
+import {
+  ACTION_NAMES,
+  isActionName,
+  isEndedByStart,
+  MEMBERSHIP_ACTIONS,
+} from '../../domain/scenario/actionTable.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
 import {
   ASSUMED_LOSS_PERCENT,
@@ -109,7 +114,7 @@ function entryValueOf(text: string, deployment: Deployment, firstActionUs: numbe
   const action = isFaultName(kind) ? FAULTS[kind].action : kind;
   if (!isActionName(action))
     reject(`unknown fault ${kind}`, {
-      expected: `one of ${[...STANDARD_FAULT_WORDS, ...OPERATION_NAMES].join(', ')}`,
+      expected: `one of ${[...STANDARD_FAULT_WORDS, ...OPERATION_NAMES, ...MEMBERSHIP_ACTIONS].join(', ')}`,
       hint: typoSuggestion(kind, [...FAULT_BY_WORD.keys(), ...ACTION_NAMES]),
     });
   const groups = words.filter((word) => word !== 'from').map((word) => word.split(','));

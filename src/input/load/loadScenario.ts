@@ -131,8 +131,9 @@ function readNextVersion(root: YamlNode, old: Deployment, problems: Problems): P
   if (!deployment) return {};
   const obstacle = rolloutObstacleOf(old, deployment);
   if (obstacle !== null)
-    addError(problems, node.at, `nextTopology cannot be deployed, because ${obstacle}`, {
-      expected: 'the same nodes, ports, addresses and passwords as in the deployment',
+    addError(problems, node.at, `nextTopology cannot be deployed, because ${obstacle.text}`, {
+      expected:
+        'the same nodes, ports and networks as in the deployment; replacements says which nodes are added or removed',
     });
   const replacements = child(root, 'replacements');
   return {

@@ -40,7 +40,9 @@ function setupSchema(at: Position): z.ZodType<ContainerSetup> {
     ...{ environment: z.record(text, text), workingFolder: text, isRoot: z.boolean(), nodes: texts },
     mounts: z.array(placed(at, { volume: text, target: text, subPath: text, readOnly: z.boolean() })),
     folders: texts.exactOptional(),
-    firstStart: z.looseObject({ written: files, folders: texts.exactOptional(), calls }).exactOptional(),
+    firstStart: z
+      .looseObject({ written: files, folders: texts.exactOptional(), created: texts.exactOptional(), calls })
+      .exactOptional(),
   });
   const kind = z.enum(['emptyDir', 'persistent', 'config']);
   const volume = placed(at, { name: text, kind, files, folders: texts.exactOptional() });

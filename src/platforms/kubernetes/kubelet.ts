@@ -4,6 +4,7 @@
  */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { releaseAddress } from '../../engine/addressTable.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
 import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
@@ -42,7 +43,15 @@ export class Kubelet implements Controller {
 
   /** Takes over the containers of the first start, and begins to probe them. */
   adoptPods(): void {
-    for (const container of this.#context.plan.containers.values()) adoptContainer(this.#context, container);
+    const context = this.#context;
+    for (const container of context.plan.containers.values())
+      if (this.#isMember(context.podOf(container))) adoptContainer(context, container);
+    for (const pod of context.plan.pods.values()) {
+      if (this.#isMember(pod)) continue;
+      Object.assign(context.pod(pod), { phase: 'absent', readySinceUs: null });
+      context.world.state.podNetwork!.endpoints[pod.machine] = 'absent';
+      releaseAddress(context.world.state, pod.machine);
+    }
   }
 
   crashContainers(nodes: readonly string[]): void {
@@ -79,8 +88,10 @@ export class Kubelet implements Controller {
   rollOut(nodes: readonly string[]): void {
     const context = this.#context;
     for (const { workload } of this.#podsOf(nodes)) {
+      // An added pod that has yet to start has the new template already.
       for (const pod of context.plan.workloads.get(workload)!.slice(workload.partition))
-        context.pod(pod).isOutdated = true;
+        context.pod(pod).isOutdated =
+          context.pod(pod).phase === 'started' || context.world.state.processes[pod.process]!.incarnation > 0;
     }
     this.#sync();
   }
@@ -120,7 +131,9 @@ export class Kubelet implements Controller {
   }
 
   areProbesPassing(): boolean {
-    return [...this.#context.plan.containers.values()].every((each) => passesProbes(this.#context, each));
+    return [...this.#context.plan.containers.values()].every(
+      (each) => !this.#isMember(this.#context.podOf(each)) || passesProbes(this.#context, each),
+    );
   }
 
   hostStatuses(): { readonly name: string; readonly isLost: boolean; readonly isCordoned: boolean }[] {
@@ -168,7 +181,16 @@ export class Kubelet implements Controller {
       syncDisruptions(context, pod);
       syncPod(context, pod);
     }
-    for (const [workload, members] of workloads) syncWorkload(context, workload, members);
+    for (const [workload, members] of workloads)
+      syncWorkload(
+        context,
+        workload,
+        members.filter((pod) => this.#isMember(pod)),
+      );
+  }
+
+  #isMember({ process }: PodPlan): boolean {
+    return !this.#context.world.state.processes[process]!.isAbsent;
   }
 
   #podsOf(nodes: readonly string[]): PodPlan[] {

@@ -20,6 +20,8 @@ const POD_EFFECTS: Readonly<Record<KubeletActionName, PodEffect>> = {
   'crash-container': (kubelet, nodes) => kubelet.crashContainers(nodes),
   'delete-pod': (kubelet, nodes) => kubelet.deletePods(nodes),
   drain: (kubelet, nodes, hosts) => kubelet.drain([...hosts, ...kubelet.hostsOf(nodes)]),
+  'add-node': (kubelet, nodes) => kubelet.release(nodes, []),
+  'remove-node': (kubelet, nodes) => kubelet.deletePods(nodes),
   rollout: (kubelet, nodes) => kubelet.rollOut(nodes),
 };
 

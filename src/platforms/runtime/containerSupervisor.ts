@@ -1,4 +1,5 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import type { World } from '../../engine/world.ts';
 import type { Supervisor } from '../../simulation/run/platform.ts';
 import { isScriptedNode } from '../../simulation/run/scriptedNodes.ts';
@@ -38,6 +39,19 @@ export function containerSupervisor(world: World, deployment: Deployment): Super
     replace(node, replacement) {
       if (isScripted(node)) runtime.replace([node], replacement);
       return isScripted(node);
+    },
+    empty(node) {
+      const { containers, volumes } = deployment.containerSetup!;
+      const pod = podOfNode(deployment, node)?.pod.name;
+      for (const { name, machine, nodes, mounts, firstStart } of containers) {
+        if (machine !== pod && !nodes.includes(node)) continue;
+        runtime.clearLayer(name);
+        for (const path of firstStart?.created ?? [])
+          runtime.filesOf(name).written.set(path, { kind: 'gone' });
+        for (const volume of volumes)
+          if (pod && volume.kind !== 'config' && mounts.some((mount) => mount.volume === volume.name))
+            runtime.clearVolume(volume.name);
+      }
     },
     revertConfig(node) {
       if (!isScripted(node)) return false;

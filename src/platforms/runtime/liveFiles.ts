@@ -5,10 +5,13 @@
 import { posix } from 'node:path';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
+import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
 import { rewrittenConf } from '../../domain/deployment/config/rewrittenConf.ts';
+import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { World } from '../../engine/world.ts';
+import { configVersionsOf } from '../../simulation/run/currentDeployment.ts';
 import { memoize } from '../../util/memoize.ts';
 import {
   type ContainerFiles,
@@ -133,7 +136,11 @@ export class LiveFiles {
       if (!isWanted(location)) continue;
       files.synced = config;
       const old = this.#stores.read(location) ?? imageLayerOf(node.container).get(files.configPath!);
-      const saved = { ...node.server, config } as RedisNode | SentinelNode;
+      const versions = configVersionsOf(this.#world.plan.programs[node.process]!);
+      const saved = {
+        ...node.server,
+        config: withSavedLogin(config as ServerConfig, ...versions, node.server?.server),
+      } as RedisNode | SentinelNode;
       const text = rewrittenConf(old?.kind === 'file' ? old.text : '', saved);
       files.text = files.rewritten = text;
       this.#stores.write(location, { kind: 'file', text, executable: false, origin: null });

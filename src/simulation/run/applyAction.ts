@@ -10,6 +10,7 @@ import type { Action, ActionOf } from '../../domain/scenario/actionSyntax.ts';
 import { type ActionName, actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import * as effects from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
+import { updateMembers } from './membership.ts';
 import { cancelOomRestarts } from './oomRestarts.ts';
 import { supervisorOf } from './platform.ts';
 
@@ -101,6 +102,11 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   'rolling-restart': hasSteps,
   'rolling-reboot': hasSteps,
   deploy: hasSteps,
+  'add-node': (cluster, [names = []]) => effects.start(cluster, names),
+  'remove-node'(cluster, [names = []]) {
+    cancelOomRestarts(cluster, names);
+    effects.stop(cluster, names);
+  },
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */
@@ -110,7 +116,8 @@ export function affectedNodes(action: Action, groups: TargetGroups, { wiring }: 
 }
 
 export function applyAction(cluster: Cluster, groups: TargetGroups, action: Action): ActionResult {
-  const rest = supervisorOf(cluster.world)?.apply(action, groups) ?? groups;
+  const members = groups.map((nodes) => updateMembers(cluster, nodes, action));
+  const rest = supervisorOf(cluster.world)?.apply(action, members) ?? members;
   const result = (EFFECTS[action.do] as Effect<Action>)(cluster, rest, action) ?? {};
   if (!isEndedByStart(action.do) || !('target' in action)) return result;
   cancelOomRestarts(cluster, rest.flat());

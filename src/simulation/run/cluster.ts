@@ -18,6 +18,7 @@ import { tlsOf } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { groupsOf, placementOf } from '../../domain/deployment/placement.ts';
 import type { ContainerSetup } from '../../domain/deployment/platforms/containerSetup.ts';
 import { inClusterEndpoint } from '../../domain/deployment/platforms/pods.ts';
@@ -42,6 +43,7 @@ import { memoize } from '../../util/memoize.ts';
 import { followVersions } from './currentDeployment.ts';
 import { addressPlanOf } from './dynamicAddresses.ts';
 import { clientProcessNames, hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
+import { clientVersionsOf } from './nextClients.ts';
 import { platformFor } from './platform.ts';
 import { proxyPrograms } from './proxies.ts';
 import { hasContainer } from './scriptedNodes.ts';
@@ -58,6 +60,8 @@ export interface SimulationMode {
   readonly clockOffsetUs?: number;
   /** Nodes that stay down until an action starts them. */
   readonly notStarted?: ReadonlySet<string>;
+  /** The nodes that later entries will add. Default: those of the scenario's timeline. */
+  readonly absent?: readonly string[];
   /** Replaces the deployment's containers by a superset, in which a user can run commands. */
   readonly containerSetup?: ContainerSetup;
   /** Wraps each client's program, for example to trace its traffic. */
@@ -281,6 +285,9 @@ function clientProgram(plan: ClientPlan, spec: ClientSpec, machine: number): Pro
     : createProgram(spec.name, machine, 0, libraryBehaviour, applicationSpec(spec, library, busy), times);
 }
 
+const withNextSpec = (program: Program, nextSpec: unknown): Program =>
+  !nextSpec || JSON.stringify(nextSpec) === JSON.stringify(program.spec) ? program : { ...program, nextSpec };
+
 function randomPhaseUs(periodUs: number, concern: string, seed: number): number {
   return below(bitsOf(seed, concern), periodUs);
 }
@@ -301,9 +308,11 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
       // A library cannot connect without the Sentinels, so the generic client takes over beside a later master.
       const { library: _, ...generic } = client;
       const plan = { ...(client.followsMaster && name !== client.name ? generic : client), name };
-      const spec = clientSpec(plan, scenario, layout, seed);
+      const [spec = null, nextSpec] = clientVersionsOf(plan, scenario).map((each) =>
+        clientSpec(...each, layout, seed),
+      );
       if (spec === null) continue;
-      const own = clientProgram(plan, spec, machineOf.get(name)!);
+      const own = withNextSpec(clientProgram(plan, spec, machineOf.get(name)!), nextSpec);
       programs.push(mode.overhear?.(own) ?? own);
     }
   }
@@ -356,7 +365,9 @@ function addOperators(
   for (const node of [...scenario.deployment.redis, ...scenario.deployment.sentinels]) {
     operators.set(node.name, programs.length);
     const spec = { port: node.config.port, ...operatorCredentials(node) };
-    programs.push(operatorProgram(node.name, machineOf.get(node.name)!, spec));
+    const next = scenario.next && nodeIn(scenario.next.deployment, node.name);
+    const nextSpec = next && { ...spec, ...operatorCredentials(next) };
+    programs.push(withNextSpec(operatorProgram(node.name, machineOf.get(node.name)!, spec), nextSpec));
   }
   const host = machines.findIndex(({ name }) => name === HOST_NETWORK);
   if (host >= 0) {

@@ -4,7 +4,7 @@ import { bitsOf, type Range, within } from '../../../models/random.ts';
 import { redisView } from '../../../models/redis/index.ts';
 import { proxyInstancesOf } from '../../domain/deployment/platforms/proxy.ts';
 import type { Cluster } from './cluster.ts';
-import { runningRedis } from './nodeRoles.ts';
+import { isPresent, runningRedis } from './nodeRoles.ts';
 import { supervisorOf } from './platform.ts';
 
 /**
@@ -65,7 +65,9 @@ export function namesOutOfSync(cluster: Cluster): string[] {
     const { loading, link } = redisView(state);
     if (!loading && link !== 'down') inSync.add(name);
   }
-  return cluster.scenario.deployment.redis.map(({ name }) => name).filter((name) => !inSync.has(name));
+  return cluster.scenario.deployment.redis
+    .map(({ name }) => name)
+    .filter((name) => !inSync.has(name) && isPresent(cluster, name));
 }
 
 /** Starts the Sentinels, the proxies, and the operator processes that send the timeline's commands. */

@@ -1,8 +1,12 @@
 /** Follows which version of the deployment each node runs. That is part of the world's state, so it can be rewound. */
 
+import type { RedisSpec } from '../../../models/redis/spec.ts';
+import type { SentinelSpec } from '../../../models/sentinel/state.ts';
+import type { ServerConfig } from '../../domain/deployment/config/configChanges.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { mixVersions, type NextVersion } from '../../domain/scenario/nextVersion.ts';
 import type { World } from '../../engine/world.ts';
+import type { Program } from '../../engine/worldPlan.ts';
 
 export type CurrentDeployment = (world: World) => Deployment;
 
@@ -21,4 +25,9 @@ export function followVersions(deployment: Deployment, next: NextVersion | undef
 /** The nodes run the next version from their next start. */
 export function markReplaced({ state }: World, nodes: readonly string[]): void {
   for (const process of state.processes) if (nodes.includes(process.name)) process.isReplaced = true;
+}
+
+/** The configs of a server or Sentinel in the first and in the next version. */
+export function configVersionsOf({ spec, nextSpec = spec }: Program): [ServerConfig, ServerConfig] {
+  return [(spec as RedisSpec | SentinelSpec).config, (nextSpec as RedisSpec | SentinelSpec).config];
 }

@@ -4,7 +4,7 @@ import { bitsOf } from '../../../models/random.ts';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { addressPoolsOf } from '../../domain/deployment/placement.ts';
+import { addressPoolsOf, chosenAddressesOf } from '../../domain/deployment/placement.ts';
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { World } from '../../engine/world.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
@@ -30,8 +30,7 @@ export function addressPlanOf(
       order.flatMap((nodes) => shuffled(nodes, seed, 'first-start')).map((node) => machineOf.get(node)!),
     ),
   ]);
-  const dynamic = [...(deployment.wiring.dynamicAddresses?.values() ?? [])].flat(2);
-  const fixed = [...deployment.addresses.keys()].filter((node) => !dynamic.includes(node));
+  const fixed = [...chosenAddressesOf(deployment).keys()];
   return { addressPools, fixedAddresses: fixed.flatMap((node) => machineOf.get(node) ?? []) };
 }
 

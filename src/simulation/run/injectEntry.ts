@@ -1,15 +1,16 @@
 /** Adds a timeline entry that a program passes to a running simulation. */
 
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
+import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import { isActionName } from '../../domain/scenario/actionTable.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
 import { isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
-import type { Action, Target } from '../../domain/scenario/scenario.ts';
+import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { isRecord, warnIfMeantAsSeconds, warnOnce } from '../../util/parsing/options.ts';
 import { durationText } from '../../util/text/durations.ts';
-import { formatMs } from '../../util/text/format.ts';
-import { resolveTarget } from './nodeRoles.ts';
+import { formatList, formatMs } from '../../util/text/format.ts';
+import { isPresent, resolveTarget } from './nodeRoles.ts';
 import type { Simulation } from './simulation.ts';
 
 /** A property test may draw zero nodes. */
@@ -30,6 +31,22 @@ function hasNoTargets(entry: unknown): boolean {
 export function warnOfRejectedCommands({ timeline }: Simulation): void {
   if (timeline.entries.some(({ verb }) => 'words' in verb))
     rejectedCommandTexts(timeline.actions()).forEach(warnOnce);
+}
+
+/** A replay would start without these nodes, so they must not have run. */
+function assertWereAbsent(
+  { cluster, prepared: { scenario } }: Simulation,
+  entry: TimelineEntry,
+  source: string,
+): void {
+  const timeline = [...scenario.timeline, entry].sort((a, b) => a.atUs - b.atUs);
+  const running = absentAtStart({ ...scenario, timeline }).filter(
+    (node) => isPresent(cluster, node) && !absentAtStart(scenario).includes(node),
+  );
+  if (running.length > 0)
+    throw new RangeError(
+      `${source}: the run has started with ${formatList(running)}. Inject remove-node first, or, with defineCluster, inject add-node with at before the run advances.`,
+    );
 }
 
 /**
@@ -57,7 +74,8 @@ export function injectEntry(
     throw new RangeError(
       `${source}: at: ${durationText(atUs)} has passed; it counts from time zero, and it is now ${formatMs(nowUs / 1000)}. Leave it out to act now.`,
     );
-  for (const entry of withRejoin({ atUs: Math.max(atUs, nowUs + 1), verb }, timeline.entries, names))
-    simulation.add(entry);
+  const own = { atUs: Math.max(atUs, nowUs + 1), verb };
+  if (verb.do === 'add-node') assertWereAbsent(simulation, own, source);
+  for (const entry of withRejoin(own, timeline.entries, names)) simulation.add(entry);
   return verb;
 }

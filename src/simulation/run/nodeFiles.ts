@@ -1,16 +1,18 @@
 /** What an operation does to the files of a node that is down. The supervisor does it for a node with a start script. */
 
-import type { RedisDisk, RedisSpec } from '../../../models/redis/index.ts';
-import type { SentinelDisk, SentinelSpec } from '../../../models/sentinel/index.ts';
+import type { RedisDisk } from '../../../models/redis/index.ts';
+import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/config/configChanges.ts';
+import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { ComposeLifecycle, Deployment } from '../../domain/deployment/deployment.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
+import { chosenAddressesOf } from '../../domain/deployment/placement.ts';
+import { platformOf } from '../../domain/scenario/operations.ts';
+import { reconnect } from '../../engine/containerNetwork.ts';
 import type { Cluster } from './cluster.ts';
-import { markReplaced } from './currentDeployment.ts';
+import { configVersionsOf, markReplaced } from './currentDeployment.ts';
 import { processOf } from './nodeRoles.ts';
 import { supervisorOf } from './platform.ts';
-
-const nodeIn = ({ redis, sentinels }: Deployment, node: string) =>
-  [...redis, ...sentinels].find(({ name }) => name === node);
 
 export const lifecycleIn = (deployment: Deployment, node: string): ComposeLifecycle =>
   nodeIn(deployment, node)?.lifecycle ?? {};
@@ -42,17 +44,52 @@ export function removeContainer(
   Object.assign(disk, data);
 }
 
+/** Gives a node the files that it has before its first start. */
+export function emptyNode(cluster: Cluster, node: string): void {
+  if (nodeIn(cluster.scenario.deployment, node) === undefined) return;
+  supervisorOf(cluster.world)?.empty(node);
+  revertConfig(cluster, node);
+  const disk = diskOf(cluster, node);
+  if ('rdb' in disk) disk.rdb = disk.aof = null;
+}
+
+/** A container takes the fixed address of its next version when it starts. */
+function readdress(cluster: Cluster, node: string): void {
+  const { world, scenario } = cluster;
+  const address = scenario.next && chosenAddressesOf(scenario.next.deployment).get(node);
+  if (
+    !address ||
+    !world.state.containerNetwork ||
+    address === chosenAddressesOf(scenario.deployment).get(node)
+  )
+    return;
+  const { machine } = processOf(cluster, node);
+  const first = world.plan.machines[machine]!;
+  const aliases = [...world.plan.aliases].flatMap(([alias, target]) =>
+    target === first.address ? alias : [],
+  );
+  reconnect(world, machine, { names: [first.name, ...aliases], address });
+}
+
 export function replaceNode(cluster: Cluster, node: string): void {
   const { world, scenario, processByName } = cluster;
-  if (nodeIn(scenario.deployment, node) === undefined) return;
+  const own = nodeIn(scenario.deployment, node);
+  if (own === undefined) return;
   const replacement = scenario.next?.replacements[node] ?? {};
+  const [before, after] = configVersionsOf(world.plan.programs[processByName.get(node)!]!);
+  readdress(cluster, node);
+  if (replacement.editsSavedConfig)
+    setSavedConfig(cluster, node, applyConfigChanges(savedConfigOf(cluster, node) ?? before, before, after));
   if (supervisorOf(world)?.replace(node, replacement)) return;
   markReplaced(world, [node]);
-  const { spec, nextSpec = spec } = world.plan.programs[processByName.get(node)!]!;
-  const [before, after] = [spec, nextSpec].map((each) => (each as RedisSpec | SentinelSpec).config);
   const saved = replacement.losesConfig ? null : savedConfigOf(cluster, node);
-  // The file is as it was, so the changes are on the command line, which overrides it.
-  setSavedConfig(cluster, node, saved && applyConfigChanges(saved, before!, after!));
+  // A new container finds the file as it was, so its changes are on the command line, which overrides all but a login.
+  const isOnCommandLine =
+    platformOf(scenario.deployment) === 'containers' &&
+    !replacement.keepsContainer &&
+    own.configFile === 'writable';
+  const kept = saved && isOnCommandLine ? withSavedLogin(saved, before, after, own.server) : saved;
+  setSavedConfig(cluster, node, kept && applyConfigChanges(kept, before, after));
   const disk = diskOf(cluster, node);
   if ('rdb' in disk && replacement.losesData) disk.rdb = disk.aof = null;
 }

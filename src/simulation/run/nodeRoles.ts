@@ -18,6 +18,9 @@ export function processOf(cluster: Cluster, name: string): Process {
   return cluster.world.state.processes[cluster.processByName.get(name)!]!;
 }
 
+/** False before a node is added, and after it is removed. */
+export const isPresent = (cluster: Cluster, name: string): boolean => !processOf(cluster, name)?.isAbsent;
+
 interface RunningNode<State> {
   name: string;
   state: State;
@@ -107,6 +110,8 @@ export function resolveTarget(context: SimulationContext, target: Target): strin
 
 function resolveWord({ cluster, recorder }: SimulationContext, word: string): readonly string[] {
   const { redis, sentinels } = cluster.scenario.deployment;
+  const present = (nodes: readonly { readonly name: string }[]): string[] =>
+    nodes.flatMap(({ name }) => (isPresent(cluster, name) ? name : []));
   switch (word) {
     case '@master':
       return [currentMaster(cluster) ?? redis[0]!.name];
@@ -115,11 +120,9 @@ function resolveWord({ cluster, recorder }: SimulationContext, word: string): re
         .filter(({ state }) => redisView(state).role === 'replica')
         .map(({ name }) => name);
     case ALL_NODES:
-      return [...redis, ...sentinels, ...proxyInstancesOf(cluster.scenario.deployment)].map(
-        ({ name }) => name,
-      );
+      return present([...redis, ...sentinels, ...proxyInstancesOf(cluster.scenario.deployment)]);
     case '@sentinels':
-      return sentinels.map(({ name }) => name);
+      return present(sentinels);
     case '@leader': {
       const elected = recorder.announcements.findLast(({ event }) => event === '+elected-leader');
       return [elected?.node ?? sentinels[0]!.name];

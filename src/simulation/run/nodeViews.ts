@@ -6,11 +6,13 @@ import { type SentinelState, sentinelViews } from '../../../models/sentinel/inde
 import type { FinalView } from '../../domain/runResult/runDocument.ts';
 import { presentNodeAt, reportedNodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
-import { processOf } from './nodeRoles.ts';
+import { isPresent, processOf } from './nodeRoles.ts';
 
 export function finalViews(cluster: Cluster): FinalView[] {
   const { redis, sentinels } = cluster.scenario.deployment;
-  return [...redis, ...sentinels].flatMap(({ name }) => nodeViewsOf(cluster, name));
+  return [...redis, ...sentinels].flatMap(({ name }) =>
+    isPresent(cluster, name) ? nodeViewsOf(cluster, name) : [],
+  );
 }
 
 /** Returns the views of one node. A Sentinel has one for each monitored master. */

@@ -7,19 +7,19 @@ import { redisView } from '../../../models/redis/index.ts';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
-import { type OperationName, type PlatformName, platformOf } from '../../domain/scenario/operations.ts';
+import type { OperationName, PlatformName } from '../../domain/scenario/operations.ts';
 import type { Action } from '../../domain/scenario/scenario.ts';
 import { OPERATION_PAUSE_MS, REBOOT_MS, recoveryMs } from '../../domain/scenario/timeSpans.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { NodeNames } from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
 import { isHealthy } from './clusterHealth.ts';
-import { lifecycleIn, removeContainer, replaceNode, revertConfig } from './nodeFiles.ts';
-import { processOf, runningRedis } from './nodeRoles.ts';
+import { lifecycleIn, removeContainer, revertConfig } from './nodeFiles.ts';
+import { isPresent, processOf, runningRedis } from './nodeRoles.ts';
 import { supervisorOf } from './platform.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
 
-interface OperationHost {
+export interface OperationHost {
   readonly cluster: Cluster;
   /** False for the target `all`. */
   readonly hasOrder: boolean;
@@ -28,29 +28,38 @@ interface OperationHost {
   finish(): void;
 }
 
-type Procedure = (host: OperationHost, nodes: NodeNames, done: () => void) => void;
+export type Procedure = (host: OperationHost, nodes: NodeNames, done: () => void) => void;
 
 /** About what Docker takes to stop or start a container. */
 const STEP_US = 500_000;
 const START_RETRIES = 3;
 
-function waitFor(host: OperationHost, isMet: () => boolean, next: () => void, leftUs = Infinity): void {
+export function waitFor(
+  host: OperationHost,
+  isMet: () => boolean,
+  next: () => void,
+  leftUs = Infinity,
+): void {
   host.after(STEP_US, () => (isMet() || leftUs <= 0 ? next() : waitFor(host, isMet, next, leftUs - STEP_US)));
 }
 
-function inTurn(nodes: NodeNames, step: (node: string, next: () => void) => void, done: () => void): void {
+export function inTurn(
+  nodes: NodeNames,
+  step: (node: string, next: () => void) => void,
+  done: () => void,
+): void {
   if (nodes.length === 0) done();
   else step(nodes[0]!, () => inTurn(nodes.slice(1), step, done));
 }
 
-const patienceUs = ({ scenario }: Cluster): number => 1000 * recoveryMs(scenario, 'failoverAndRepair');
+export const patienceUs = ({ scenario }: Cluster): number => 1000 * recoveryMs(scenario, 'failoverAndRepair');
 
 function lifecycleOf(cluster: Cluster, node: string): ComposeLifecycle {
   const { deployment, next } = cluster.scenario;
   return lifecycleIn((processOf(cluster, node).isReplaced && next?.deployment) || deployment, node);
 }
 
-function hasExited(cluster: Cluster, node: string): boolean {
+export function hasExited(cluster: Cluster, node: string): boolean {
   return !(supervisorOf(cluster.world)?.isRunning(node) ?? processOf(cluster, node).status !== 'down');
 }
 
@@ -59,7 +68,7 @@ function roleOf(cluster: Cluster, node: string): string | undefined {
   return server && redisView(server.state).role;
 }
 
-const stopAll: Procedure = (host, nodes, done) => {
+export const stopAll: Procedure = (host, nodes, done) => {
   host.apply({ do: 'stop', target: nodes });
   waitFor(host, () => nodes.every((node) => hasExited(host.cluster, node)), done);
 };
@@ -87,7 +96,7 @@ interface StartRule {
   readonly limitUs?: number;
 }
 
-function startWhen(
+export function startWhen(
   host: OperationHost,
   nodes: NodeNames,
   { mayStart, beforeStart, limitUs }: StartRule,
@@ -99,7 +108,10 @@ function startWhen(
       const target = ready();
       const rest = pending.filter((node) => !target.includes(node));
       for (const node of target) beforeStart?.(node);
-      if (target.length > 0) host.apply({ do: 'start', target });
+      const present = target.filter((node) => isPresent(host.cluster, node));
+      const added = target.filter((node) => !present.includes(node));
+      if (present.length > 0) host.apply({ do: 'start', target: present });
+      if (added.length > 0) host.apply({ do: 'add-node', target: added });
       if (target.length > 0 && rest.length > 0) startNext(rest);
       else
         retryStarts(
@@ -114,7 +126,7 @@ function startWhen(
 }
 
 /** Whether none of the dependencies is pending, and each has reached its state. */
-function areMet(
+export function areMet(
   cluster: Cluster,
   needs: ComposeLifecycle['dependsOn'],
   nodes: NodeNames,
@@ -195,14 +207,14 @@ const restartInOrder: Procedure = (host, nodes, done) => {
   stopAll(host, nodes, () => inTurn(nodes, start, done));
 };
 
-function whenHealthy(host: OperationHost, next: () => void): void {
+export function whenHealthy(host: OperationHost, next: () => void): void {
   const { cluster } = host;
   host.after(1000 * OPERATION_PAUSE_MS, () =>
     waitFor(host, () => isHealthy(cluster), next, patienceUs(cluster)),
   );
 }
 
-function restartOneByOne(
+export function restartOneByOne(
   host: OperationHost,
   nodes: NodeNames,
   done: () => void,
@@ -222,37 +234,6 @@ function restartOneByOne(
     done,
   );
 }
-
-const replaceOneByOne: Procedure = (host, nodes, done) =>
-  restartOneByOne(host, nodes, done, (node) => replaceNode(host.cluster, node));
-
-/**
- * `docker compose up -d` stops and replaces all changed containers, each after those that it depends on, before it
- * starts any. It leaves alone those of which only mounted files were edited, so they are restarted afterwards.
- */
-const deployContainers: Procedure = (host, nodes, done) => {
-  const { cluster } = host;
-  const { next, deployment } = cluster.scenario;
-  const restarted = nodes.filter((node) => next?.replacements[node]?.keepsContainer);
-  const recreated = nodes.filter((node) => !restarted.includes(node));
-  const needsOf = (node: string) => lifecycleIn(next?.deployment ?? deployment, node).dependsOn;
-  const mayStart = (node: string, pending: NodeNames) => areMet(cluster, needsOf(node), recreated, pending);
-  const restartOthers = () =>
-    restarted.length === 0 ? done() : whenHealthy(host, () => replaceOneByOne(host, restarted, done));
-  const stopNext = (running: NodeNames): void => {
-    const waiting = running.filter((node) => running.some((other) => needsOf(node)?.[other]));
-    // A topology can state a cycle.
-    const later = waiting.length < running.length ? waiting : [];
-    const target = running.filter((node) => !later.includes(node));
-    stopAll(host, target, () => {
-      for (const node of target) replaceNode(cluster, node);
-      if (later.length > 0) stopNext(later);
-      else startWhen(host, recreated, { mayStart, limitUs: patienceUs(cluster) }, restartOthers);
-    });
-  };
-  if (recreated.length === 0) replaceOneByOne(host, restarted, done);
-  else stopNext(recreated);
-};
 
 /** The master's host comes last. Docker starts the containers together, whatever their dependencies. */
 const rebootInTurn: Procedure = (host, nodes, done) => {
@@ -279,7 +260,12 @@ const rebootInTurn: Procedure = (host, nodes, done) => {
 };
 
 /** With `OrderedReady`, a StatefulSet ends a pod only after all those with a higher ordinal. */
-const scaleToZeroAndBack: Procedure = (host, nodes, done) => {
+export function endPods(
+  host: OperationHost,
+  action: 'stop' | 'remove-node',
+  nodes: NodeNames,
+  done: () => void,
+): void {
   const { world, scenario } = host.cluster;
   const podOf = (node: string) => podOfNode(scenario.deployment, node);
   const exists = (node: string) =>
@@ -299,19 +285,21 @@ const scaleToZeroAndBack: Procedure = (host, nodes, done) => {
   const stopNext = (running: NodeNames): void => {
     const later = running.filter((node) => running.some((other) => waitsFor(node, other)));
     const target = running.filter((node) => !later.includes(node));
-    host.apply({ do: 'stop', target });
+    host.apply({ do: action, target });
     waitFor(
       host,
       () => !target.some(exists),
-      () => {
-        if (later.length > 0) return stopNext(later);
-        host.apply({ do: 'start', target: nodes });
-        done();
-      },
+      () => (later.length > 0 ? stopNext(later) : done()),
     );
   };
   stopNext(nodes);
-};
+}
+
+const scaleToZeroAndBack: Procedure = (host, nodes, done) =>
+  endPods(host, 'stop', nodes, () => {
+    host.apply({ do: 'start', target: nodes });
+    done();
+  });
 
 const byKubernetes =
   (name: 'delete-pod' | 'rollout'): Procedure =>
@@ -320,33 +308,23 @@ const byKubernetes =
     done();
   };
 
-const PROCEDURES: Readonly<Record<PlatformName, Record<OperationName, Procedure>>> = {
+export const RESTARTS: Readonly<Record<PlatformName, Record<Exclude<OperationName, 'deploy'>, Procedure>>> = {
   hosts: {
     restart: restartInOrder,
     recreate: restartInOrder,
     'rolling-restart': restartOneByOne,
-    deploy: replaceOneByOne,
     'rolling-reboot': rebootInTurn,
   },
   containers: {
     restart: restartContainers,
     recreate: recreateContainers,
     'rolling-restart': restartOneByOne,
-    deploy: deployContainers,
     'rolling-reboot': rebootInTurn,
   },
   pods: {
     restart: scaleToZeroAndBack,
     recreate: byKubernetes('delete-pod'),
     'rolling-restart': byKubernetes('rollout'),
-    deploy: byKubernetes('rollout'),
     'rolling-reboot': rebootInTurn,
   },
 };
-
-export function beginOperation(name: OperationName, targets: NodeNames, host: OperationHost): void {
-  const { scenario, processByName } = host.cluster;
-  const nodes = targets.filter((node) => processByName.has(node));
-  if (nodes.length === 0) host.finish();
-  else host.after(0, () => PROCEDURES[platformOf(scenario.deployment)][name](host, nodes, host.finish));
-}

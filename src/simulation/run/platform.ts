@@ -47,6 +47,8 @@ export interface Supervisor extends Controller {
   remove(node: string): boolean;
   /** Gives a node that is down its next version. Returns false if the simulator must. */
   replace(node: string, replacement: Replacement): boolean;
+  /** Discards all that the starts of a node have written, in its volumes too. */
+  empty(node: string): void;
   /** Restores the config file that a node first had. Returns false if the simulator must. */
   revertConfig(node: string): boolean;
   /** Undefined if the node's process decides. A container can outlive it. */

@@ -23,7 +23,7 @@ export function worstOutcomeOf(
     const text = `at the end, ${describeHealthProblem(problem)}`;
     if (problem.code === 'master-count' && hasExtraMaster(run, deployment))
       found.push({ outcome: 'two-masters', text });
-    if (problem.code === 'out-of-sync' || problem.code === 'lagging')
+    if (['out-of-sync', 'lagging', 'follows-replica'].includes(problem.code))
       found.push({ outcome: 'never-in-sync', text });
   }
   return worstFirst(found)[0];

@@ -8,6 +8,7 @@ import type { Emitter } from 'mitt';
 import { EVENTS } from '../../../models/events.ts';
 import { bitsOf, within } from '../../../models/random.ts';
 import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
+import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import {
@@ -29,6 +30,7 @@ import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
 import { LazyDocument } from './lazyRunResult.ts';
 import { connectionNamesOf } from './machineLayout.ts';
+import { setAbsent } from './membership.ts';
 import { detailedViewsOf } from './nodeViews.ts';
 import { addOomRestarts } from './oomRestarts.ts';
 import { outageWaitOf } from './outageWait.ts';
@@ -45,7 +47,11 @@ export function withEventTimes(prepared: PreparedRun, seed: number, mode = DEFAU
   const { scenario } = prepared;
   if (scenario.timeline.every(({ after }) => after === undefined)) return prepared;
   const timeline = scenario.timeline.filter(({ after }) => after === undefined);
-  const trial = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed, mode);
+  const absent = absentAtStart(scenario);
+  const trial = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed, {
+    ...mode,
+    absent,
+  });
   const timed = timeAwaitedEntries(scenario.timeline, trial);
   return { ...prepared, scenario: { ...trial.prepared.scenario, timeline: timed } };
 }
@@ -80,11 +86,14 @@ export class Simulation implements SimulationContext {
     world.onProgress = assertHeapHasRoom;
     this.recorder = new Recorder(world);
     dataHistoryOf(this.cluster);
-    const outOfSync = startDataNodes(this.cluster, mode.notStarted);
+    const absent = mode.absent ?? absentAtStart(scenario);
+    setAbsent(this.cluster, absent, true);
+    const notStarted = new Set([...(mode.notStarted ?? []), ...absent]);
+    const outOfSync = startDataNodes(this.cluster, notStarted);
     this.sentinelsStartUs = world.nowUs;
     this.zeroUs = world.nowUs + within(bitsOf(seed, 'settle'), scenario.settleUs);
     constructSteadyState(this);
-    startSentinels(this.cluster, mode.notStarted);
+    startSentinels(this.cluster, notStarted);
     if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));
     this.timeline = new Timeline(this);
     this.#startClients();

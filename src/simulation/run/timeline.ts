@@ -19,9 +19,9 @@ import { rememberState } from '../../engine/rememberState.ts';
 import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
+import { beginOperation } from './beginOperation.ts';
 import { followMasters } from './followMaster.ts';
 import { resolveTarget } from './nodeRoles.ts';
-import { beginOperation } from './operationSteps.ts';
 import { supervisorOf } from './platform.ts';
 import type { SimulationContext } from './simulationContext.ts';
 

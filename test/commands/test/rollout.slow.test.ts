@@ -1,30 +1,28 @@
-import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
-import { prepare } from '../../../src/index.ts';
+import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
+import { prepare, simulate } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
+import { copyOf, type Edit, withNodes } from '../../support/editedExamples.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-
-type Edit = [string | RegExp, string];
-
-function copyOf(example: string, edits: Edit[]) {
-  const folder = temporaryFolder();
-  cpSync(join('examples', example), folder, { recursive: true });
-  for (const name of readdirSync(folder, { recursive: true })) {
-    const file = join(folder, String(name));
-    if (!statSync(file).isFile()) continue;
-    const edited = edits.reduce((text, [from, to]) => text.replaceAll(from, to), readFileSync(file, 'utf8'));
-    writeFileSync(file, edited);
-  }
-  return folder;
-}
 
 /** `shared` applies to both versions. */
 function rolloutOf(example: string, change: Edit[], shared: Edit[] = [], folder: string | null = null) {
   const [old, next] = [shared, [...shared, ...change]].map((edits) => prepare(copyOf(example, edits)));
   const rollout = checkRollout(old, next, { seed: 1 }, folder);
-  return { ...rollout, text: [rollout.difference?.text, ...rollout.notes].join(' ') };
+  const [difference] = rollout.differences;
+  const sentences = rollout.differences.flatMap(({ text, advice = [] }) => [
+    text,
+    ...advice.map((row) => row.join(': ')),
+  ]);
+  return { ...rollout, difference, text: [...sentences, ...rollout.notes].join(' ') };
+}
+
+function replayOf(command) {
+  const prepared = prepare(command.split(' ')[2]);
+  return simulate(prepared, prepared.scenario.seed);
 }
 
 const WITHOUT_AOF: Edit = ['appendonly yes', 'appendonly no'];
@@ -109,14 +107,87 @@ describe('with Compose', () => {
   });
 
   test.each([
-    ['a password', [withOption('--requirepass new-secret --masterauth new-secret')]],
     ['nodes', [['sentinel-3', 'sentinel-4']]],
-    ['addresses', [['172.29.0.23', '172.29.0.24']]],
-  ])('a change of %s is not checked', (subject, change) => {
-    const { status, text } = rolloutOf('ci', change);
-    expect(status).toBe('not-checked');
-    expect(text).toMatch(new RegExp(`Rollout not checked: .*${subject}`));
-    expect(text).not.toContain('new-secret');
+    ['ports', [['6379', '6380'], withOption('--port 6380')]],
+  ])('a change of %s is a warning', (subject, change) => {
+    const { status, text, difference } = rolloutOf('ci', change);
+    expect([status, difference.status]).toEqual(['not-checked', 'new-warning']);
+    expect(text).toMatch(new RegExp(`Rollout not checked: ${subject}`));
+  });
+
+  const FIVE = withNodes('sentinel', 4, 5);
+  const THREE: Edit = [/^ {2}sentinel-[45]:\n(?: {4}.*\n)+/gm, ''];
+  test.each([
+    ['removed Sentinels', 'ci', [THREE], FIVE, /Cause: .*3 run, but 5 are known.*Fix: .*SENTINEL RESET/],
+    [
+      'removed Sentinels and a lower quorum',
+      'ci',
+      [THREE, ['6379 3', '6379 2']],
+      [...FIVE, ['6379 2', '6379 3']],
+      /Fix: .*quorum 2.*RESET/,
+    ],
+    [
+      'a new master name',
+      'ci',
+      [['mymaster', 'orders']],
+      [],
+      /Cause: The master name orders is unknown.*Fix: .*MONITOR/,
+    ],
+    [
+      'new addresses',
+      'ci',
+      [
+        ['172.29.0.1', '172.29.0.5'],
+        ['.528/', '.128/'],
+      ],
+      [],
+      /Cause: The address of redis-1.*Fix: .*REPLICAOF/,
+    ],
+    [
+      'a new password',
+      'recommended',
+      [['old-s3cret', 'new-s3cret']],
+      [[/\$\{REDIS_PASSWORD.*/g, 'old-s3cret']],
+      /Cause: The new password is rejected.*Fix: .*user default/,
+    ],
+    [
+      'a password on the command line, after a rewrite',
+      'ci',
+      [['old-', 'new-']],
+      [
+        withOption('--requirepass old-s3cret --masterauth old-s3cret'),
+        ['/data/sentinel.conf"', '/data/sentinel.conf --sentinel auth-pass mymaster old-s3cret"'],
+      ],
+      /after a failover.*Cause: The new password is rejected.*Fix: /,
+    ],
+    [
+      'renamed volumes beside new Sentinels',
+      'ci',
+      [[/redis-(\d)(:\/data|: \{\})/g, 'data-$1$2'], ...FIVE],
+      [],
+      /Cause: .*volume.*Fix: .*name:/,
+    ],
+  ])('%s: fails with a cause, tested steps and a replay', (_, example, change, shared, advice) => {
+    const { text, difference, replay } = rolloutOf(example, change, shared, temporaryFolder());
+    expect(difference.status).toBe('newly-fails');
+    expect(text).toMatch(advice);
+    const file = replay.split(' ')[2];
+    expect(text + readFileSync(file, 'utf8')).not.toContain('s3cret');
+    expect(replayOf(replay).verdict).toBe('FAIL');
+  });
+
+  test('a replica that is added after a failover is a warning', () => {
+    const { text, difference } = rolloutOf('ci', withNodes('redis', 4));
+    expect(difference.status).toBe('new-warning');
+    expect(text).toMatch(/Fix: Run REPLICAOF .* on redis-4/);
+  });
+
+  test.each([
+    ['two more Sentinels', FIVE, []],
+    ['one replica fewer', [[/^ {2}redis-4:\n(?: {4}.*\n)+/gm, '']], withNodes('redis', 4)],
+    ['a Sentinel with another address', [['172.29.0.23', '172.29.0.24']], []],
+  ])('%s passes', (_, change, shared) => {
+    expect(rolloutOf('ci', change, shared)).toMatchObject({ status: 'passed', differences: [] });
   });
 });
 
@@ -124,6 +195,25 @@ describe('on hosts', () => {
   test('a newly enabled AOF erases the data when the master restarts', () => {
     const { text } = rolloutOf('basic', [['appendonly no', 'appendonly yes']], [WITHOUT_AOF]);
     expect(text).toMatch(/^Persisted data is lost/);
+  });
+
+  test('a new password stops writes far longer than a failover, as the replay shows', () => {
+    const login: Edit[] = [
+      ['appendonly yes', 'appendonly yes\nrequirepass old-s3cret\nmasterauth old-s3cret'],
+      ['mymaster 5000', 'mymaster 5000\nsentinel auth-pass mymaster old-s3cret'],
+    ];
+    const { difference, downtimeMs, replay, text } = rolloutOf(
+      'basic',
+      [['old-', 'new-']],
+      login,
+      temporaryFolder(),
+    );
+    expect(difference).toMatchObject({
+      status: 'new-warning',
+      text: expect.stringMatching(/far more than a failover/),
+    });
+    expect(text).toMatch(/Fix: First run CONFIG SET/);
+    expect(writeDowntimeOf(replayOf(replay).document).ms).toBeCloseTo(downtimeMs, -3);
   });
 
   test('a timer passes, and restarts only the Sentinels', () => {
@@ -138,11 +228,19 @@ describe('on hosts', () => {
 describe('with pods', () => {
   test('a downgrade to an older RDB format does not recover, also in the saved run', async () => {
     const rollout = rolloutOf('kubernetes', [['redis:8.2.1', 'redis:7.0.15']], [], temporaryFolder());
-    expect(rollout.difference).toMatchObject({
-      status: 'newly-fails',
-      text: expect.stringMatching(/RDB format/),
-    });
+    expect([rollout.difference.status, rollout.text]).toEqual([
+      'newly-fails',
+      expect.stringMatching(/RDB format/),
+    ]);
     expect((await runCli(['run', rollout.replay.split(' ')[2]])).status).toBe(1);
+  });
+
+  test('scaling up passes, and scaling down leaves dead voters', () => {
+    const up: Edit = ['replicas: 3', 'replicas: 5'];
+    expect(rolloutOf('kubernetes', [up])).toMatchObject({ status: 'passed', downtimeMs: 0 });
+    expect(rolloutOf('kubernetes', [['replicas: 5', 'replicas: 3']], [up]).text).toMatch(
+      /Fix: .*SENTINEL RESET/,
+    );
   });
 
   test('an upgrade passes', () => {

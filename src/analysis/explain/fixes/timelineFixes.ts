@@ -63,6 +63,9 @@ function nodesAwaiting(repair: string, actions: readonly RunAction[], atMs: numb
   return [...nodes];
 }
 
+/** A run result has no view of a removed node. */
+const isMember = ({ final }: RunDocument, name: string): boolean => final.some(({ node }) => node === name);
+
 function lastMasterAt(document: RunDocument, deployment: Deployment, atMs: number): string | undefined {
   const last = promotionsOf(document).findLast(({ promotedAt }) => promotedAt! < atMs);
   return last?.to ?? masterGroupsOf(deployment)[0]?.master;
@@ -70,7 +73,10 @@ function lastMasterAt(document: RunDocument, deployment: Deployment, atMs: numbe
 
 function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<Fix> {
   const { deployment } = prepared.scenario;
-  const awaiting = (repair: string) => nodesAwaiting(repair, document.actions, atMs);
+  const awaiting = (repair: string) =>
+    nodesAwaiting(repair, document.actions, atMs).filter(
+      (name) => repair !== 'start' || isMember(document, name),
+    );
   const master = lastMasterAt(document, deployment, atMs);
   const isIn = (nodes: readonly { name: string }[]) => (node: string) =>
     nodes.some(({ name }) => name === node);
@@ -135,6 +141,26 @@ function* promotionFixes({ document, prepared }: Replay, atMs: number): Generato
       yield fixOf('promotion', atMs, [command(replica, 'REPLICAOF NO ONE')]);
 }
 
+/** A reset Sentinel knows its peers again after their next hello, and the replicas after the next INFO. */
+const MIN_RESET_PAUSE_MS = 10_000;
+
+function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
+  const names = prepared.scenario.deployment.sentinels.map(({ name }) => name);
+  const removal = document.actions.findLast(
+    (each) => each.do === 'remove-node' && names.some((name) => each.args.includes(name)),
+  );
+  if (removal === undefined) return;
+  yield {
+    text: 'after you remove a Sentinel, run SENTINEL RESET "*" on each other one in turn',
+    group: 'reset',
+    fault: names
+      .filter((name) => isMember(document, name))
+      .flatMap((name, index) =>
+        command(name, 'SENTINEL RESET "*"').faultsAt(roundUp(removal.t + 1) + index * MIN_RESET_PAUSE_MS),
+      ),
+  };
+}
+
 /** What ends the longest write outage sooner, once it is clear that Sentinel does not. */
 export function* outageFixes(run: Replay): Generator<Fix> {
   const { document, prepared } = run;
@@ -144,6 +170,7 @@ export function* outageFixes(run: Replay): Generator<Fix> {
     .map((t) => roundUp(t + waitMsOf(prepared.scenario.deployment)))
     .findLast((t) => t < to - (to - from) / 5);
   if (atMs === undefined) return;
+  yield* resetFixes(run);
   yield* repairFixes(run, atMs);
   yield* promotionFixes(run, atMs);
 }

@@ -2,7 +2,8 @@
 
 import { dirname, join, relative, resolve } from 'node:path';
 import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
-import { settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
+import { linesText } from '../../../cli/positionText.ts';
+import { type NodeSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
 import { memoize } from '../../../util/memoize.ts';
@@ -13,7 +14,12 @@ import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 export interface ChangedLines {
   readonly text: string;
   readonly at: readonly Position[];
+  /** For a setting: its former values, which may be secret. */
+  readonly undo?: readonly NodeSetting[];
 }
+
+export const changedText = ({ text, at }: ChangedLines): string =>
+  at.length === 0 ? text : `${text} (${linesText(at)})`;
 
 /** The values of these settings, and the text of other lines, may be secret. */
 const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
@@ -52,6 +58,7 @@ function nodeChanges<Node extends RedisNode | SentinelNode>(
           ? `${name}: ${before === null ? 'added' : after === null ? 'removed' : 'changed'}`
           : `${name}: ${before ?? 'default'} → ${after ?? 'default'}`,
         at,
+        undo: ['server', 'Sentinel'].includes(name) ? [] : [{ node: node.name, name, value: before }],
       }),
     );
   });
@@ -59,6 +66,7 @@ function nodeChanges<Node extends RedisNode | SentinelNode>(
     ...(olds.length === nodes.length ? [] : [{ text: `${noun}: ${olds.length} → ${nodes.length}`, at: [] }]),
     ...[...groupBy(changes, ({ text }) => text)].map(([text, alike]) => ({
       text,
+      undo: alike.flatMap(({ undo }) => undo),
       at: firstOfEach(
         alike.map(({ at }) => at),
         ({ file, line }) => `${file} ${line}`,
@@ -85,11 +93,13 @@ function extraLinesOf(file: string, other: string): Position[] {
 const VERSION_LINE =
   /^(?:- )?(image|tag|digest|version|targetRevision):\s+["']?([\w./:@^~*+-]+)["']?(?:\s+#.*)?$|^(FROM)\s+([\w./:@-]+)/;
 
-function versionAt({ file, line }: Position): readonly string[] {
+export function lineAt({ file, line }: Position): string {
   const opened = readText(file);
-  const text = 'text' in opened ? opened.text.split('\n')[line - 1]!.trim() : '';
-  return VERSION_LINE.exec(text)?.slice(1).filter(Boolean) ?? [];
+  return ('text' in opened && opened.text.split('\n')[line - 1]?.trim()) || '';
 }
+
+const versionAt = (at: Position): readonly string[] =>
+  VERSION_LINE.exec(lineAt(at))?.slice(1).filter(Boolean) ?? [];
 
 /** Pairs each new image or version with a removed line of the same key. */
 function newVersionsOf(added: readonly Position[], removed: readonly Position[]): ChangedLines[] {

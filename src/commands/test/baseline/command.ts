@@ -1,7 +1,5 @@
-/** `sentinelsim test --baseline`: tests two deployments, and fails only on what has become worse. */
-
-import { saveCounterexamples } from '../../../analysis/search/saveCounterexamples.ts';
-import { type JudgedTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
@@ -19,7 +17,7 @@ import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import { buildSearchPlan } from '../../../cli/testPlan.ts';
 import { searchOptionsOf, setupWith, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { UsageError } from '../../../cli/usageError.ts';
-import { isRestartRequirement } from '../../../domain/scenario/operations.ts';
+import { isRestartRequirement, SURVIVES_ROLLOUT } from '../../../domain/scenario/operations.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { loadNotesOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { isAccepted, type Verdict } from '../../../domain/verdict/verdict.ts';
@@ -35,17 +33,16 @@ import { writableRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import { resolveExample } from '../../../util/parsing/examples.ts';
 import { pluralize } from '../../../util/text/format.ts';
-import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { TestRequest } from '../arguments.ts';
 import { testJson } from '../report/ciOutputs.ts';
+import { explainWithProgress } from '../report/progress.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
 import { type TestAlone, withoutBaseline } from '../report/withoutBaseline.ts';
-import { changedLinesOf, counterpartOf } from './changedLines.ts';
 import { isCutShort } from './compareTests.ts';
-import { type Difference, differencesOf, verdictOfDifferences } from './differences.ts';
+import { type Difference, isNew } from './differences.ts';
+import { type Change, changeOf, type JudgedChange, judgeChange } from './judgeChange.ts';
 import { type Baseline, type LoadedTarget, loadTarget, withBaseline } from './loadBaseline.ts';
 import {
   type BaselineResult,
@@ -55,8 +52,6 @@ import {
   baselineText,
   unchangedText,
 } from './report.ts';
-import { checkRollout } from './rollout/checkRollout.ts';
-import { isUnchanged } from './unchanged.ts';
 
 /** `old` is null if it is the same as `base`. */
 async function testBoth(
@@ -105,6 +100,8 @@ function resultText(
   if (isCutShort(before)) return 'Nothing was compared, because a node of the baseline does not start.';
   const countOf = (wanted: Difference['status']) =>
     differences.filter(({ status }) => status === wanted).length;
+  if (countOf('accepted') > 0) return `This change is accepted. ${differences[0]!.text}`;
+  if (differences[0]?.label === SURVIVES_ROLLOUT) return differences[0].text;
   if (countOf('new-warning') > 0)
     return `No check or figure is worse than in the baseline, but this adds ${pluralize(countOf('new-warning'), 'warning')}.`;
   const shared = countOf('still-fails');
@@ -128,111 +125,115 @@ export async function baselineCommand(
 
 const UNCHANGED = 'The deployment is the same as in the baseline';
 
+function jsonOf(
+  { before, after, verdict, differences, saved, rollout, acceptance }: JudgedChange,
+  { isSame, changedLines }: Change,
+  name: string,
+  target: string,
+): object {
+  const { differences: ofRollout, ...rest } = rollout;
+  const baseline = {
+    path: name,
+    runs: isSame ? 0 : before.summary.runs,
+    isUnchanged: isSame,
+    changeId: acceptance?.id ?? null,
+    differences: differences.map(({ finding, advice = [], ...each }) => ({
+      ...each,
+      ...Object.fromEntries(advice.map(([label, text]) => [label.toLowerCase(), text])),
+      file: saved.find((run) => run.finding === finding)?.file ?? null,
+    })),
+    changedLines: changedLines.map(({ text, at }) => ({ text, at })),
+    rollout: { ...rest, notes: [...ofRollout.map(({ text }) => text), ...rest.notes] },
+  };
+  const splitVote = after.splitVote && { ...after.splitVote, replay: null };
+  return { ...testJson({ ...after, saved, splitVote }, target), verdict, baseline };
+}
+
+function resultOf(
+  judged: JudgedChange,
+  { base, isSame, changedLines }: Change,
+  request: TestRequest,
+  note: string,
+): BaselineResult {
+  const { before, after, verdict, differences, rollout, acceptance } = judged;
+  const { plan } = after;
+  const next =
+    (startFailuresOf(base.scenario.deployment).length > 0
+      ? suggestedCommand('check', request, [])
+      : undefined) ??
+    differences.find(({ replay }) => replay)?.replay ??
+    suggestedCommand('test', request, [...clientArgs(request), ...requireArgs(request)]);
+  return {
+    verdict,
+    result:
+      (isSame && isAccepted(verdict) ? `${UNCHANGED}.` : resultText(verdict, differences, before, after)) +
+      note,
+    differences: differences.map(({ finding: _, ...each }) => each),
+    changedLines,
+    rollout: [
+      ...rollout.notes,
+      ...(rollout.replay === null || rollout.replay === next ? [] : [`Replay: ${rollout.replay}`]),
+    ],
+    acceptance: acceptance?.isAccepted ? null : acceptance,
+    assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
+    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}${request.fault ? `, only under ${request.fault.join(' and ')}` : ''}`,
+    next,
+  };
+}
+
 async function compare(
   request: TestRequest,
   name: string,
-  { base, files }: LoadedTarget,
-  { old, path, note: ofBaseline, withoutTemporaryPath }: Baseline,
+  loaded: LoadedTarget,
+  baseline: Baseline,
   host: CommandHost,
 ): Promise<number> {
-  const { output, interrupted } = host;
+  const { output } = host;
   const { target } = request;
-  if (hasTimeline(base) !== hasTimeline(old))
+  const { base } = loaded;
+  if (hasTimeline(base) !== hasTimeline(baseline.old))
     throw new UsageError(
       'error: only one of the target and --baseline has a timeline\nFix: Compare two deployments, or two scenarios.',
     );
   const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
-  const { deployment } = base.scenario;
-  const warnings = printConfigWarnings(
-    output,
-    request.quiet ? [] : loadNotesOf(deployment),
-    target,
-    request.verbose,
-    request,
-  );
-  const edits = changedLinesOf(
-    old.scenario.deployment,
-    deployment,
-    files.map((file) => [file, counterpartOf(file, resolveExample(target), path)]),
-  );
-  const isSame = await interruptibly(() => isUnchanged(old, base, edits));
-  const changedLines = (isSame ? [] : edits).map(({ text, at }) => ({
-    text,
-    at: at.map((each) => ({ ...each, file: withoutTemporaryPath(each.file) })),
-  }));
+  const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
+  const warnings = printConfigWarnings(output, notes, target, request.verbose, request);
+  const change = await interruptibly(() => changeOf(target, loaded, baseline));
   // The user may have meant --change as the difference.
   const note =
-    (changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') + ofBaseline;
-  if (isSame && !request.json && request.junit === undefined) {
+    (change.changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') +
+    baseline.note;
+  const paint = createPaint(output.colour);
+  if (change.isSame && !request.json && request.junit === undefined) {
     collectRequirements(
       withTestClients(base),
       request.require.filter((text) => !isRestartRequirement(text)),
     );
     const result = `${UNCHANGED}, so nothing was simulated.${note}`;
-    if (!request.quiet)
-      printText(output, unchangedText(result, request.md === true, createPaint(output.colour)));
+    if (!request.quiet) printText(output, unchangedText(result, request.md === true, paint));
     return EXIT_OK;
   }
-  const [before, after] = await testBoth(request, base, isSame ? null : old, host);
-  if (interrupted.aborted) {
+  const tests = await testBoth(request, base, change.isSame ? null : change.old, host);
+  if (host.interrupted.aborted) {
     printToStderr(output, 'Interrupted before the comparison');
     return EXIT_INTERRUPTED;
   }
-  const { plan } = after;
-  const { difference, ...rollout } = await interruptibly(() =>
-    checkRollout(old, base, { seed: plan.seed, failovers: before.operations?.failovers }, out),
-  );
-  const differences = await interruptibly(() => differencesOf(before, after, difference));
-  const verdict = verdictOfDifferences(differences, before, after);
-  const findings = differences.flatMap(({ finding }) => finding ?? []);
-  const saved = out === null ? [] : saveCounterexamples(findings, plan, out);
-  const comparison: BaselineResult = {
-    verdict,
-    result:
-      (isSame && isAccepted(verdict) ? `${UNCHANGED}.` : resultText(verdict, differences, before, after)) +
-      note,
-    differences,
-    changedLines,
-    rollout: [
-      ...rollout.notes,
-      ...(rollout.replay === null || difference ? [] : [`Replay: ${rollout.replay}`]),
-    ],
-    assumptions: assumptionsOf(('base' in plan.space ? plan.space.base : base).scenario),
-    method: `${pluralize(after.summary.runs, 'run')}, ${isSame ? '' : `and ${before.summary.runs} of the baseline, `}seed ${plan.seed}${request.fault ? `, only under ${request.fault.join(' and ')}` : ''}`,
-    next:
-      (startFailuresOf(deployment).length > 0 ? suggestedCommand('check', request, []) : undefined) ??
-      (saved[0] && shellCommand(saved[0].explainArgs)) ??
-      (difference && rollout.replay) ??
-      suggestedCommand('test', request, [...clientArgs(request), ...requireArgs(request)]),
-  };
-  if (request.junit !== undefined)
-    writeFile(request.junit, baselineJunit(comparison, target, request.failOn === 'warning'), '--junit');
-  if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, baselineAnnotations(comparison));
-  const status = exitStatusOf(
-    verdict,
-    differences.some((each) => each.status === 'new-warning') ? request : {},
-  );
-  if (request.json) {
-    const baseline = {
-      path: name,
-      runs: isSame ? 0 : before.summary.runs,
-      isUnchanged: isSame,
-      differences: differences.map(({ finding, ...each }) => ({
-        ...each,
-        file: saved.find((run) => run.finding === finding)?.file ?? null,
-      })),
-      changedLines,
-      rollout,
-    };
-    const splitVote = after.splitVote && { ...after.splitVote, replay: null };
-    const own = testJson({ ...after, saved, splitVote }, target);
-    printText(output, JSON.stringify({ ...own, verdict, baseline }));
-  } else if (request.md) printText(output, baselineMarkdown(comparison));
-  else if (!request.quiet || verdict !== 'PASS')
-    printText(
-      output,
-      baselineText(comparison, createPaint(output.colour), linesLeftAfter(warnings, request.verbose)),
+  const explain = () => explainWithProgress(base, tests[1], request, host, null);
+  const judged = await judgeChange(change, tests, request.accept ?? [], explain, out);
+  const inRepository = <Value>(value: Value): Value =>
+    JSON.parse(
+      JSON.stringify(value, (_, each) =>
+        typeof each === 'string' ? baseline.withoutTemporaryPath(each) : each,
+      ),
     );
-  return status;
+  const result = inRepository(resultOf(judged, change, request, note));
+  if (request.junit !== undefined)
+    writeFile(request.junit, baselineJunit(result, target, request.failOn === 'warning'), '--junit');
+  if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, baselineAnnotations(result));
+  if (request.json) printText(output, JSON.stringify(inRepository(jsonOf(judged, change, name, target))));
+  else if (request.md) printText(output, baselineMarkdown(result));
+  else if (!request.quiet || result.verdict !== 'PASS')
+    printText(output, baselineText(result, paint, linesLeftAfter(warnings, request.verbose)));
+  return exitStatusOf(result.verdict, result.differences.some(isNew) ? request : {});
 }

@@ -54,7 +54,7 @@ function targetOf({ plan }: JudgedTest, { index, faultClass }: CheckedRun): stri
   return `${faultClass} ${faultCase?.name} ${faultCase?.master}`;
 }
 
-function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict): boolean {
+export function exceeds(check: Check, before: PropertyVerdict, after: PropertyVerdict): boolean {
   return (
     compareFigure(
       upperBoundOf(before),

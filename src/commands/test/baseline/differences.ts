@@ -19,14 +19,17 @@ import {
   RACE_SEED_OFFSETS,
   runOperations,
 } from '../../../experiment/runner/operationRuns.ts';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
 
+export type AdviceRow = readonly [label: string, text: string];
+
 export interface Difference {
   readonly label: string;
-  readonly status: CheckChange['status'] | 'new-warning';
+  readonly status: CheckChange['status'] | 'new-warning' | 'accepted';
   /** A figure, `passes` or `fails`. */
   readonly before: string;
   readonly after: string;
@@ -34,12 +37,18 @@ export interface Difference {
   readonly text: string;
   /** For a regression of a check: its finding, with the run that shows it. */
   readonly finding?: SearchFinding;
+  readonly at?: Position;
+  /** Its cause and its fix. */
+  readonly advice?: readonly AdviceRow[];
+  /** The command that shows its run. */
+  readonly replay?: string;
 }
 
 const ORDER: readonly Difference['status'][] = [
   'newly-fails',
   'worse',
   'new-warning',
+  'accepted',
   'still-fails',
   'fixed',
   'better',
@@ -48,6 +57,10 @@ const ORDER: readonly Difference['status'][] = [
 
 export const isRegression = ({ status }: Pick<Difference, 'status'>): boolean =>
   status === 'newly-fails' || status === 'worse';
+
+/** What can stop a job. */
+export const isNew = (difference: Difference): boolean =>
+  isRegression(difference) || difference.status === 'new-warning';
 
 function withRun(finding: SearchFinding, { index }: CheckedRun, { plan }: JudgedTest): SearchFinding {
   if (finding.counterexample?.index === index) return finding;
@@ -197,7 +210,11 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
 }
 
 /** The worst first. */
-export function differencesOf(before: JudgedTest, after: JudgedTest, ofRollout?: Difference): Difference[] {
+export function differencesOf(
+  before: JudgedTest,
+  after: JudgedTest,
+  ofRollout: readonly Difference[] = [],
+): Difference[] {
   const known = knownFailureDifferences(before, after);
   const checks = compareChecks(before, after, evaluateProperties)
     // A test that was cut short has too few runs to show an improvement.
@@ -206,7 +223,7 @@ export function differencesOf(before: JudgedTest, after: JudgedTest, ofRollout?:
   return [
     ...known.filter(isRegression),
     ...checks,
-    ...(ofRollout ? [ofRollout] : []),
+    ...ofRollout,
     ...splitVoteDifferences(before, after),
     ...known.filter((each) => !isRegression(each)),
     ...repairedFailures(before, after),

@@ -3,7 +3,6 @@
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { assumptionItems, footerLines, LABEL_WIDTH, labelledRow } from '../../../cli/footer.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
-import { linesText } from '../../../cli/positionText.ts';
 import { clampLines, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
@@ -11,8 +10,10 @@ import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
+import { type Acceptance, acceptComment, howToAccept } from './acceptance.ts';
 import type { ChangedLines } from './changedLines.ts';
-import { type Difference, differencesOf, isRegression } from './differences.ts';
+import { changedText } from './changedLines.ts';
+import { type AdviceRow, type Difference, differencesOf, isNew, isRegression } from './differences.ts';
 
 export interface BaselineResult {
   readonly verdict: Verdict;
@@ -22,6 +23,8 @@ export interface BaselineResult {
   readonly changedLines: readonly ChangedLines[];
   /** Sentences about the deployment of the change. */
   readonly rollout: readonly string[];
+  /** Set if something new could stop a job. */
+  readonly acceptance: Acceptance | null;
   readonly assumptions: Assumptions;
   readonly method: string;
   /** The command that shows the first regression, or else the whole test. */
@@ -32,6 +35,7 @@ const STATUSES: Readonly<Record<Difference['status'], readonly [mark: string, te
   'newly-fails': ['✗', 'newly fails'],
   worse: ['✗', 'worse'],
   'new-warning': ['!', 'new warning'],
+  accepted: ['!', 'accepted'],
   'still-fails': ['!', 'also in the baseline'],
   fixed: ['✓', 'fixed'],
   better: ['✓', 'better'],
@@ -39,9 +43,6 @@ const STATUSES: Readonly<Record<Difference['status'], readonly [mark: string, te
 };
 const MAX_CHANGED_LINES = 6;
 const MAIN_FIGURES = ['Write downtime', 'Lost writes'];
-
-const changedText = ({ text, at }: ChangedLines): string =>
-  at.length === 0 ? text : `${text} (${linesText(at)})`;
 
 const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[][] => [
   ['  Worst run', 'Baseline', 'Now', ''],
@@ -56,14 +57,22 @@ const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[]
 /** The sentences that the first line does not have. */
 const detailsOf = ({ differences, result }: BaselineResult): string[] => [
   ...new Set(
-    differences.flatMap(({ status, text }) =>
-      result.includes(text) ? [] : `${status === 'still-fails' ? 'In both: ' : ''}${text}`,
+    differences.flatMap(({ status, text, advice }, index) =>
+      result.includes(text) || (index > 0 && advice?.length)
+        ? []
+        : `${status === 'still-fails' ? 'In both: ' : ''}${text}`,
     ),
   ),
 ];
 
+/** A cause and its fix follow the sentence that they explain, which for the first is the headline. */
+const adviceRowsOf = ({ differences }: BaselineResult): AdviceRow[] =>
+  differences.flatMap(({ text, advice = [] }, index) =>
+    index > 0 && advice.length > 0 ? [['Also', text] as const, ...advice] : advice,
+  );
+
 export function baselineText(comparison: BaselineResult, paint: Paint, maxLines: number): string {
-  const { verdict, result, changedLines, rollout, assumptions, method, next } = comparison;
+  const { verdict, result, changedLines, rollout, assumptions, method, next, acceptance } = comparison;
   const [reason, ...notes] = detailsOf(comparison);
   const { lines, rest } = headlineOf({ verdict, result, reason, notes }, paint);
   const changed = changedLines.flatMap((each, index) =>
@@ -76,10 +85,17 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
   const unchanged = comparison.differences.length - differences.length;
   const [head, ...rows] = alignColumns(tableOf({ differences }), 3).map((line) => line.trimEnd());
   const isBrief = !isVerbose && verdict === 'PASS';
-  const footer = footerLines({ assumptions, isBrief, alsoAssumes: [method], next: [next] });
+  const footer = [
+    ...(acceptance
+      ? [...labelledText('Accept', howToAccept(acceptance)), ...labelledText('', acceptComment(acceptance))]
+      : []),
+    ...footerLines({ assumptions, isBrief, alsoAssumes: [method], next: [next] }),
+  ];
+  const advice = adviceRowsOf(comparison).flatMap(([label, text]) => labelledText(label, text));
   const body = [
     ...lines,
     '',
+    ...(advice.length === 0 ? [] : [...advice, '']),
     ...(changed.length === 0
       ? []
       : [...clampLines(changed, isVerbose ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH), '']),
@@ -102,15 +118,17 @@ export function unchangedText(result: string, isMarkdown: boolean, paint: Paint)
 }
 
 export function baselineMarkdown(comparison: BaselineResult): string {
-  const { verdict, result, changedLines, rollout, assumptions, method, next } = comparison;
+  const { verdict, result, changedLines, rollout, assumptions, method, next, acceptance } = comparison;
   const listOf = (texts: readonly string[]) => texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
   const [head, ...rows] = tableOf(comparison).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
   return [
     `**${verdict}: ${escapeMarkdown(result)}**`,
+    ...adviceRowsOf(comparison).map(([label, text]) => `${label}: ${escapeMarkdown(text)}`),
     listOf(detailsOf(comparison)),
     ...(changedLines.length === 0 ? [] : ['Changed:', listOf(changedLines.map(changedText))]),
     ...(rollout.length === 0 ? [] : ['Deploy:', listOf(rollout)]),
     [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
+    acceptance ? `${escapeMarkdown(howToAccept(acceptance))} ${markdownCode(acceptComment(acceptance))}` : '',
     `Assumes: ${escapeMarkdown([...assumptionItems(assumptions), method].join(' · '))}`,
     `Next: ${markdownCode(next)}`,
   ]
@@ -127,7 +145,12 @@ export function baselineJunit(
   const cases = differences.map((each): JunitCase => {
     const { label: name, text: message, status } = each;
     if (isRegression(each) || (failsOnWarning && status === 'new-warning'))
-      return { name, status: 'failed', message, details: next };
+      return {
+        name,
+        status: 'failed',
+        message,
+        details: [...(each.advice ?? []).map((row) => row.join(': ')), each.replay ?? next].join('\n'),
+      };
     return message === '' ? { name, status: 'passed' } : { name, status: 'skipped', message };
   });
   if (verdict === 'INCONCLUSIVE')
@@ -136,10 +159,10 @@ export function baselineJunit(
 }
 
 export function baselineAnnotations({ differences, changedLines }: BaselineResult): string[] {
-  const [at] = changedLines.flatMap((each) => each.at);
+  const [first] = changedLines.flatMap((each) => each.at);
   return differences
-    .filter((each) => isRegression(each) || each.status === 'new-warning')
-    .map((each) =>
+    .filter(isNew)
+    .map(({ at = first, ...each }) =>
       formatGitHubAnnotation(
         isRegression(each) ? 'error' : 'warning',
         { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${each.label}` },

@@ -51,5 +51,5 @@ export function isUnchanged(
     return false;
   // A variable can move a volume, which no deployment records.
   const plan = rolloutPlanOf(old, base);
-  return typeof plan === 'string' ? changedLines.length === 0 : Object.keys(plan.replacements).length === 0;
+  return 'text' in plan ? changedLines.length === 0 : Object.keys(plan.replacements).length === 0;
 }

@@ -87,6 +87,8 @@ export interface ContainerDefinition {
   readonly firstStart?: {
     readonly written: StoredFiles;
     readonly folders?: readonly string[];
+    /** With Compose, the files that it created in mounts, beside those of the user and of jobs. */
+    readonly created?: readonly string[];
     readonly calls: readonly FirstCall[];
   };
   readonly at: Position;

@@ -262,6 +262,28 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   'rolling-restart': operation('start a rolling restart of', 'gets a rolling restart'),
   'rolling-reboot': operation('start rebooting the hosts of', 'is rebooted host by host'),
   deploy: operation('start deploying', 'is deployed again'),
+  'add-node': {
+    instruction: ({ target }) => `add ${formatList(target)}`,
+    onPods: { description: 'its pod is added' },
+    meanings: [
+      { effect: 'change', description: 'is added', plainText: 'is added', brief: 'added', life: 'begins' },
+    ],
+  },
+  'remove-node': {
+    instruction: ({ target }) => `remove ${formatList(target)}`,
+    onPods: { description: 'its pod is removed for good' },
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: 'start',
+        description: 'is removed for good (SIGTERM)',
+        plainText: 'is removed',
+        meanwhile: 'was removed',
+        brief: 'removed',
+        life: 'ends',
+      },
+    ],
+  },
 };
 
 function conditionsText({

@@ -50,6 +50,8 @@ const DESCRIPTIONS: Readonly<Record<Exclude<KubeletActionName, 'start'>, Describ
   kill: ofPods('killed'),
   stop: ofPods('terminated'),
   'delete-pod': ofPods('deleted'),
+  'add-node': ofPods('added'),
+  'remove-node': ofPods('removed'),
   'power-off': ofHosts('lost'),
   drain: ofHosts('drained'),
   'crash-container': (target) =>

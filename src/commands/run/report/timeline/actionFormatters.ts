@@ -15,6 +15,7 @@ import {
 } from '../../../../domain/runResult/actions/classifyActions.ts';
 import type { RespJson, RunAction } from '../../../../domain/runResult/runDocument.ts';
 import type { ActionMeaning } from '../../../../domain/scenario/actionMeaning.ts';
+import { changesMembership } from '../../../../domain/scenario/actionTable.ts';
 import { escapeLine } from '../../../../util/text/escapes.ts';
 import { formatDowntime, pluralize } from '../../../../util/text/format.ts';
 import { createTimelineItem, type TimelineItem, type Tone } from './timelineRows.ts';
@@ -61,6 +62,14 @@ export function appendActionItems(context: EventContext, action: RunAction, item
 /** Describes the restart of a master that was replaced meanwhile. Null for any other restart. */
 export function restartText(context: EventContext, node: string, at: number): string | null {
   if (context.deployment?.kubernetes !== undefined) return null;
+  const { actions, startUp, events } = context.document;
+  const earlier = actions.filter(({ t, args }) => t <= at && args.includes(node));
+  if (earlier.findLast((each) => changesMembership(each.do))?.do === 'remove-node')
+    return 'was removed, so start does nothing';
+  const hasEnded =
+    earlier.some(endsProcess) ||
+    [...startUp, ...events].some((each) => each.node === node && each.event === 'exited' && each.t <= at);
+  if (!hasEnded) return 'has not stopped, so start does nothing';
   const lastChange = context.document.failovers.findLast(
     ({ from, to, promotedAt }) => (from === node || to === node) && promotedAt !== null && promotedAt <= at,
   );

@@ -1,19 +1,25 @@
 /** What the rollout of a change means for the gate, in words. */
 
-import { canLoadRdb, savedRdbFormat } from '../../../../../models/serverTraits.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
 import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
+import { linesText } from '../../../../cli/positionText.ts';
+import { operatorCredentials } from '../../../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
-import { serverTraitsOf } from '../../../../domain/deployment/versions/versions.ts';
+import { nodeIn } from '../../../../domain/deployment/deployment.ts';
 import { type PlatformName, platformOf, SURVIVES_ROLLOUT } from '../../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
+import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { WAITS_MS } from '../../../../domain/scenario/timeSpans.ts';
 import { operationCaseText } from '../../../../experiment/runner/operationRuns.ts';
+import { masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { capitalize, formatList } from '../../../../util/text/format.ts';
-import type { Difference } from '../differences.ts';
+import type { ChangedLines } from '../changedLines.ts';
+import type { AdviceRow, Difference } from '../differences.ts';
+import { downgrade, newAof } from './rolloutCauses.ts';
 import { type RolloutPlan, rolloutPlanOf } from './rolloutPlan.ts';
 import { type RolloutOptions, type SimulatedRollout, simulateRollout } from './simulateRollout.ts';
+import { locateObstacle, type UncheckedChange } from './uncheckedChanges.ts';
 
 export interface Rollout {
   readonly status: 'passed' | 'failed' | 'not-checked' | 'not-needed';
@@ -24,8 +30,8 @@ export interface Rollout {
   readonly notes: readonly string[];
   /** The command that replays the saved run. */
   readonly replay: string | null;
-  /** Set for a failure that is not allowed. */
-  readonly difference?: Difference;
+  /** What fails, takes long or was not checked, unless that is allowed. */
+  readonly differences: readonly Difference[];
 }
 
 const METHODS: Readonly<Record<PlatformName, string>> = {
@@ -34,49 +40,56 @@ const METHODS: Readonly<Record<PlatformName, string>> = {
   hosts: 'Restarting one node at a time',
 };
 
-const unsimulated = (status: Rollout['status'], ...notes: string[]): Rollout => ({
-  status,
+export const UNNEEDED_ROLLOUT: Rollout = {
+  status: 'not-needed',
   nodes: [],
   downtimeMs: null,
-  notes,
+  notes: [],
   replay: null,
-});
+  differences: [],
+};
 
-const AOF_STEPS =
-  'A server with appendonly yes does not load its RDB file. First run CONFIG SET appendonly yes on every server, and deploy once INFO persistence shows aof_rewrite_in_progress:0.';
+const ROW = { label: SURVIVES_ROLLOUT, before: '-', status: 'new-warning' } as const;
 
-function downgradeStepsOf(old: Deployment, next: Deployment): string[] {
-  const formats = old.redis.map((node) => savedRdbFormat(serverTraitsOf(node)));
-  return next.redis.some((node) => formats.some((format) => !canLoadRdb(serverTraitsOf(node).rdb, format)))
-    ? [
-        'The new version cannot read the RDB format of the old one, so it needs a new cluster and a copy of the keys.',
-      ]
-    : [];
+function uncheckedDifference({ text, at }: UncheckedChange): Difference {
+  const place = at.length === 0 ? '' : ` (${linesText(at)})`;
+  return {
+    ...ROW,
+    after: 'not checked',
+    text: `Rollout not checked: ${text}${place}.`,
+    ...(at[0] && { at: at[0] }),
+  };
 }
 
-const rolloutDifference = (
-  status: Difference['status'],
-  after: string,
-  sentences: readonly string[],
-): Difference => ({
-  label: SURVIVES_ROLLOUT,
-  status,
-  before: '-',
-  after,
-  text: [...sentences, `To accept this, allow ${SURVIVES_ROLLOUT}.`].join(' '),
-});
+/** Names the risks that the files show without a run. */
+function unsimulated(obstacle: UncheckedChange, old: Deployment, next: Deployment): Rollout {
+  const difference = uncheckedDifference(obstacle);
+  const risks = [newAof, downgrade].flatMap((find) => find({ old, next }) || []);
+  const text = [
+    difference.text,
+    ...risks.flatMap((each) => [each.text, each.remedy?.text ?? []].flat()),
+  ].join(' ');
+  return { ...UNNEEDED_ROLLOUT, status: 'not-checked', differences: [{ ...difference, text }] };
+}
 
-/** It is a warning if the change is of a kind that is known to lose data. */
-function notChecked(why: string, old: Deployment, next: Deployment): Rollout {
-  const text = `Rollout not checked: ${why}.`;
-  const hasAof = ({ redis }: Deployment) => redis.some(({ config }) => config.appendonly);
-  const risks = [...(hasAof(next) && !hasAof(old) ? [AOF_STEPS] : []), ...downgradeStepsOf(old, next)];
-  return risks.length === 0 || next.allow?.includes(SURVIVES_ROLLOUT)
-    ? unsimulated('not-checked', text)
-    : {
-        ...unsimulated('not-checked'),
-        difference: rolloutDifference('new-warning', 'not checked', [text, ...risks]),
-      };
+const downtimeText = (ms: number | null): string =>
+  ms ? `${durationCell(ms)} of write downtime` : 'no write downtime';
+
+/** What the run has assumed of those who deploy. */
+function assumptionNotesOf({ old, next, replacements }: RolloutPlan): string[] {
+  const loginOf = (version: Deployment): string =>
+    JSON.stringify([
+      masterGroupsOf(version).map(({ name }) => name),
+      [...old.redis, ...old.sentinels].map(({ name }) => operatorCredentials(nodeIn(version, name)!)),
+    ]);
+  const hasOrphans =
+    platformOf(old) === 'containers' && Object.values(replacements).some(({ isRemoved }) => isRemoved);
+  return [
+    ...(hasOrphans ? ['This assumes --remove-orphans; without it, removed services keep running.'] : []),
+    ...(loginOf(old) === loginOf(next)
+      ? []
+      : ['Every application must get the new password or master name as the rollout ends.']),
+  ];
 }
 
 function effectNotesOf(
@@ -88,7 +101,9 @@ function effectNotesOf(
     platform === 'pods'
       ? 'the pod template is unchanged'
       : 'docker compose up -d ignores edits of mounted files';
-  const bySettings = groupBy([...unapplied], ([, settings]) => formatList(settings));
+  const bySettings = groupBy([...unapplied], ([, settings]) =>
+    formatList([...new Set(settings.map((name) => name.split(' ', 2).join(' ')))]),
+  );
   return [
     ...[...bySettings].map(
       ([settings, nodes]) =>
@@ -102,79 +117,114 @@ function effectNotesOf(
   ];
 }
 
-function differenceOf(
-  { failed, needsAofFirst }: SimulatedRollout,
-  old: Deployment,
-  next: Deployment,
-): Difference {
-  const { text, state } = failed!.failure!;
-  const result = `${capitalize(text)} after ${operationCaseText(failed!, old)}: ${state}.`;
-  if (!failed!.isDueToChange)
-    return rolloutDifference('new-warning', 'fails', [
-      result,
-      'Replacing the same nodes with the baseline fails too.',
-    ]);
-  const steps = needsAofFirst
-    ? [AOF_STEPS, 'A run with these steps kept the data.']
-    : downgradeStepsOf(old, next);
-  return rolloutDifference('newly-fails', 'fails', [result, ...steps]);
+function adviceOf({ causes, fix, failed }: SimulatedRollout): AdviceRow[] {
+  const texts = [
+    ...causes.map(({ text }) => text),
+    ...(failed?.isDueToChange === false
+      ? ['Replacing the same nodes with the baseline fails too; sentinelsim test says why.']
+      : []),
+  ];
+  const rows: AdviceRow[] = texts.length === 0 ? [] : [['Cause', texts.join(' ')]];
+  if (fix === null) return rows;
+  const steps = fix.remedies.map(({ text }) => text).join(' ');
+  return [...rows, ['Fix', `${steps} Tried: the rollout then passes, with ${downtimeText(fix.downtimeMs)}.`]];
 }
+
+/** A new replica that nobody finds takes nothing away, so it is a warning. */
+function isRegression({ failed, causes, fix }: SimulatedRollout): boolean {
+  return (
+    failed?.isDueToChange === true && !(fix !== null && causes.every(({ code }) => code === 'strayReplica'))
+  );
+}
+
+function saveRollout(
+  { run, failed }: SimulatedRollout,
+  about: string,
+  path: string,
+  folder: string,
+): string | null {
+  const { scenario } = run.prepared;
+  // An expectation counts only if the run goes on for a while after the last restart.
+  const durationUs = scenario.durationUs + 1000 * WAITS_MS.restart();
+  const prepared = { ...run.prepared, path, scenario: { ...scenario, durationUs } };
+  return saveRun({ ...run, prepared }, { kind: 'arbitrary' }, folder, {
+    name: failed === null ? 'rollout' : `counterexample-${SURVIVES_ROLLOUT}`,
+    about,
+    expect: [`{ check: ${failed?.failure?.check ?? 'keeps-data'} }`],
+  });
+}
+
+function describe(
+  plan: RolloutPlan,
+  simulated: SimulatedRollout,
+  path: string,
+  folder: string | null,
+): Rollout {
+  const { failed, downtimeMs, isSlow, scriptAssumptions } = simulated;
+  const nodes = Object.keys(plan.replacements);
+  const platform = platformOf(plan.next);
+  const method =
+    METHODS[plan.waiting.length === nodes.length && platform === 'containers' ? 'hosts' : platform];
+  const cost = `${method} costs ${downtimeText(downtimeMs)}${downtimeMs ? ' in its worst run' : ''}`;
+  const about = failed
+    ? `${failed.failure!.text} after ${operationCaseText(failed, plan.old)}`
+    : 'the rollout of the change';
+  const replay = folder === null ? null : saveRollout(simulated, about, path, folder);
+  const difference: Difference = {
+    ...ROW,
+    ...(isRegression(simulated) && { status: 'newly-fails' }),
+    after: failed ? 'fails' : durationCell(downtimeMs!),
+    text: failed ? `${capitalize(about)}: ${failed.failure!.state}.` : `${cost}, far more than a failover.`,
+    advice: adviceOf(simulated),
+    ...(replay && { replay }),
+  };
+  return {
+    status: failed ? 'failed' : 'passed',
+    nodes,
+    downtimeMs,
+    notes: [
+      ...(failed || isSlow ? [] : [`${cost}.`]),
+      ...assumptionNotesOf(plan),
+      ...effectNotesOf(plan, simulated, platform),
+      ...scriptAssumptions.slice(0, 1).map((text) => `${capitalize(text)}.`),
+    ],
+    replay,
+    differences: failed || isSlow ? [difference] : [],
+  };
+}
+
+function rolloutOf(
+  old: PreparedRun,
+  base: PreparedRun,
+  options: CheckOptions,
+  folder: string | null,
+): Rollout {
+  const stoppedBy = (obstacle: RolloutObstacle): Rollout =>
+    unsimulated(
+      locateObstacle(obstacle, options.changedLines ?? []),
+      old.scenario.deployment,
+      base.scenario.deployment,
+    );
+  const plan = rolloutPlanOf(old, base);
+  if ('text' in plan) return stoppedBy(plan);
+  if (Object.keys(plan.replacements).length === 0) return UNNEEDED_ROLLOUT;
+  const simulated = simulateRollout(old, plan, options);
+  return simulated
+    ? describe(plan, simulated, base.path, folder)
+    : stoppedBy({ text: 'the baseline is not healthy before it' });
+}
+
+type CheckOptions = RolloutOptions & { readonly changedLines?: readonly ChangedLines[] };
 
 /** Saves a run in `folder`, unless that is null. */
 export function checkRollout(
   old: PreparedRun,
   base: PreparedRun,
-  options: RolloutOptions,
+  options: CheckOptions,
   folder: string | null,
 ): Rollout {
-  const [previous, next] = [old.scenario.deployment, base.scenario.deployment];
-  const plan = rolloutPlanOf(old, base);
-  if (typeof plan === 'string') return notChecked(plan, previous, next);
-  const nodes = Object.keys(plan.replacements);
-  if (nodes.length === 0) return unsimulated('not-needed');
-  const simulated = simulateRollout(old, next, plan, options);
-  const { run, failed, downtimeMs, scriptAssumptions } = simulated;
-  if (run === null) return notChecked('the baseline is not healthy before it', previous, next);
-  const platform = platformOf(next);
-  const method =
-    plan.waiting.length === nodes.length && platform === 'containers' ? METHODS.hosts : METHODS[platform];
-  const texts = {
-    name: failed === null ? 'rollout' : `counterexample-${SURVIVES_ROLLOUT}`,
-    about:
-      failed === null
-        ? 'the rollout of the change'
-        : `${failed.failure!.text} after ${operationCaseText(failed, previous)}`,
-    expect: [`{ check: ${failed?.failure?.check ?? 'keeps-data'} }`],
-  };
-  // An expectation counts only if the run goes on for a while after the last restart.
-  const { scenario } = run.prepared;
-  const durationUs = scenario.durationUs + 1000 * WAITS_MS.restart();
-  const owned = {
-    ...run,
-    prepared: { ...run.prepared, path: base.path, scenario: { ...scenario, durationUs } },
-  };
-  const isAllowed = next.allow?.includes(SURVIVES_ROLLOUT);
-  const result =
-    failed === null
-      ? [
-          `${method} costs ${downtimeMs ? `${durationCell(downtimeMs)} of write downtime in its worst run` : 'no write downtime'}.`,
-        ]
-      : isAllowed
-        ? [`Allowed: ${texts.about}.`]
-        : [];
-  return {
-    status: failed === null ? 'passed' : 'failed',
-    nodes,
-    downtimeMs,
-    notes: [
-      ...result,
-      ...effectNotesOf(plan, simulated, platform),
-      ...scriptAssumptions.slice(0, 1).map((text) => `${capitalize(text)}.`),
-    ],
-    replay: folder === null ? null : saveRun(owned, { kind: 'arbitrary' }, folder, texts),
-    ...(failed !== null &&
-      !isAllowed && {
-        difference: differenceOf(simulated, previous, next),
-      }),
-  };
+  const rollout = rolloutOf(old, base, options, folder);
+  if (!base.scenario.deployment.allow?.includes(SURVIVES_ROLLOUT)) return rollout;
+  const allowed = rollout.differences.map(({ text }) => `Allowed: ${text}`);
+  return { ...rollout, notes: [...allowed, ...rollout.notes], differences: [] };
 }

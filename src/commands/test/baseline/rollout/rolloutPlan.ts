@@ -4,10 +4,15 @@ import { basename, dirname, posix, resolve } from 'node:path';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import type { Workload } from '../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../domain/deployment/platforms/pods.ts';
+import { nodesOnlyIn, withNodesOf } from '../../../../domain/scenario/mergeVersions.ts';
 import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
-import { contentJson, rolloutObstacleOf } from '../../../../domain/scenario/rolloutObstacle.ts';
+import {
+  contentJson,
+  type RolloutObstacle,
+  rolloutObstacleOf,
+} from '../../../../domain/scenario/rolloutObstacle.ts';
 import { isSetUpByJob } from '../../../../experiment/runner/operationRuns.ts';
 import { isForSwarm } from '../../../../input/compose/parser/swarm.ts';
 import { field } from '../../../../input/kubernetes/fields.ts';
@@ -17,13 +22,19 @@ import { toPlain } from '../../../../util/parsing/yamlTree.ts';
 import { filesOf, folderOf } from '../changedLines.ts';
 import { type ComposeNode, composeReplacementOf, replacementOf } from './composeReplacement.ts';
 
-export interface RolloutPlan {
-  /** Has each node that is replaced. */
+interface Update {
+  /** Has each node that is replaced, added or removed. */
   readonly replacements: Readonly<Record<string, Replacement>>;
   /** The same steps with the baseline's own files, where they differ from the default. */
-  readonly withoutChange?: RolloutPlan['replacements'];
+  readonly withoutChange?: Update['replacements'];
   /** The changed nodes that the platform leaves running. Their restart is simulated all the same. */
   readonly waiting: readonly string[];
+}
+
+export interface RolloutPlan extends Update {
+  /** Each version with the nodes of both. */
+  readonly old: Deployment;
+  readonly next: Deployment;
 }
 
 const nodesOf = ({ redis, sentinels }: Deployment) => [...redis, ...sentinels];
@@ -64,13 +75,16 @@ const isNamedAfterFolder = ({ project, origin }: ComposeNode): boolean =>
   lettersOf(project.name) ===
   lettersOf(basename(dirname(resolve(origin.instance.service.definitions.at.file))));
 
-function composePlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
+function composePlanOf(
+  old: PreparedRun,
+  next: PreparedRun,
+  changed: readonly string[],
+): Update | RolloutObstacle {
   const [before, after] = [composeNodesOf(old), composeNodesOf(next)];
   const firsts = [before, after].flatMap((nodes) => [...nodes.values()].slice(0, 1));
   if (new Set(firsts.map(({ project }) => project.name)).size > 1 && !firsts.every(isNamedAfterFolder))
-    return 'the project has a new name, and so new containers and volumes';
+    return { text: 'the project has a new name, and so new containers and volumes', lines: /name/i };
   const { deployment } = next.scenario;
-  const changed = changedNodesOf(old.scenario.deployment, deployment);
   const entries = nodesOf(deployment).flatMap(({ name }): [string, Replacement][] => {
     const own =
       before.has(name) && after.has(name)
@@ -81,11 +95,15 @@ function composePlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | strin
       ? [[name, own ?? (after.has(name) ? { keepsContainer: true } : {})]]
       : [];
   });
-  const instances = entries.flatMap(([name]) => after.get(name)?.origin.instance ?? []);
+  const touched = [
+    ...entries.map(([name]) => name),
+    ...[...before.keys(), ...after.keys()].filter((name) => before.has(name) !== after.has(name)),
+  ];
+  const instances = touched.flatMap((name) => (after.get(name) ?? before.get(name))?.origin.instance ?? []);
   if (instances.some(({ machine, service }) => machine !== undefined || isForSwarm(service.yaml)))
-    return 'a swarm, or a project for each host, is not updated by one docker compose up -d';
-  if (entries.length > 0 && [old.scenario.deployment, deployment].some(isSetUpByJob))
-    return 'a job would send its settings again';
+    return { text: 'a swarm, or a project for each host, is not updated by one docker compose up -d' };
+  if (touched.length > 0 && [old.scenario.deployment, deployment].some(isSetUpByJob))
+    return { text: 'a job would send its settings again' };
   return {
     replacements: Object.fromEntries(entries),
     withoutChange: Object.fromEntries(
@@ -118,20 +136,28 @@ function podsJsonOf({ containerSetup, kubernetes }: Deployment, workload: string
   );
   const mounted = containers.flatMap(({ mounts }) => mounts.map(({ volume }) => volume));
   const volumes = containerSetup!.volumes.filter(({ name }) => mounted.includes(name));
-  return contentJson([pods.map((pod) => pod.containers), terminationGraceMs, containers, volumes]);
+  // What a first start writes follows from the rest, and from addresses that depend on the number of pods.
+  const parts = [
+    ...containers.map(({ firstStart: _, ...container }) => container),
+    ...volumes.map((volume) => (volume.kind === 'config' ? volume : [volume.name, volume.kind])),
+  ];
+  return contentJson([pods.map((pod) => pod.containers), terminationGraceMs, parts.map(contentJson).sort()]);
 }
 
-function podPlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
-  const { deployment } = next.scenario;
+function podPlanOf(
+  old: PreparedRun,
+  next: PreparedRun,
+  previous: Deployment,
+  deployment: Deployment,
+): Update | RolloutObstacle {
   const replaced: string[] = [];
   const waiting: string[] = [];
   for (const workload of deployment.kubernetes!.workloads) {
     const { name, updateStrategy, partition = 0 } = workload;
     const [before, after] = [templateOf(old, workload), templateOf(next, workload)];
-    if (before === after && podsJsonOf(old.scenario.deployment, name) === podsJsonOf(deployment, name))
-      continue;
+    if (before === after && podsJsonOf(previous, name) === podsJsonOf(deployment, name)) continue;
     if (updateStrategy === 'OnDelete' || partition > 0)
-      return `the update strategy of ${name} leaves pods as they are until somebody deletes them`;
+      return { text: `the update strategy of ${name} leaves pods as they are until somebody deletes them` };
     const nodes = [...podsOf(deployment).values()].flatMap((pod) =>
       pod.workload === workload ? pod.nodes : [],
     );
@@ -141,18 +167,33 @@ function podPlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
   return { replacements: Object.fromEntries(replaced.map((node) => [node, {}])), waiting };
 }
 
-/** Returns a clause that says why, if the rollout cannot be simulated. */
-export function rolloutPlanOf(old: PreparedRun, next: PreparedRun): RolloutPlan | string {
-  const [before, after] = [old.scenario.deployment, next.scenario.deployment];
-  if (old.omitsFailedNodes || next.omitsFailedNodes) return 'a node does not start';
-  const obstacle = rolloutObstacleOf(before, after);
+const flagged = (nodes: readonly string[], replacement: Replacement): Update['replacements'] =>
+  Object.fromEntries(nodes.map((node) => [node, replacement]));
+
+export function rolloutPlanOf(baseline: PreparedRun, target: PreparedRun): RolloutPlan | RolloutObstacle {
+  const [before, after] = [baseline.scenario.deployment, target.scenario.deployment];
+  if (baseline.omitsFailedNodes || target.omitsFailedNodes) return { text: 'a node does not start' };
+  const [added, removed] = [nodesOnlyIn(after, before), nodesOnlyIn(before, after)];
+  if (added.length > 0 && removed.length > 0)
+    return { text: 'nodes are renamed, or added and removed at once' };
+  const [old, next] = [withNodesOf(before, after), withNodesOf(after, before)];
+  const obstacle = rolloutObstacleOf(old, next);
   if (obstacle !== null) return obstacle;
-  const platform = platformOf(after);
-  if (platform === 'pods') return podPlanOf(old, next);
-  if (platform === 'hosts')
-    return {
-      replacements: Object.fromEntries(changedNodesOf(before, after).map((node) => [node, {}])),
-      waiting: [],
-    };
-  return composePlanOf(old, next);
+  const update = {
+    hosts: (): Update => ({ replacements: flagged(changedNodesOf(old, next), {}), waiting: [] }),
+    containers: () => composePlanOf(baseline, target, changedNodesOf(old, next)),
+    pods: () => podPlanOf(baseline, target, old, next),
+  }[platformOf(after)]();
+  if ('text' in update) return update;
+  return {
+    ...update,
+    old,
+    next,
+    replacements: {
+      ...update.replacements,
+      ...flagged(added, { isAdded: true }),
+      ...flagged(removed, { isRemoved: true }),
+    },
+    waiting: update.waiting.filter((node) => ![...added, ...removed].includes(node)),
+  };
 }

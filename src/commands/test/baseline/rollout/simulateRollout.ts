@@ -2,11 +2,16 @@
 
 import { failedOperationsOf } from '../../../../analysis/verdict/operationFailures.ts';
 import { settingChangesOf } from '../../../../domain/deployment/config/nodeSettings.ts';
-import type { Deployment, RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
-import type { NextVersion } from '../../../../domain/scenario/nextVersion.ts';
+import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
+import { nodeIn } from '../../../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
-import type { Experiment } from '../../../../experiment/runner/experiment.ts';
-import type { OperationFailure } from '../../../../experiment/runner/operationOutcome.ts';
+import { toleratedOutageMs } from '../../../../domain/scenario/timeSpans.ts';
+import { outcomeRankOf } from '../../../../domain/verdict/outcomes.ts';
+import type {
+  OperationFailure,
+  OperationOutcome,
+  OperatorStep,
+} from '../../../../experiment/runner/operationOutcome.ts';
 import {
   type OperationCase,
   type OperationResult,
@@ -17,20 +22,23 @@ import {
 } from '../../../../experiment/runner/operationRuns.ts';
 import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { savedConfigOf } from '../../../../simulation/run/nodeFiles.ts';
-import { SECOND_US } from '../../../../util/time.ts';
+import { firstOfEach } from '../../../../util/sorted.ts';
+import { type Remedy, type RolloutCause, rolloutCausesOf } from './rolloutCauses.ts';
 import type { RolloutPlan } from './rolloutPlan.ts';
 
+/** The worst run: a failure, preferably one that the change itself causes, or else the longest write downtime. */
 export interface SimulatedRollout {
+  readonly run: OperationFailure['run'];
   /** The longest of the runs that came back. Null if none did. */
   readonly downtimeMs: number | null;
-  /** The worst failure, preferably one that the change itself causes. */
+  /** True if that is far longer than a failover. */
+  readonly isSlow: boolean;
   readonly failed: (OperationResult & { readonly isDueToChange: boolean }) | null;
-  /** The failed run, or else the first one. Null if the baseline never works. */
-  readonly run: OperationFailure['run'] | null;
   /** Node → the changed settings that keep their old value. */
   readonly unapplied: ReadonlyMap<string, readonly string[]>;
-  /** True if the failure is gone once the AOF has been turned on at run time. */
-  readonly needsAofFirst: boolean;
+  readonly causes: readonly RolloutCause[];
+  /** Steps with which every run came back, and the longest write downtime then. */
+  readonly fix: { readonly remedies: readonly Remedy[]; readonly downtimeMs: number } | null;
   readonly scriptAssumptions: readonly string[];
 }
 
@@ -40,18 +48,17 @@ export interface RolloutOptions {
   readonly failovers?: OperationResults['failovers'] | undefined;
 }
 
-/** For the first rewrite of the AOF. */
-const AOF_REWRITE_US = 10 * SECOND_US;
+/** A rollout is slow beyond this many times the outage that a failover may take, and never below `MIN_SLOW_MS`. */
+const SLOW_FACTOR = 3;
+const MIN_SLOW_MS = 30_000;
 
 function unappliedSettingsOf(cluster: Cluster, nodes: readonly string[]): Map<string, string[]> {
   const { deployment, next } = cluster.scenario;
-  const find = ({ redis, sentinels }: Deployment, node: string) =>
-    [...redis, ...sentinels].find(({ name }) => name === node);
   const namesOf = (before: RedisNode | SentinelNode, after: RedisNode | SentinelNode) =>
     settingChangesOf(before, after).map(({ name }) => name);
   return new Map(
     nodes.flatMap((name): [string, string[]][] => {
-      const [old, wanted] = [find(deployment, name), find(next!.deployment, name)];
+      const [old, wanted] = [nodeIn(deployment, name), nodeIn(next!.deployment, name)];
       const config = old && savedConfigOf(cluster, name);
       if (!old || !wanted || !config) return [];
       const differing = namesOf(old, { ...old, config } as typeof old);
@@ -61,74 +68,126 @@ function unappliedSettingsOf(cluster: Cluster, nodes: readonly string[]): Map<st
   );
 }
 
-function turnOnAof(servers: readonly string[], { simulation }: Experiment): void {
-  const { nowUs } = simulation;
-  simulation.endAt(nowUs + 2 * AOF_REWRITE_US);
-  simulation.add({
-    atUs: nowUs + 1,
-    verb: { do: 'command', target: servers, words: ['CONFIG', 'SET', 'appendonly', 'yes'] },
-  });
-  simulation.runTo(nowUs + AOF_REWRITE_US);
-}
+type Try = Pick<SimulatedRollout, 'run' | 'unapplied' | 'causes'> & { readonly outcome: OperationOutcome };
 
-export function simulateRollout(
-  old: PreparedRun,
-  next: Deployment,
-  { replacements, withoutChange = {} }: RolloutPlan,
+const downtimeOf = ({ outcome }: Try): number => ('downtimeMs' in outcome ? outcome.downtimeMs : Infinity);
+
+function runPlan(
+  baseline: PreparedRun,
+  plan: RolloutPlan,
   { seed, failovers }: RolloutOptions,
-): SimulatedRollout {
-  const { allow: _, ...baseline } = old.scenario.deployment;
-  const deployment = { ...baseline, ...(next.allow && { allow: next.allow }) };
+  cases: readonly OperationCase[],
+  remedies: readonly Remedy[] = [],
+): OperationResults & { readonly tries: readonly Try[] } {
+  const { allow: _, ...old } = plan.old;
+  const deployment = { ...old, ...(plan.next.allow && { allow: plan.next.allow }) };
+  const replacements = { ...plan.replacements };
+  for (const [node, unchanged] of Object.entries(withoutChangeOf(plan)))
+    for (const { replace } of remedies)
+      if (replace) replacements[node] = replace(replacements[node]!, unchanged);
   const deployed = Object.keys(replacements);
-  const [change, control] = [
-    { deployment: next, replacements },
-    { deployment, replacements: withoutChange },
-  ];
-  const run = (version: NextVersion, ownSeed: number, options: Parameters<typeof runOperations>[2]) =>
-    runOperations({ ...old, scenario: { ...old.scenario, deployment, next: version } }, ownSeed, {
-      deployed,
-      ...(ownSeed === seed && { failovers }),
-      ...options,
-    });
-  const cases = operationCasesOf(deployment)
-    .filter(({ operation }) => operation === 'restart')
-    .map(({ isAfterFailover }): OperationCase => ({ operation: 'deploy', isAfterFailover }));
-  let passed: Pick<SimulatedRollout, 'run' | 'unapplied'> | undefined;
-  let hasComeBack = false;
-  const operations = run(change, seed, {
-    cases,
-    inspect({ simulation }, { isAfterFailover }) {
-      hasComeBack = true;
-      if (isAfterFailover || passed !== undefined) return;
+  const scenario = { ...baseline.scenario, deployment, next: { deployment: plan.next, replacements } };
+  const stepOf =
+    (when: 'before' | 'after'): OperatorStep =>
+    (experiment) => {
+      for (const remedy of remedies) remedy[when]?.(experiment);
+    };
+  const tries: Try[] = [];
+  const operations = runOperations({ ...baseline, scenario }, seed, {
+    ...{ deployed, failovers, cases, prepare: stepOf('before'), afterwards: stepOf('after') },
+    inspect({ simulation }, outcome) {
+      const { cluster } = simulation;
       simulation.endAt(simulation.nowUs);
-      passed = {
+      tries.push({
+        outcome,
         run: { prepared: simulation.prepared, seed: simulation.seed },
-        unapplied: unappliedSettingsOf(simulation.cluster, deployed),
-      };
+        unapplied: unappliedSettingsOf(cluster, deployed),
+        causes: rolloutCausesOf({
+          plan,
+          cluster,
+          outcome: 'outcome' in outcome ? outcome.outcome : undefined,
+        }),
+      });
     },
   });
-  const failures = failedOperationsOf(operations).map((result) => {
-    const { operation, isAfterFailover } = result;
-    const failsAlike = (offset: number) =>
-      failedOperationsOf(run(control, seed + offset, { cases: [{ operation, isAfterFailover }] })).some(
-        ({ failure }) => failure!.outcome === 'data-lost' || result.failure!.outcome !== 'data-lost',
-      );
-    return { ...result, isDueToChange: !RACE_SEED_OFFSETS.some(failsAlike) };
-  });
-  const failed = failures.find(({ isDueToChange }) => isDueToChange) ?? failures[0] ?? null;
-  const withoutAof = deployment.redis.flatMap(({ name, config }) =>
-    !config.appendonly && next.redis.find((each) => each.name === name)!.config.appendonly ? name : [],
+  return { ...operations, tries };
+}
+
+function withoutChangeOf({ replacements, withoutChange }: RolloutPlan): RolloutPlan['replacements'] {
+  const kept = Object.entries(replacements).filter(([, { isAdded, isRemoved }]) => !isAdded && !isRemoved);
+  return Object.fromEntries(kept.map(([node]) => [node, withoutChange?.[node] ?? {}]));
+}
+
+/** False if replacing the same nodes with the baseline itself ends as badly. */
+function isDueToChange(
+  baseline: PreparedRun,
+  plan: RolloutPlan,
+  options: RolloutOptions,
+  { operation, isAfterFailover, failure }: OperationResult,
+): boolean {
+  const { deployment } = baseline.scenario;
+  const next = { ...deployment, allow: plan.next.allow ?? [] };
+  const control = { ...plan, old: deployment, next, replacements: withoutChangeOf(plan) };
+  const failsAlike = (offset: number): boolean =>
+    failedOperationsOf(
+      runPlan(baseline, control, offset === 0 ? options : { seed: options.seed + offset }, [
+        { operation, isAfterFailover },
+      ]),
+    ).some((each) => outcomeRankOf(each.failure!.outcome) <= outcomeRankOf(failure!.outcome));
+  return Object.keys(control.replacements).length === 0 || !RACE_SEED_OFFSETS.some(failsAlike);
+}
+
+/** One cause can hide another, so the steps grow until every run is good, or no new cause shows. */
+function findFix(
+  causes: readonly RolloutCause[],
+  runWith: (remedies: readonly Remedy[]) => readonly Try[],
+  isBad: (run: Try) => boolean,
+): Pick<SimulatedRollout, 'causes' | 'fix'> {
+  const remedies = causes.flatMap(({ remedy }) => remedy ?? []);
+  if (remedies.length === 0) return { causes, fix: null };
+  const tries = runWith(remedies);
+  if (!tries.some(isBad))
+    return { causes, fix: { remedies, downtimeMs: Math.max(...tries.map(downtimeOf)) } };
+  const all = firstOfEach(
+    [...causes, ...tries.filter(isBad).flatMap((each) => each.causes)],
+    ({ code }) => code,
   );
-  const keepsDataWithAof = () =>
-    run(change, seed, { cases, prepare: (experiment) => turnOnAof(withoutAof, experiment) }).results.every(
-      ({ failure }) => failure?.outcome !== 'data-lost',
-    );
+  const further = all.length > causes.length ? findFix(all, runWith, isBad) : null;
+  return further?.fix ? further : { causes, fix: null };
+}
+
+/** Null if the baseline never works. */
+export function simulateRollout(
+  baseline: PreparedRun,
+  plan: RolloutPlan,
+  given: RolloutOptions,
+): SimulatedRollout | null {
+  const cases = operationCasesOf(baseline.scenario.deployment)
+    .filter(({ operation }) => operation === 'restart')
+    .map(({ isAfterFailover }): OperationCase => ({ operation: 'deploy', isAfterFailover }));
+  const operations = runPlan(baseline, plan, given, cases);
+  const { tries, scriptAssumptions, failovers } = operations;
+  const options = { ...given, failovers };
+  const failures = failedOperationsOf(operations);
+  const own = failures.find((result) => isDueToChange(baseline, plan, options, result));
+  const failed = own ?? failures[0];
+  const [slowest] = tries
+    .filter((each) => downtimeOf(each) < Infinity)
+    .sort((a, b) => downtimeOf(b) - downtimeOf(a));
+  const worst = tries.find(({ outcome }) => outcome === failed?.failure) ?? slowest;
+  if (worst === undefined) return null;
+  const slowMs = Math.max(MIN_SLOW_MS, SLOW_FACTOR * toleratedOutageMs(plan.old));
+  const isBad = (run: Try): boolean => (failed ? downtimeOf(run) === Infinity : downtimeOf(run) > slowMs);
+  const runWith = (remedies: readonly Remedy[]): readonly Try[] =>
+    runPlan(baseline, plan, options, cases, remedies).tries;
   return {
-    downtimeMs: hasComeBack ? Math.max(...operations.results.map(({ downtimeMs }) => downtimeMs)) : null,
-    failed,
-    run: failed?.failure?.run ?? passed?.run ?? null,
-    unapplied: passed?.unapplied ?? new Map(),
-    needsAofFirst: failed?.failure?.outcome === 'data-lost' && withoutAof.length > 0 && keepsDataWithAof(),
-    scriptAssumptions: operations.scriptAssumptions,
+    run: worst.run,
+    downtimeMs: slowest ? downtimeOf(slowest) : null,
+    isSlow: slowest !== undefined && downtimeOf(slowest) > slowMs,
+    failed: failed ? { ...failed, isDueToChange: own !== undefined } : null,
+    // The last run has no earlier failover, whose rewrites would hide an edit.
+    unapplied: tries.at(-1)!.unapplied,
+    ...findFix(isBad(worst) ? worst.causes : [], runWith, isBad),
+    scriptAssumptions,
   };
 }

@@ -1,0 +1,94 @@
+/** Compares the tests of both versions, tries the rollout between them, and explains the worst difference. */
+
+import {
+  type SavedCounterexample,
+  saveCounterexamples,
+} from '../../../analysis/search/saveCounterexamples.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { Verdict } from '../../../domain/verdict/verdict.ts';
+import { interruptibly } from '../../../util/interruptibly.ts';
+import { resolveExample } from '../../../util/parsing/examples.ts';
+import { shellCommand } from '../../../util/text/shellCommand.ts';
+import type { ExplainedTest } from '../explainTest.ts';
+import { type Acceptance, acceptanceOf } from './acceptance.ts';
+import { type ChangedLines, changedLinesOf, counterpartOf } from './changedLines.ts';
+import { type Difference, differencesOf, isNew, isRegression, verdictOfDifferences } from './differences.ts';
+import type { Baseline, LoadedTarget } from './loadBaseline.ts';
+import { regressionAdviceOf } from './regressionAdvice.ts';
+import { checkRollout, type Rollout, UNNEEDED_ROLLOUT } from './rollout/checkRollout.ts';
+import { isUnchanged } from './unchanged.ts';
+
+export interface Change {
+  readonly old: PreparedRun;
+  readonly base: PreparedRun;
+  /** Pairs each file that the target has read with that of the baseline. */
+  readonly files: readonly (readonly [string, string])[];
+  readonly isSame: boolean;
+  readonly changedLines: readonly ChangedLines[];
+}
+
+export interface JudgedChange {
+  readonly before: JudgedTest;
+  readonly after: JudgedTest;
+  readonly rollout: Rollout;
+  readonly differences: readonly Difference[];
+  readonly verdict: Verdict;
+  readonly saved: readonly SavedCounterexample[];
+  /** Null if there is nothing to accept. */
+  readonly acceptance: Acceptance | null;
+}
+
+export function changeOf(
+  target: string,
+  { base, files: read }: LoadedTarget,
+  { old, path }: Baseline,
+): Change {
+  const files = read.map((file) => [file, counterpartOf(file, resolveExample(target), path)] as const);
+  const edits = changedLinesOf(old.scenario.deployment, base.scenario.deployment, files);
+  const isSame = isUnchanged(old, base, edits);
+  return { old, base, files, isSame, changedLines: isSame ? [] : edits };
+}
+
+/** `explain` is that stage of the target's test. Saves the runs of what is worse in `out`, unless that is null. */
+export async function judgeChange(
+  change: Change,
+  [before, after]: readonly [JudgedTest, JudgedTest],
+  accepted: readonly string[],
+  explain: () => Promise<ExplainedTest>,
+  out: string | null,
+): Promise<JudgedChange> {
+  const { old, base, files, isSame, changedLines } = change;
+  const options = { seed: after.plan.seed, failovers: before.operations?.failovers, changedLines };
+  const rollout = isSame
+    ? UNNEEDED_ROLLOUT
+    : await interruptibly(() => checkRollout(old, base, options, out));
+  const found = await interruptibly(() => differencesOf(before, after, rollout.differences));
+  const acceptance = found.some(isNew) ? acceptanceOf(files, changedLines, accepted) : null;
+  const findings = found.flatMap(({ finding }) => finding ?? []);
+  const saved = out === null ? [] : saveCounterexamples(findings, after.plan, out);
+  const differences = found.map((each): Difference => {
+    const run = saved.find(({ finding }) => finding === each.finding);
+    return {
+      ...each,
+      ...(run && { replay: shellCommand(run.explainArgs) }),
+      ...(acceptance?.isAccepted && isNew(each) && { status: 'accepted' }),
+    };
+  });
+  const [worst] = differences;
+  if (worst !== undefined && isRegression(worst) && !worst.advice?.length) {
+    differences[0] = {
+      ...worst,
+      advice: await regressionAdviceOf(worst, { ...change, before, after }, explain),
+    };
+  }
+  return {
+    before,
+    after,
+    rollout,
+    differences,
+    saved,
+    acceptance,
+    verdict: verdictOfDifferences(differences, before, after),
+  };
+}

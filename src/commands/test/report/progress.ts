@@ -1,0 +1,24 @@
+/** Runs the search for a fix beside a progress line. */
+
+import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import type { CommandHost } from '../../../cli/command.ts';
+import { startProgress } from '../../../cli/printing.ts';
+import { setupWith } from '../../../cli/testSetup.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import type { TestRequest } from '../arguments.ts';
+import { type ExplainedTest, explainTest } from '../explainTest.ts';
+
+export function explainWithProgress(
+  base: PreparedRun,
+  judged: JudgedTest,
+  request: TestRequest,
+  host: CommandHost,
+  out: string | null,
+): Promise<ExplainedTest> {
+  const { time, ...untimed } = request;
+  const fixing = startProgress(host.output, MAX_REPAIR_RUNS, null, 'up to ');
+  const sameExtent = time === undefined ? request : { ...untimed, runs: judged.summary.runs };
+  const setup = setupWith(fixing, 'trying fixes', sameExtent, host);
+  return explainTest(base, judged, setup, request, out).finally(fixing.clear);
+}

@@ -1,0 +1,52 @@
+/** A rollout also gives the generic clients and the operators the new login, master name and Sentinels. */
+
+import type { ClientDisk, WriteRecord } from '../../../models/client/state.ts';
+import { applicationCredentials } from '../../domain/deployment/credentials.ts';
+import { type Deployment, nodeIn } from '../../domain/deployment/deployment.ts';
+import { nodesThat } from '../../domain/scenario/nextVersion.ts';
+import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import type { World } from '../../engine/world.ts';
+import { firstMaster, masterGroupsOf } from './masterGroups.ts';
+
+/** The name under which the next version monitors the same servers. */
+export function nextMasterNameOf(
+  old: Deployment,
+  next: Deployment,
+  name: string | undefined,
+): string | undefined {
+  const server = firstMaster(old, name);
+  return masterGroupsOf(next).find(({ servers }) => servers.includes(server))?.name ?? name;
+}
+
+/** A client and what it knows of the cluster: at first, and after the rollout if there is one. */
+export function clientVersionsOf(plan: ClientPlan, scenario: Scenario): [ClientPlan, Scenario][] {
+  const { deployment, next } = scenario;
+  if (next === undefined || plan.library !== undefined) return [[plan, scenario]];
+  const without = (version: Deployment, nodes: readonly string[]): Scenario => ({
+    ...scenario,
+    deployment: { ...version, sentinels: version.sentinels.filter(({ name }) => !nodes.includes(name)) },
+  });
+  const master = nextMasterNameOf(deployment, next.deployment, plan.master);
+  const before = applicationCredentials(nodeIn(deployment, firstMaster(deployment, plan.master))!.config);
+  const after = applicationCredentials(nodeIn(next.deployment, firstMaster(next.deployment, master))!.config);
+  const hasOwnLogin = plan.user !== before.user || plan.password !== before.password;
+  return [
+    [plan, without(deployment, nodesThat('isAdded', next))],
+    [
+      { ...plan, ...(!hasOwnLogin && after), ...(master !== undefined && { master }) },
+      without(next.deployment, nodesThat('isRemoved', next)),
+    ],
+  ];
+}
+
+/** A client keeps its record of writes, or lost data would go unseen. */
+export function replaceClients(world: World): void {
+  for (const [index, process] of world.state.processes.entries()) {
+    if (process.port !== 0 || process.isReplaced || !world.plan.programs[index]!.nextSpec) continue;
+    process.isReplaced = true;
+    if (process.status === 'down') continue;
+    process.disk ??= { record: process.state as WriteRecord, server: null } satisfies ClientDisk;
+    world.kill(index);
+    world.start(index);
+  }
+}

@@ -1,0 +1,30 @@
+/** Copies of the examples with edits, as the two sides of a pull request. */
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { temporaryFolder } from './temporaryFolder.ts';
+
+export type Edit = [string | RegExp, string];
+
+export function copyOf(example: string, edits: Edit[]) {
+  const folder = temporaryFolder();
+  cpSync(join('examples', example), folder, { recursive: true });
+  for (const name of readdirSync(folder, { recursive: true })) {
+    const file = join(folder, String(name));
+    if (!statSync(file).isFile()) continue;
+    const edited = edits.reduce((text, [from, to]) => text.replaceAll(from, to), readFileSync(file, 'utf8'));
+    writeFileSync(file, edited);
+  }
+  return folder;
+}
+
+/** Adds services to the example `ci`. */
+export const withNodes = (kind: 'redis' | 'sentinel', ...numbers: number[]): Edit[] =>
+  numbers.map((number) => [
+    '\nvolumes: {',
+    `  ${kind}-${number}:
+    <<: *${kind}
+    volumes: ["./redis:/etc/redis:ro", "${kind}-${number}:/data"]
+    networks: { default: { ipv4_address: 172.29.0.${(kind === 'redis' ? 10 : 20) + number} } }
+
+volumes: { ${kind}-${number}: {},`,
+  ]);
