@@ -3,7 +3,7 @@
 import { machineOf } from '../deployment/addressResolution.ts';
 import type { Deployment, NodeGroups, Wiring } from '../deployment/deployment.ts';
 import type { ContainerSetup } from '../deployment/platforms/containerSetup.ts';
-import type { Kubernetes } from '../deployment/platforms/kubernetes.ts';
+import { mergePods } from './nextVersion.ts';
 
 /** Takes the name of a node or of its machine. */
 type IsExtra = (name: string) => boolean;
@@ -60,29 +60,6 @@ function mergeContainers(
   };
 }
 
-function mergePods(own: Kubernetes, other: Kubernetes, isExtra: IsExtra): Kubernetes {
-  const merge = <
-    Item extends { readonly name: string; readonly pods: readonly (string | { name: string })[] },
-  >(
-    items: readonly Item[],
-    others: readonly Item[],
-  ): Item[] =>
-    items.map((item) => {
-      const pods = others.find(({ name }) => name === item.name)?.pods ?? [];
-      const extra = pods.filter((pod) => isExtra(typeof pod === 'string' ? pod : pod.name));
-      return { ...item, pods: [...item.pods, ...extra] };
-    });
-  const blocked = (other.blockedTraffic ?? []).filter(
-    ({ from, to }) => isExtra(from ?? '') || isExtra(to ?? ''),
-  );
-  return {
-    ...own,
-    workloads: merge(own.workloads, other.workloads),
-    services: merge(own.services, other.services),
-    ...(blocked.length > 0 && { blockedTraffic: [...(own.blockedTraffic ?? []), ...blocked] }),
-  };
-}
-
 /** The further nodes come last, so the others keep their assumed hosts. */
 export function withNodesOf(own: Deployment, other: Deployment): Deployment {
   const nodes = nodesOnlyIn(other, own);
@@ -107,7 +84,6 @@ export function withNodesOf(own: Deployment, other: Deployment): Deployment {
     ...(other.containerSetup && {
       containerSetup: mergeContainers(own.containerSetup, other.containerSetup, isExtra),
     }),
-    ...(own.kubernetes &&
-      other.kubernetes && { kubernetes: mergePods(own.kubernetes, other.kubernetes, isExtra) }),
+    ...mergePods(own, other, isExtra),
   };
 }

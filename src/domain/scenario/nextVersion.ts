@@ -29,6 +29,36 @@ export interface NextVersion {
 export const nodesThat = (flag: 'isAdded' | 'isRemoved', next: NextVersion | undefined): string[] =>
   Object.entries(next?.replacements ?? {}).flatMap(([node, replacement]) => (replacement[flag] ? node : []));
 
+/** Adds the extra pods of the second version to the workloads and Services of the first. */
+export function mergePods(
+  { kubernetes: own }: Deployment,
+  { kubernetes: other }: Deployment,
+  isExtra: (pod: string) => boolean,
+): Pick<Deployment, 'kubernetes'> {
+  if (own === undefined || other === undefined) return {};
+  const merge = <
+    Item extends { readonly name: string; readonly pods: readonly (string | { name: string })[] },
+  >(
+    items: readonly Item[],
+    others: readonly Item[],
+  ): Item[] =>
+    items.map((item) => {
+      const pods = others.find(({ name }) => name === item.name)?.pods ?? [];
+      const extra = pods.filter((pod) => isExtra(typeof pod === 'string' ? pod : pod.name));
+      return { ...item, pods: [...item.pods, ...extra] };
+    });
+  const blocked = (other.blockedTraffic ?? []).filter(
+    ({ from, to }) => isExtra(from ?? '') || isExtra(to ?? ''),
+  );
+  const kubernetes = {
+    ...own,
+    workloads: merge(own.workloads, other.workloads),
+    services: merge(own.services, other.services),
+    ...(blocked.length > 0 && { blockedTraffic: [...(own.blockedTraffic ?? []), ...blocked] }),
+  };
+  return { kubernetes };
+}
+
 function mixPods(old: Kubernetes, next: Kubernetes, machines: ReadonlySet<string>): Kubernetes {
   const workloads = old.workloads.map((workload) => {
     const updated = next.workloads.find(({ name }) => name === workload.name) ?? workload;

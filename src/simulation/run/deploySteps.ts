@@ -1,8 +1,8 @@
 /** The steps by which each platform puts the next version in place. */
 
-import { rolloutMs } from '../../domain/deployment/platforms/podTimes.ts';
 import { nodesThat } from '../../domain/scenario/nextVersion.ts';
 import { type PlatformName, platformOf } from '../../domain/scenario/operations.ts';
+import { podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { NodeNames } from './actionEffects.ts';
 import { replaceClients } from './nextClients.ts';
 import { lifecycleIn, replaceNode } from './nodeFiles.ts';
@@ -82,7 +82,7 @@ const updatePods: Procedure = (host, nodes, done) => {
     supervisorOf(world)!
       .pods()
       .every(({ isOutdated }) => !isOutdated);
-  waitFor(host, isUpdated, done, 1000 * rolloutMs(scenario.deployment.kubernetes!));
+  waitFor(host, isUpdated, done, 1000 * podRepairMs({ begin: [{ do: 'rollout' }] }, scenario.deployment));
 };
 
 const UPDATES: Readonly<Record<PlatformName, Procedure>> = {

@@ -8,16 +8,16 @@ const runOf = (example, change, fault) =>
   new Simulation(prepare(`examples/${example}`, { change, fault }), 1);
 
 test.each([
-  ['basic', 'redis-4'],
-  ['ci', 'redis-4'],
-  ['kubernetes', 'redis-3'],
+  ['basic', 'redis-3'],
+  ['ci', 'redis-3'],
+  ['kubernetes', 'redis-2'],
 ])('in %s, an added node is absent and unknown until then', (example, node) => {
-  const run = runOf(example, [{ name: 'replicas', value: '3' }], [`add-node ${node} at 10s`]);
+  const run = runOf(example, [], [`add-node ${node} at 10s`]);
   const known = () => run.document().final.find((view) => 'configEpoch' in view).replicas;
   run.runTo(9e6);
-  expect([known(), isHealthy(run.cluster)]).toEqual([2, true]);
+  expect([known(), isHealthy(run.cluster)]).toEqual([1, true]);
   run.runTo();
-  expect([known(), isHealthy(run.cluster)]).toEqual([3, true]);
+  expect([known(), isHealthy(run.cluster)]).toEqual([2, true]);
 });
 
 test.each([
