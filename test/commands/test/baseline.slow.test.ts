@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
 import { DEFAULT_TEST } from '../../../src/cli/testSetup.ts';
+import { acceptanceOf } from '../../../src/commands/test/baseline/acceptance.ts';
 import { repeaterOf } from '../../../src/commands/test/baseline/repeatRun.ts';
 import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
@@ -19,11 +20,32 @@ const compared = (target: string, baseline: string, ...args: string[]) =>
 const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
 const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
 
-test('leads with the worse figure and the changed lines', async () => {
-  const { status, out } = await compared(basicWith(SLOWER), 'example:basic', '--runs', '1');
+test('leads with the worse figure and its edit, and accepts that change alone', async () => {
+  const change = basicWith(['mymaster 20000', 'mymaster 19000'], SLOWER);
+  const gate = (baseline, ...args) =>
+    compared(change, baseline, '--runs', '1', '--fail-on', 'warning', ...args);
+  const { status, out } = await gate('example:basic');
   expect(status).toBe(1);
   expect(out).toMatch(/^FAIL {2}Worse than the baseline\. Write downtime: /);
-  expect(out).toMatch(/5000 → 9000\s+\(\S+sentinel-1\.conf:3\s+and\s+2\s+more\)/);
+  expect(out).toMatch(/Cause .*5000 → 9000\s+\(\S+sentinel-1\.conf:3\s+and\s+2\s+more\)/);
+  const [line, id] = /# sentinelsim: accept (\w+)/.exec(out);
+  appendFileSync(join(change, 'redis-2.conf'), `${line}\n`);
+  expect(await gate('example:basic')).toMatchObject({
+    status: 0,
+    err: '',
+    out: expect.stringMatching(/^WARN.*accepted/),
+  });
+  expect((await gate(basicWith(['mymaster 5000', 'mymaster 4000']), '--accept', id)).status).toBe(1);
+});
+
+test('a line that the baseline has too accepts nothing', () => {
+  const pairOf = (now, old) => [[now, old].map((text) => join(writeFiles({ 'a.conf': text }), 'a.conf'))];
+  const { id } = acceptanceOf(pairOf('hz 2', 'hz 1'), []);
+  const used = pairOf(...['hz 2', 'hz 1'].map((text) => `${text}\n# sentinelsim: accept ${id}\n`));
+  expect([acceptanceOf(used, []), acceptanceOf(used, [], [id])]).toEqual([
+    { id, isAccepted: false },
+    { id, isAccepted: true },
+  ]);
 });
 
 test('a failure that both have is shown, and passes even with --fail-on warning', async () => {
