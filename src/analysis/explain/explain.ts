@@ -21,7 +21,7 @@ import { noSentinelFindings } from './noSentinelFinding.ts';
 import { podFindings } from './podFindings.ts';
 import { predictFailover } from './predictions.ts';
 import { refusedWritesFindings } from './refusedWritesFinding.ts';
-import { sentinelLoginFinding } from './sentinelLoginFinding.ts';
+import { lockoutFindings, sentinelLoginFinding } from './sentinelLoginFinding.ts';
 import { serverFindingsOf } from './serverFindings.ts';
 
 /** Simulates the run and explains it from the internal state of its Sentinels. */
@@ -70,6 +70,7 @@ function explanationOf(evidence: Evidence): Explanation {
     ...clients.flatMap(
       (client) =>
         sentinelLoginFinding(evidence, client) ?? [
+          ...lockoutFindings(evidence, client),
           ...waitFindings(evidence, client),
           ...refusedWritesFindings(evidence, client),
           ...lostWritesFindings(evidence, client),

@@ -20,6 +20,7 @@ import { createEndpointResolver, isFormerAddress, nodeAt } from '../../simulatio
 import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { clientProcessNames } from '../../simulation/run/machineLayout.ts';
+import { lockoutOf } from '../../simulation/run/nextClients.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
@@ -69,6 +70,8 @@ export interface ObservedRun extends ResultWithClients {
   readonly refusals: readonly ServerRefusal[];
   /** Client name → its long waits, as one list per connection. */
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
+  /** Client name → why no Sentinel serves it after a rollout. */
+  readonly lockouts: ReadonlyMap<string, string | null>;
   readonly plans: readonly ClientPlan[];
   readonly scenario: PreparedRun['scenario'];
   /** Continues the same run past its end without further actions, and returns the longer result. */
@@ -189,6 +192,9 @@ export function observeRun(given: PreparedRun, seed: number): ObservedRun {
     ...run,
     observations,
     waits,
+    lockouts: new Map(
+      simulation.cluster.scenario.clients.map((each) => [each.name, lockoutOf(simulation.cluster, each)]),
+    ),
     plans: prepared.scenario.clients,
     scenario: prepared.scenario,
     refusals: serverRefusals(simulation, () => new Simulation(extended, seed)),

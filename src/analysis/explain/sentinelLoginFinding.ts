@@ -8,6 +8,26 @@ import type { Evidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
 import { notSimulated } from './fixes/fixText.ts';
 
+/** Empty unless a rollout has given the client a login or a master name that the Sentinels lack. */
+export function lockoutFindings({ run }: Evidence, { name, gaps }: RunClient): Finding[] {
+  const lockout = run?.lockouts.get(name);
+  if (!lockout) return [];
+  const because = 'each Sentinel starts from the config that it has saved';
+  return [
+    {
+      kind: 'refused-writes',
+      subject: name,
+      title: `${name} cannot find the master after the rollout: ${lockout}`,
+      at: gaps.at(-1)?.[0] ?? 0,
+      until: null,
+      steps: [step(null, name, 'does not connect to a server again', { because, importance: 'high' })],
+      ahead: null,
+      toChange: [],
+      unknown: [],
+    },
+  ];
+}
+
 /** Null if the client can log in, or if its credentials are unknown, as in a recording. */
 export function sentinelLoginFinding({ run, context }: Evidence, client: RunClient): Finding | null {
   const plan = run?.plans.find(({ name }) => name === client.name);

@@ -52,3 +52,6 @@ export function allowsNotChecked({ allow = [] }: Pick<Deployment, 'allow'>, item
 
 /** Captures the rules, with the commas between them. Ids have a hyphen, which tells them from a reason after a comma. */
 export const ALLOW_COMMENT = /#\s*sentinelsim\s*:\s*allow:?\s+([\w./-]*\w(?:\s*,\s*[a-z]+-[\w./-]*\w)*)/i;
+
+/** Captures the id of a change that `test --baseline` accepts. */
+export const ACCEPT_COMMENT = /#\s*sentinelsim\s*:\s*accept:?\s+([\da-f]{8})\b.*/gi;

@@ -1,6 +1,12 @@
 /** Derives from a node's configuration the credentials with which applications and operators log in. */
 
-import { type Accounts, passwordOfDigest, refuseByLimits } from '../../../models/acl/access.ts';
+import {
+  type Accounts,
+  logIn,
+  needsNoAuth,
+  passwordOfDigest,
+  refuseByLimits,
+} from '../../../models/acl/access.ts';
 import { DEFAULT_USER, type User } from '../../../models/acl/user.ts';
 import type { Credentials } from '../../../models/client/libraries/credentials.ts';
 import type { Request } from '../../../models/commands.ts';
@@ -95,3 +101,6 @@ export function operatorCredentials(node: RedisNode | SentinelNode): Credentials
     countAdminCommands,
   );
 }
+
+export const refusesLogin = (accounts: Accounts, { user, password }: Credentials): boolean =>
+  !needsNoAuth(accounts) && (!password || 'refusal' in logIn(accounts, { kind: 'AUTH', user, password }));

@@ -1,13 +1,12 @@
 /** Which credentials a client sends, and whether its Sentinels accept them. */
 
-import { logIn, needsNoAuth } from '../../../models/acl/access.ts';
 import type { ClientCredentials, Credentials } from '../../../models/client/libraries/credentials.ts';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { lookUp } from '../../../models/lookUp.ts';
 import { formatList } from '../../util/text/format.ts';
 import { clientPassword } from '../causes/accessCauses.ts';
 import { fixClauseOf } from '../causes/cause.ts';
-import { sentinelClientCredentials } from '../deployment/credentials.ts';
+import { refusesLogin, sentinelClientCredentials } from '../deployment/credentials.ts';
 import type { Deployment, SentinelNode } from '../deployment/deployment.ts';
 import type { ClientPlan, PerSentinel } from './scenario.ts';
 
@@ -75,9 +74,7 @@ export function sentinelLoginProblem(client: ClientPlan, deployment: Deployment)
     ...node,
     ...sentinelCredentialsOf(client, node),
   }));
-  const isRefused = ({ config, user, password }: (typeof attempts)[number]) =>
-    !needsNoAuth(config) && (!password || 'refusal' in logIn(config, { kind: 'AUTH', user, password }));
-  if (attempts.length === 0 || !attempts.every(isRefused)) return null;
+  if (attempts.length === 0 || !attempts.every((each) => refusesLogin(each.config, each))) return null;
   const names = formatList(attempts.map(({ name }) => name));
   const ending = attempts.length === 1 ? 's' : '';
   return attempts.every(({ password }) => !password)

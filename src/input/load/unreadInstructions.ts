@@ -1,5 +1,6 @@
 /** Finds sections and comments that are meant for sentinelsim, but that no reader takes. They are not checked. */
 
+import { ACCEPT_COMMENT } from '../../domain/deployment/allowedRules.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -65,7 +66,12 @@ function isPartOf(section: YamlNode | undefined, node: YamlNode): boolean {
 
 function* unreadIn(file: string, text: string, read: ReadFiles): Generator<readonly [Position, string]> {
   for (const { 0: comment, index } of text.matchAll(/#[ \t]*(?:x-)?sentinel-?sim[ \t]*:[ \t]*\S.*/gi)) {
-    if (allowedByComment(comment).length > 0 || /^#[ \t]*x-\S+[ \t]*\{/.test(comment)) continue;
+    if (
+      allowedByComment(comment).length > 0 ||
+      comment.match(ACCEPT_COMMENT) ||
+      /^#[ \t]*x-\S+[ \t]*\{/.test(comment)
+    )
+      continue;
     const before = text.slice(0, index).split('\n');
     const at = { file, line: before.length, column: before.at(-1)!.length + 1 };
     yield [

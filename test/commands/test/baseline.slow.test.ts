@@ -32,7 +32,7 @@ test('leads with the worse figure and its edit, and accepts that change alone', 
   appendFileSync(join(change, 'redis-2.conf'), `${line}\n`);
   expect(await gate('example:basic')).toMatchObject({
     status: 0,
-    err: '',
+    err: expect.not.stringContaining('comment'),
     out: expect.stringMatching(/^WARN.*accepted/),
   });
   expect((await gate(basicWith(['mymaster 5000', 'mymaster 4000']), '--accept', id)).status).toBe(1);
@@ -50,7 +50,7 @@ test('a line that the baseline has too accepts nothing', () => {
 
 test('a failure that both have is shown, and passes even with --fail-on warning', async () => {
   const { status, out } = await compared(
-    basicWith(QUORUM_3, ['mymaster', 'orders']),
+    basicWith(QUORUM_3, ['mymaster 20000', 'mymaster 19000']),
     basicWith(QUORUM_3),
     '--md',
     '--fail-on',

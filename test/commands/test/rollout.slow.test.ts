@@ -1,6 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare, simulate } from '../../../src/index.ts';
@@ -174,6 +175,12 @@ describe('with Compose', () => {
     const file = replay.split(' ')[2];
     expect(text + readFileSync(file, 'utf8')).not.toContain('s3cret');
     expect(replayOf(replay).verdict).toBe('FAIL');
+  });
+
+  test('explain knows what the client asks for after the rollout', () => {
+    const { replay } = rolloutOf('ci', [['mymaster', 'orders']], [], temporaryFolder());
+    const { findings } = explainRun(prepare(replay.split(' ')[2]), 1);
+    expect(findings.map(({ title }) => title).join()).toMatch(/no Sentinel knows the new master name orders/);
   });
 
   test('a replica that is added after a failover is a warning', () => {

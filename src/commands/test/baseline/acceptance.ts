@@ -1,10 +1,9 @@
 /** Lets a team accept one change. Its id follows from both versions of the files, so it fits no later change. */
 
 import { scryptSync } from 'node:crypto';
+import { ACCEPT_COMMENT } from '../../../domain/deployment/allowedRules.ts';
 import { readText } from '../../../util/parsing/readFiles.ts';
 import type { ChangedLines } from './changedLines.ts';
-
-const ACCEPT_COMMENT = /#\s*sentinelsim\s*:\s*accept:?\s+([\da-f]{8})\b.*/gi;
 
 export interface Acceptance {
   readonly id: string;
