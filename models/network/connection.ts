@@ -76,6 +76,8 @@ export interface Connection {
   readonly gateway: string | null;
   /** Undefined if the caller adapts to the port. */
   transport?: Transport | undefined;
+  /** What the caller connected to, before any translation. It may lead to no machine. */
+  dialled?: { readonly host: string; readonly port: number } | undefined;
   synAttempts: number;
   /** When address resolution fails the attempt ("no route to host"); -1: it does not wait for that. */
   unreachableAtUs: number;
@@ -124,6 +126,7 @@ export function createConnection(
     isLoopback: to.isLoopback,
     gateway: to.gateway,
     transport: undefined,
+    dialled: undefined,
     synAttempts: 0,
     unreachableAtUs: -1,
     synToken: 0,

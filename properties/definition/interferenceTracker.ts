@@ -9,6 +9,7 @@ export interface ProcessChange {
   readonly atUs: number;
   readonly status: ProcessStatus;
   readonly clockOffsetUs: number;
+  readonly incarnation?: number;
 }
 
 export class InterferenceTracker {
@@ -52,7 +53,7 @@ export class InterferenceTracker {
 
   #snapshot(process: number, atUs: number): ProcessChange {
     const { machines, processes } = this.#world.state;
-    const { status, machine } = processes[process]!;
-    return { atUs, status, clockOffsetUs: machines[machine]!.clockOffsetUs };
+    const { status, machine, incarnation } = processes[process]!;
+    return { atUs, status, incarnation, clockOffsetUs: machines[machine]!.clockOffsetUs };
   }
 }

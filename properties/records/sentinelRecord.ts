@@ -361,12 +361,13 @@ export class SentinelRecord extends ProcessRecord {
 
   #outgoingAt(end: End): Outgoing {
     if (this.outgoing[end.id]?.end !== end) {
-      const { programs } = this.context.cluster.world.plan;
-      const node =
-        programs.find(
-          ({ machine, port, tls }) =>
-            machine === end.peer.machine && [port, tls?.port].includes(end.connection.port),
-        )?.name ?? '';
+      const { cluster } = this.context;
+      const { dialled, port: reachedPort } = end.connection;
+      const reached = cluster.world.plan.programs.find(
+        ({ machine, port, tls }) => machine === end.peer.machine && [port, tls?.port].includes(reachedPort),
+      );
+      // An attempt that reaches nothing, as at the address of a removed pod, still replaces the node's connection.
+      const node = reached?.name ?? (dialled && nodeAt(cluster, dialled, this.node)) ?? '';
       this.outgoing[end.id] = { end, node, link: this.linkTo(node), pending: [], askedAbout: [] };
     }
     return this.outgoing[end.id]!;

@@ -147,7 +147,8 @@ export class WorldHost implements Host {
     const route = this.world.wayTo(address, port, from);
     const reachableRoute =
       plan.routes === undefined ? route : applyNetworkIsolation(plan.routes, from, route);
-    return openConnection(state, this.current, reachableRoute, this.nowUs, keepAlive, transport);
+    const dialled = { host: address, port };
+    return openConnection(state, this.current, dialled, reachableRoute, this.nowUs, keepAlive, transport);
   }
 
   send(id: ConnectionId, message: Message): void {

@@ -80,8 +80,6 @@ function checkReconnection(
   if (sameClock.sinceMs(sentinel) > link.pongMs) return;
   // After a switch, the master's entry keeps the last reconnection time of the old one (S-SWITCH-3).
   if (sameClock.sinceMs(sentinel) !== NEVER && link.connectedMs < knownSinceMs) return;
-  // An attempt at the former address of a pod belongs to no node.
-  if (sentinel.linkTo('').connectedMs > link.connectedMs) return;
   if (
     sameClock.sinceMs(sentinel) <
     (role === 'sentinel' ? link.connectedMs : Math.min(link.connectedMs, link.subscribedMs))

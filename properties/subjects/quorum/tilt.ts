@@ -72,7 +72,9 @@ function isAnomaly([latest, previous, oldest]: readonly ProcessChange[], trigger
   const lastedUs = latest.atUs - previous.atUs;
   if (previous.status === 'running') return lastedUs > TICK_US && (jumpUs < -TICK_US || jumpUs > triggerUs);
   const wasUndisturbed = oldest !== undefined && previous.atUs - oldest.atUs > TICK_US;
-  return previous.status === 'stopped' && wasUndisturbed && jumpUs === 0 && lastedUs > triggerUs;
+  // A platform can replace a paused process, and the new one has missed no tick.
+  const wasResumed = previous.status === 'stopped' && previous.incarnation === latest.incarnation;
+  return wasResumed && wasUndisturbed && jumpUs === 0 && lastedUs > triggerUs;
 }
 
 function checkTiltEntry(scope: PropertyScope): void {

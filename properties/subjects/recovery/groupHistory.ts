@@ -1,5 +1,6 @@
 /** What the preconditions of the liveness properties need to know of a run's past, from its events. */
 
+import { parseSwitch } from '../../../src/domain/runResult/eventPayloads.ts';
 import type { MasterGroup } from '../../../src/simulation/run/masterGroups.ts';
 import type { PropertyScope } from '../../definition/defineProperty.ts';
 import { NEVER } from '../../records/processRecord.ts';
@@ -11,6 +12,8 @@ export interface GroupHistory {
   tiltEndMs: number;
   /** True after SENTINEL RESET or REMOVE, a lookup that a fault made fail, or a rewrite of sentinel.conf that a full disk prevented. */
   mayHaveLostEntries: boolean;
+  /** The Sentinels whose last switch failed, because a fault kept the new master's name from resolving. */
+  readonly failedSwitches: Set<string>;
   /** When each server lost its link to a master, unless it has restarted or been promoted since. */
   readonly linkLostMs: Map<string, number>;
 }
@@ -22,6 +25,7 @@ export function observeHistory({ on, cluster }: PropertyScope, group: MasterGrou
     splitVoteMs: NEVER,
     tiltEndMs: NEVER,
     mayHaveLostEntries: false,
+    failedSwitches: new Set(),
     linkLostMs: new Map(),
   });
   const candidates = world.rewindable(new Map<number, number>());
@@ -39,9 +43,19 @@ export function observeHistory({ on, cluster }: PropertyScope, group: MasterGrou
   });
   // A name that fails before time zero is a mistake in the files.
   const wrongNames = new Set<string>();
-  on('resolve-failed', ({ atMs }, { message }) => {
+  /** The new master's name by Sentinel, until a `+slave` shows that the switch has taken place. */
+  const pendingSwitches = world.rewindable(new Map<string, string>());
+  on('+switch-master', ({ node, master }, { message }) => {
+    if (master !== group.name) return;
+    history.failedSwitches.delete(node);
+    pendingSwitches.set(node, parseSwitch(message).to);
+  });
+  on('+slave', ({ node }) => pendingSwitches.delete(node));
+  on('resolve-failed', ({ node, atMs }, { message }) => {
     if (atMs < 0) wrongNames.add(message);
-    history.mayHaveLostEntries ||= !wrongNames.has(message);
+    if (wrongNames.has(message)) return;
+    history.mayHaveLostEntries = true;
+    if (pendingSwitches.get(node) === message) history.failedSwitches.add(node);
   });
   on(['+reset-master', '-monitor', 'config-not-saved'], ({ event }, { process }) => {
     const { diskWritable } = world.state.machines[world.state.processes[process]!.machine]!;

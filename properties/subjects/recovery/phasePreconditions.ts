@@ -132,6 +132,14 @@ export const noConflictingLeaders: PhasePrecondition = {
   },
 };
 
+const resolvedSwitch: PhasePrecondition = {
+  name: 'resolved-switch',
+  text: 'No Sentinel has kept an old master because a fault kept the hostname of the new one from resolving at its switch (S-HELLO-13).',
+  holds: (phase) =>
+    newestMastersOf(phase).length === 1 ||
+    !phase.voters.some(({ name, state }) => state.resolveHostnames && phase.history.failedSwitches.has(name)),
+};
+
 export const noSplitVote: PhasePrecondition = {
   name: 'no-split-vote',
   text: 'No vote splits after the last action among Sentinels that answer each other. Any number of votes in a row can, so no limit would hold.',
@@ -152,5 +160,6 @@ export const PHASE_PRECONDITIONS: readonly PhasePrecondition[] = [
   commandsUndone,
   nodesKnown,
   noConflictingLeaders,
+  resolvedSwitch,
   noSplitVote,
 ];

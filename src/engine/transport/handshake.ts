@@ -31,6 +31,7 @@ import { startKeepAlive } from './keepAlive.ts';
 export function openConnection(
   world: WorldState,
   process: number,
+  dialled: Connection['dialled'],
   route: Route,
   atUs: number,
   keepAlive: KeepAlive | null,
@@ -44,6 +45,7 @@ export function openConnection(
   const connection = createConnection(id, machine, route, [forwardPath, returnPath]);
   connection.ends[0].keepAlive = keepAlive;
   connection.transport = transport;
+  connection.dialled = dialled;
   world.connections.push(connection);
   addEnd(world, connection.ends[0], process);
   sendSyn(world, connection, atUs);
