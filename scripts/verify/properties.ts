@@ -1,6 +1,6 @@
 /**
- * Long-running (nightly) property search on all cores: checks the catalogue on random clusters, some of which
- * are fully repaired before the end. Usage: `npm run properties -- --time 30m --seed 1`. On a violation,
+ * Long-running (nightly) property search on all cores: checks the catalogue on random clusters, on a
+ * Compose project and on pods. Usage: `npm run properties -- --time 30m --seed 1`. On a violation,
  * saves the counterexample as a scenario in `--out` and exits with 1.
  */
 
@@ -20,6 +20,8 @@ import { propertiesThatHold, propertyNamed } from '../../src/cli/testPlan.ts';
 import { UsageError } from '../../src/cli/usageError.ts';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { searchReportText } from '../../src/commands/test/report/testReport.ts';
+import { faultKindsFor } from '../../src/experiment/arbitraries/faultKinds.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 import { EnvironmentError } from '../../src/util/environmentError.ts';
 import { assertWritableFolder } from '../../src/util/files/folders.ts';
 import { LIMITS } from '../../src/util/limits.ts';
@@ -37,10 +39,25 @@ interface Options {
 
 const LOG_INTERVAL_MS = 60_000;
 const DEFAULT_TIME_MS = 60_000;
+const MAX_FAULTS = 7;
+
+/** With their shares of the runs and of the time. Null stands for random clusters, which have no containers. */
+const TARGETS = [
+  { path: null, share: 0.8 },
+  { path: 'example:recommended', share: 0.1 },
+  { path: 'example:kubernetes', share: 0.1 },
+] as const;
+
+function spaceOf(path: string | null): SearchPlan['space'] {
+  if (path === null) return { kind: 'clusters' };
+  const base = prepare(path);
+  const kinds = faultKindsFor(base.scenario.deployment);
+  return { kind: 'around', base, kinds, maxFaults: MAX_FAULTS, hasOwnClients: true };
+}
 
 const program = new Command('npm run properties --')
   .exitOverride()
-  .description('Search random clusters and faults for a violated protocol property')
+  .description('Search random clusters, a Compose project and pods for a violated protocol property')
   .option(
     '--time <duration>',
     'start no new run after this time (default: 60s, unless --runs is given)',
@@ -57,10 +74,12 @@ const program = new Command('npm run properties --')
   )
   .option('--out <folder>', 'folder for counterexamples', '.');
 
-async function main({ time, runs, seed, workers, property, out }: Options): Promise<number> {
+async function searchTarget({ path, share }: (typeof TARGETS)[number], options: Options): Promise<number> {
+  const { time, seed, workers, property, out } = options;
+  const runs = options.runs && Math.ceil(share * options.runs);
   const selected = property.map((name) => propertyNamed(name));
   const plan: SearchPlan = {
-    space: { kind: 'clusters' },
+    space: spaceOf(path),
     seed,
     questions: [],
     properties: selected.length > 0 ? selected : propertiesThatHold(),
@@ -74,7 +93,8 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
     err: process.stderr,
     colour: wantsColour(process.stdout, true, process.env),
   };
-  const timeMs = time ?? (runs === undefined ? DEFAULT_TIME_MS : null);
+  const totalMs = time ?? (runs === undefined ? DEFAULT_TIME_MS : null);
+  const timeMs = totalMs && Math.ceil(share * totalMs);
   const bar = startProgress(output, runs ?? LIMITS.runs, timeMs);
   const startedAt = performance.now();
   let loggedAt = startedAt;
@@ -105,6 +125,14 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
   printText(output, searchReportText({ ...context, summary: result, saved }, createPaint(output.colour)));
   if (result.interrupted) return 130;
   return saved.length > 0 ? 1 : 0;
+}
+
+async function main(options: Options): Promise<number> {
+  for (const target of TARGETS) {
+    const status = await searchTarget(target, options);
+    if (status !== 0) return status;
+  }
+  return 0;
 }
 
 tuneV8ForManyRuns();

@@ -9,7 +9,8 @@ import {
   phasedClusterOf,
   runOf,
 } from '../../properties/index.ts';
-import { propertiesNamed } from './propertiesNamed.ts';
+import { convergenceMs } from '../../src/domain/scenario/timeSpans.ts';
+import { defineCluster } from '../../src/index.ts';
 
 const properties = catalogue.filter(({ holds }) => holds);
 
@@ -22,14 +23,25 @@ test('random clusters exercise every property, and violate none', () => {
 });
 
 test('most phased runs of random clusters are judged for convergence', () => {
-  const { exercised } = assertProperty(propertiesNamed('convergence'), phasedClusterOf(), { numRuns: 30 });
+  const { exercised } = assertProperty('convergence', phasedClusterOf(), { numRuns: 30 });
   expect(exercised.convergence).toBeGreaterThan(15);
 });
 
-test('the liveness properties are exercised on pods', () => {
-  const liveness = propertiesNamed('writes-resume', 'convergence');
-  const { exercised } = assertProperty(liveness, runOf('example:kubernetes'), { numRuns: 8 });
-  expect(Object.keys(exercised)).toHaveLength(2);
+test('pods violate no property, and exercise the liveness properties', () => {
+  const runs = fc.sample(runOf('example:kubernetes'), 12);
+  const judgements = runs.flatMap(({ prepared, seed }) => evaluateRun(prepared, seed, properties).judgements);
+  expect(judgements.flatMap(({ verdict }) => verdict.violation ?? [])).toEqual([]);
+  const exercised = judgements.flatMap(({ property, verdict }) => (verdict.witnessed ? property.name : []));
+  expect(exercised).toEqual(
+    expect.arrayContaining(['writes-resume', 'convergence', 'sentinel-keeps-periods']),
+  );
+});
+
+test('most runs outlast the limit of convergence with the default timers of Redis', () => {
+  const cluster = defineCluster({ downAfter: '30s', failoverTimeout: '3m' });
+  const limitUs = 1000 * convergenceMs(cluster.prepared.scenario.deployment);
+  const runs = fc.sample(runOf(cluster, { atEvents: false }), 400);
+  expect(runs.filter(({ prepared }) => prepared.scenario.durationUs > limitUs).length).toBeGreaterThan(200);
 });
 
 test('a Compose project violates no property that holds with any settings', () => {

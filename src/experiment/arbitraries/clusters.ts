@@ -64,14 +64,10 @@ function runArbitrary(
     deployment: deployments,
     faults: runPlans(fitted),
   });
-  return fc.noBias(choices).map(({ faults: drawn, deployment: draft, load, seed, network: networkDraft }) => {
-    const recoverable = draft('recoverable');
+  return fc.noBias(choices).map(({ faults, deployment: draft, load, seed, network: networkDraft }) => {
     const mustRecover =
-      durationMs === undefined
-        ? constraints.heals || hasRepairedPhase(recoverable, drawn)
-        : durationMs > MIN_RUN_MS;
-    const deployment = mustRecover ? recoverable : draft('any');
-    const faults = mustRecover ? drawn : { ...drawn, quietRank: Infinity };
+      durationMs === undefined ? constraints.heals || hasRepairedPhase(faults) : durationMs > MIN_RUN_MS;
+    const deployment = draft(mustRecover ? 'recoverable' : 'any');
     // Packet loss limits the throughput of a connection, and a replica that is slower than the load never catches up.
     const hasLoad = (deployment.conditions?.loadBytesPerSecond ?? 0) > 0;
     const clients = buildClients(deployment, load);

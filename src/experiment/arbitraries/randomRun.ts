@@ -1,10 +1,8 @@
 /** The one generator of random runs: it gives a scenario its faults, their repairs and the time to recover. */
 
-import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import {
   convergenceDurationUs,
-  convergenceMs,
   defaultDurationUs,
   extendedRunLength,
 } from '../../domain/scenario/timeSpans.ts';
@@ -18,15 +16,11 @@ export interface RunConstraints extends FaultConstraints {
   readonly atEvents?: boolean;
 }
 
-/** The longer a repaired phase takes, the fewer runs have one, so that the mean run stays short. */
-const QUIET_PERCENT = { min: 15, max: 60 };
-const MEAN_QUIET_MS = 200_000;
+/** The share of runs that end in a repaired phase, whose length grows with the timers. */
+const QUIET_PERCENT = 60;
 const MAX_QUIET_MS = 7_200_000;
 
-export function hasRepairedPhase(deployment: Deployment, { quietRank }: RunPlan): boolean {
-  const percent = (100 * MEAN_QUIET_MS) / convergenceMs(deployment);
-  return quietRank < Math.max(QUIET_PERCENT.min, Math.min(QUIET_PERCENT.max, percent));
-}
+export const hasRepairedPhase = ({ quietRank }: RunPlan): boolean => quietRank < QUIET_PERCENT;
 
 /** A repaired phase tests most when the master is still missing, so in half of them the first fault has no end. */
 function withLastingFirstFault(plan: RunPlan): RunPlan {
@@ -43,7 +37,7 @@ export function withRandomFaults(
   constraints: RunConstraints,
 ): Scenario {
   const { durationMs, atEvents = true, heals } = constraints;
-  const isLong = durationMs === undefined && hasRepairedPhase(base.deployment, plan);
+  const isLong = durationMs === undefined && hasRepairedPhase(plan);
   const builder = new FaultBuilder(base.deployment, isLong ? withLastingFirstFault(plan) : plan, constraints);
   const aimed = atEvents && plan.hasFailover ? faultsAtFailover(base, seed, builder) : null;
   const faults = builder.complete(aimed ?? builder.randomFaults(), isLong && heals !== false);
