@@ -51,6 +51,11 @@ const { TEST_TIMES_FILE } = process.env;
 
 /** The tiers do not extend the root, whose `maxWorkers` would then override the flag. */
 const TIER = {
+  // The tests that users copy import the package by its name.
+  alias: {
+    'sentinelsim/properties': `${import.meta.dirname}/properties/index.ts`,
+    sentinelsim: `${import.meta.dirname}/src/index.ts`,
+  },
   setupFiles: ['test/support/setup.ts'],
   // No test depends on speed. This limit only ends a test that hangs.
   testTimeout: 300_000,

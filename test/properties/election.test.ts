@@ -1,24 +1,44 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { assertProperty } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import { assertProperty, runOf } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
-import { propertiesNamed } from './propertiesNamed.ts';
+import {
+  around,
+  EVENTUALLY,
+  PERIOD_MS,
+  randomRuns,
+  record,
+  settings,
+  start,
+  TEST_TIMEOUT,
+} from './drawnClusters.ts';
 
-const TIMERS = { downAfter: '1s', failoverTimeout: '3s' };
+const votesNeeded = ({ quorum, sentinels }) => Math.max(quorum, Math.floor(sentinels / 2) + 1);
 
-test('a leader needs a majority, even with a quorum of 1', () => {
-  const property = fc.property(fc.nat(2), fc.nat(), (lost, seed) => {
-    const run = defineCluster({ ...TIMERS, quorum: 1 }).start({ seed });
-    run.inject({ crash: ['@master', ...run.sentinels.slice(0, lost)] });
-    run.advance('30s');
-    expect(run.sentinel('sentinel-3').currentEpoch).toBeGreaterThan(0);
-    expect(run.summary().elections > 0).toBe(lost < 2);
+test('a leader ⇔ running Sentinels ≥ max(quorum, ⌊Sentinels / 2⌋ + 1)', TEST_TIMEOUT, () => {
+  const cases = settings((drawn) => ({ running: around(votesNeeded(drawn), drawn.sentinels) }));
+  const property = fc.property(cases, (drawn) => {
+    const { running, quorum, downAfter } = drawn;
+    const { run, master } = start(drawn);
+    const [votes, leaders] = [record(run, '+vote-for-leader'), record(run, '+elected-leader')];
+    run.inject({ crash: [master, ...run.sentinels.slice(running)] });
+    if (running >= votesNeeded(drawn)) run.waitFor('+elected-leader', EVENTUALLY);
+    else if (running >= quorum) run.waitFor(['+elected-leader', '-failover-abort-not-elected']);
+    else run.advance(downAfter + 5 * PERIOD_MS);
+
+    expect(votes.length > 0).toBe(running >= quorum);
+    expect(leaders.length > 0).toBe(running >= votesNeeded(drawn));
+    for (const { node, epoch } of leaders) {
+      const voters = votes
+        .filter((vote) => vote.candidate === node && vote.epoch >= epoch)
+        .map((vote) => vote.node);
+      expect(new Set(voters).size).toBeGreaterThanOrEqual(votesNeeded(drawn));
+    }
   });
-  assertProperty(property, { numRuns: 10, mustReach: ['election', 'aborted-failover'] });
+  assertProperty(property, { mustReach: ['second-election', 'aborted-failover'] });
 });
 
-test('an epoch has one vote for each Sentinel and at most one leader', () => {
-  const properties = propertiesNamed(
+test('an epoch has one vote for each Sentinel and at most one leader', TEST_TIMEOUT, () => {
+  const properties = [
     'one-vote-an-epoch',
     'one-leader-an-epoch',
     'election-needs-majority',
@@ -26,12 +46,6 @@ test('an epoch has one vote for each Sentinel and at most one leader', () => {
     'lone-candidate-elected',
     'epochs-grow',
     'restart-remembers',
-  );
-  const runs = runOf(defineCluster({ ...TIMERS, sentinels: 3 }), {
-    kinds: ['crash', 'partition'],
-    minFaults: 2,
-    untilMs: 8000,
-    durationMs: 25_000,
-  });
-  assertProperty(properties, runs, { numRuns: 15, mustReach: ['second-election'] });
+  ];
+  assertProperty(properties, randomRuns(['crash', 'partition']), { mustReach: ['second-election'] });
 });

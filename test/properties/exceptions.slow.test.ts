@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 import { checkRun, defineProperty } from '../../properties/index.ts';
 import { PHASE_PRECONDITIONS } from '../../properties/subjects/recovery/phasePreconditions.ts';
 import { onRepairedPhase } from '../../properties/subjects/recovery/repairedPhase.ts';
+import { writesResume } from '../../properties/subjects/recovery/writesResume.ts';
 import { parseScenario } from '../../src/index.ts';
-import { propertiesNamed } from './propertiesNamed.ts';
 
 const FOLDER = 'test/properties/exceptions';
 const recorded = JSON.parse(readFileSync(`${FOLDER}/recordedGaps.json`, 'utf8'));
@@ -23,7 +23,7 @@ function check(name, edit = (text) => text) {
       }),
   });
   const scenario = parseScenario(edit(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8')));
-  const { document, judgements } = checkRun(scenario, 1, [...propertiesNamed('writes-resume'), observer]);
+  const { document, judgements } = checkRun(scenario, 1, [writesResume, observer]);
   const [fromMs, untilMs] = document.clients[0].gaps.at(-1);
   for (const real of recorded[name]) {
     // One write interval, and one count of the good replicas.
@@ -69,8 +69,7 @@ test.each([
   ],
 ])('%s are no excuse either', (_, edit) => {
   const sound = readFileSync(`${FOLDER}/refused-commands.yaml`, 'utf8').replace(/, 'rename-command .*'/, '');
-  const verdictOf = (text) =>
-    checkRun(parseScenario(text), 1, propertiesNamed('writes-resume')).judgements[0].verdict;
+  const verdictOf = (text) => checkRun(parseScenario(text), 1, [writesResume]).judgements[0].verdict;
   expect(verdictOf(sound)).toMatchObject({ violation: null, witnessed: true });
   expect(verdictOf(edit(sound)).violation).toMatch(/app had no write acknowledged/);
 });

@@ -1,23 +1,64 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { assertProperty } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import { assertProperty, runOf } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
-import { propertiesNamed } from './propertiesNamed.ts';
+import {
+  EVENTUALLY,
+  expectBetween,
+  PERIOD_MS,
+  randomRuns,
+  settings,
+  start,
+  TEST_TIMEOUT,
+  TICK_MS,
+} from './drawnClusters.ts';
 
-const TIMERS = { downAfter: '1s', failoverTimeout: '3s' };
+/** Sentinel adds a random delay of up to this to the start of an attempt. */
+const DESYNC_MS = 1000;
 
-test('a paused master is marked as down within one PING period after down-after', () => {
-  const property = fc.property(fc.integer({ min: 1000, max: 5000 }), fc.nat(), (downAfter, seed) => {
-    const run = defineCluster({ ...TIMERS, downAfter }).start({ seed });
-    run.inject({ pause: '@master' });
-    expect(run.waitFor('+sdown', { within: downAfter + 1300 }).atMs).toBeGreaterThan(downAfter - 1);
-    expect(run.server(run.waitFor('+switch-master').to).role).toBe('master');
-  });
-  assertProperty(property, { numRuns: 8, mustReach: ['failover'] });
-});
+test(
+  'SDOWN takes down-after plus at most a PING period, and a promotion at most an INFO period',
+  TEST_TIMEOUT,
+  () => {
+    const property = fc.property(settings(), (drawn) => {
+      const { downAfter } = drawn;
+      const { run, master, startMs } = start(drawn);
+      run.inject({ pause: master });
+      const sdown = run.waitFor('+sdown');
+      const elected = run.waitFor('+elected-leader', EVENTUALLY);
+      const promoted = run.waitFor('+promoted-slave');
 
-test('each step of a failover comes in time, and writes resume', () => {
-  const properties = propertiesNamed(
+      expectBetween(sdown.atMs - startMs, downAfter - TICK_MS, downAfter + PERIOD_MS + 2 * TICK_MS);
+      // The selection and REPLICAOF NO ONE each take a tick, which is at least 50 ms.
+      expectBetween(promoted.atMs - elected.atMs, 2 * 50, PERIOD_MS + 4 * TICK_MS);
+      expect(run.server(promoted.subject).role).toBe('master');
+    });
+    assertProperty(property, { mustReach: ['second-election'] });
+  },
+);
+
+test(
+  'a candidate gives up after min(failover-timeout, 10 s), and retries after 2 × failover-timeout',
+  TEST_TIMEOUT,
+  () => {
+    const cases = settings(() => ({ quorum: fc.constant(1) })).filter(({ sentinels }) => sentinels > 1);
+    const property = fc.property(cases, (drawn) => {
+      const [electionMs, retryMs] = [Math.min(drawn.failoverTimeout, 10_000), 2 * drawn.failoverTimeout];
+      const { run, master } = start(drawn);
+      run.inject({ crash: [master, ...run.sentinels.slice(1)] });
+      const first = run.waitFor('+try-failover');
+      const aborted = run.waitFor('-failover-abort-not-elected');
+      const second = run.waitFor('+try-failover');
+
+      expectBetween(aborted.atMs - first.atMs, electionMs, electionMs + DESYNC_MS + TICK_MS);
+      expectBetween(second.atMs - first.atMs, retryMs, retryMs + DESYNC_MS + TICK_MS);
+      expect(second.epoch).toBe(first.epoch + 1);
+    });
+    assertProperty(property, { mustReach: ['aborted-failover'] });
+  },
+);
+
+test('each step of a failover comes in time under crashes and pauses', TEST_TIMEOUT, () => {
+  const properties = [
     'sdown-within',
     'failover-starts',
     'election-within',
@@ -26,13 +67,6 @@ test('each step of a failover comes in time, and writes resume', () => {
     'switch-within',
     'sentinel-keeps-periods',
     'role-change-has-cause',
-    'writes-resume',
-  );
-  const runs = runOf(defineCluster({ ...TIMERS, replicas: 2 }), {
-    kinds: ['crash', 'pause'],
-    maxFaults: 2,
-    untilMs: 8000,
-    durationMs: 100_000,
-  });
-  assertProperty(properties, runs, { numRuns: 12, mustReach: ['failover'] });
+  ];
+  assertProperty(properties, randomRuns(['crash', 'pause']), { mustReach: ['failover'] });
 });

@@ -1,41 +1,45 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { assertProperty } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import { assertProperty, runOf } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
-import { propertiesNamed } from './propertiesNamed.ts';
+import {
+  around,
+  expectBetween,
+  PERIOD_MS,
+  randomRuns,
+  record,
+  settings,
+  start,
+  TEST_TIMEOUT,
+  TICK_MS,
+} from './drawnClusters.ts';
 
-const TIMERS = { downAfter: '1s', failoverTimeout: '3s' };
+test('ODOWN ⇔ Sentinels cut off from the master ≥ quorum', TEST_TIMEOUT, () => {
+  const cases = settings(({ quorum, sentinels }) => ({ cutOff: around(quorum, sentinels) }));
+  const property = fc.property(cases, (drawn) => {
+    const { cutOff, quorum, downAfter } = drawn;
+    const { run, master, startMs } = start(drawn);
+    const odowns = record(run, '+odown');
+    // A Sentinel waits for its next PING, for down-after, and for its next question to the peers.
+    const latestMs = downAfter + 2 * PERIOD_MS + 4 * TICK_MS;
+    for (const sentinel of run.sentinels.slice(0, cutOff)) run.inject({ partition: master, from: sentinel });
+    run.advance(latestMs + PERIOD_MS);
 
-test('a master is ODOWN exactly if a quorum is cut off from it', () => {
-  const property = fc.property(
-    fc.integer({ min: 1, max: 3 }),
-    fc.nat(3),
-    fc.nat(),
-    (quorum, cutOff, seed) => {
-      const run = defineCluster({ ...TIMERS, quorum }).start({ seed });
-      for (const sentinel of run.sentinels.slice(0, cutOff))
-        run.inject({ partition: '@master', from: sentinel });
-      run.advance('5s');
-      expect(run.summary().reached.includes('odown')).toBe(cutOff >= quorum);
-    },
-  );
-  assertProperty(property, { numRuns: 10, mustReach: ['odown'] });
+    expect(odowns.length > 0).toBe(cutOff >= quorum);
+    if (cutOff < quorum) return;
+    expectBetween(odowns[0].reports, quorum, cutOff);
+    expectBetween(odowns[0].atMs - startMs, downAfter - TICK_MS, latestMs);
+  });
+  assertProperty(property, { mustReach: ['odown'] });
 });
 
-test('ODOWN follows the reports under crashes, partitions and SENTINEL SET', () => {
-  const properties = propertiesNamed(
+test('ODOWN follows the reports under crashes, partitions and SENTINEL SET', TEST_TIMEOUT, () => {
+  const properties = [
     'odown-needs-quorum',
     'odown-follows-reports',
     'odown-within',
     'asks-while-down',
     'truthful-replies',
     'no-failover-without-odown',
-  );
-  const runs = runOf(defineCluster({ ...TIMERS, quorum: 2 }), {
-    kinds: ['crash', 'partition', 'set'],
-    minFaults: 2,
-    untilMs: 8000,
-    durationMs: 25_000,
-  });
-  assertProperty(properties, runs, { numRuns: 12, mustReach: ['odown'] });
+  ];
+  assertProperty(properties, randomRuns(['crash', 'partition', 'set']), { mustReach: ['odown'] });
 });

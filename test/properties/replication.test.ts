@@ -1,30 +1,66 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { assertProperty } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import { assertProperty, runOf } from '../../properties/index.ts';
-import { defineCluster } from '../../src/index.ts';
-import { propertiesNamed } from './propertiesNamed.ts';
+import { between, EVENTUALLY, randomRuns, record, settings, start, TEST_TIMEOUT } from './drawnClusters.ts';
 
-const TIMERS = { downAfter: '1s', failoverTimeout: '3s' };
+/** Redis frees its backlog in blocks of this size. */
+const BLOCK_BYTES = 16_384;
 
-test('the replica with the highest offset is promoted, and the other continues from its backlog', () => {
-  const property = fc.property(
-    fc.shuffledSubarray(['redis-2', 'redis-3'], { minLength: 2 }),
-    fc.nat(),
-    ([ahead, behind], seed) => {
-      const run = defineCluster(TIMERS).start({ seed });
-      run.inject({ partition: behind, from: '@master' });
-      run.advance('2s');
-      expect(run.server(behind).offset).toBeLessThan(run.server(ahead).offset);
-      run.inject({ crash: '@master' });
-      expect(run.waitFor('partial-resync').node).toBe(behind);
-      expect(run.server(behind).master).toBe(ahead);
-    },
-  );
-  assertProperty(property, { numRuns: 6, mustReach: ['partial-resync'] });
+test(
+  'the highest offset is promoted, and min(parallel-syncs, other replicas) follow it at a time',
+  TEST_TIMEOUT,
+  () => {
+    const cases = settings(({ replicas }) => ({ ahead: between(0, replicas - 1) }));
+    const property = fc.property(cases, (drawn) => {
+      const { run, master, replicas } = start(drawn);
+      const behind = replicas.filter((_, index) => index !== drawn.ahead);
+      const leaders = record(run, '+elected-leader');
+      const syncing = new Set();
+      let mostSyncing = 0;
+      run.on(
+        '+slave-reconf-sent',
+        ({ subject }) => (mostSyncing = Math.max(mostSyncing, syncing.add(subject).size)),
+      );
+      run.on('+slave-reconf-done', ({ subject }) => syncing.delete(subject));
+      for (const replica of behind) run.inject({ partition: replica, from: master });
+      run.advance('500ms');
+      run.inject({ crash: master });
+
+      expect(run.waitFor('+selected-slave', EVENTUALLY).subject).toBe(replicas[drawn.ahead]);
+      run.waitFor('+failover-end');
+      // The limit applies to each leader, and the leader of a later epoch can overtake the first.
+      fc.pre(leaders.length === 1);
+      expect(mostSyncing).toBe(Math.min(drawn.parallelSyncs, behind.length));
+    });
+    assertProperty(property, { mustReach: ['partial-resync'] });
+  },
+);
+
+test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT, () => {
+  const cases = settings(() => ({ cutMs: between(200, 4000), minReplicas: fc.constant(0) }));
+  const property = fc.property(cases, (drawn) => {
+    const backlogBytes = 1024 * drawn.backlogKb;
+    // This load fills the backlog in two seconds.
+    const { run, master, replicas } = start(drawn, { load: `${Math.ceil(drawn.backlogKb / 2)}kb/s` });
+    const [replica] = replicas;
+    run.inject({ partition: replica, from: master, for: drawn.cutMs });
+    run.inject({ command: [master, 'CLIENT', 'KILL', 'TYPE', 'replica'] });
+    run.advance(drawn.cutMs);
+    run.inject({ command: [replica, 'CLIENT', 'KILL', 'TYPE', 'master'] });
+    run.waitFor('replica-link-lost', { node: replica });
+    const { offset } = run.server(replica);
+    const missedBytes = () => run.server(master).offset - offset;
+    const missedAtFirst = missedBytes();
+    const { event } = run.waitFor(['partial-resync', 'full-resync-needed']);
+
+    if (event === 'partial-resync') expect(missedAtFirst).toBeLessThanOrEqual(backlogBytes + BLOCK_BYTES);
+    else expect(missedBytes()).toBeGreaterThan(backlogBytes);
+  });
+  assertProperty(property, { mustReach: ['partial-resync'] });
 });
 
-test('replicas have what their offsets, INFO and WAIT say', () => {
-  const properties = propertiesNamed(
+test('replicas have what their offsets, INFO and WAIT say', TEST_TIMEOUT, () => {
+  const properties = [
     'same-data-at-the-same-offset',
     'in-step-with-its-master',
     'partial-resync-if-covered',
@@ -32,12 +68,8 @@ test('replicas have what their offsets, INFO and WAIT say', () => {
     'replication-keeps-periods',
     'truthful-info',
     'truthful-wait',
-  );
-  const runs = runOf(defineCluster({ ...TIMERS, wait: 1 }), {
-    kinds: ['crash', 'partition', 'client-kill'],
-    minFaults: 2,
-    untilMs: 8000,
-    durationMs: 25_000,
+  ];
+  assertProperty(properties, randomRuns(['crash', 'partition', 'client-kill'], { wait: 1 }), {
+    mustReach: ['partial-resync', 'full-resync'],
   });
-  assertProperty(properties, runs, { numRuns: 10, mustReach: ['partial-resync', 'full-resync'] });
 });

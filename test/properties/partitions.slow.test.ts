@@ -1,0 +1,3 @@
+import { testPartitions } from './partitions.ts';
+
+testPartitions([6, 7]);
