@@ -70,9 +70,8 @@ function explanationOf(evidence: Evidence): Explanation {
     ...clients.flatMap(
       (client) =>
         sentinelLoginFinding(evidence, client) ?? [
-          ...lockoutFindings(evidence, client),
           ...waitFindings(evidence, client),
-          ...refusedWritesFindings(evidence, client),
+          ...(lockoutFindings(evidence, client) ?? refusedWritesFindings(evidence, client)),
           ...lostWritesFindings(evidence, client),
         ],
     ),

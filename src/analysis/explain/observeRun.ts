@@ -20,11 +20,11 @@ import { createEndpointResolver, isFormerAddress, nodeAt } from '../../simulatio
 import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { clientProcessNames } from '../../simulation/run/machineLayout.ts';
-import { lockoutOf } from '../../simulation/run/nextClients.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
+import { lockoutOf } from './clientLockout.ts';
 import { type MasterView, masterView, type SentinelStateReader } from './masterView.ts';
 import { type ServerRefusal, serverRefusals } from './serverRefusals.ts';
 import { traceClient, type Wait, WaitTracker } from './traceClient.ts';

@@ -8,10 +8,10 @@ import type { Evidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
 import { notSimulated } from './fixes/fixText.ts';
 
-/** Empty unless a rollout has given the client a login or a master name that the Sentinels lack. */
-export function lockoutFindings({ run }: Evidence, { name, gaps }: RunClient): Finding[] {
+/** Null unless a rollout has given the client a login or a master name that the Sentinels lack. */
+export function lockoutFindings({ run }: Evidence, { name, gaps }: RunClient): Finding[] | null {
   const lockout = run?.lockouts.get(name);
-  if (!lockout) return [];
+  if (!lockout) return null;
   const because = 'each Sentinel starts from the config that it has saved';
   return [
     {

@@ -1,16 +1,12 @@
 /** A rollout also gives the generic clients and the operators the new login, master name and Sentinels. */
 
 import type { ClientDisk, WriteRecord } from '../../../models/client/state.ts';
-import { masterByName } from '../../../models/sentinel/state.ts';
-import { applicationCredentials, refusesLogin } from '../../domain/deployment/credentials.ts';
-import { type Deployment, nodeIn, type SentinelNode } from '../../domain/deployment/deployment.ts';
-import { sentinelCredentialsOf } from '../../domain/scenario/clientCredentials.ts';
+import { applicationCredentials } from '../../domain/deployment/credentials.ts';
+import { type Deployment, nodeIn } from '../../domain/deployment/deployment.ts';
 import { nodesThat } from '../../domain/scenario/nextVersion.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { World } from '../../engine/world.ts';
-import type { Cluster } from './cluster.ts';
 import { firstMaster, masterGroupsOf } from './masterGroups.ts';
-import { processOf, runningSentinels } from './nodeRoles.ts';
 
 /** The name under which the next version monitors the same servers. */
 export function nextMasterNameOf(
@@ -53,19 +49,4 @@ export function replaceClients(world: World): void {
     world.kill(index);
     world.start(index);
   }
-}
-
-/** Why no running Sentinel serves a client since the rollout, as a clause. Null if one does. */
-export function lockoutOf(cluster: Cluster, plan: ClientPlan): string | null {
-  const [, next] = clientVersionsOf(plan, cluster.scenario);
-  const running = runningSentinels(cluster).filter(({ name }) => next && nodeIn(next[1].deployment, name));
-  if (!next || plan.discover === null || !processOf(cluster, plan.name)?.isReplaced || running.length === 0)
-    return null;
-  const [client, { deployment }] = next;
-  if (running.every(({ state }) => masterByName(state, client.master!) === null))
-    return `no Sentinel knows the new master name ${client.master}`;
-  const isRefused = running.every(({ name, state }) =>
-    refusesLogin(state, sentinelCredentialsOf(client, nodeIn(deployment, name) as SentinelNode)),
-  );
-  return isRefused ? 'the Sentinels reject its new password' : null;
 }
