@@ -20,7 +20,7 @@ import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/ot
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
-import { nextRunOf, withNextRun } from '../../src/library/furtherRuns.ts';
+import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../src/library/furtherRuns.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
 import {
   aBoolean,
@@ -33,7 +33,6 @@ import {
   oneOf,
 } from '../../src/util/parsing/options.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
-import { pluralize } from '../../src/util/text/format.ts';
 import type { Property } from '../definition/property.ts';
 import { catalogue } from '../subjects/catalogue.ts';
 import { isCheckError, isSkip, orViolation } from './checkErrors.ts';
@@ -113,12 +112,6 @@ function resolveName(property: Property | string): Property {
   oneOf('property', names)(property, 'assertProperty');
   return catalogue[names.indexOf(property)]!;
 }
-
-const sampleText = ({ numRuns, seed }: { numRuns: number; seed: number }): string =>
-  `${pluralize(numRuns, 'run')} from seed ${seed}`;
-
-const unreachedTexts = ({ mustReach = [] }: AssertOptions, reached: Evidence['reached']): string[] =>
-  mustReach.filter((name) => reached[name] === 0).map((name) => `No run reached ${name}.`);
 
 /**
  * Checks a property of fast-check 4 or 5 synchronously, and saves the runs of `defineCluster` of its shrunk failure.

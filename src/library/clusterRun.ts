@@ -1,6 +1,7 @@
 /** A run of a defined cluster, which a test advances by hand. */
 
 import type { EventName } from '../../models/events.ts';
+import { explainRun } from '../analysis/explain/explain.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
@@ -19,7 +20,6 @@ import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEnt
 import { Simulation } from '../simulation/run/simulation.ts';
 import { memoize } from '../util/memoize.ts';
 import {
-  aFunction,
   type Duration,
   durationUs,
   isRecord,
@@ -27,13 +27,15 @@ import {
   warnOnce,
 } from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
+import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
 import { type RunSummary, summaryOf } from './runSummary.ts';
 import { RunView } from './runView.ts';
-import { checkWait, defaultWaitUs } from './waiting.ts';
+import { checkWait, defaultWaitUs, matchesWait } from './waiting.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
+import { whyNoEvent } from './whyNoEvent.ts';
 
 export interface WaitForOptions<Name extends EventName = EventName> {
   /** Default: enough for three failover attempts after the last injected entry. */
@@ -157,8 +159,8 @@ export class ClusterRun extends RunView {
     options: WaitForOptions<Name> = {},
   ): ClusterEvent<Name> {
     const simulation = this.#simulation;
-    const names = checkWait(simulation.cluster, event, options, { where: aFunction });
-    const { within, node = null, message = null, where } = options;
+    const names = checkWait(simulation.cluster, event, options);
+    const { within, node = null, message = null } = options;
     const calledUs = simulation.nowUs;
     const actionEndsUs = simulation.timeline.entries.map(
       ({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0),
@@ -168,15 +170,10 @@ export class ClusterRun extends RunView {
         ? Math.max(calledUs, ...actionEndsUs) + defaultWaitUs(simulation.cluster)
         : calledUs + durationUs(within, 'waitFor: within');
     this.#assertCanReach(endUs, 'run.waitFor');
-    const matches = (each: ClusterEvent) =>
-      names.includes(each.event) &&
-      each.node === (node ?? each.node) &&
-      each.message.startsWith(message ?? '') &&
-      (!where || where(each as ClusterEvent<Name>));
     while (this.#unexamined.length > 0 || simulation.nowUs < endUs) {
       const next = this.#unexamined.shift();
       if (next === undefined) this.#step(endUs);
-      else if (matches(next)) {
+      else if (names.includes(next.event) && matchesWait(next, options)) {
         // An event that follows a disk write is later than the step that emits it.
         const atUs = Math.round(1000 * next.atMs);
         if (atUs > endUs) continue;
@@ -186,8 +183,17 @@ export class ClusterRun extends RunView {
       }
     }
     warnOfRejectedCommands(simulation);
+    const calledMs = calledUs / 1000;
+    const why = whyNoEvent(
+      { names, node, message, calledMs },
+      simulation.said,
+      () => explainRun(this.#endingAt(endUs), this.seed).findings,
+    );
+    const text = `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledMs)} and ${formatMs(this.nowMs)}.${why === null ? '' : `\n${why}`}`;
+    // `assertProperty` prints the runs that it collects.
+    const isCollected = startedRuns?.some(({ run }) => run === this);
     throw new Error(
-      `run.waitFor: no ${eventMatcherText({ event: names.join(' or '), node, message })} between ${formatMs(calledUs / 1000)} and ${formatMs(this.nowMs)}. The run so far:\n${this.toScenario()}`,
+      maskKnownPasswords(text) + (isCollected ? '' : `\nThe run so far:\n${this.toScenario()}`),
     );
   }
 

@@ -1,6 +1,8 @@
 /** Continues a passing check of fast-check, run by run, while it lacks evidence such as a situation of `mustReach`. */
 
 import type fc from 'fast-check';
+import type { Situation, SituationCounts } from '../domain/metrics/situations.ts';
+import { pluralize } from '../util/text/format.ts';
 
 /** A situation that one run in twenty reaches is then missed with one seed in 28,000. */
 const MAX_FURTHER_RUNS = 200;
@@ -25,3 +27,12 @@ export function withNextRun<Values>(
 ): fc.RunDetails<Values> {
   return { ...next, numRuns: numRuns + next.numRuns, numSkips: numSkips + next.numSkips, runConfiguration };
 }
+
+export const sampleText = ({ numRuns, seed }: { numRuns: number; seed: number }): string =>
+  `${pluralize(numRuns, 'run')} from seed ${seed}`;
+
+export const unreachedTexts = (
+  { mustReach }: { readonly mustReach?: readonly Situation[] },
+  reached: SituationCounts,
+): string[] =>
+  (mustReach ?? []).filter((name) => reached[name] === 0).map((name) => `No run reached ${name}.`);

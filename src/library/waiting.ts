@@ -3,14 +3,14 @@ import { recoveryMs } from '../domain/scenario/timeSpans.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
 import {
   aDuration,
+  aFunction,
   aString,
   checkOptions,
   listOf,
   oneOf,
-  type ValueCheck,
   warnIfMeantAsSeconds,
 } from '../util/parsing/options.ts';
-import { EVENT_NAMES } from './clusterEvents.ts';
+import { type ClusterEvent, EVENT_NAMES } from './clusterEvents.ts';
 
 /** How long to wait after the last timeline entry. */
 export function defaultWaitUs({ scenario }: Cluster): number {
@@ -22,17 +22,30 @@ export function checkWait(
   { scenario: { deployment } }: Cluster,
   event: string | readonly string[],
   options: { readonly within?: unknown },
-  moreChecks: Readonly<Record<string, ValueCheck>> = {},
 ): readonly string[] {
   const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
   checkOptions('waitFor', options, {
     node: oneOf('node', nodes),
     message: aString,
     within: aDuration,
-    ...moreChecks,
+    where: aFunction,
   });
   warnIfMeantAsSeconds(options.within, 'waitFor: within');
   const names = [event].flat();
   listOf(oneOf('event', EVENT_NAMES), false)(names, 'waitFor: the list of events');
   return names;
+}
+
+export interface EventFilter {
+  readonly node?: string;
+  readonly message?: string;
+  readonly where?: (event: never) => boolean;
+}
+
+export function matchesWait(event: ClusterEvent, { node, message, where }: EventFilter): boolean {
+  return (
+    event.node === (node ?? event.node) &&
+    event.message.startsWith(message ?? '') &&
+    (!where || where(event as never))
+  );
 }

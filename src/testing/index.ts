@@ -10,7 +10,7 @@ export { CounterexampleError } from './faults/counterexample.ts';
 export { type FaultOptions, type FaultsResult, forAllFaults } from './forAllFaults.ts';
 export type { ApplicationConnection } from './runtime/connectionLog.ts';
 export { SimulationError } from './runtime/simulationError.ts';
-export type { TestCluster } from './testCluster.ts';
+export type { TestCluster, TestClusterRun } from './testCluster.ts';
 export type { ApplicationWrites, TestResult } from './testResult.ts';
 export type { WaitOptions } from './waitForEvent.ts';
 export { type ClusterOptions, withCluster } from './withCluster.ts';

@@ -5,9 +5,12 @@ import { groupsOf } from '../domain/deployment/placement.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
+import { type ClusterEvent, readSubscription } from '../library/clusterEvents.ts';
+import type { ClusterRun, WaitForOptions } from '../library/clusterRun.ts';
+import type { RunEntry } from '../library/runEntry.ts';
+import { RunView } from '../library/runView.ts';
 import { injectEntry } from '../simulation/run/injectEntry.ts';
-import { currentMaster } from '../simulation/run/nodeRoles.ts';
-import { durationUs, unknownName } from '../util/parsing/options.ts';
+import { durationUs } from '../util/parsing/options.ts';
 import { toMs } from '../util/time.ts';
 import type { Duration } from './arguments.ts';
 import { type Endpoint, type MasterSettings, masterSettings, nodeEndpoints } from './connectionSettings.ts';
@@ -16,7 +19,8 @@ import { processWide } from './runtime/processWide.ts';
 import { SimulationError } from './runtime/simulationError.ts';
 import type { TestRun } from './runtime/testRun.ts';
 import { type TestResult, testResultOf } from './testResult.ts';
-import { type WaitOptions, waitForEvent } from './waitForEvent.ts';
+import { testSummaryOf } from './testSummary.ts';
+import { subscribe, type WaitOptions, waitForEvent } from './waitForEvent.ts';
 
 /** The settings at the top level are those of the first master. */
 export interface TestCluster extends MasterSettings {
@@ -47,6 +51,18 @@ export interface TestCluster extends MasterSettings {
   result(): TestResult;
 }
 
+/** What a body receives: a `TestCluster` with the methods of a run of `defineCluster`. `summary` measures the body's writes. */
+export interface TestClusterRun
+  extends TestCluster,
+    Pick<ClusterRun, 'summary' | 'server' | 'sentinel' | 'on'> {
+  inject(entry: RunEntry | InjectedEntry | OperationName): void;
+  waitFor<Name extends EventName>(
+    event: Name | readonly Name[],
+    options?: WaitOptions & Pick<WaitForOptions<Name>, 'where'>,
+  ): Promise<RunEvent & ClusterEvent<Name>>;
+  waitFor(...args: Parameters<TestCluster['waitFor']>): Promise<RunEvent>;
+}
+
 export const SPARE_HOSTS = 16;
 
 export function contextOn(run: TestRun, hostName: string): SimulatedContext {
@@ -54,7 +70,10 @@ export function contextOn(run: TestRun, hostName: string): SimulatedContext {
     throw new TypeError(
       `A host name consists of letters, digits, dots and dashes, unlike ${String(hostName)}.`,
     );
-  if (groupsOf(run.simulation.cluster.scenario.deployment).has(hostName))
+  const [firstNode] = groupsOf(run.simulation.cluster.scenario.deployment).get(hostName) ?? [];
+  // The option `hosts` gives these names, which tests were free to use before it did.
+  if (firstNode !== undefined && /^host-\d+$/.test(hostName)) return contextOn(run, firstNode);
+  if (firstNode !== undefined)
     throw new TypeError(`${hostName} is a group of nodes. Name one of its nodes to run code on that host.`);
   const host = run.external.host(hostName);
   if (host === null)
@@ -89,9 +108,10 @@ async function load<Module>(run: TestRun, importer: () => Module): Promise<Await
   return module;
 }
 
-export function createTestCluster(run: TestRun, home: SimulatedContext): TestCluster {
+export function createTestCluster(run: TestRun, home: SimulatedContext): TestClusterRun {
   const { simulation } = run;
   const { cluster } = simulation;
+  const view = new RunView(cluster, simulation.zeroUs);
   const caller = () => {
     const context = simulatedContext();
     return context?.run === run ? context : home;
@@ -127,11 +147,15 @@ export function createTestCluster(run: TestRun, home: SimulatedContext): TestClu
     get nowMs() {
       return toMs(simulation.nowUs);
     },
-    currentMaster(masterName) {
-      const names = settings().map((each) => each.masterName);
-      if (masterName !== undefined && !names.includes(masterName))
-        throw unknownName('master', masterName, names);
-      return currentMaster(cluster, masterName);
+    currentMaster: (masterName) => view.currentMaster(masterName),
+    server: (node) => view.server(node),
+    sentinel: (node, masterName) => view.sentinel(node, masterName),
+    summary: () => testSummaryOf(run),
+    on(event, handler) {
+      const context = caller();
+      return subscribe(run, readSubscription(event, handler), (each) =>
+        runInContext(context, () => handler(each as never)),
+      );
     },
     inject(entry) {
       if (run.isOver)
@@ -144,7 +168,8 @@ export function createTestCluster(run: TestRun, home: SimulatedContext): TestClu
         run.timeLimit.onSleep(sleepUs);
         await new Promise<void>((resolve) => run.loop.after(sleepUs, resolve));
       }),
-    waitFor: (event, options = {}) => whileRunning('waitFor', async () => waitForEvent(run, event, options)),
+    waitFor: (event: string | readonly string[], options: WaitOptions = {}) =>
+      whileRunning('waitFor', async () => waitForEvent(run, event, options)),
     app: (name, code) => runInContext(contextOn(run, name), code),
     load: (importer) => whileRunning('load', () => runInContext(caller(), () => load(run, importer))),
     outside: (work) => whileRunning('outside', () => run.outside(work)),

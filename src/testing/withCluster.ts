@@ -19,7 +19,7 @@ import { simulatedContext } from './runtime/context.ts';
 import { failOnModelGaps } from './runtime/modelGaps.ts';
 import { checkNodeInternals } from './runtime/nodeInternals.ts';
 import { type BodyOutcome, TestRun } from './runtime/testRun.ts';
-import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestCluster } from './testCluster.ts';
+import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestClusterRun } from './testCluster.ts';
 
 export interface ClusterOptions {
   /** The same seed gives the same run. Default: 1. */
@@ -34,7 +34,7 @@ export interface ClusterOptions {
   readonly allowUnsimulated?: readonly string[];
 }
 
-export type Body<Value> = (cluster: TestCluster) => Value;
+export type Body<Value> = (cluster: TestClusterRun) => Value;
 
 /** The host of the body. */
 export const HOME_HOST = 'app';
@@ -42,7 +42,14 @@ export const HOME_HOST = 'app';
 /** A failure of the body is part of the outcome. Only invalid options are thrown. */
 export async function runTest<Value>(
   prepared: PreparedRun,
-  { seed = 1, apps, timeline, timeLimit, allowUnsimulated }: ClusterOptions,
+  {
+    seed = 1,
+    apps,
+    timeline,
+    timeLimit,
+    allowUnsimulated,
+    isPartOfSearch = false,
+  }: ClusterOptions & { readonly isPartOfSearch?: boolean },
   body: Body<Value>,
 ): Promise<{ readonly run: TestRun; readonly outcome: BodyOutcome<Awaited<Value>> }> {
   checkNodeInternals();
@@ -51,6 +58,7 @@ export async function runTest<Value>(
     spareHosts: SPARE_HOSTS,
   });
   const run = new TestRun(external, timeLimit === undefined ? null : durationUs(timeLimit, 'timeLimit'));
+  run.isPartOfSearch = isPartOfSearch;
   failOnModelGaps(run, allowUnsimulated ?? []);
   for (const entry of timeline ?? []) inject(run, entry, 'timeline');
   const home = contextOn(run, HOME_HOST);

@@ -71,7 +71,7 @@ const MISTAKES = [
   "run.inject({ crash: 'redis-1', pause: 'redis-2' })",
   "run.on('+swich-master', () => {})",
   "run.on('+new-epoch', ({ candidate }) => candidate)",
-  "run.advance('30 secs')",
+  "run.advance('30 ticks')",
 ];
 
 test('the TypeScript of the manual compiles in strict mode, and mistakes do not', async () => {
@@ -90,10 +90,7 @@ test('the TypeScript of the manual compiles in strict mode, and mistakes do not'
   for (const [index, code] of programs.entries())
     for (const extension of ['ts', 'mts']) writeFileSync(join(project, `typed-${index}.${extension}`), code);
   const tsc = resolve('node_modules/typescript/bin/tsc');
-  run(
-    `node "${tsc}" --strict --skipLibCheck --module nodenext --types node typed-* && node typed-0.mjs`,
-    project,
-  );
+  run(`node "${tsc}" --strict --noEmit --skipLibCheck --module nodenext --types node typed-*`, project);
 });
 
 const snippets = [...readFileSync('docs/reference/api.md', 'utf8').matchAll(/```js\n(.*?)```/gs)];

@@ -1,5 +1,10 @@
+import { inspect } from 'node:util';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { assertProperty } from '../../properties/index.ts';
 import { defineCluster, parseScenario, simulate } from '../../src/index.ts';
+import { withFaults } from '../../src/input/load/faultOptions.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const basic = defineCluster({ downAfter: '2s' });
 
@@ -48,6 +53,51 @@ test('waitFor finds each event of one step, with node names', () => {
   expect(() => run.waitFor('+tilt', { within: '1s' })).toThrow('no +tilt');
 });
 
+test.each([
+  [{ crash: ['@master', 'sentinel-1', 'sentinel-2'] }, '+switch-master', {}, /No failover.*quorum/],
+  [{ crash: ['@master', '@replicas'] }, '+promoted-slave', {}, /No failover.*replica/],
+  [{ crash: '@master' }, '+sdown', { within: '1s' }, /No failover.*run ends/],
+  [{ crash: '@master' }, '+sdown', { message: 'sentinel' }, /did not match/],
+  [{ crash: 'redis-2' }, '+odown', {}, /master was never down/],
+  [{ crash: '@master' }, '+odown', { within: 0 }, /No fault has begun/],
+  [{ crash: ['@master', '@replicas'] }, '+tilt', {}, /s\.\nThe run so far/],
+])('after %j, waitFor says only what kept %s from coming', (entry, event, options, reason) => {
+  const run = basic.start();
+  run.inject(entry);
+  expect(() => run.waitFor(event, { within: '10s', ...options })).toThrow(reason);
+});
+
+test.each([fc.assert, assertProperty])('a failed waitFor prints its scenario once (%#)', (check) => {
+  expect.assertions(1);
+  const wait = () => void after({ pause: 'redis-2' }, '1s').waitFor('+tilt', { within: '1s' });
+  try {
+    check(fc.property(fc.constant(0), wait), { out: temporaryFolder() });
+  } catch (error) {
+    expect(inspect(error).match(/timeline:/g)).toHaveLength(1);
+  }
+});
+
+test.each(['host-2', 'machine-2'])('%s names a host of the option hosts', (down) => {
+  expect(after({ down }, 1, defineCluster({ hosts: 2 })).result().actions[0].args).toEqual([
+    'redis-2',
+    'sentinel-2',
+  ]);
+});
+
+test('options, settings and faults read durations alike', () => {
+  const read = (time) => {
+    const { scenario } = defineCluster({ downAfter: time, settings: { 'repl-timeout': time } }).prepared;
+    const faults = [`crash @master at ${time} for ${time}`, `pause: redis-2, for: ${time}`];
+    const { redis, sentinels } = scenario.deployment;
+    return [
+      redis[0].config.replTimeoutSec,
+      sentinels[0].config.masters[0].downAfterMs,
+      withFaults(scenario, faults).timeline,
+    ];
+  };
+  expect(read('1 minute 5 s')).toEqual([65, 65_000, read('65s')[2]]);
+});
+
 test('heal ends a partition, whose writes are then lost', () => {
   const run = after({ partition: '@master' }, '20s', defineCluster({ minReplicasToWrite: 0 }));
   run.inject({ heal: 'all' });
@@ -91,6 +141,7 @@ test.each([
   [() => after({ paws: '@master' }), 'paws'],
   [() => after({ crash: 'redis-2' }, '5ms').inject({ crash: 'redis-3', at: 0 }), 'has passed'],
   [() => basic.start().on('+swich-master', () => {}), 'did you mean +switch-master?'],
-  [() => basic.start().advance('30 secs'), '30 secs'],
+  [() => basic.start().advance('30 ticks'), '30 ticks'],
+  [() => after({ down: 'host-4' }), 'host-1, host-2, host-3'],
   [() => basic.start().advance('300d'), 'limit'],
 ])('mistake %# is named', (act, text) => expect(act).toThrow(text));

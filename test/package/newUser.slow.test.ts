@@ -1,5 +1,5 @@
 /**
- * What a new user gets from the tutorial's install command. The majors are pinned, so that a release of another
+ * What a new user gets from the README's install command. The majors are pinned, so that a release of another
  * project cannot block a merge. `NEW_USER_NODE=latest`, or any other release of Node, installs without pins and runs
  * all examples.
  */
@@ -27,6 +27,7 @@ function run(command, { cwd = project, status = 0 } = {}) {
 }
 
 const write = (name, code) => writeFileSync(join(project, name), code);
+const readmeText = readFileSync('README.md', 'utf8');
 const [readme] = programsOf('README.md');
 const guides = [START, GUIDE].flatMap(programsOf);
 const interop = readFileSync('test/package/fixtures/interop.txt', 'utf8');
@@ -34,21 +35,23 @@ const interop = readFileSync('test/package/fixtures/interop.txt', 'utf8');
 beforeAll(async () => {
   run(`npm install --no-save --prefix . ${nodePackage}@${unpinnedNode ?? PINS.node}`, { cwd: nodeFolder });
   cpSync(await packedProduct(), join(project, 'sentinelsim-0.tgz'));
-  const [install, copy] = [...readFileSync(START, 'utf8').matchAll(/```sh\n(.*?)```/gs)].map(
-    ([, code]) => code,
-  );
-  run(`${pinned(install)}${copy}npm install --save-dev ${pinned('typescript')} @types/node`);
+  const [install] = readmeText.match(/^npm install .*/m);
+  const [copy] = readFileSync(START, 'utf8').match(/^cp .*/m);
+  run(`npm init -y\n${pinned(install).replace('/path/to/checkout', '.')}\n${copy}`);
 }, 600_000);
 
 test("the README's property passes, and fails if it is made false", () => {
-  write('readme.mjs', readme);
-  run('node readme.mjs');
-  const [, , from, to, error] = EDITS.find(([file]) => file === 'README.md');
-  write('readme.mjs', readme.replace(from, to));
-  expect(run('node readme.mjs', { status: 1 })).toMatch(error);
+  const [, file] = readmeText.match(/Save this as `(.*?)`/);
+  const [command] = readmeText.match(/^npx vitest .*/m);
+  write(file, readme);
+  expect(run(command)).toContain('1 passed');
+  const [, , from, to, error] = EDITS.find(([page]) => page === 'README.md');
+  write(file, readme.replace(from, to));
+  expect(run(command, { status: 1 })).toMatch(error);
 });
 
 test('the programs of the manual compile in strict mode', () => {
+  run(`npm install --save-dev ${pinned('typescript')} @types/node`);
   for (const [index, code] of [readme, ...guides, ...programsOf(CI), interop].entries())
     for (const extension of ['ts', 'mts']) write(`typed-${index}.${extension}`, code);
   run('npx --no-install tsc --strict --noEmit --skipLibCheck --module nodenext --types node typed-*');

@@ -4,7 +4,7 @@ export const SEEDS = Array.from({ length: RUNS }, (_, index) => index + 1);
 
 /** One fault of the master at a time. It has no persistence, so a crash is a separate case. */
 export const ONE_FAULT = {
-  runs: 10 * RUNS,
+  numRuns: 10 * RUNS,
   maxFaults: 1,
   until: '20s',
   kinds: ['pause-master', 'partition-master', 'isolate-master'],

@@ -57,6 +57,6 @@ test.each(SEEDS)(
 );
 
 test('fix: each order is charged once under up to three random faults of any node', () =>
-  forAllFaults({ runs: 2 * RUNS, until: '25s' }, async (cluster) => {
+  forAllFaults({ numRuns: 2 * RUNS, until: '25s' }, async (cluster) => {
     expect(await bill(cluster, fixedInvoices)).toMatchObject(EACH_ONCE);
   }));

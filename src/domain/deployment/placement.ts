@@ -93,6 +93,20 @@ export function placementOf(deployment: Deployment): Placement {
   };
 }
 
+/**
+ * `machine-2` is the earlier name of the second host. On Kubernetes, whose nodes have names of their own, `host-2`
+ * means it too.
+ */
+export function hostNamed(deployment: Deployment, wanted: string): Host | undefined {
+  const { hosts } = placementOf(deployment);
+  const [, stem = '', number] = /^(machine-|host-)(\d+)$/.exec(wanted) ?? [];
+  const isPosition =
+    (stem === 'machine-' || deployment.kubernetes !== undefined) &&
+    !hosts.some(({ name }) => name.startsWith(stem)) &&
+    !namesInUse(deployment).includes(wanted);
+  return isPosition ? hosts[Number(number) - 1] : hosts.find(({ name }) => name === wanted);
+}
+
 /** The site fields of a deployment or draft, without those that are unset. */
 export function siteFieldsOf({
   sites,

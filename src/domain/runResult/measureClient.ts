@@ -8,7 +8,7 @@ import { toMs } from '../../util/time.ts';
 import type { LostWrites, RunClient, RunConnections, RunReceived } from './runDocument.ts';
 
 /** A period without an acknowledged write counts as a gap if it is longer than this. */
-const MIN_GAP_US = 300_000;
+export const MIN_GAP_US = 300_000;
 
 interface ClientTimes {
   readonly zeroUs: number;

@@ -4,7 +4,7 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import { groupsOf, placementOf } from '../deployment/placement.ts';
+import { groupsOf, hostNamed, placementOf } from '../deployment/placement.ts';
 import { proxyInstancesOf } from '../deployment/platforms/proxy.ts';
 
 /**
@@ -56,8 +56,12 @@ function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): rea
   if (known.includes(node.text)) return [node.text];
   const alias = names.deployment.aliases.get(node.text);
   if (alias !== undefined) return [alias];
-  const assumedHost = placementOf(names.deployment).hosts.find(({ name }) => name === node.text);
-  if (assumedHost !== undefined) return assumedHost.target;
+  const host = hostNamed(names.deployment, node.text);
+  if (host !== undefined) return host.target;
+  const hostNames = placementOf(names.deployment).hosts.map(({ name }) => name);
+  const suggestion = /^(?:host|machine)-\d+$/.test(node.text)
+    ? `the hosts are ${hostNames.join(', ')}`
+    : typoSuggestion(node.text, known);
   const isClient = names.clients.includes(node.text);
   addError(
     names.problems,
@@ -75,7 +79,7 @@ function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): rea
       hint:
         scope === 'declared'
           ? 'name a node of the deployment; --change replicas=N or sentinels=N declares more'
-          : typoSuggestion(node.text, known),
+          : suggestion,
     },
   );
   return [];

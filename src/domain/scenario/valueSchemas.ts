@@ -3,12 +3,10 @@
 import * as z from 'zod';
 import { LIMITS } from '../../util/limits.ts';
 import {
-  DURATION_PATTERN,
-  DURATION_RANGE_PATTERN,
+  DURATION_SYNTAX,
   describeInvalidDuration,
   parseDuration,
   parseDurationRange,
-  SIGNED_DURATION_PATTERN,
 } from '../../util/text/durations.ts';
 import { WORKLOAD_SETTINGS, type WorkloadKey } from './workloadSettings.ts';
 
@@ -29,20 +27,26 @@ export const durationError = (signed: boolean) => (issue: { input?: unknown }) =
 /** A duration of zero or more. */
 export const durationSchema = z
   .string({ error: durationError(false) })
-  .regex(DURATION_PATTERN, { error: durationError(false), abort: true })
-  .refine((text) => parseDuration(text) !== null, { error: durationError(false) })
+  .refine((text) => !text.startsWith('-') && parseDuration(text) !== null, {
+    error: durationError(false),
+    abort: true,
+  })
   .meta({
     id: 'duration',
     description:
-      'Numbers with units, such as `500us`, `20ms`, `1.5s`, `1m30s`, `1h` or `2d`. At most one year.',
+      'Numbers with units, such as `500us`, `20ms`, `1.5s`, `1m30s`, `2d` or `8 seconds`. At most one year.',
+    pattern: `^${DURATION_SYNTAX}$`,
   });
 
 /** A duration that may be negative. */
 export const signedDurationSchema = z
   .string({ error: durationError(true) })
-  .regex(SIGNED_DURATION_PATTERN, { error: durationError(true), abort: true })
-  .refine((text) => parseDuration(text) !== null, { error: durationError(true) })
-  .meta({ id: 'signedDuration', description: 'A duration that can be negative, such as `-2s`.' });
+  .refine((text) => parseDuration(text) !== null, { error: durationError(true), abort: true })
+  .meta({
+    id: 'signedDuration',
+    description: 'A duration that can be negative, such as `-2s`.',
+    pattern: `^-?${DURATION_SYNTAX}$`,
+  });
 
 const durationRangeError = (issue: { input?: unknown }) => {
   const text = String(issue.input);
@@ -58,7 +62,7 @@ export const durationRangeSchema = z
   .meta({
     id: 'durationRange',
     description: 'A duration, or a range such as `15s..25s`.',
-    pattern: `${DURATION_PATTERN.source}|${DURATION_RANGE_PATTERN.source}`,
+    pattern: `^${DURATION_SYNTAX}(?:\\s*\\.\\.\\s*${DURATION_SYNTAX})?$`,
   });
 
 const NAME = /^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$/;

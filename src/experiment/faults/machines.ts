@@ -14,14 +14,9 @@ export function machineWith(deployment: Deployment, node: string): Machine {
 /** Replaces the host groups of a deployment with its machines. */
 export function assignMachines(deployment: Deployment): Deployment {
   const { hosts, sites } = placementOf(deployment);
-  const machines = hosts.map(({ nodes }) => nodes);
-  // Pod events name the Kubernetes node, and a saved run must replay with the same names.
-  const podHosts = deployment.kubernetes === undefined ? [] : [...deployment.boxes];
-  const nameOf = (nodes: Machine, index: number) =>
-    podHosts.find(([, members]) => members === nodes)?.[0] ?? `machine-${index + 1}`;
   return {
     ...deployment,
-    boxes: new Map(machines.map((nodes, index) => [nameOf(nodes, index), nodes])),
+    boxes: new Map(hosts.map(({ name, nodes }) => [name, nodes])),
     ...(sites.length > 0 && {
       sites: new Map(sites.map(({ name, nodes }) => [name, nodes])),
     }),

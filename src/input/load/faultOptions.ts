@@ -1,7 +1,7 @@
 /** Turns `--fault` options, such as `pause @master for 8s`, into the timeline of a scenario. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { namesInUse, placementOf } from '../../domain/deployment/placement.ts';
+import { hostNamed, namesInUse, placementOf } from '../../domain/deployment/placement.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import {
   ACTION_NAMES,
@@ -40,7 +40,13 @@ import {
 } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { readYaml, toPlain } from '../../util/parsing/yamlTree.ts';
-import { describeInvalidDuration, durationText, parseDuration } from '../../util/text/durations.ts';
+import {
+  describeInvalidDuration,
+  durationText,
+  parseDuration,
+  SPELT_DURATION,
+  withShortUnits,
+} from '../../util/text/durations.ts';
 
 const SYNTAX = 'KIND TARGET [at TIME] [for TIME], such as "crash @master for 30s"';
 
@@ -49,6 +55,11 @@ function reject(message: string, details: DiagnosticDetails = { expected: SYNTAX
   addError(problems, fileStart('--fault'), message, details);
   throw toInputError(problems);
 }
+
+const SPELT_TIME = new RegExp(`\\b(?:at|for):?\\s+${SPELT_DURATION.source}`, 'gi');
+
+/** Makes one word of each time in a fault. Names and the arguments of a command stay as they are. */
+export const withShortTimes = (fault: string): string => fault.replace(SPELT_TIME, withShortUnits);
 
 /** Removes `keyword` and the time after it from the words, and returns that time in microseconds. */
 function takeTime(words: string[], keyword: string): number | undefined {
@@ -77,7 +88,7 @@ function otherNodesOf(side: readonly string[], deployment: Deployment, mayRolesH
   const named = side.flatMap((name) =>
     name === '@sentinels'
       ? deployment.sentinels.map((each) => each.name)
-      : ([...hosts, ...sites].find((each) => each.name === name)?.nodes ??
+      : ((sites.find((each) => each.name === name) ?? hostNamed(deployment, name))?.nodes ??
         initialNodesOf(name, deployment, mayRolesHaveMoved)),
   );
   if (named.some(isMovingRole)) return [OTHER_NODES];
@@ -98,7 +109,7 @@ function entryValueOf(text: string, deployment: Deployment, firstActionUs: numbe
     throwIfErrors(problems);
     return toPlain(root!);
   }
-  const [faultWord = '', ...words] = text
+  const [faultWord = '', ...words] = withShortTimes(text)
     .trim()
     .replace(/\s*,\s*/g, ',')
     .split(/\s+/);
@@ -142,7 +153,8 @@ function entryValueOf(text: string, deployment: Deployment, firstActionUs: numbe
 }
 
 /** An invalid time is reported when the fault is read. */
-const startUsOf = (text: string): number => parseDuration(/\bat:? +([^\s,}]+)/.exec(text)?.[1] ?? '') ?? 0;
+const startUsOf = (text: string): number =>
+  parseDuration(/\bat:? +([^\s,}]+)/.exec(withShortTimes(text))?.[1] ?? '') ?? 0;
 
 /** The restart gets an entry of its own, which the lab can move. A role cannot say what to start again. */
 function withSeparateStart({ atUs, verb }: TimelineEntry): TimelineEntry[] {

@@ -13,9 +13,11 @@ import {
 } from '../../experiment/arbitraries/faultDrafts.ts';
 import {
   FAULT_KINDS,
+  type FaultGroup,
   type FaultKind,
   faultKindsFor,
   POD_KINDS,
+  withoutGroups,
 } from '../../experiment/arbitraries/faultKinds.ts';
 import { entryAt, faultTargetsOf, pickWrapping } from '../../experiment/arbitraries/faultTargets.ts';
 import { MIN_FAULT_MS, SENTINEL_KINDS } from '../../experiment/arbitraries/faultTimelines.ts';
@@ -110,6 +112,13 @@ function obstacleTo(kind: ApplicationFaultKind, deployment: Deployment): string 
     : null;
 }
 
+/** Half the faults of `partition` are of the only kind that leaves the application with the old master. */
+function kindsOf(word: ApplicationFaultKind | FaultGroup): ApplicationFaultKind[] {
+  const kinds = withoutGroups<ApplicationFaultKind>([word]);
+  const isPartition = kinds.length > 1 && kinds.includes('isolate');
+  return isPartition ? [...kinds.map(() => 'partition-master' as const), ...kinds] : kinds;
+}
+
 /**
  * Those of the chosen or the default kinds that can happen to a deployment.
  * @throws TypeError if none can, because every run would pass without a fault.
@@ -117,8 +126,9 @@ function obstacleTo(kind: ApplicationFaultKind, deployment: Deployment): string 
 export function drawableKinds(
   deployment: Deployment,
   // Pods are replaced far more often than hosts fail.
-  chosen: readonly ApplicationFaultKind[] = [...DEFAULT_KINDS, ...POD_KINDS, ...POD_KINDS],
+  words: readonly (ApplicationFaultKind | FaultGroup)[] = [...DEFAULT_KINDS, ...POD_KINDS, ...POD_KINDS],
 ): ApplicationFaultKind[] {
+  const chosen = words.flatMap(kindsOf);
   const kinds = chosen.filter((kind) => obstacleTo(kind, deployment) === null);
   if (kinds.length > 0) return kinds;
   throw new TypeError(

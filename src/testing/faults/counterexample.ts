@@ -2,7 +2,6 @@
 
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { inspect } from 'node:util';
 import type { InjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
 import { type OtherSeeds, otherSeedsText } from '../../experiment/shrinking/otherSeeds.ts';
@@ -17,6 +16,7 @@ import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import type { RunningTest } from '../runtime/context.ts';
 import { type TestResult, testResultOf } from '../testResult.ts';
 import type { ClusterOptions } from '../withCluster.ts';
+import { literal } from './literal.ts';
 import { runAccountLines } from './runAccount.ts';
 
 /** The options with which `withCluster` repeats a run. */
@@ -54,8 +54,6 @@ export interface Search {
 
 const ERROR_LINES = 8;
 
-const literal = (value: unknown) =>
-  inspect(value, { depth: null, breakLength: Number.POSITIVE_INFINITY, compact: true });
 const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`.trimEnd());
 
 function errorLines(error: unknown): string[] {

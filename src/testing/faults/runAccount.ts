@@ -2,10 +2,12 @@
  * What happened in a failed run: to the code's connections, to its writes, and in the cluster. It has no fixes, because
  * only the test knows which of these its assertion depends on.
  */
+
 import { explainDocument } from '../../analysis/explain/explain.ts';
-import type { Finding } from '../../analysis/explain/explanation.ts';
+import type { Explanation, Finding } from '../../analysis/explain/explanation.ts';
 import { summaryLines } from '../../cli/explanation/explanationText.ts';
 import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { formatList, formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { ConnectionLog } from '../runtime/connectionLog.ts';
@@ -86,11 +88,15 @@ function withoutFixes({ lasting, ...finding }: Finding): Finding {
   };
 }
 
-function clusterLines({ simulation }: RunningTest, result: TestResult): string[] {
+export function explainCluster({ simulation }: RunningTest, result: RunDocument): Explanation {
   const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
   // A scenario's own clients are not the code under test.
   const document = { ...result, settings, clients: [] };
-  const explanation = explainDocument(document, simulation.cluster.scenario.deployment);
+  return explainDocument(document, simulation.cluster.scenario.deployment);
+}
+
+function clusterLines(run: RunningTest, result: TestResult): string[] {
+  const explanation = explainCluster(run, result);
   if (explanation.findings.length === 0)
     return ['No master was replaced or marked as down before the test ended.'];
   const findings = explanation.findings.map(withoutFixes);

@@ -1,5 +1,7 @@
 /** What a test's connections have done, for its result and for the report of a test that does not finish. */
+
 import type { Push, Reply, Request } from '../../../models/commands.ts';
+import { MIN_GAP_US } from '../../domain/runResult/measureClient.ts';
 
 /** One connection of the code under test. Times are in ms after time zero. */
 export interface ApplicationConnection {
@@ -47,6 +49,9 @@ export class ConnectionLog {
   readonly unanswered: SentCommand[] = [];
   /** The first command that got each error, such as `READONLY`. */
   readonly errorReplies = new Map<string, SentCommand>();
+  /** When a reply was an error or late, or the other side ended the connection. */
+  readonly failedAtUs: number[] = [];
+  #hasQuit = false;
   isSubscribed = false;
   /** The last sign that the client is set up wrongly, such as a wrong password or master name. */
   refusal: string | null = null;
@@ -64,9 +69,14 @@ export class ConnectionLog {
   sent(request: Request, sentUs: number): void {
     this.unanswered.push({ name: commandName(request), sentUs });
     this.record.commands++;
+    this.#hasQuit ||= commandName(request) === 'QUIT';
   }
 
-  received(message: Reply | Push): void {
+  closedByPeer(nowUs: number): void {
+    if (!this.#hasQuit) this.failedAtUs.push(nowUs);
+  }
+
+  received(message: Reply | Push, nowUs: number): void {
     if (message.kind === 'message') return;
     const count = subscriptionCountIn(message, this.isSubscribed);
     if (count !== null) {
@@ -76,6 +86,9 @@ export class ConnectionLog {
     }
     const sent = this.unanswered.shift();
     const command = sent?.name;
+    // A client greets with commands that old servers refuse.
+    const isRefused = message.kind === 'error' && command !== 'CLIENT' && command !== 'HELLO';
+    if (isRefused || nowUs - (sent?.sentUs ?? nowUs) > MIN_GAP_US) this.failedAtUs.push(nowUs);
     const code = message.kind === 'error' ? SERVER_STATE_ERROR.exec(message.text)?.[0] : undefined;
     if (sent !== undefined && code !== undefined && !this.errorReplies.has(code))
       this.errorReplies.set(code, sent);

@@ -33,7 +33,7 @@ export interface RunningTest {
   /** In the order in which they were opened, closed ones included. */
   readonly connections: ConnectionLog[];
   readonly openConnections: Set<ConnectionLog>;
-  /** The pending calls of `waitFor`. */
+  /** The pending calls of `waitFor`, and the handlers of `on`. */
   readonly awaitedEvents: Set<{ readonly text: string }>;
   readonly isOver: boolean;
   /** True during `cluster.load`. */

@@ -92,7 +92,7 @@ export class SimulatedSocket extends VirtualSocket {
   }
 
   #onMessage(message: Reply | Push): void {
-    this.#log.received(message);
+    this.#log.received(message, this.context.run.simulation.nowUs);
     if (this.#log.unread === '') this.#queue(() => this.#deliver());
     this.#log.unread += this.#codec.encode(message);
   }
@@ -115,6 +115,7 @@ export class SimulatedSocket extends VirtualSocket {
   }
 
   #onClosed(reason: CloseReason): void {
+    if (!this.socket.writableEnded) this.#log.closedByPeer(this.context.run.simulation.nowUs);
     if (reason === 'closed') this.receive(null);
     else this.#fail(readError(reason));
   }

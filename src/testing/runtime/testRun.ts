@@ -1,6 +1,8 @@
 /** One execution of a test's body against a simulation: its clock, its connections and how it ends. */
+
 import { createStream, drawUint32, type RandomStream } from '../../../models/random.ts';
 import type { World } from '../../engine/world.ts';
+import { EventReader } from '../../library/clusterEvents.ts';
 import type { ExternalSimulation } from '../../simulation/external/externalSimulation.ts';
 import { ExternalWrites } from '../../simulation/external/externalWrites.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
@@ -36,11 +38,14 @@ export class TestRun implements RunningTest, LoopOwner {
   readonly addresses: NodeAddresses;
   readonly timeLimit: TimeLimit;
   readonly writes: ExternalWrites;
+  readonly events: EventReader;
   readonly servers = new LoopbackServers();
   readonly connections: ConnectionLog[] = [];
   readonly openConnections = new Set<ConnectionLog>();
   readonly awaitedEvents = new Set<{ readonly text: string }>();
   isOver = false;
+  /** True under `forAllFaults`, which prints the timeline of a failed run itself. */
+  isPartOfSearch = false;
   #watch: RealWorkWatch | null = null;
   #settle: (outcome: BodyOutcome<never>) => void = () => {};
   readonly #outsideWork = new OutsideWork(this);
@@ -60,6 +65,7 @@ export class TestRun implements RunningTest, LoopOwner {
     this.loop = new VirtualLoop(this.world, this);
     this.addresses = new NodeAddresses(external);
     this.writes = new ExternalWrites(this.simulation);
+    this.events = new EventReader(this.simulation.cluster, this.simulation.zeroUs);
     this.timeLimit = new TimeLimit(this.simulation, timeLimitUs);
   }
 

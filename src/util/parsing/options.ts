@@ -4,10 +4,11 @@ import { escapeLine } from '../text/escapes.ts';
 import { isInputError } from './diagnostic.ts';
 import { typoSuggestion } from './typoSuggestion.ts';
 
-/** Text such as `250ms`, `30s`, `2m` or `1m30s`, or a number of milliseconds. */
+/** Text such as `250ms`, `30s`, `1m30s` or `8 seconds`, or a number of milliseconds. */
 export type Duration =
   | number
   | `${number}${'us' | 'ms' | 's' | 'm' | 'h' | 'd'}`
+  | `${number} ${'min' | `${'millisecond' | 'second' | 'minute' | 'hour'}${'' | 's'}`}`
   | `${number}m${number}s`
   | `${number}h${number}m`;
 

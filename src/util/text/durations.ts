@@ -1,5 +1,5 @@
 /**
- * Parses and formats durations such as `500us`, `20ms`, `1.5s` and `1m30s`, the one syntax of all files and
+ * Parses and formats durations such as `500us`, `20ms`, `1m30s` and `8 seconds`, the one syntax of all files and
  * options. Values are integer microseconds.
  */
 import type { Range } from '../../../models/random.ts';
@@ -19,32 +19,42 @@ const UNIT_US: Readonly<Record<string, number>> = {
 /** One year. A longer duration is treated as a mistake. */
 const MAX_DURATION_US = 365 * 24 * 3_600_000_000;
 
-const PART = `(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h|d|w)`;
+const NUMBER = '\\d+(?:\\.\\d*)?|\\.\\d+';
+const PART = `(${NUMBER})(ns|us|µs|ms|s|m|h|d|w)`;
 const PARTS = new RegExp(PART, 'g');
 
+/** The short spelling, which sentinelsim writes. */
 export const DURATION_PATTERN = new RegExp(`^(${PART})+$`);
-export const SIGNED_DURATION_PATTERN = new RegExp(`^-?(${PART})+$`);
-export const DURATION_RANGE_PATTERN = new RegExp(`^(${PART})+\\.\\.(${PART})+$`);
 
 const UNIT_WORDS: Readonly<Record<string, string>> = {
+  ns: 'ns',
+  us: 'us|µs|usecs?|microseconds?',
   ms: 'ms|msecs?|milliseconds?',
   s: 's|secs?|seconds?',
   m: 'm|mins?|minutes?',
   h: 'h|hrs?|hours?',
+  d: 'd|days?',
+  w: 'w|weeks?',
 };
-const SPELT_PART = `\\d+(?:\\.\\d+)?\\s*(?:${Object.values(UNIT_WORDS).join('|')})`;
+const SPELT_PART = `(?:${NUMBER})\\s*(?:${Object.values(UNIT_WORDS).join('|')})`;
 
-/** A duration as people write it, such as `30 s` or `1 minute 30 seconds`. */
-export const SPELT_DURATION = new RegExp(`(?<![\\w.@-])${SPELT_PART}(?:\\s*${SPELT_PART})*(?![\\w.-])`, 'gi');
+/** A regular expression for all spellings, such as `30s`, `30 s` and `1 minute 30 seconds`. */
+export const DURATION_SYNTAX = `${SPELT_PART}(?:\\s*${SPELT_PART})*`;
 
-/** Rewrites each such duration in the syntax of the files: `1m30s`. */
+/** A duration, or a range of them, within a longer text. */
+export const SPELT_DURATION = new RegExp(
+  `(?<![\\w.@-])${DURATION_SYNTAX}(?:\\s*\\.\\.\\s*${DURATION_SYNTAX})?(?![\\w.-])`,
+  'gi',
+);
+
+/** Rewrites each such duration in the short spelling: `1m30s`. */
 export function withShortUnits(text: string): string {
   const shortUnitOf = (word: string): string =>
     Object.keys(UNIT_WORDS).find((unit) => new RegExp(`^(?:${UNIT_WORDS[unit]})$`, 'i').test(word))!;
-  return text.replace(SPELT_DURATION, (found) => found.replace(/\s/g, '').replace(/[a-z]+/gi, shortUnitOf));
+  return text.replace(SPELT_DURATION, (found) => found.replace(/\s/g, '').replace(/[a-zµ]+/gi, shortUnitOf));
 }
 
-/** The sum of the parts of an unsigned duration, not rounded and of any length. Null if the text is invalid. */
+/** The sum of the parts of an unsigned duration in the short spelling, not rounded and of any length. Null if the text is invalid. */
 export function sumDurationUs(text: string): number | null {
   if (!DURATION_PATTERN.test(text)) return null;
   return [...text.matchAll(PARTS)].reduce(
@@ -53,9 +63,12 @@ export function sumDurationUs(text: string): number | null {
   );
 }
 
+const magnitudeUs = (text: string): number | null =>
+  sumDurationUs(text) ?? sumDurationUs(withShortUnits(text.replace(/^-/, '').trim()));
+
 /** Returns the duration rounded to whole microseconds. Null if the text is invalid or exceeds a year. */
 export function parseDuration(text: string): number | null {
-  const us = sumDurationUs(text.replace(/^-/, ''));
+  const us = magnitudeUs(text);
   if (us === null || us > MAX_DURATION_US) return null;
   return Math.round(text.startsWith('-') ? -us : us);
 }
@@ -73,17 +86,6 @@ export function parseDurationRange(text: string): Range | null {
   return min === null || max === null || min > max || rest.length > 0 ? null : { min, max };
 }
 
-/** Rewrites the ways in which people also type durations: `1 min 30 sec`, `1,5s`, `5S`. */
-function respell(text: string): string {
-  return text
-    .toLowerCase()
-    .replace(/\s/g, '')
-    .replace(/,(?=\d{1,2}[a-z])/, '.')
-    .replace(/milliseconds?|msecs?/g, 'ms')
-    .replace(/microseconds?|usecs?|\u03bcs/g, 'us')
-    .replace(/(?<=\d)(?:seconds?|secs?|minutes?|mins?|hours?|hrs?|days?|weeks?)/g, (unit) => unit[0]!);
-}
-
 /** Returns an error message that says why a value is not a valid duration. */
 export function describeInvalidDuration(input: unknown, signed = false): string {
   const text = typeof input === 'string' ? input.trim() : String(input);
@@ -94,13 +96,11 @@ export function describeInvalidDuration(input: unknown, signed = false): string 
     return `${text} has no unit. Write ${asMs} or ${asSeconds}`;
   }
   if (/^-/.test(text) && parseDuration(text) !== null && !signed) return `${text} is negative`;
-  if (parseDuration(text) === null && SIGNED_DURATION_PATTERN.test(text))
-    return `${text} is longer than a year`;
-  const meant = respell(text);
-  if (meant !== text && SIGNED_DURATION_PATTERN.test(meant))
-    return `${text} is not a duration. Write ${meant}`;
+  if (parseDuration(text) === null && magnitudeUs(text) !== null) return `${text} is longer than a year`;
+  const meant = text.replace(/,(?=\d{1,2}\s*[a-z])/i, '.');
+  if (meant !== text && magnitudeUs(meant) !== null) return `${text} is not a duration. Write ${meant}`;
   if (/^-?\d+(\.\d+)?\s*[a-zµ]+$/i.test(text)) {
-    return `${text} is not a duration. Write us, ms, s, m or h directly after the number`;
+    return `${text} is not a duration. Write us, ms, s, m or h after the number`;
   }
   return `${text === '' || input === null ? 'an empty value' : text} is not a duration`;
 }

@@ -19,7 +19,11 @@ test.each([
   ['1h', 3_600_000_000],
   ['-2s', -2_000_000],
   ['5', null],
-  ['5 s', null],
+  ['5 s', 5_000_000],
+  ['-1 Minute 30 sec', -90_000_000],
+  ['50 µs', 50],
+  ['1 5s', null],
+  ['5 months', null],
   ['1e3s', null],
   ['9999999h', null],
 ])('parses the duration %s as %s us', (text, expected) => {
@@ -39,9 +43,8 @@ test.each([
 test.each([
   [5_000, '5000 has no unit. Write 5000ms or 5s'],
   ['20', '20 has no unit. Write 20ms or 20s'],
-  ['5sec', '5sec is not a duration. Write 5s'],
-  ['1 min 30 s', '1 min 30 s is not a duration. Write 1m30s'],
-  ['5x', '5x is not a duration. Write us, ms, s, m or h directly after the number'],
+  ['1,5s', '1,5s is not a duration. Write 1.5s'],
+  ['5x', '5x is not a duration. Write us, ms, s, m or h after the number'],
   [null, 'an empty value is not a duration'],
 ])('explains why %s is not a duration', (input, text) => {
   expect(describeInvalidDuration(input)).toBe(text);

@@ -8,8 +8,8 @@ function downAfter(value: string): number {
 }
 
 test('--change accepts a duration with a unit, although Sentinel would read 2s as 2 ms', () => {
-  expect([downAfter('2000'), downAfter('2s'), downAfter('1.5s')]).toEqual([2000, 2000, 1500]);
-  expect(diagnosticsOf(() => downAfter('2sec'))).toMatchObject([{ message: 'the value is not a duration' }]);
+  expect([downAfter('2000'), downAfter('2 seconds'), downAfter('1.5s')]).toEqual([2000, 2000, 1500]);
+  expect(diagnosticsOf(() => downAfter('2x'))).toMatchObject([{ message: 'the value is not a duration' }]);
 });
 
 test('a prefix of a setting name gets the full name as a suggestion', () => {

@@ -1,4 +1,5 @@
 /** Reads a range such as `--vary repl-backlog-size=1mb..1gb`, and writes its values. */
+
 import { lookUp } from '../../../../models/lookUp.ts';
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
@@ -7,6 +8,7 @@ import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTimin
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
+import { withShortTimes } from '../../../input/load/faultOptions.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { type RequestedSetting, standardName } from './dimensions.ts';
@@ -155,7 +157,8 @@ export function parseRange(
 }
 
 /** The ranges in a fault such as `crash @master for 1s..60s`. Adds an error to `problems` for each invalid one. */
-export function parseFaultRanges(fault: string, problems: Problems): ValueRange[] {
+export function parseFaultRanges(text: string, problems: Problems): ValueRange[] {
+  const fault = withShortTimes(text);
   return [...fault.matchAll(/(?<=\s(at|for)\s+)\S*\.\.\S*/g)].flatMap(({ 0: value, 1: keyword, index }) => {
     const at = { file: `--fault "${fault}"`, line: 1, column: index + 1 };
     const setting = {
@@ -165,9 +168,7 @@ export function parseFaultRanges(fault: string, problems: Problems): ValueRange[
       valueAt: at,
     };
     const range = parseRange(setting, problems, { ...DELAY, step: 1, example: '1s..60s' });
-    return range === null
-      ? []
-      : { ...range, setting: { ...setting, value: fault }, isOfFault: true as const };
+    return range === null ? [] : { ...range, setting: { ...setting, value: text }, isOfFault: true as const };
   });
 }
 
@@ -175,7 +176,7 @@ export function parseFaultRanges(fault: string, problems: Problems): ValueRange[
 export function textWithValue(range: ValueRange, value: number): string {
   const argument = argumentOf(range, value);
   return range.isOfFault || range.name === OUTPUT_LIMIT
-    ? range.setting.value.replace(RANGE_WORD, argument)
+    ? withShortTimes(range.setting.value).replace(RANGE_WORD, argument)
     : argument;
 }
 

@@ -12,14 +12,13 @@ import type { BuiltinCommand, PromptSession } from './session.ts';
 /** Simulated time after which `when` stops waiting for its event. */
 const MAX_WAIT_MS = 600_000;
 
-function parseDurationUs(text: string | undefined): number | null {
-  return text === undefined || text.startsWith('-')
-    ? null
-    : parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
+function parseDurationUs(words: readonly string[]): number | null {
+  const text = words.join(' ');
+  return text.startsWith('-') ? null : parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
 }
 
-function wait(session: PromptSession, [text]: readonly string[]): string {
-  const us = parseDurationUs(text);
+function wait(session: PromptSession, words: readonly string[]): string {
+  const us = parseDurationUs(words);
   if (us === null) return 'wait: expected a duration, such as wait 10s\n';
   const { scenario } = session.host.runtime.simulation.cluster;
   const exceeded = exceededLimitOf({ ...scenario, durationUs: session.nowUs + us });
@@ -56,8 +55,8 @@ function when(session: PromptSession, [text = '', node]: readonly string[]): str
   return `No ${event} event occurred within ${formatExactMs(MAX_WAIT_MS)}.\n`;
 }
 
-async function back(session: PromptSession, [text]: readonly string[]): Promise<string> {
-  const us = parseDurationUs(text);
+async function back(session: PromptSession, words: readonly string[]): Promise<string> {
+  const us = parseDurationUs(words);
   if (us === null) return 'back: expected a duration, such as back 5s\n';
   if (session.options.drill !== undefined) return 'back is not available in a drill.\n';
   const interruptedLine = await session.rewind(Math.max(0, session.nowUs - us));

@@ -10,9 +10,9 @@ import {
   directiveNames,
   setDirective,
 } from '../../../../models/redis/config/directives.ts';
-import type { ModelledName } from '../../../../models/redis/config/directiveTable.ts';
-import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
+import { MODELLED, type ModelledName } from '../../../../models/redis/config/directiveTable.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { parseDuration } from '../../../util/text/durations.ts';
 import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 import { splitWords } from '../config/confFile.ts';
 import type { MasterSettingName } from '../config/masterSettings.ts';
@@ -31,10 +31,18 @@ export interface Change {
   readonly value: string;
 }
 
+/** The unit of a bare number. Undefined if the setting is no duration. */
+function timeUnitOf(name: string): 'milliseconds' | 'seconds' | undefined {
+  const directive = canonicalDirective(name);
+  const isInSeconds = MODELLED.some((each) => each.name === directive && each.field?.endsWith('Sec'));
+  return isInSeconds ? 'seconds' : lookUp(SETTINGS, name)?.unit;
+}
+
 /** Converts `2s` to `2000` milliseconds, where Sentinel would read 2. Null if the value is not a duration. */
 function inUnit(value: string, unit: 'milliseconds' | 'seconds'): string | null {
   if (/^-?\d+$/.test(value)) return String(Number(value));
-  const ms = parseGoDurationMs(value);
+  const us = parseDuration(value);
+  const ms = us === null ? null : Math.round(us / 1000);
   if (unit === 'seconds') return ms === null ? value : String(ms / 1000);
   return ms === null ? null : String(ms);
 }
@@ -135,7 +143,7 @@ export function isChangeable(name: string): boolean {
 /** Applies an override to every node that has the directive. The name must satisfy {@link isChangeable}. */
 export function applyChange(deployment: Deployment, requested: Change): ChangeResult {
   rememberPasswordsIn(`${requested.name}=${requested.value}`);
-  const unit = lookUp(SETTINGS, requested.name)?.unit;
+  const unit = timeUnitOf(requested.name);
   const value = unit === undefined ? requested.value : inUnit(requested.value, unit);
   if (value === null)
     return refuseChange('the value is not a duration', 'milliseconds, or a duration such as 2s');

@@ -49,7 +49,8 @@ function withHosts(deployment: Deployment, count: number): Deployment {
   for (const [index, { name }] of redis.entries()) hosts[index % count]!.push(name);
   for (const [index, { name }] of sentinels.entries()) hosts[(firstSentinelHost + index) % count]!.push(name);
   const used = hosts.filter((nodes) => nodes.length > 0);
-  return { ...deployment, boxes: new Map(used.map((nodes, index) => [`machine-${index + 1}`, nodes])) };
+  const names = numberedNames('host', used.length, namesInUse({ ...deployment, boxes: new Map() }));
+  return { ...deployment, boxes: new Map(used.map((nodes, index) => [names[index]!, nodes])) };
 }
 
 /** Spreads servers and Sentinels round-robin over the hosts, and these over the deployment's sites. */
