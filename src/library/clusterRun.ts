@@ -80,7 +80,7 @@ export function collectRuns<Result>(body: () => Result): [Result, StartedRun[]] 
 
 export class ClusterRun extends RunView {
   readonly #target: PreparedRun;
-  readonly #simulation: Simulation;
+  #simulation: Simulation;
   readonly #subscriptions = new Set<Subscription>();
   /** Events that the handlers have not received yet. Handlers run between the steps of the engine. */
   readonly #undelivered: ClusterEvent[] = [];
@@ -95,12 +95,9 @@ export class ClusterRun extends RunView {
     this.#simulation = simulation;
     startedRuns?.push({
       run: this,
-      replay: () => printableRun(this.#endingAt(simulation.nowUs), seed, clusterOriginOf(target)),
+      replay: () => printableRun(this.#endingAt(this.#simulation.nowUs), seed, clusterOriginOf(target)),
     });
-    const reader = new EventReader(this.#simulation.cluster, this.#simulation.zeroUs);
-    this.#simulation.runTo(0);
-    warnOfKnownFailures(this.knownFailures);
-    this.#simulation.bus.on('announce', (raw) => this.#undelivered.push(reader.read(raw)));
+    this.#runToZero();
   }
 
   get seed(): number {
@@ -125,6 +122,8 @@ export class ClusterRun extends RunView {
       this.#simulation,
       entry,
       `run.inject({ ${Object.keys(isRecord(entry) ? entry : {}).join(', ')} })`,
+      undefined,
+      (absent) => this.#restart(absent),
     );
   }
 
@@ -217,6 +216,22 @@ export class ClusterRun extends RunView {
       clusterOriginOf(this.#target),
       '',
     );
+  }
+
+  #runToZero(): void {
+    const reader = new EventReader(this.#simulation.cluster, this.#simulation.zeroUs);
+    this.#simulation.runTo(0);
+    warnOfKnownFailures(this.knownFailures);
+    this.#simulation.bus.on('announce', (raw) => this.#undelivered.push(reader.read(raw)));
+  }
+
+  #restart(absent: readonly string[]): Simulation {
+    const { seed, timeline } = this.#simulation;
+    this.#simulation = new Simulation(openEndedRunOf(this.#target), seed, { literalTicks: false, absent });
+    this.setCluster(this.#simulation.cluster, this.#simulation.zeroUs);
+    this.#runToZero();
+    for (const entry of timeline.entries) this.#simulation.add(entry);
+    return this.#simulation;
   }
 
   #endingAt(endUs: number): PreparedRun {

@@ -67,10 +67,16 @@ const NO_SERVER: Omit<ServerInfo, keyof NodeView> = {
 };
 
 export class RunView {
-  readonly #cluster: Cluster;
-  readonly #zeroUs: number;
+  #cluster: Cluster;
+  #zeroUs: number;
 
   constructor(cluster: Cluster, zeroUs: number) {
+    this.#cluster = cluster;
+    this.#zeroUs = zeroUs;
+  }
+
+  /** For a run that has started again. */
+  protected setCluster(cluster: Cluster, zeroUs: number): void {
     this.#cluster = cluster;
     this.#zeroUs = zeroUs;
   }

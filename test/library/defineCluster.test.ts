@@ -98,6 +98,22 @@ test('options, settings and faults read durations alike', () => {
   expect(read('1 minute 5 s')).toEqual([65, 65_000, read('65s')[2]]);
 });
 
+test('a run that has not advanced starts again without the nodes that it adds', () => {
+  const run = defineCluster({ replicas: 3 }).start({ seed: 7 });
+  const found = new Set();
+  run.on('+slave', ({ subject }) => found.add(subject));
+  run.inject({ crash: 'redis-2', at: '1s' });
+  run.inject({ 'add-node': 'redis-4', at: '5s' });
+  run.inject({ 'add-node': 'sentinel-3', at: '40s' });
+  expect(run.sentinel('sentinel-1')).toMatchObject({ replicas: 2, sentinels: 1 });
+  run.advance('30s');
+  expect([run.nowMs, ...found]).toEqual([30_000, 'redis-4']);
+  expect(run.server('redis-2').status).toBe('down');
+  const { events, clients } = simulate(parseScenario(run.toScenario()), 7).document;
+  expect(run.result()).toMatchObject({ events, clients });
+  expect(() => run.inject({ 'add-node': 'redis-3' })).toThrow('has started with redis-3');
+});
+
 test('heal ends a partition, whose writes are then lost', () => {
   const run = after({ partition: '@master' }, '20s', defineCluster({ minReplicasToWrite: 0 }));
   run.inject({ heal: 'all' });

@@ -2,7 +2,7 @@
 
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
-import { isActionName } from '../../domain/scenario/actionTable.ts';
+import { changesMembership, isActionName } from '../../domain/scenario/actionTable.ts';
 import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
 import { isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
@@ -33,15 +33,18 @@ export function warnOfRejectedCommands({ timeline }: Simulation): void {
     rejectedCommandTexts(timeline.actions()).forEach(warnOnce);
 }
 
+function absentWith({ prepared: { scenario } }: Simulation, entry: TimelineEntry): string[] {
+  return absentAtStart({
+    ...scenario,
+    timeline: [...scenario.timeline, entry].sort((a, b) => a.atUs - b.atUs),
+  });
+}
+
 /** A replay would start without these nodes, so they must not have run. */
-function assertWereAbsent(
-  { cluster, prepared: { scenario } }: Simulation,
-  entry: TimelineEntry,
-  source: string,
-): void {
-  const timeline = [...scenario.timeline, entry].sort((a, b) => a.atUs - b.atUs);
-  const running = absentAtStart({ ...scenario, timeline }).filter(
-    (node) => isPresent(cluster, node) && !absentAtStart(scenario).includes(node),
+function assertWereAbsent(simulation: Simulation, entry: TimelineEntry, source: string): void {
+  const running = absentWith(simulation, entry).filter(
+    (node) =>
+      isPresent(simulation.cluster, node) && !absentAtStart(simulation.prepared.scenario).includes(node),
   );
   if (running.length > 0)
     throw new RangeError(
@@ -53,12 +56,14 @@ function assertWereAbsent(
  * The entry takes effect at its `at`, or else in the next microsecond, but not before time zero.
  * Returns null for an empty list of targets, which does nothing.
  * @param source The function that messages name.
+ * @param restart Replaces a simulation that is still at time zero by one that has started without these nodes.
  */
 export function injectEntry(
   simulation: Simulation,
   value: unknown,
   source: string,
   clients: readonly string[] = simulation.cluster.scenario.clients.map(({ name }) => name),
+  restart?: (absent: readonly string[]) => Simulation,
 ): Action | null {
   if (hasNoTargets(value)) return null;
   if (isRecord(value)) warnIfMeantAsSeconds(value.for, `${source}: for`);
@@ -75,7 +80,9 @@ export function injectEntry(
       `${source}: at: ${durationText(atUs)} has passed; it counts from time zero, and it is now ${formatMs(nowUs / 1000)}. Leave it out to act now.`,
     );
   const own = { atUs: Math.max(atUs, nowUs + 1), verb };
-  if (verb.do === 'add-node') assertWereAbsent(simulation, own, source);
-  for (const entry of withRejoin(own, timeline.entries, names)) simulation.add(entry);
+  const current =
+    restart && nowUs === 0 && changesMembership(verb.do) ? restart(absentWith(simulation, own)) : simulation;
+  if (verb.do === 'add-node') assertWereAbsent(current, own, source);
+  for (const entry of withRejoin(own, timeline.entries, names)) current.add(entry);
   return verb;
 }
