@@ -1,4 +1,4 @@
-/** Compares what a client asks for after a rollout with what the Sentinels have kept. */
+/** Compares what a client asks for after a rollout with what the nodes have kept. */
 
 import { masterByName } from '../../../models/sentinel/state.ts';
 import { refusesLogin } from '../../domain/deployment/credentials.ts';
@@ -7,9 +7,14 @@ import { sentinelCredentialsOf } from '../../domain/scenario/clientCredentials.t
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { clientVersionsOf } from '../../simulation/run/nextClients.ts';
-import { processOf, runningSentinels } from '../../simulation/run/nodeRoles.ts';
+import {
+  masterForClient,
+  processOf,
+  runningRedis,
+  runningSentinels,
+} from '../../simulation/run/nodeRoles.ts';
 
-/** Why no running Sentinel serves a client since the rollout, as a clause. Null if one does. */
+/** Why the nodes refuse a client since the rollout, as a clause. Null if they do not. */
 export function lockoutOf(cluster: Cluster, plan: ClientPlan): string | null {
   const [, next] = clientVersionsOf(plan, cluster.scenario);
   const running = runningSentinels(cluster).filter(({ name }) => next && nodeIn(next[1].deployment, name));
@@ -21,5 +26,9 @@ export function lockoutOf(cluster: Cluster, plan: ClientPlan): string | null {
   const isRefused = running.every(({ name, state }) =>
     refusesLogin(state, sentinelCredentialsOf(client, nodeIn(deployment, name) as SentinelNode)),
   );
-  return isRefused ? 'the Sentinels reject its new password' : null;
+  if (isRefused) return 'the Sentinels reject its new password';
+  const master = runningRedis(cluster).find(({ name }) => name === masterForClient(cluster, plan));
+  return master && refusesLogin(master.state.config, client)
+    ? `${master.name} rejects its new password`
+    : null;
 }

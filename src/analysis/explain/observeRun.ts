@@ -70,7 +70,7 @@ export interface ObservedRun extends ResultWithClients {
   readonly refusals: readonly ServerRefusal[];
   /** Client name → its long waits, as one list per connection. */
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
-  /** Client name → why no Sentinel serves it after a rollout. */
+  /** Client name → why the nodes refuse it after a rollout. */
   readonly lockouts: ReadonlyMap<string, string | null>;
   readonly plans: readonly ClientPlan[];
   readonly scenario: PreparedRun['scenario'];

@@ -3,6 +3,7 @@
 import type { ClientDisk, WriteRecord } from '../../../models/client/state.ts';
 import { applicationCredentials } from '../../domain/deployment/credentials.ts';
 import { type Deployment, nodeIn } from '../../domain/deployment/deployment.ts';
+import { givenSentinelCredentials } from '../../domain/scenario/clientCredentials.ts';
 import { nodesThat } from '../../domain/scenario/nextVersion.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { World } from '../../engine/world.ts';
@@ -30,10 +31,15 @@ export function clientVersionsOf(plan: ClientPlan, scenario: Scenario): [ClientP
   const before = applicationCredentials(nodeIn(deployment, firstMaster(deployment, plan.master))!.config);
   const after = applicationCredentials(nodeIn(next.deployment, firstMaster(next.deployment, master))!.config);
   const hasOwnLogin = plan.user !== before.user || plan.password !== before.password;
+  // A saved scenario spells out the login that the client took from the Sentinels' files.
+  const { sentinelLogin: _, ...derived } = plan;
+  const loginsOf = (client: ClientPlan): string =>
+    JSON.stringify(deployment.sentinels.map((node) => givenSentinelCredentials(client, node)));
+  const kept = loginsOf(plan) === loginsOf(derived) ? derived : plan;
   return [
     [plan, without(deployment, nodesThat('isAdded', next))],
     [
-      { ...plan, ...(!hasOwnLogin && after), ...(master !== undefined && { master }) },
+      { ...kept, ...(!hasOwnLogin && after), ...(master !== undefined && { master }) },
       without(next.deployment, nodesThat('isRemoved', next)),
     ],
   ];

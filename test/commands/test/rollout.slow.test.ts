@@ -168,19 +168,20 @@ describe('with Compose', () => {
       [],
       /Cause: .*volume.*Fix: .*name:/,
     ],
-  ])('%s: fails with a cause, tested steps and a replay', (_, example, change, shared, advice) => {
+  ])('%s: fails with a cause, tested steps and a replay', (title, example, change, shared, advice) => {
     const { text, difference, replay } = rolloutOf(example, change, shared, temporaryFolder());
     expect(difference.status).toBe('newly-fails');
     expect(text).toMatch(advice);
     const file = replay.split(' ')[2];
     expect(text + readFileSync(file, 'utf8')).not.toContain('s3cret');
     expect(replayOf(replay).verdict).toBe('FAIL');
-  });
-
-  test('explain knows what the client asks for after the rollout', () => {
-    const { replay } = rolloutOf('ci', [['mymaster', 'orders']], [], temporaryFolder());
-    const { findings } = explainRun(prepare(replay.split(' ')[2]), 1);
-    expect(findings.map(({ title }) => title).join()).toMatch(/no Sentinel knows the new master name orders/);
+    const [, subject] = /^a (new password|new master name)/.exec(title) ?? [];
+    if (subject)
+      expect(
+        explainRun(prepare(file), 1)
+          .findings.map((each) => each.title)
+          .join(),
+      ).toMatch(new RegExp(`Sentinel.*${subject}`));
   });
 
   test('a replica that is added after a failover is a warning', () => {
