@@ -11,6 +11,12 @@ inputs:
   baseline:
     description: With true, a pull request, merge queue entry or push fails if sentinelsim test finds it worse than what it changes.
     default: "false"
+  baseline-fail-on:
+    description: With warning, the comparison also fails on a new warning, such as a rollout that was not checked.
+    default: error
+  accept:
+    description: The ids of changes to accept, as the report prints them, separated by spaces.
+    default: ""
   prepare:
     description: A command that writes the target, such as helm template. It runs in the root of the repository, in both versions.
     default: ""
@@ -36,6 +42,8 @@ runs:
         TARGET: ${{ inputs.target }}
         FAIL_ON: ${{ inputs.fail-on }}
         BASELINE: ${{ inputs.baseline }}
+        BASELINE_FAIL_ON: ${{ inputs.baseline-fail-on }}
+        ACCEPT: ${{ inputs.accept }}
         SARIF: ${{ inputs.sarif }}
         PREPARE: ${{ inputs.prepare }}
         ACTION: ${{ github.action_path }}
@@ -48,10 +56,14 @@ runs:
         folder=$TARGET
         until [ -d "$folder" ]; do folder=$(dirname "$folder"); done
         top=$(git -C "$folder" rev-parse --show-toplevel 2>/dev/null || pwd)
+        while parent=$(git -C "$top" rev-parse --show-superproject-working-tree 2>/dev/null) && [ -n "$parent" ]; do top=$parent; done
         prepare() { (cd "$1" && bash -eo pipefail -c "$PREPARE"); }
         prepare "$top"
         old=
-        [ "$BASELINE" != true ] || old=$(cd "$top" && bash "$ACTION/scripts/action/baselineCommit.sh")
+        [ "$BASELINE" != true ] || old=$(cd "$top" && bash "$ACTION/scripts/action/baselineCommit.sh") || {
+          echo '::error::The base of this change cannot be fetched. Give actions/checkout fetch-depth: 0, or let it keep its credentials.'
+          exit 2
+        }
         [ "$BASELINE" != true ] || FAIL_ON=${FAIL_ON:-never}
         FAIL_ON=${FAIL_ON:-error}
         [ -z "$SARIF" ] || node "$CLI" check "$TARGET" --format sarif --fail-on never >"$SARIF"
@@ -64,13 +76,27 @@ runs:
           echo '::warning::No earlier commit was found for this event, so nothing was compared.'
           exit "$status"
         fi
+        # The comparison warns if it needs a commit that this does not get.
+        OLD=$old git -C "$top" submodule --quiet foreach \
+          'pinned=$(git -C "$toplevel" rev-parse -q --verify "$OLD:$sm_path") && { git cat-file -e "$pinned" || git fetch -q origin "$pinned"; } || true' || true
         if [ -n "$PREPARE" ]; then
           tree=$(mktemp -d)/$(basename "$top")
           git -C "$top" worktree add --quiet --detach "$tree" "$old"
           trap 'git -C "$top" worktree remove --force "$tree"' EXIT
-          old=$tree/$(node -p 'path.relative(...process.argv.slice(1))' "$top" "$TARGET")
-          # An empty folder has no deployment, so the target is then tested alone.
-          { prepare "$tree" && [ -e "$old" ]; } || old=$(mktemp -d)
+          prepared=$tree/$(node -p 'path.relative(...process.argv.slice(1))' "$top" "$TARGET")
+          git -C "$tree" submodule --quiet update --init --recursive || true
+          if prepare "$tree" && [ -n "$(ls -A "$prepared" 2>/dev/null)" ]; then
+            old=$prepared
+          else
+            if [ -f "$tree/.gitmodules" ] || git -C "$tree" grep -qiE 'sentinel([^s]|s[^i]|$)' -- ':!.github' ':!*.md'; then
+              echo "::warning::prepare gives no target in the base, so nothing was compared. To accept that, set accept: ${old:0:8}"
+              [ "$BASELINE_FAIL_ON" != warning ] || [[ $ACCEPT == *"${old:0:8}"* ]] || status=1
+            fi
+            # An empty folder has no deployment, so the target is tested alone.
+            old=$(mktemp -d)
+          fi
         fi
-        node "$CLI" test "$TARGET" --baseline "$old" --md | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
+        options=(--fail-on "${BASELINE_FAIL_ON:-error}")
+        for id in $ACCEPT; do options+=(--accept "$id"); done
+        node "$CLI" test "$TARGET" --baseline "$old" --md "${options[@]}" | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
         exit "$status"

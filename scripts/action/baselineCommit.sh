@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Prints the commit with which the GitHub action compares the checkout in the current folder, after fetching it.
-# Prints nothing for an event that has none.
+# Prints nothing for an event that has none, and fails if it cannot fetch one that exists.
 set -euo pipefail
 
 event() {
@@ -12,13 +12,16 @@ fetch() { git fetch --quiet --no-tags "$@" >&2; }
 
 # Prints a commit that is known to be an ancestor, so a shallow clone needs no history.
 ancestor() {
-  git cat-file -e "$1^{commit}" 2>/dev/null || fetch $(! is_shallow || echo --depth=1) origin "$1" || return 0
+  git cat-file -e "$1^{commit}" 2>/dev/null || fetch $(! is_shallow || echo --depth=1) origin "$1"
   echo "$1"
 }
 
 merge_base_with() {
   ! is_shallow || fetch --unshallow origin "$(git rev-parse HEAD)"
-  fetch origin "$1" && git merge-base FETCH_HEAD HEAD || true
+  # A full clone may have the base already, and then needs no credentials.
+  git merge-base "${1/#refs\/heads/refs/remotes/origin}" HEAD 2>/dev/null && return
+  fetch origin "$1"
+  git merge-base FETCH_HEAD HEAD || git rev-parse FETCH_HEAD
 }
 
 base=$(event 'e.pull_request?.base.sha')
@@ -31,7 +34,11 @@ elif [ -n "$(event 'e.merge_group?.base_sha')" ]; then
 elif [[ $(event 'e.forced ? null : e.before') =~ [^0] ]]; then
   ancestor "$(event 'e.before')"
 elif [ "${GITHUB_EVENT_NAME:-}" = push ]; then
-  # A new branch, or a forced push. On the default branch itself, that leaves nothing to compare with.
+  # A new branch, or a forced push. The default branch itself is compared with what the push replaces.
   branch=refs/heads/$(event 'e.repository?.default_branch')
-  [ "$branch" = refs/heads/ ] || [ "$branch" = "$(event 'e.ref')" ] || merge_base_with "$branch"
+  if [ "$branch" != refs/heads/ ] && [ "$branch" != "$(event 'e.ref')" ]; then
+    merge_base_with "$branch"
+  elif [[ $(event 'e.before') =~ [^0] ]]; then
+    ancestor "$(event 'e.before')"
+  fi
 fi

@@ -49,6 +49,7 @@ import { operationAdviceLines } from './report/operationReport.ts';
 import { explainWithProgress } from './report/progress.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
+import type { TestAlone } from './report/withoutBaseline.ts';
 
 /** Runs the command and returns the exit status. */
 export async function testCommand(request: TestRequest, host: CommandHost): Promise<number> {
@@ -58,8 +59,16 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
-  const testAlone = async (ownHost: CommandHost): Promise<number> =>
-    reportTest(await runTest(request, ownHost), request, ownHost);
+  const testAlone: TestAlone = async (ownHost, warning) => {
+    const test = await runTest(request, ownHost);
+    if (warning === undefined) return reportTest(test, request, ownHost);
+    const verdict = test.verdict === 'PASS' ? 'WARN' : test.verdict;
+    return reportTest(
+      { ...test, verdict, knownFailures: [warning, ...test.knownFailures] },
+      request,
+      ownHost,
+    );
+  };
   if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
   if (!request.watch) return testAlone(host);
   let previous: JudgedTest | undefined;

@@ -5,6 +5,7 @@
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
@@ -51,6 +52,13 @@ export interface DeploymentDraft
   readonly proxies?: readonly ProxyFrontend[];
   /** Set if the pods were made from the values of this Bitnami chart. */
   readonly chart?: 'redis' | 'valkey';
+  /** The values of that chart, with their defaults. */
+  readonly chartValues?: YamlNode;
+  /** All objects of the manifests. */
+  readonly objects?: readonly (Readonly<Record<'kind' | 'name' | 'namespace', string>> & {
+    readonly root: YamlNode;
+    readonly at: Position;
+  })[];
   readonly hasChartTls?: true;
   /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */
   readonly findChartValue?: (key: string) => Position | undefined;

@@ -89,6 +89,7 @@ export function readHelmValues(root: YamlNode, file: string, declared?: Declared
   return {
     ...draft,
     chart: values.chart.product,
+    chartValues: values.values,
     ...(isOn(values, 'tls.enabled') && { hasChartTls: true }),
     findChartValue: (key) => valueAt({ ...values, values: values.given }, key)?.at,
     redis: draft.redis.map((each) => ({ ...each, places: new Map([...each.places, ...places.redis]) })),

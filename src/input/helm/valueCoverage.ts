@@ -68,7 +68,7 @@ export const VALUE_COVERAGE = coverageTable({
 const HARMLESS_KIND =
   /^(?:(?:Service|Pod)Monitor|PrometheusRule|ConfigMap|(?:External|Sealed)?Secret|Certificate)$/;
 
-const SELECTED_LABEL =
+export const SELECTED_LABEL =
   /^(?:commonLabels|replica\.podLabels)\.app\.kubernetes\.io\/(?:name|instance|component)$/;
 
 const TLS_SETTING = /(?:^[ \t]*|--)(?:tls-|port\b)/im;

@@ -113,7 +113,7 @@ function linesOf(node: Field): string[] {
 }
 
 /** The names of the ConfigMaps and Secrets that it mounts or takes variables from, among other words. */
-function sourcesBelow(node: Field): string[] {
+export function sourcesBelow(node: Field): string[] {
   if (node?.kind === 'list') return node.items.flatMap(sourcesBelow);
   return entriesOf(node).flatMap(([key, { value }]) =>
     /^(?:configMap|secret)/.test(key) ? scalarsBelow(value).map(({ text }) => text) : sourcesBelow(value),

@@ -287,5 +287,5 @@ export function readManifests(
     hasErrors(draft.problems) || (draft.redis.length > 0 && draft.sentinels.length > 0),
     problems,
   );
-  return { ...draft, applications, problems: [...problems, ...draft.problems] };
+  return { ...draft, applications, objects: manifests.objects, problems: [...problems, ...draft.problems] };
 }

@@ -117,8 +117,8 @@ export async function baselineCommand(
 ): Promise<number> {
   const target = await interruptibly(() => loadTarget(request));
   return withBaseline(request, name, target, (baseline) =>
-    typeof baseline === 'string'
-      ? withoutBaseline(request, name, baseline, host, testAlone)
+    'reason' in baseline
+      ? withoutBaseline(request, name, target, baseline, host, testAlone)
       : compare(request, name, target, baseline, host),
   );
 }
@@ -199,7 +199,7 @@ async function compare(
   assertWritableFile(request.junit, '--junit');
   const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
   const warnings = printConfigWarnings(output, notes, target, request.verbose, request);
-  const change = await interruptibly(() => changeOf(target, loaded, baseline));
+  const change = await interruptibly(() => changeOf(loaded, baseline));
   // The user may have meant --change as the difference.
   const note =
     (change.changedLines.length === 0 && request.change?.length ? ' --change applies to both.' : '') +

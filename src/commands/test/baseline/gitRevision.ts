@@ -12,15 +12,19 @@ import {
   symlinkSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../../cli/usageError.ts';
 
 export interface Checkout {
   readonly root: string;
+  /** The root of the working tree. */
+  readonly top: string;
   /** False in a shallow clone that lacks the merge base. The revision itself is then checked out. */
   readonly isMergeBase: boolean;
-  /** The path in the checkout of a file of the working tree. */
+  /** The path in the checkout of a file of the working tree, under its former name if git shows it as renamed. */
   pathOf(path: string): string;
+  /** Whether the file is in a submodule whose former commit this clone lacks. */
+  isInMissingSubmodule(path: string): boolean;
   isIgnored(path: string): boolean;
   remove(): void;
 }
@@ -54,35 +58,84 @@ function addIgnoredFiles(top: string, root: string): void {
   }
 }
 
+/** The repositories that may have the revision. The superproject pins a submodule, unless the user works on a branch in that. */
+function repositoriesOf(folder: string): string[] {
+  const top = git(folder, ['rev-parse', '--show-toplevel']);
+  if (!top) return [];
+  const parent = git(top, ['rev-parse', '--show-superproject-working-tree']);
+  if (!parent) return [top];
+  const isOwn =
+    git('.', ['rev-parse', '--show-toplevel']) === top && git(top, ['symbolic-ref', '--quiet', 'HEAD']);
+  return isOwn ? [top, ...repositoriesOf(parent)] : [...repositoriesOf(parent), top];
+}
+
+/** Includes the submodules. Returns the folders of the repositories that could not be checked out. */
+function checkOut(top: string, commit: string, root: string, indexFile: string): string[] {
+  const index = { GIT_INDEX_FILE: indexFile };
+  mkdirSync(root, { recursive: true });
+  rmSync(indexFile, { force: true });
+  if (
+    git(top, ['read-tree', '--no-recurse-submodules', commit], index) === null ||
+    git(top, ['checkout-index', '--all', '--ignore-skip-worktree-bits', `--prefix=${root}/`], index) === null
+  )
+    return [root];
+  const entries = git(top, ['ls-tree', '-rz', commit]) ?? '';
+  const missing = entries.split('\0').flatMap((entry) => {
+    const [, pinned, name] = /^160000 commit (\w+)\t(.*)/s.exec(entry) ?? [];
+    return pinned && name ? checkOut(join(top, name), pinned, join(root, name), indexFile) : [];
+  });
+  addIgnoredFiles(top, root);
+  return missing;
+}
+
+/** The present name of each renamed file → its former one. */
+function renamesSince(top: string, commit: string): Map<string, string> {
+  const listed =
+    git(top, ['diff', '-z', '--name-status', '--find-renames', '--diff-filter=R', commit, '--']) ?? '';
+  return new Map(
+    [...listed.matchAll(/R\d+\0([^\0]+)\0([^\0]+)/g)].map(([, from, to]) => [join(to!), join(from!)]),
+  );
+}
+
 /** Null if `folder` is in no repository, or that has no such revision. */
 export function checkOutMergeBase(folder: string, revision: string): Checkout | null {
-  const top = git(folder, ['rev-parse', '--show-toplevel']);
-  const commit =
-    top && git(top, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]);
-  if (!top || !commit) return null;
+  const commitIn = (repository: string): string | null =>
+    git(repository, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]);
+  const top = repositoriesOf(folder).find(commitIn);
+  if (top === undefined) return null;
+  const commit = commitIn(top)!;
   const mergeBase = git(top, ['merge-base', commit, 'HEAD']);
   const temporary = mkdtempSync(join(tmpdir(), 'sentinelsim-'));
   const remove = (): void => rmSync(temporary, { recursive: true, force: true });
   // Compose names a project after its folder.
   const root = join(temporary, 'tree', basename(top));
-  const index = { GIT_INDEX_FILE: join(temporary, 'index') };
-  mkdirSync(root, { recursive: true });
-  if (
-    git(top, ['read-tree', mergeBase ?? commit], index) === null ||
-    git(top, ['checkout-index', '--all', '--ignore-skip-worktree-bits', `--prefix=${root}/`], index) === null
-  ) {
+  const missing = checkOut(top, mergeBase ?? commit, root, join(temporary, 'index'));
+  if (missing.includes(root)) {
     remove();
     throw new UsageError(
       `error: git cannot check out ${revision}\nFix: Check it out in a folder, and pass that to --baseline.`,
     );
   }
-  addIgnoredFiles(top, root);
+  const renames = renamesSince(top, mergeBase ?? commit);
+  const real = (path: string): string =>
+    existsSync(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
   const inTree = (path: string): string =>
-    relative(realpathSync(top), join(realpathSync(dirname(path)), basename(path)));
+    relative(
+      realpathSync(top),
+      statSync(path, { throwIfNoEntry: false })?.isDirectory()
+        ? real(path)
+        : join(real(dirname(path)), basename(path)),
+    );
+  const pathOf = (path: string): string => {
+    const name = inTree(path);
+    return name.startsWith(`..${sep}`) ? path : join(root, renames.get(name) ?? name);
+  };
   return {
     root,
+    top,
     isMergeBase: mergeBase !== null,
-    pathOf: (path) => join(root, inTree(path)),
+    pathOf,
+    isInMissingSubmodule: (path) => missing.some((each) => pathOf(path).startsWith(each + sep)),
     isIgnored: (path) =>
       existsSync(path) && git(top, ['check-ignore', '--quiet', '--', inTree(path)]) !== null,
     remove,

@@ -5,23 +5,22 @@ import {
   saveCounterexamples,
 } from '../../../analysis/search/saveCounterexamples.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
-import { resolveExample } from '../../../util/parsing/examples.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type Acceptance, acceptanceOf } from './acceptance.ts';
-import { type ChangedLines, changedLinesOf, counterpartOf } from './changedLines.ts';
+import { type ChangedLines, changedLinesOf } from './changedLines.ts';
 import { type Difference, differencesOf, isNew, isRegression, verdictOfDifferences } from './differences.ts';
 import type { Baseline, LoadedTarget } from './loadBaseline.ts';
 import { regressionAdviceOf } from './regressionAdvice.ts';
 import { checkRollout, type Rollout, UNNEEDED_ROLLOUT } from './rollout/checkRollout.ts';
+import type { Version } from './rollout/versions.ts';
 import { isUnchanged } from './unchanged.ts';
 
 export interface Change {
-  readonly old: PreparedRun;
-  readonly base: PreparedRun;
+  readonly old: Version;
+  readonly base: Version;
   /** Pairs each file that the target has read with that of the baseline. */
   readonly files: readonly (readonly [string, string])[];
   readonly isSame: boolean;
@@ -39,14 +38,13 @@ export interface JudgedChange {
   readonly acceptance: Acceptance | null;
 }
 
-export function changeOf(
-  target: string,
-  { base, files: read }: LoadedTarget,
-  { old, path }: Baseline,
-): Change {
-  const files = read.map((file) => [file, counterpartOf(file, resolveExample(target), path)] as const);
+export function changeOf(target: LoadedTarget, baseline: Baseline): Change {
+  const { roots, formerPathOf } = baseline;
+  const old = roots ? { ...baseline.old, root: roots[0] } : baseline.old;
+  const base = roots ? { ...target.base, root: roots[1] } : target.base;
+  const files = target.files.map((file) => [file, formerPathOf(file)] as const);
   const edits = changedLinesOf(old.scenario.deployment, base.scenario.deployment, files);
-  const isSame = isUnchanged(old, base, edits);
+  const isSame = isUnchanged(old, base, edits, { files });
   return { old, base, files, isSame, changedLines: isSame ? [] : edits };
 }
 
@@ -59,7 +57,7 @@ export async function judgeChange(
   out: string | null,
 ): Promise<JudgedChange> {
   const { old, base, files, isSame, changedLines } = change;
-  const options = { seed: after.plan.seed, failovers: before.operations?.failovers, changedLines };
+  const options = { seed: after.plan.seed, failovers: before.operations?.failovers, changedLines, files };
   const rollout = isSame
     ? UNNEEDED_ROLLOUT
     : await interruptibly(() => checkRollout(old, base, options, out));

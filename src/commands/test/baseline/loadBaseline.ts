@@ -1,9 +1,10 @@
 /** Loads the two sides of `--baseline`: the target, and a folder, file or git revision. */
 
-import { basename, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { prepareDespiteFailedStarts } from '../../../analysis/check/failedStarts.ts';
 import { UsageError } from '../../../cli/usageError.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { findDeployments } from '../../../input/load/findDeployments.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { resolveExample } from '../../../util/parsing/examples.ts';
 import {
@@ -15,7 +16,7 @@ import {
 } from '../../../util/parsing/readFiles.ts';
 import type { TestRequest } from '../arguments.ts';
 import { counterpartOf, folderOf } from './changedLines.ts';
-import { checkOutMergeBase } from './gitRevision.ts';
+import { type Checkout, checkOutMergeBase } from './gitRevision.ts';
 
 export interface LoadedTarget {
   readonly base: PreparedRun;
@@ -26,11 +27,21 @@ export interface LoadedTarget {
 export interface Baseline {
   /** It has its own copy of each `--file`, and no thresholds. */
   readonly old: PreparedRun;
-  readonly path: string;
+  /** The baseline's version of a file of the target. */
+  readonly formerPathOf: (file: string) => string;
+  /** Those of the baseline and the target, if the deployment has moved to another folder within them. */
+  readonly roots?: readonly [string, string];
   /** A sentence about how it was found, or nothing. */
   readonly note: string;
   /** Replaces the temporary folder of a revision in a path or message. */
   readonly withoutTemporaryPath: (text: string) => string;
+}
+
+export interface NoBaseline {
+  /** A clause. */
+  readonly reason: string;
+  /** False if there may be a running cluster, whose files were not found or do not load. */
+  readonly isFirstDeployment: boolean;
 }
 
 export function loadTarget(request: TestRequest): LoadedTarget {
@@ -51,9 +62,14 @@ export function loadTarget(request: TestRequest): LoadedTarget {
 }
 
 /** Returns the reason if it does not load. */
-function load(request: TestRequest, path: string): PreparedRun | string {
+function load(
+  request: TestRequest,
+  path: string,
+  formerPathOf: Baseline['formerPathOf'],
+): PreparedRun | string {
+  if (pathKind(path) === 'missing') return 'it lacks the target';
   const file = request.file?.flatMap((each) => {
-    const own = counterpartOf(each, request.target, path);
+    const own = formerPathOf(each);
     if (pathKind(own) !== 'missing') return own;
     // A file that only the target's folder has is part of the change.
     const isOutside = relative(folderOf(request.target), each).startsWith(`..${sep}`);
@@ -78,47 +94,122 @@ function missingEnvFiles({ files }: LoadedTarget, target: string, path: string):
   });
 }
 
+/** Also true of files that are too broken for the search to recognize. */
+function hasDeployment(path: string, formerFiles: readonly string[]): boolean {
+  const runsRedis = (file: string): boolean => {
+    const opened = readText(file);
+    return (
+      'text' in opened &&
+      /^[^#\n]*(?:sentinel(?!sim)|(?:redis|valkey)-server|image:.*(?:redis|valkey))/im.test(opened.text)
+    );
+  };
+  const folder = pathKind(path) === 'folder' ? findDeployments(path) : null;
+  return (
+    [path, ...formerFiles].some(runsRedis) || Boolean(folder?.deployments.length || folder?.charts.length)
+  );
+}
+
+const nodeFilesOf = ({
+  base: {
+    scenario: { deployment },
+  },
+}: LoadedTarget): string[] =>
+  [...deployment.redis, ...deployment.sentinels].map(({ at }) => resolve(at.file));
+
+function baselineAt(
+  request: TestRequest,
+  target: LoadedTarget,
+  path: string,
+  checkout?: Checkout,
+): Baseline | NoBaseline {
+  const own = resolveExample(request.target);
+  setFileOverrides(new Map([...currentFileOverrides(), ...missingEnvFiles(target, own, path)]));
+  const formerPathOf = (file: string): string => {
+    // Git may pair files of similar contents crosswise, so a file of the same name comes first.
+    const same = counterpartOf(file, own, path);
+    return checkout && 'error' in readText(same) ? checkout.pathOf(resolve(file)) : same;
+  };
+  const old = load(request, path, formerPathOf);
+  if (typeof old === 'string')
+    return { reason: old, isFirstDeployment: !hasDeployment(path, nodeFilesOf(target).map(formerPathOf)) };
+  const roots = checkout
+    ? ([checkout.root, checkout.top] as const)
+    : ([folderOf(path), folderOf(own)] as const);
+  const folder = resolve(folderOf(target.base.path));
+  const [before, after] = [
+    relative(roots[0], folderOf(old.path)),
+    checkout ? relative(roots[0], checkout.pathOf(folder)) : relative(roots[1], folder),
+  ];
+  // Of two given folders, one may be a repository and the other the deployment itself.
+  const hasMoved = before !== after && (checkout !== undefined || (before !== '' && after !== ''));
+  return { old, formerPathOf, ...(hasMoved && { roots }), note: '', withoutTemporaryPath: String };
+}
+
+/** Whether the revision has a deployment that the working tree lacks, so that the target may be its successor. */
+function hasLostDeployment({ root, top }: Checkout): boolean {
+  const placesIn = (folder: string): string[] =>
+    findDeployments(folder).deployments.map(({ path }) => relative(folder, path));
+  const before = placesIn(root);
+  const after = before.length === 0 ? [] : placesIn(top);
+  return before.some((place) => !after.includes(place));
+}
+
+function baselineIn(checkout: Checkout, request: TestRequest, target: LoadedTarget): Baseline | NoBaseline {
+  const lost = (reason: string): NoBaseline => ({ reason, isFirstDeployment: false });
+  const nodeFiles = nodeFilesOf(target);
+  // Taken from the target, generated files would make both sides equal.
+  if (nodeFiles.every(checkout.isIgnored)) return lost('git ignores the files of the deployment');
+  if (target.files.some((file) => checkout.isInMissingSubmodule(resolve(file))))
+    return lost('this clone lacks the former commit of a submodule');
+  const own = resolve(resolveExample(request.target));
+  // Git knows no folders, so the former one follows from that of a renamed file.
+  const renamed = nodeFiles
+    .map(checkout.pathOf)
+    .flatMap((former, index) =>
+      pathKind(own) === 'folder' && pathKind(former) === 'file'
+        ? join(dirname(former), relative(dirname(nodeFiles[index]!), own))
+        : [],
+    );
+  const found = baselineAt(request, target, checkout.pathOf(own), checkout);
+  if ('old' in found) return found;
+  const [moved] = renamed.filter((path) => path !== checkout.pathOf(own) && path.startsWith(checkout.root));
+  if (moved !== undefined) return baselineAt(request, target, moved, checkout);
+  return found.isFirstDeployment && hasLostDeployment(checkout)
+    ? lost('it has its deployment in another place')
+    : found;
+}
+
 /** Calls `use` with the baseline, or with the reason why there is none. Its files last until `use` has ended. */
 export async function withBaseline<Result>(
   request: TestRequest,
   name: string,
   target: LoadedTarget,
-  use: (baseline: Baseline | string) => Promise<Result>,
+  use: (baseline: Baseline | NoBaseline) => Promise<Result>,
 ): Promise<Result> {
   const overrides = currentFileOverrides();
-  if (pathKind(resolveExample(name)) !== 'missing') {
-    const path = resolveExample(name);
-    setFileOverrides(new Map([...overrides, ...missingEnvFiles(target, request.target, path)]));
-    try {
-      const old = load(request, path);
-      return await use(typeof old === 'string' ? old : { old, path, note: '', withoutTemporaryPath: String });
-    } finally {
-      setFileOverrides(overrides);
-    }
-  }
   const own = resolve(resolveExample(request.target));
-  const checkout = pathKind(own) === 'missing' ? null : checkOutMergeBase(folderOf(own), name);
-  if (checkout === null)
+  const isPath = pathKind(resolveExample(name)) !== 'missing';
+  const checkout = isPath || pathKind(own) === 'missing' ? null : checkOutMergeBase(folderOf(own), name);
+  if (!isPath && checkout === null)
     throw new UsageError(
       `error: --baseline ${name} is no file or folder, and no git revision of the target's repository\nFix: Correct the name, or fetch the revision first.`,
     );
   try {
-    const path = checkout.pathOf(own);
+    if (checkout === null) return await use(baselineAt(request, target, resolveExample(name)));
     const withoutTemporaryPath = (text: string): string =>
       text.replaceAll(checkout.root + sep, `${name}:`).replaceAll(checkout.root, name);
-    const { redis, sentinels } = target.base.scenario.deployment;
-    // Taken from the target, generated files would make both sides equal.
-    if ([...redis, ...sentinels].every(({ at }) => checkout.isIgnored(resolve(at.file))))
-      return await use('git ignores the files of the deployment');
-    const old = pathKind(path) === 'missing' ? 'it lacks the target' : load(request, path);
+    const found = baselineIn(checkout, request, target);
     const note =
       checkout.isMergeBase || /^[\da-f]{40}$/.test(name)
         ? ''
         : ` This clone lacks the merge base, so the baseline is ${name} itself.`;
     return await use(
-      typeof old === 'string' ? withoutTemporaryPath(old) : { old, path, note, withoutTemporaryPath },
+      'old' in found
+        ? { ...found, note, withoutTemporaryPath }
+        : { ...found, reason: withoutTemporaryPath(found.reason) },
     );
   } finally {
-    checkout.remove();
+    setFileOverrides(overrides);
+    checkout?.remove();
   }
 }

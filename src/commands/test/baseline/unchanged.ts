@@ -6,7 +6,11 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationWiringsOf } from '../../../input/lint/applicationWirings.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { type ChangedLines, filesOf, folderOf } from './changedLines.ts';
+import { isRenamedProject } from './rollout/composeReplacement.ts';
+import { keepsNoData } from './rollout/dataFiles.ts';
 import { rolloutPlanOf } from './rollout/rolloutPlan.ts';
+import { type ChangeFacts, uncheckedChangesOf } from './rollout/uncheckedChanges.ts';
+import type { Version } from './rollout/versions.ts';
 
 /** What a test depends on, without the places in the files. Lint also reads the code of the applications. */
 function contentOf(prepared: PreparedRun): { readonly text: string; readonly files: ReadonlySet<string> } {
@@ -41,13 +45,20 @@ function contentOf(prepared: PreparedRun): { readonly text: string; readonly fil
 
 /** An edit of the nodes' own files counts even if it changes nothing that is simulated, because it is rolled out. */
 export function isUnchanged(
-  old: PreparedRun,
-  base: PreparedRun,
+  old: Version,
+  base: Version,
   changedLines: readonly ChangedLines[],
+  facts: ChangeFacts,
 ): boolean {
   const [before, after] = [contentOf(old), contentOf(base)];
   const isOwn = (file: string): boolean => before.files.has(resolve(file)) || after.files.has(resolve(file));
   if (before.text !== after.text || changedLines.some(({ at }) => at.some(({ file }) => isOwn(file))))
+    return false;
+  if (
+    isRenamedProject(old, base) ||
+    keepsNoData(old, base) ||
+    uncheckedChangesOf(old, base, facts).length > 0
+  )
     return false;
   // A variable can move a volume, which no deployment records.
   const plan = rolloutPlanOf(old, base);

@@ -3,23 +3,38 @@
 import type { CommandHost } from '../../../cli/command.ts';
 import { printText } from '../../../cli/printing.ts';
 import { labelledText } from '../../../cli/screen.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { escapeMarkdown } from '../../../util/text/escapes.ts';
 import type { TestRequest } from '../arguments.ts';
+import { acceptanceOf } from '../baseline/acceptance.ts';
+import type { LoadedTarget, NoBaseline } from '../baseline/loadBaseline.ts';
 
-export type TestAlone = (host: CommandHost) => Promise<number>;
+export type TestAlone = (host: CommandHost, warning?: KnownFailure) => Promise<number>;
 
-/** `reason` is a clause about the baseline. */
 export async function withoutBaseline(
-  { json, md }: TestRequest,
+  { json, md, accept }: TestRequest,
   path: string,
-  reason: string,
+  { files }: LoadedTarget,
+  { reason, isFirstDeployment }: NoBaseline,
   host: CommandHost,
   testAlone: TestAlone,
 ): Promise<number> {
   const { output } = host;
-  const note = `The target was tested alone. ${path} is no baseline, because ${reason}.`;
+  const acceptance = isFirstDeployment
+    ? null
+    : acceptanceOf(
+        files.map((file) => [file, '']),
+        [],
+        accept,
+      );
+  const why = `${path} is no baseline, because ${reason}.`;
+  const warning: KnownFailure | undefined =
+    acceptance?.isAccepted === false
+      ? { source: 'run', code: 'no-baseline', text: `The change was not compared: ${why}` }
+      : undefined;
+  const note = `The target was tested alone. ${why}${warning ? ` To accept that for this version, pass --accept ${acceptance!.id}.` : ''}`;
   if (!json && !md) {
-    const status = await testAlone(host);
+    const status = await testAlone(host, warning);
     printText(output, labelledText('Baseline', note).join('\n'));
     return status;
   }
@@ -28,11 +43,21 @@ export async function withoutBaseline(
     report += text;
     return true;
   };
-  const status = await testAlone({
-    ...host,
-    output: { ...output, colour: false, out: Object.create(output.out, { write: { value: write } }) },
-  });
-  const baseline = { path, runs: 0, notCompared: note, differences: [], changedLines: [] };
+  const status = await testAlone(
+    {
+      ...host,
+      output: { ...output, colour: false, out: Object.create(output.out, { write: { value: write } }) },
+    },
+    warning,
+  );
+  const baseline = {
+    path,
+    runs: 0,
+    notCompared: note,
+    changeId: acceptance?.id ?? null,
+    differences: [],
+    changedLines: [],
+  };
   // An indented block keeps any text of the report from being read as Markdown.
   printText(
     output,

@@ -44,7 +44,7 @@ const DEPENDS_ON_APPLICATION = [
   'key-load-delay',
 ];
 
-function valueIn(config: RedisConfig, name: string): string {
+export function directiveValueIn(config: RedisConfig, name: string): string {
   if (name === 'user')
     return config.users
       .filter(({ name: user, rules }) => user !== 'default' || !isUnrestricted(rules))
@@ -67,15 +67,15 @@ const isUnrestricted = (rules: readonly string[]): boolean =>
 function isDefault({ name, value }: Setting): boolean {
   return canonicalDirective(name) === null
     ? /^(?:no|off|0|)$/i.test(value)
-    : value === valueIn(DEFAULTS, name);
+    : value === directiveValueIn(DEFAULTS, name);
 }
 
 const isSameOnAll = ({ name, value, peers }: Setting): boolean =>
-  peers.every((peer) => valueIn(peer, name) === value);
+  peers.every((peer) => directiveValueIn(peer, name) === value);
 
 /** True unless the first master, which is known to serve the application, has a higher limit than another server. */
 function isNowhereLower({ name, peers }: Setting): boolean {
-  const limitOf = (config: RedisConfig) => Number(valueIn(config, name)) || Number.POSITIVE_INFINITY;
+  const limitOf = (config: RedisConfig) => Number(directiveValueIn(config, name)) || Number.POSITIVE_INFINITY;
   const master = peers.find(({ replicaof }) => replicaof === null) ?? peers[0]!;
   return peers.every((peer) => limitOf(peer) >= limitOf(master));
 }
@@ -86,17 +86,17 @@ const evictsEverywhere = ({ peers }: Setting): boolean =>
   );
 
 const isTlsOff = ({ config }: Setting): boolean =>
-  valueIn(config, 'tls-port') === '0' && valueIn(config, 'tls-replication') === 'no';
+  directiveValueIn(config, 'tls-port') === '0' && directiveValueIn(config, 'tls-replication') === 'no';
 
 const hasClientKeyPair = (setting: Setting): boolean =>
   isTlsOff(setting) ||
-  ['cert', 'key'].every((part) => valueIn(setting.config, `tls-client-${part}-file`) !== '');
+  ['cert', 'key'].every((part) => directiveValueIn(setting.config, `tls-client-${part}-file`) !== '');
 
 function isOwnDataFile({ name, value, config }: Setting): boolean {
   const others = ['dbfilename', 'appendfilename', 'appenddirname', 'logfile'].filter((each) => each !== name);
   return (
     /^\w[\w.-]{0,200}(?<!\.conf|\.acl)$/.test(value) &&
-    others.every((each) => valueIn(config, each) !== value)
+    others.every((each) => directiveValueIn(config, each) !== value)
   );
 }
 
@@ -111,7 +111,7 @@ function bundledModulesOf(
   isInContainer: boolean,
 ): string | null {
   const official = isInContainer ? entryPointOf(server).modules.map(withSingleSlashes) : [];
-  const own = withSingleSlashes(valueIn(config, 'loadmodule')).split('\n').filter(Boolean);
+  const own = withSingleSlashes(directiveValueIn(config, 'loadmodule')).split('\n').filter(Boolean);
   const all = [...own, ...(addedModules.includes(BUNDLED) ? official : [])];
   const areBundled = own.every((path) => official.includes(path) || BUNDLED_MODULE.test(path));
   return areBundled && new Set(all).size === all.length ? all.sort().join() : null;
@@ -195,7 +195,7 @@ export function uncheckedDirectivesOf(deployment: Deployment): readonly Diagnost
       report(
         node,
         name,
-        whyUnchecked({ name, value: valueIn(config, name), config, peers, isInContainer, modules }),
+        whyUnchecked({ name, value: directiveValueIn(config, name), config, peers, isInContainer, modules }),
       );
   }
   return problems;
@@ -215,7 +215,13 @@ export function reportUncheckedSentinelLines(
     const why =
       isOwn || SENTINEL_DIRECTIVE_COVERAGE.has(name)
         ? whyNotChecked(SENTINEL_DIRECTIVE_COVERAGE, name)
-        : whyUnchecked({ name, value: valueIn(config, name), config, peers: [config], isInContainer: false });
+        : whyUnchecked({
+            name,
+            value: directiveValueIn(config, name),
+            config,
+            peers: [config],
+            isInContainer: false,
+          });
     if (why !== null) addNotChecked(problems, at, name, `${name} on a Sentinel: ${why}`);
   }
 }

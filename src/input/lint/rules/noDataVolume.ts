@@ -1,5 +1,8 @@
 import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { isInside, mountOf } from '../../../platforms/containers/containerFiles.ts';
+import { imageVolumesOf } from '../../../platforms/containers/images/image.ts';
 import { formatList } from '../../../util/text/format.ts';
+import { dataPathOf } from '../../compose/serverToNode.ts';
 import { containerDataFolder, hasPersistence } from '../dataFolders.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { type LintContext, nameOf, type ReplicationGroup, serversOf } from '../lintContext.ts';
@@ -54,13 +57,23 @@ export const noDataVolume: SimulatedRule = {
       const [first] = withoutVolume;
       if (first === undefined) return [];
       const isAll = withoutVolume.length === serversOf(group).length;
+      const origin = compose!.origins.get(nameOf(first))!;
+      const folder = dataPathOf(origin, first.node.config);
+      const { files } = origin.server;
+      const isAnonymous =
+        mountOf(files, folder) ||
+        imageVolumesOf(origin.image, files.mounts).some((each) => isInside(folder, each));
+      const update =
+        isAnonymous || origin.image.vendor !== 'official'
+          ? ''
+          : ' So does an update with up -d, because the image declares no volume there.';
       const message = isAll
         ? `${nameOf(group.master)} ${group.replicas.length === 0 ? 'has' : 'and its replicas have'} no data volume. docker compose down loses all data.`
         : `${formatList(withoutVolume.map(nameOf))} ${withoutVolume.length === 1 ? 'has' : 'have'} no data volume. docker compose down loses the writes made while ${withoutVolume.length === 1 ? 'it' : 'one of them'} was the master.`;
       return [
         {
           at: first.node.at,
-          message,
+          message: message + update,
           severity: isAll ? ('warning' as const) : ('note' as const),
           fault: recreateFault(group, withoutVolume),
         },

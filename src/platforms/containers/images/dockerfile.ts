@@ -238,6 +238,17 @@ const INSTRUCTION_HANDLERS: ReadonlyMap<string, InstructionHandler> = new Map<st
       workingFolder: posix.resolve(image.workingFolder, expandVariables(text, variables)),
     }),
   ],
+  [
+    'VOLUME',
+    ({ text }, { image: { volumes = [] }, variables }) => ({
+      volumes: [
+        ...volumes,
+        ...(parseExecForm(text) ?? splitArguments(text)).map((word) =>
+          posix.resolve('/', expandVariables(word, variables)),
+        ),
+      ],
+    }),
+  ],
   ['HEALTHCHECK', (instruction) => ({ healthCheck: parseHealthCheck(instruction) })],
   ['USER', ({ text }, { variables }) => ({ user: expandVariables(text, variables) })],
   ['COPY', withSteps(copySteps)],

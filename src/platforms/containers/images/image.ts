@@ -57,6 +57,8 @@ export interface Image {
   readonly user: string;
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
+  /** The folders that it declares with VOLUME. Without a mount, each gets an anonymous volume. */
+  readonly volumes?: readonly string[];
   /** The settings of the HEALTHCHECK instruction. */
   readonly healthCheck?: HealthCheckSettings;
   /** The build steps in order; empty for an image that is only pulled. */
@@ -66,4 +68,12 @@ export interface Image {
 /** The joined text of all RUN steps, in which installed packages can be looked up. */
 export function runStepsText({ steps }: Image): string {
   return steps.map((step) => (step.do === 'run' ? step.script : '')).join('\n');
+}
+
+/** The anonymous volumes that a container with these mounts gets from its image. */
+export function imageVolumesOf(
+  image: Image | null,
+  mounts: readonly { readonly target: string }[],
+): string[] {
+  return (image?.volumes ?? []).filter((folder) => mounts.every(({ target }) => target !== folder));
 }

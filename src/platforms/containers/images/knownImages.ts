@@ -1,6 +1,7 @@
 /** Known registry images by name, with the properties that decide how Redis runs in them. */
 
 import type { ServerVersion } from '../../../domain/deployment/versions/serverVersion.ts';
+import { isAtLeast } from '../../../domain/deployment/versions/versions.ts';
 import { bitnamiImage } from './bitnami/bitnamiImage.ts';
 import type { Image, ImageVendor } from './image.ts';
 
@@ -54,6 +55,12 @@ function parseTagVersion(tag: string): readonly number[] {
   return digits?.replace('v', '').split('.').map(Number) ?? [];
 }
 
+/** Valkey dropped the volume from all branches in August 2025 (valkey-container 84). The tags of that time are assumed to be rebuilt. */
+function declaresDataVolume({ product, version }: ServerVersion): boolean {
+  if (product === 'redis') return !isAtLeast(version, '8.6');
+  return !isAtLeast(version, version[0] === 7 ? '7.2.10' : version[1] === 0 ? '8.0.4' : '8.1.3');
+}
+
 export function imageFromName(image: string): Image {
   return bitnamiImage(image) ?? nonBitnamiImage(image);
 }
@@ -61,10 +68,12 @@ export function imageFromName(image: string): Image {
 function nonBitnamiImage(image: string): Image {
   const { name, tag } = splitReference(image);
   const { product, ...defaults } = IMAGES.find(([pattern]) => pattern.test(name))?.[1] ?? OTHER;
+  const server = product === null ? null : { product, version: parseTagVersion(tag) };
   return {
     name: image,
     ...defaults,
-    server: product === null ? null : { product, version: parseTagVersion(tag) },
+    server,
+    ...(server && declaresDataVolume(server) && { volumes: ['/data'] }),
     isAlpine: tag.includes('alpine') || /(?:^|\/)(?:alpine|busybox)$/.test(name),
     environment: new Map(),
     steps: [],

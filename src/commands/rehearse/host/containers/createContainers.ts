@@ -19,6 +19,7 @@ import { createInstances, type ServiceInstance } from '../../../../input/compose
 import { readDeploymentSource } from '../../../../input/load/loadDeployment.ts';
 import { healthCheckOf } from '../../../../platforms/containers/images/healthCheck.ts';
 import type { Image } from '../../../../platforms/containers/images/image.ts';
+import { imageVolumesOf } from '../../../../platforms/containers/images/image.ts';
 import { memoize } from '../../../../util/memoize.ts';
 import { fileStart } from '../../../../util/parsing/problems.ts';
 import type { HostMounts } from '../../console/dockerStorage.ts';
@@ -99,11 +100,9 @@ function mountsOf({ mounts, volumes }: ComposeService, { volumeNames }: ComposeP
   return new Map([...named, ...binds]);
 }
 
-/** The official images declare /data as a volume. */
 function anonymousVolumesOf({ mounts, volumes }: ComposeService, image: Image | null): string[] {
   const own = mounts.filter(({ isRootOwned, target }) => isRootOwned && !volumes.has(target));
-  const hasImageVolume = image?.vendor === 'official' && !mounts.some(({ target }) => target === '/data');
-  return [...own.map(({ target }) => target), ...(hasImageVolume ? ['/data'] : [])];
+  return [...own.map(({ target }) => target), ...imageVolumesOf(image, mounts)];
 }
 
 /** Repeats the loading, which keeps only the containers with a start script. */

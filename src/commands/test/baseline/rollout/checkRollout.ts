@@ -7,7 +7,6 @@ import { operatorCredentials } from '../../../../domain/deployment/credentials.t
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../../../domain/deployment/deployment.ts';
 import { type PlatformName, platformOf, SURVIVES_ROLLOUT } from '../../../../domain/scenario/operations.ts';
-import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { WAITS_MS } from '../../../../domain/scenario/timeSpans.ts';
 import { operationCaseText } from '../../../../experiment/runner/operationRuns.ts';
@@ -16,10 +15,13 @@ import { groupBy } from '../../../../util/sorted.ts';
 import { capitalize, formatList } from '../../../../util/text/format.ts';
 import type { ChangedLines } from '../changedLines.ts';
 import type { AdviceRow, Difference } from '../differences.ts';
+import type { UncheckedChange } from './changes/comparison.ts';
+import { keepsNoData } from './dataFiles.ts';
 import { downgrade, newAof } from './rolloutCauses.ts';
 import { type RolloutPlan, rolloutPlanOf } from './rolloutPlan.ts';
 import { type RolloutOptions, type SimulatedRollout, simulateRollout } from './simulateRollout.ts';
-import { locateObstacle, type UncheckedChange } from './uncheckedChanges.ts';
+import { type ChangeFacts, locateObstacle, uncheckedChangesOf } from './uncheckedChanges.ts';
+import type { Version } from './versions.ts';
 
 export interface Rollout {
   readonly status: 'passed' | 'failed' | 'not-checked' | 'not-needed';
@@ -61,12 +63,25 @@ function uncheckedDifference({ text, at }: UncheckedChange): Difference {
   };
 }
 
+const NO_DATA_KEPT = 'No server keeps its volume or data folder, so each starts without its data.';
+
+function withUnchecked(rollout: Rollout, changes: readonly UncheckedChange[]): Rollout {
+  return {
+    ...rollout,
+    status: changes.length === 0 || rollout.status === 'failed' ? rollout.status : 'not-checked',
+    differences: [...rollout.differences, ...changes.map(uncheckedDifference)],
+  };
+}
+
 /** Names the risks that the files show without a run. */
-function unsimulated(obstacle: UncheckedChange, old: Deployment, next: Deployment): Rollout {
+function unsimulated(obstacle: UncheckedChange, old: Version, next: Version): Rollout {
   const difference = uncheckedDifference(obstacle);
-  const risks = [newAof, downgrade].flatMap((find) => find({ old, next }) || []);
+  const risks = [newAof, downgrade].flatMap(
+    (find) => find({ old: old.scenario.deployment, next: next.scenario.deployment }) || [],
+  );
   const text = [
     difference.text,
+    ...(keepsNoData(old, next) ? [NO_DATA_KEPT] : []),
     ...risks.flatMap((each) => [each.text, each.remedy?.text ?? []].flat()),
   ].join(' ');
   return { ...UNNEEDED_ROLLOUT, status: 'not-checked', differences: [{ ...difference, text }] };
@@ -193,33 +208,41 @@ function describe(
   };
 }
 
-function rolloutOf(
-  old: PreparedRun,
-  base: PreparedRun,
-  options: CheckOptions,
-  folder: string | null,
-): Rollout {
-  const stoppedBy = (obstacle: RolloutObstacle): Rollout =>
-    unsimulated(
-      locateObstacle(obstacle, options.changedLines ?? []),
-      old.scenario.deployment,
-      base.scenario.deployment,
+function rolloutOf(old: Version, base: Version, options: CheckOptions, folder: string | null): Rollout {
+  const unchecked = uncheckedChangesOf(old, base, options);
+  const refused = unchecked.find(({ preventsUpdate }) => preventsUpdate);
+  if (refused)
+    return withUnchecked(
+      unsimulated(refused, old, base),
+      unchecked.filter((each) => each !== refused),
     );
+  const stoppedBy = (obstacle: RolloutObstacle): Rollout =>
+    withUnchecked(unsimulated(locateObstacle(obstacle, options.changedLines ?? []), old, base), unchecked);
   const plan = rolloutPlanOf(old, base);
   if ('text' in plan) return stoppedBy(plan);
-  if (Object.keys(plan.replacements).length === 0) return UNNEEDED_ROLLOUT;
+  if (Object.keys(plan.replacements).length === 0) return withUnchecked(UNNEEDED_ROLLOUT, unchecked);
   const simulated = simulateRollout(old, plan, options);
-  return simulated
-    ? describe(plan, simulated, base.path, folder)
-    : stoppedBy({ text: 'the baseline is not healthy before it' });
+  if (simulated === null) return stoppedBy({ text: 'the baseline is not healthy before it' });
+  const rollout = describe(plan, simulated, base.path, folder);
+  if (simulated.failed) return withUnchecked(rollout, unchecked);
+  return withUnchecked(
+    { ...rollout, notes: [...rollout.notes, ...(keepsNoData(old, base) ? [NO_DATA_KEPT] : [])] },
+    uncheckedChangesOf(old, base, {
+      ...options,
+      assumesScripts: simulated.scriptAssumptions.length > 0,
+      isUnapplied: (node, setting) =>
+        plan.waiting.includes(node) || simulated.unapplied.get(node)?.includes(setting) === true,
+    }),
+  );
 }
 
-type CheckOptions = RolloutOptions & { readonly changedLines?: readonly ChangedLines[] };
+type CheckOptions = RolloutOptions &
+  Pick<ChangeFacts, 'files'> & { readonly changedLines?: readonly ChangedLines[] };
 
 /** Saves a run in `folder`, unless that is null. */
 export function checkRollout(
-  old: PreparedRun,
-  base: PreparedRun,
+  old: Version,
+  base: Version,
   options: CheckOptions,
   folder: string | null,
 ): Rollout {

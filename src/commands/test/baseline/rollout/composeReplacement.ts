@@ -1,40 +1,77 @@
 /** Decides what `docker compose up -d` does to a container whose files have changed, and what it keeps. */
 
-import { posix, relative, resolve, sep } from 'node:path';
+import { basename, dirname, posix, relative, resolve, sep } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
+import { isVersionAtLeast } from '../../../../domain/deployment/versions/versions.ts';
 import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
-import type { ComposeProject } from '../../../../input/compose/composeProject.ts';
+import type { ComposeProject, ComposeService } from '../../../../input/compose/composeProject.ts';
 import type { NodeOrigin } from '../../../../input/compose/containerNodes.ts';
 import { configPathOf } from '../../../../input/compose/lifecycles.ts';
 import { dataPathOf } from '../../../../input/compose/serverToNode.ts';
+import { scalarsAt } from '../../../../input/kubernetes/fields.ts';
 import { isInside, mountOf } from '../../../../platforms/containers/containerFiles.ts';
+import { imageVolumesOf } from '../../../../platforms/containers/images/image.ts';
 import { readText } from '../../../../util/parsing/readFiles.ts';
 import { toPlain } from '../../../../util/parsing/yamlTree.ts';
+import { filesOf, folderOf } from '../changedLines.ts';
+import type { Version } from './versions.ts';
 
-export interface ComposeNode {
+interface ComposeNode {
   readonly node: RedisNode | SentinelNode;
   readonly origin: NodeOrigin;
   readonly project: ComposeProject;
-  /** That of the target. */
+  /** The folder that stands for the same place in both versions. */
   readonly folder: string;
+}
+
+export function composeNodesOf(prepared: Version): Map<string, ComposeNode> {
+  const compose = filesOf(prepared)?.compose;
+  const { redis, sentinels } = prepared.scenario.deployment;
+  return new Map(
+    [...redis, ...sentinels].flatMap((node) => {
+      const origin = compose?.origins.get(node.name);
+      const folder = prepared.root ?? folderOf(prepared.path);
+      return origin === undefined ? [] : [[node.name, { node, origin, project: compose!.project, folder }]];
+    }),
+  );
+}
+
+const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '');
+
+const isNamedAfterFolder = ({ project, origin }: ComposeNode): boolean =>
+  lettersOf(project.name) ===
+  lettersOf(basename(dirname(resolve(origin.instance.service.definitions.at.file))));
+
+export function isRenamedProject(old: Version, next: Version): boolean {
+  const firsts = [old, next].flatMap((version) => [...composeNodesOf(version).values()].slice(0, 1));
+  return (
+    new Set(firsts.map(({ project }) => project.name)).size > 1 &&
+    (next.root !== undefined || !firsts.every(isNamedAfterFolder))
+  );
 }
 
 /** These keys re-create no container, or are compared by what they lead to. */
 const IGNORED_KEY = /^(?:build|depends_on|env_file|profiles|pull_policy|scale|volumes|x-.*)$/;
 const WRITTEN_BY_DOCKER = ['/etc/hostname', '/etc/hosts'];
-const IMAGE_VOLUME = '/data';
 
 function textOf(file: string): string | null {
   const opened = readText(file);
   return 'text' in opened ? opened.text : null;
 }
 
-/** Differs if the container is re-created. An image is taken to be built again. */
-function definitionOf({ origin: { instance, image, container, server } }: ComposeNode): string {
-  const { yaml, environment, mounts } = instance.service;
+function serviceJsonOf({ yaml, environment, mounts }: ComposeService): string {
   const keys = [...yaml.entries]
     .filter(([key]) => !IGNORED_KEY.test(key))
     .sort(([a], [b]) => (a < b ? -1 : 1));
+  return JSON.stringify([
+    keys.map(([key, { value }]) => [key, toPlain(value)]),
+    [...environment].sort(),
+    mounts.map(({ target, readOnly, isInMemory, content }) => [target, readOnly, isInMemory, content]),
+  ]);
+}
+
+/** Differs if the container is re-created. An image is taken to be built again. */
+function definitionOf({ origin: { instance, image, container, server } }: ComposeNode): string {
   const imageFiles = [...server.files.image]
     .filter(([path]) => !WRITTEN_BY_DOCKER.includes(path))
     .map(([path, entry]) =>
@@ -43,35 +80,46 @@ function definitionOf({ origin: { instance, image, container, server } }: Compos
         : [path, entry],
     );
   return JSON.stringify([
-    keys.map(([key, { value }]) => [key, toPlain(value)]),
-    [...environment].sort(),
-    mounts.map(({ target, readOnly, isInMemory, content }) => [target, readOnly, isInMemory, content]),
-    [image.name, container.installed, container.call.words, imageFiles],
+    serviceJsonOf(instance.service),
+    [
+      image.name,
+      image.user,
+      image.volumes,
+      [...image.environment],
+      container.installed,
+      container.call.words,
+      imageFiles,
+    ],
   ]);
 }
 
-const imageVolumesOf = ({ image, server }: NodeOrigin): string[] =>
-  image.vendor === 'official' && !mountOf(server.files, IMAGE_VOLUME) ? [IMAGE_VOLUME] : [];
+const ownVolumesOf = ({ origin: { image, server } }: ComposeNode): string[] =>
+  imageVolumesOf(image, server.files.mounts);
 
-/** Whether two paths are the same file or folder, which outlives the container. `up -d` keeps anonymous volumes. */
-function isSameStorage(old: ComposeNode, before: string, next: ComposeNode, after: string): boolean {
-  const namesOf = ({ origin, folder, project }: ComposeNode, path: string): string[] => {
-    const mount = mountOf(origin.server.files, path);
-    if (mount === undefined) return imageVolumesOf(origin).some((each) => isInside(path, each)) ? [path] : [];
-    if (mount.isInMemory || mount.content !== null) return [];
-    const rest = posix.relative(mount.target, path);
-    // The two versions are in different folders, which relative sources and the names of volumes depend on.
-    if (mount.source !== null)
-      return [resolve(mount.source, rest), relative(folder, resolve(mount.source, rest))].map(
-        (each) => `bind ${each}`,
-      );
-    const key = origin.instance.service.volumes.get(mount.target);
-    if (key === undefined) return [path];
-    const name = project.volumeNames.get(key) ?? key;
-    return [`volume ${name}/${rest}`, ...(name === `${project.name}_${key}` ? [`key ${key}/${rest}`] : [])];
-  };
-  return namesOf(old, before).some((name) => namesOf(next, after).includes(name));
+/** The names of a file or folder that outlives the container. `up -d` keeps the anonymous volumes of a service. */
+export function storageNamesOf(node: ComposeNode, path: string, isRenamed = false): string[] {
+  const { origin, folder, project } = node;
+  const anonymous = [`anonymous ${isRenamed ? project.name : ''} ${origin.instance.service.name} ${path}`];
+  const mount = mountOf(origin.server.files, path);
+  if (mount === undefined) return ownVolumesOf(node).some((each) => isInside(path, each)) ? anonymous : [];
+  if (mount.isInMemory || mount.content !== null) return [];
+  const rest = posix.relative(mount.target, path);
+  // The two versions are in different folders, which relative sources and the names of volumes depend on.
+  if (mount.source !== null)
+    return [resolve(mount.source, rest), relative(folder, resolve(mount.source, rest))].map(
+      (each) => `bind ${each}`,
+    );
+  const key = origin.instance.service.volumes.get(mount.target);
+  if (key === undefined) return anonymous;
+  const name = project.volumeNames.get(key) ?? key;
+  return [
+    `volume ${name}/${rest}`,
+    ...(!isRenamed && name === `${project.name}_${key}` ? [`key ${key}/${rest}`] : []),
+  ];
 }
+
+const isSameStorage = (old: ComposeNode, before: string, next: ComposeNode, after: string): boolean =>
+  storageNamesOf(old, before).some((name) => storageNamesOf(next, after).includes(name));
 
 /** The targets of the mounts that lead elsewhere than before, or to nothing that lasts. */
 const newMountsOf = (old: ComposeNode, next: ComposeNode): string[] =>
@@ -95,12 +143,20 @@ function mountedTextOf({ origin: { server } }: ComposeNode, path: string): strin
   return mount?.source ? textOf(resolve(mount.source, posix.relative(mount.target, path))) : null;
 }
 
-/** The file that a server with the persistence of `writer` loads. */
-function dataFileOf({ node, origin }: ComposeNode, writer: ComposeNode['node']): string | null {
-  if (node.kind === 'sentinel') return null;
-  const { dbfilename = 'dump.rdb', appendfilename = 'appendonly.aof' } = node.config.unmodelled;
-  const isAof = writer.kind === 'redis' && writer.config.appendonly;
-  return posix.join(dataPathOf(origin, node.config), isAof ? appendfilename : dbfilename);
+/** The file in its data folder that a server with the persistence of `writer` loads. */
+export function dataFileNameOf({ config }: RedisNode, writer: RedisNode): string {
+  const {
+    dbfilename = 'dump.rdb',
+    appendfilename = 'appendonly.aof',
+    appenddirname = 'appendonlydir',
+  } = config.unmodelled;
+  if (!writer.config.appendonly) return dbfilename;
+  return isVersionAtLeast(writer.server, '7.0') ? posix.join(appenddirname, appendfilename) : appendfilename;
+}
+
+export function dataFileOf({ node, origin }: ComposeNode, writer: ComposeNode['node']): string | null {
+  if (node.kind === 'sentinel' || writer.kind === 'sentinel') return null;
+  return posix.join(dataPathOf(origin, node.config), dataFileNameOf(node, writer));
 }
 
 /** `edited` are the paths of the mounted files that differ. */
@@ -115,7 +171,7 @@ export function replacementOf(
     return !isSameStorage(old, before, next, after);
   };
   const newPaths = [...(isRecreated ? newMountsOf(old, next) : []), ...edited];
-  const keptFolders = imageVolumesOf(next.origin);
+  const keptFolders = ownVolumesOf(next).filter((folder) => ownVolumesOf(old).includes(folder));
   const losesConfig =
     next.node.lifecycle?.losesConfig === 'to-job' ||
     moves(configPathOf(old.origin), configPathOf(next.origin));
@@ -133,11 +189,42 @@ export function composeReplacementOf(
   old: ComposeNode,
   next: ComposeNode,
   storedPaths: readonly string[],
+  isRecreated: boolean,
 ): Replacement | null {
-  const moved = newMountsOf(old, next).filter((target) => isSameStorage(next, target, next, target));
-  const isRecreated = definitionOf(old) !== definitionOf(next) || moved.length > 0;
   const isEdited = (path: string): boolean => mountedTextOf(old, path) !== mountedTextOf(next, path);
   const read = [...mountedFilesOf(old), ...mountedFilesOf(next)];
   if (!isRecreated && !read.some(isEdited)) return null;
   return replacementOf(old, next, isRecreated, [...new Set([...read, ...storedPaths])].filter(isEdited));
+}
+
+/** The services whose network, processes or volumes a service shares. */
+function parentsOf({ yaml }: ComposeService): string[] {
+  return [
+    ...['network_mode', 'pid', 'ipc']
+      .flatMap((key) => scalarsAt(yaml, key))
+      .flatMap(({ text }) => /^service:(.*)/.exec(text)?.[1] ?? []),
+    ...scalarsAt(yaml, 'volumes_from').map(({ text }) => text.split(':')[0]!),
+  ];
+}
+
+/** Those that have changed, and those that share something with a re-created one. */
+export function recreatedServicesOf(old: Version, next: Version): Set<string> {
+  const [olds = [], services = []] = [old, next].map(
+    (version) => filesOf(version)?.compose?.project.services,
+  );
+  const recreated = new Set<string>();
+  for (const service of services)
+    if (olds.some((each) => each.name === service.name && serviceJsonOf(each) !== serviceJsonOf(service)))
+      recreated.add(service.name);
+  const formers = composeNodesOf(old);
+  for (const [name, node] of composeNodesOf(next)) {
+    const former = formers.get(name);
+    if (former === undefined) continue;
+    const hasMoved = newMountsOf(former, node).some((target) => isSameStorage(node, target, node, target));
+    if (hasMoved || definitionOf(former) !== definitionOf(node))
+      recreated.add(node.origin.instance.service.name);
+  }
+  for (const parent of recreated)
+    for (const service of services) if (parentsOf(service).includes(parent)) recreated.add(service.name);
+  return recreated;
 }

@@ -1,26 +1,35 @@
 /** Decides which nodes the rollout of a change replaces, and how. */
 
-import { basename, dirname, posix, resolve } from 'node:path';
+import { posix } from 'node:path';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
 import type { Workload } from '../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../domain/deployment/platforms/pods.ts';
 import { nodesOnlyIn, withNodesOf } from '../../../../domain/scenario/mergeVersions.ts';
 import type { Replacement } from '../../../../domain/scenario/nextVersion.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
-import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import {
   contentJson,
   type RolloutObstacle,
   rolloutObstacleOf,
 } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { isSetUpByJob } from '../../../../experiment/runner/operationRuns.ts';
+import { restartDependencies } from '../../../../input/compose/parser/healthCheck.ts';
 import { isForSwarm } from '../../../../input/compose/parser/swarm.ts';
 import { field } from '../../../../input/kubernetes/fields.ts';
 import { findManifests, isKustomization } from '../../../../input/kubernetes/manifestFiles.ts';
 import { parseManifests } from '../../../../input/kubernetes/objects.ts';
 import { toPlain } from '../../../../util/parsing/yamlTree.ts';
-import { filesOf, folderOf } from '../changedLines.ts';
-import { type ComposeNode, composeReplacementOf, replacementOf } from './composeReplacement.ts';
+import { filesOf } from '../changedLines.ts';
+import { changesChartPods } from './changes/chartChanges.ts';
+import {
+  composeNodesOf,
+  composeReplacementOf,
+  isRenamedProject,
+  recreatedServicesOf,
+  replacementOf,
+} from './composeReplacement.ts';
+import { serversLosingData } from './dataFiles.ts';
+import type { Version } from './versions.ts';
 
 interface Update {
   /** Has each node that is replaced, added or removed. */
@@ -58,40 +67,27 @@ function storedPathsOf({ containerSetup }: Deployment, node: string): string[] {
   );
 }
 
-function composeNodesOf(prepared: PreparedRun): Map<string, ComposeNode> {
-  const compose = filesOf(prepared)?.compose;
-  return new Map(
-    nodesOf(prepared.scenario.deployment).flatMap((node) => {
-      const origin = compose?.origins.get(node.name);
-      const folder = folderOf(prepared.path);
-      return origin === undefined ? [] : [[node.name, { node, origin, project: compose!.project, folder }]];
-    }),
-  );
-}
-
-const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '');
-
-const isNamedAfterFolder = ({ project, origin }: ComposeNode): boolean =>
-  lettersOf(project.name) ===
-  lettersOf(basename(dirname(resolve(origin.instance.service.definitions.at.file))));
-
-function composePlanOf(
-  old: PreparedRun,
-  next: PreparedRun,
-  changed: readonly string[],
-): Update | RolloutObstacle {
+function composePlanOf(old: Version, next: Version, changed: readonly string[]): Update | RolloutObstacle {
   const [before, after] = [composeNodesOf(old), composeNodesOf(next)];
-  const firsts = [before, after].flatMap((nodes) => [...nodes.values()].slice(0, 1));
-  if (new Set(firsts.map(({ project }) => project.name)).size > 1 && !firsts.every(isNamedAfterFolder))
+  if (isRenamedProject(old, next))
     return { text: 'the project has a new name, and so new containers and volumes', lines: /name/i };
   const { deployment } = next.scenario;
+  const recreated = recreatedServicesOf(old, next);
+  const restarted = [...after].flatMap(([name, { origin }]) =>
+    restartDependencies(origin.instance.service.yaml).some((each) => recreated.has(each)) ? name : [],
+  );
   const entries = nodesOf(deployment).flatMap(({ name }): [string, Replacement][] => {
     const own =
       before.has(name) && after.has(name)
-        ? composeReplacementOf(before.get(name)!, after.get(name)!, storedPathsOf(deployment, name))
+        ? composeReplacementOf(
+            before.get(name)!,
+            after.get(name)!,
+            storedPathsOf(deployment, name),
+            recreated.has(after.get(name)!.origin.instance.service.name),
+          )
         : null;
     // A topology has no Compose file, and a job can write the config of a container that stays as it is.
-    return own !== null || changed.includes(name)
+    return own !== null || changed.includes(name) || restarted.includes(name)
       ? [[name, own ?? (after.has(name) ? { keepsContainer: true } : {})]]
       : [];
   });
@@ -112,12 +108,14 @@ function composePlanOf(
         return node === undefined ? [] : [[name, replacementOf(node, node, !keepsContainer)]];
       }),
     ),
-    waiting: entries.flatMap(([name, { keepsContainer }]) => (keepsContainer ? name : [])),
+    waiting: entries.flatMap(([name, { keepsContainer }]) =>
+      keepsContainer && !restarted.includes(name) ? name : [],
+    ),
   };
 }
 
 /** Null if the files do not have it as it is applied. A chart ties it to its ConfigMaps by checksums. */
-function templateOf({ path }: PreparedRun, { kind, name }: Workload): string | null {
+function templateOf({ path }: Version, { kind, name }: Workload): string | null {
   const files = findManifests(path);
   if (files.some(({ file }) => isKustomization(file))) return null;
   const { objects } = parseManifests(files, undefined, []);
@@ -145,17 +143,19 @@ function podsJsonOf({ containerSetup, kubernetes }: Deployment, workload: string
 }
 
 function podPlanOf(
-  old: PreparedRun,
-  next: PreparedRun,
+  old: Version,
+  next: Version,
   previous: Deployment,
   deployment: Deployment,
 ): Update | RolloutObstacle {
+  const hasNewValues = changesChartPods(filesOf(old)?.draft, filesOf(next)?.draft);
   const replaced: string[] = [];
   const waiting: string[] = [];
   for (const workload of deployment.kubernetes!.workloads) {
     const { name, updateStrategy, partition = 0 } = workload;
     const [before, after] = [templateOf(old, workload), templateOf(next, workload)];
-    if (before === after && podsJsonOf(previous, name) === podsJsonOf(deployment, name)) continue;
+    if (!hasNewValues && before === after && podsJsonOf(previous, name) === podsJsonOf(deployment, name))
+      continue;
     if (updateStrategy === 'OnDelete' || partition > 0)
       return { text: `the update strategy of ${name} leaves pods as they are until somebody deletes them` };
     const nodes = [...podsOf(deployment).values()].flatMap((pod) =>
@@ -170,7 +170,7 @@ function podPlanOf(
 const flagged = (nodes: readonly string[], replacement: Replacement): Update['replacements'] =>
   Object.fromEntries(nodes.map((node) => [node, replacement]));
 
-export function rolloutPlanOf(baseline: PreparedRun, target: PreparedRun): RolloutPlan | RolloutObstacle {
+export function rolloutPlanOf(baseline: Version, target: Version): RolloutPlan | RolloutObstacle {
   const [before, after] = [baseline.scenario.deployment, target.scenario.deployment];
   if (baseline.omitsFailedNodes || target.omitsFailedNodes) return { text: 'a node does not start' };
   const [added, removed] = [nodesOnlyIn(after, before), nodesOnlyIn(before, after)];
@@ -185,12 +185,16 @@ export function rolloutPlanOf(baseline: PreparedRun, target: PreparedRun): Rollo
     pods: () => podPlanOf(baseline, target, old, next),
   }[platformOf(after)]();
   if ('text' in update) return update;
+  const moved = serversLosingData(baseline, target).flatMap((node): [string, Replacement][] =>
+    node in update.replacements ? [[node, { ...update.replacements[node], losesData: true }]] : [],
+  );
   return {
     ...update,
     old,
     next,
     replacements: {
       ...update.replacements,
+      ...Object.fromEntries(moved),
       ...flagged(added, { isAdded: true }),
       ...flagged(removed, { isRemoved: true }),
     },

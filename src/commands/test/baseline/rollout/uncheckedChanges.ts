@@ -1,14 +1,19 @@
 /** The differences between two versions that no run shows, and that are not known to be irrelevant. */
 
+import { uncheckedDirectivesOf } from '../../../../domain/deployment/config/uncheckedDirectives.ts';
+import { SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
+import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
-import type { Position } from '../../../../util/parsing/diagnostic.ts';
-import { type ChangedLines, lineAt } from '../changedLines.ts';
-
-export interface UncheckedChange {
-  /** A clause. It quotes no value that may be a secret. */
-  readonly text: string;
-  readonly at: readonly Position[];
-}
+import { loadNotesOf } from '../../../../domain/verdict/notChecked.ts';
+import { firstOfEach, groupBy } from '../../../../util/sorted.ts';
+import { type ChangedLines, filesOf, lineAt } from '../changedLines.ts';
+import { installerChanges, valueChanges } from './changes/chartChanges.ts';
+import type { Comparison, UncheckedChange } from './changes/comparison.ts';
+import { composeChanges } from './changes/composeChanges.ts';
+import { hostFileChanges } from './changes/fileChanges.ts';
+import { manifestChanges } from './changes/manifestChanges.ts';
+import { nodeChanges, OPAQUE_FILE_DIRECTIVE } from './changes/nodeChanges.ts';
+import type { Version } from './versions.ts';
 
 /** Names those of the changed lines that can cause the obstacle, or else all. */
 export function locateObstacle(
@@ -18,4 +23,65 @@ export function locateObstacle(
   const all = changedLines.flatMap(({ at }) => at);
   const matching = all.filter((at) => lines?.test(lineAt(at)));
   return { text, at: matching.length > 0 ? matching : all };
+}
+
+export interface ChangeFacts {
+  /** Pairs each file of the target with that of the baseline. */
+  readonly files?: readonly (readonly [string, string])[];
+  /** Whether a node goes on with the former value of a setting. */
+  readonly isUnapplied?: (node: string, setting: string) => boolean;
+  /** Whether a run met a part of a script that it could not simulate. */
+  readonly assumesScripts?: boolean;
+}
+
+function comparisonOf(
+  baseline: Version,
+  target: Version,
+  { assumesScripts }: ChangeFacts,
+): Comparison | null {
+  const [old, next] = [baseline, target].map((version) => {
+    const context = filesOf(version);
+    return context && { ...context, deployment: version.scenario.deployment };
+  });
+  if (!old || !next) return null;
+  // What the baseline allows was judged with its former value.
+  const notes = [
+    ...old.deployment.notes,
+    ...uncheckedDirectivesOf(old.deployment),
+    ...loadNotesOf(next.deployment),
+  ];
+  const opaqueFiles = [...next.draft.redis, ...next.draft.sentinels]
+    .flatMap(({ places }) => [...places.values()])
+    .flatMap(({ words }) => {
+      const texts = words.map(({ text }) => text);
+      const [name = '', file] = /^sentinel$/i.test(texts[0]!) ? [texts[1], texts[3]] : texts;
+      return file && OPAQUE_FILE_DIRECTIVE.test(name.toLowerCase()) ? file : [];
+    });
+  const items = [
+    ...notes.flatMap(({ notChecked }) => notChecked ?? []),
+    ...(assumesScripts ? [SCRIPT_ITEM] : []),
+  ];
+  return { old, next, opaqueFiles, uncheckedItems: new Set(items) };
+}
+
+export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFacts): UncheckedChange[] {
+  const comparison = comparisonOf(old, next, facts);
+  if (comparison === null) return [{ text: 'the files of a version cannot be compared', at: [] }];
+  const ofPlatform = {
+    hosts: () => hostFileChanges(comparison),
+    containers: () => composeChanges(comparison),
+    pods: () => [
+      ...manifestChanges(comparison),
+      ...valueChanges(comparison),
+      ...installerChanges(facts.files ?? []),
+    ],
+  }[platformOf(next.scenario.deployment)]();
+  const all = [...ofPlatform, ...nodeChanges(comparison, facts.isUnapplied ?? (() => false))];
+  return [...groupBy(all, ({ text }) => text).values()].map((alike) => ({
+    ...alike[0]!,
+    at: firstOfEach(
+      alike.flatMap(({ at }) => at),
+      ({ file, line }) => `${file} ${line}`,
+    ),
+  }));
 }

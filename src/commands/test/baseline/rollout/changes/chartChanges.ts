@@ -1,0 +1,125 @@
+/** Judges the changes of Helm values, and of the files that say how a chart or manifests are installed. */
+
+import { basename } from 'node:path';
+import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
+import type { DeploymentDraft } from '../../../../../domain/deployment/deploymentDraft.ts';
+import { TOP_LEVEL_KEYS } from '../../../../../input/helm/helmChart.ts';
+import { SELECTED_LABEL, VALUE_COVERAGE } from '../../../../../input/helm/valueCoverage.ts';
+import { isTrueAt, textAt } from '../../../../../input/kubernetes/fields.ts';
+import { readText } from '../../../../../util/parsing/readFiles.ts';
+import { readGoYaml, toPlain, type YamlNode } from '../../../../../util/parsing/yamlTree.ts';
+import { type Comparison, changeOf, REASONS, type UncheckedChange } from './comparison.ts';
+import { isSameQuantity, narrowsPlacement } from './manifestChanges.ts';
+import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
+
+/** The chart puts these in `volumeClaimTemplates`. */
+const CLAIM_VALUE =
+  /^(?:(replica|sentinel)\.persistence\.(?:size|storageClass|accessModes|annotations|selector|dataSource|existingClaim)|global\.(?:defaultS|s)torageClass)\b/;
+
+/** These matter to a running cluster, whatever their class in a new one. */
+const RULES: readonly (readonly [RegExp, string])[] = [
+  [/^(?:replica\.podManagementPolicy|(?:replica|sentinel)\.persistence\.enabled)$/, REASONS.immutable],
+  [SELECTED_LABEL, REASONS.immutable],
+  [/^namespaceOverride$/, REASONS.installation],
+  [/^(?:replica|sentinel)\.persistence\.(?:path|subPath)/, 'the present files stay in the former folder'],
+  [/^(?:replica|sentinel)\..*\.runAsUser$/, REASONS.owner],
+  [/^auth\.existingSecret/, REASONS.secret],
+  [/^(?:tls\.|clusterDomain|sentinel\.service\.clusterIP)/, REASONS.unknown],
+];
+const STATELESS_VALUE = /^(?:extraDeploy|networkPolicy\.|\w+\.extraEnvVars$)/;
+const DEFAULT_VALUE = /=false$|podManagementPolicy=OrderedReady$|persistence\.path=\/data$/;
+const OUTSIDE_POD_TEMPLATE =
+  /^(?:master|primary|extraDeploy|networkPolicy|rbac|pdb|metrics\.(?:\w+Monitor|prometheusRule|service)|sentinel\.service|replica\.(?:pdb|replicaCount|updateStrategy|minReadySeconds))\b/;
+
+function valueEditsOf(old: DeploymentDraft | undefined, next: DeploymentDraft | undefined): TreeEdit[] {
+  if (!old?.chartValues || !next?.chartValues) return [];
+  return treeEditsOf(old.chartValues, next.chartValues).filter(
+    (edit) =>
+      !isSameQuantity(edit) &&
+      [edit.before, edit.after].some(
+        (value) => value !== undefined && !DEFAULT_VALUE.test(`${edit.path}=${value}`),
+      ),
+  );
+}
+
+/** The simulated pods lack much of the chart's template, such as its annotations and its exporter. */
+export const changesChartPods = (
+  old: DeploymentDraft | undefined,
+  next: DeploymentDraft | undefined,
+): boolean =>
+  valueEditsOf(old, next).some(
+    ({ keys, path }) => TOP_LEVEL_KEYS.includes(keys[0]!) && !OUTSIDE_POD_TEMPLATE.test(path),
+  );
+
+const asInRedisChart = (path: string): string =>
+  path
+    .replace(/primary/g, 'master')
+    .replace(/Primary/g, 'Master')
+    .replace(/valkey/g, 'redis');
+
+function whyValue(edit: TreeEdit, { old, uncheckedItems }: Comparison): string | null {
+  const path = asInRedisChart(edit.path);
+  if (!TOP_LEVEL_KEYS.includes(path.split('.')[0]!)) return null;
+  const claim = CLAIM_VALUE.exec(path);
+  if (claim)
+    return isTrueAt(old.draft.chartValues, claim[1] ?? 'replica', 'persistence', 'enabled')
+      ? REASONS.immutable
+      : null;
+  const rule = RULES.find(([pattern]) => pattern.test(path));
+  if (rule) return rule[1];
+  if (path.startsWith('replica.') && narrowsPlacement(edit)) return REASONS.placement;
+  const leadsThere = (key: string): boolean => `${path}.`.startsWith(`${key}.`);
+  const [key = path] = [...VALUE_COVERAGE.keys()].filter(leadsThere).sort((a, b) => b.length - a.length);
+  const why = whyNotChecked(VALUE_COVERAGE, key);
+  // A switch that is not checked stands for the values beside it.
+  const isUnchecked = [...uncheckedItems].some((item) =>
+    leadsThere(asInRedisChart(item).replace(/\.(?:enabled|allowExternal)$/, '')),
+  );
+  if (isUnchecked) return why ?? REASONS.unknown;
+  return STATELESS_VALUE.test(key) ? null : why;
+}
+
+export const valueChanges = (comparison: Comparison): UncheckedChange[] =>
+  valueEditsOf(comparison.old.draft, comparison.next.draft).flatMap((edit) =>
+    changeOf(edit.path, whyValue(edit, comparison), edit.at),
+  );
+
+const INSTALLER =
+  /^(?:HelmRelease|HelmChart|Application|Kustomization|(?:Chart|helmfile|kustomization)\.ya?ml)$/;
+/** These are compared by what they lead to, or only describe or schedule the installation. */
+const KNOWN_INSTALLER_KEY =
+  /(?:^|\.)(?:value\w*|parameters|set|resources|metadata\.labels|\w*[aA]nnotations|interval|timeout|remediation|syncPolicy)(?:\.|$)|^(?:apiVersion|version|appVersion|description|maintainers|keywords|repositories)\b/;
+
+function installersIn(file: string): YamlNode[] {
+  const opened = readText(file);
+  if (!/\.ya?ml$/.test(file) || 'error' in opened) return [];
+  return readGoYaml(opened.text, file, []).filter((root) =>
+    INSTALLER.test(textAt(root, 'kind') ?? basename(file)),
+  );
+}
+
+const mentionsRedis = (node: YamlNode): boolean => /redis|valkey/i.test(JSON.stringify(toPlain(node)));
+
+/** `files` pairs each file of the target with that of the baseline. */
+export function installerChanges(files: readonly (readonly [string, string])[]): UncheckedChange[] {
+  return files.flatMap((pair) => {
+    const [nexts = [], olds = []] = pair.map((file) =>
+      installersIn(file).filter((root) => basename(file).startsWith('kustomization') || mentionsRedis(root)),
+    );
+    return olds
+      .flatMap((root, index) => treeEditsOf(root, nexts[index]))
+      .flatMap(({ path, items: [item], before, after, at }) => {
+        const isOtherChart =
+          /^(?:dependencies|releases)\./.test(path) && item !== undefined && !mentionsRedis(item);
+        const isMinorUpdate =
+          /(?:version|targetRevision)$/.test(path) && before?.split('.')[0] === after?.split('.')[0];
+        if (isOtherChart || isMinorUpdate || KNOWN_INSTALLER_KEY.test(path)) return [];
+        const isName = /(?:[nN]amespace|releaseName|(?:metadata|releases)\.name)$/.test(path);
+        return changeOf(
+          path,
+          isName ? 'that may install a second cluster, with empty volumes' : REASONS.unknown,
+          at,
+        );
+      });
+  });
+}

@@ -1,0 +1,149 @@
+/** Judges the changes of Compose services, and of the volumes and networks of the nodes. */
+
+import { resolve } from 'node:path';
+import { SCRIPT_ITEM, whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
+import { isSetUpByJob } from '../../../../../experiment/runner/operationRuns.ts';
+import { COMPOSE_COVERAGE } from '../../../../../input/compose/composeCoverage.ts';
+import type { ComposeService } from '../../../../../input/compose/composeProject.ts';
+import type { NodeOrigin } from '../../../../../input/compose/containerNodes.ts';
+import { mayChangeRedis } from '../../../../../input/compose/jobCommands.ts';
+import { serviceArgs } from '../../../../../input/compose/serviceArgs.ts';
+import { field } from '../../../../../input/kubernetes/fields.ts';
+import { isInside } from '../../../../../platforms/containers/containerFiles.ts';
+import {
+  type Comparison,
+  changeOf,
+  REASONS,
+  type UncheckedChange,
+  whyApplicationVariable,
+} from './comparison.ts';
+import { serviceFileChanges } from './fileChanges.ts';
+import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
+
+/** A value that suits a new cluster suits a rollout too. Memory limits and the places of files are compared for each node. */
+const STATELESS_KEY =
+  /^(?:mem\w+|cpus|pids_limit|(?:deploy\.resources|ulimits|mount)\..*|cap_\w+|group_add|ipc|security_opt|sysctls|logging|runtime|isolation|stop_signal|volumes_from|volume\.name)$/;
+const DEFAULT_VALUE =
+  /^(?:volume\.driver=local|network\.(?:driver=bridge|ipam=default|enable_ipv4=true|(?:enable_ipv6|internal|external)=false)|deploy\.mode=replicated)$/;
+const JOB_KEY = /^(?:command|entrypoint|user|working_dir|volumes_from|volumes\.(?:target|read_only))$/;
+
+/** The keys of an edit as `COMPOSE_COVERAGE` spells them. */
+function tableKeysOf({ keys }: TreeEdit): readonly string[] {
+  if (keys[0] === 'volumes' && keys.length > 1) return ['mount', ...keys.slice(1)];
+  return keys[0] === 'networks' && keys.length > 2 ? ['attachment', ...keys.slice(2)] : keys;
+}
+
+function keyChange(
+  keys: readonly string[],
+  { before, after, at }: TreeEdit,
+  { uncheckedItems }: Comparison,
+): UncheckedChange[] {
+  const paths = keys.map((_, index) => keys.slice(0, index + 1).join('.'));
+  const key = paths.findLast((path) => COMPOSE_COVERAGE.has(path)) ?? paths.at(-1)!;
+  const isDefault = [before, after].every(
+    (value) => value === undefined || DEFAULT_VALUE.test(`${key}=${value}`),
+  );
+  if (
+    isDefault ||
+    keys.some((each) => each.startsWith('x-')) ||
+    (key === 'healthcheck' && keys[1] !== 'test')
+  )
+    return [];
+  const why = whyNotChecked(COMPOSE_COVERAGE, key);
+  if (uncheckedItems.has(key) && key !== 'user') return changeOf(key, why ?? REASONS.unknown, at);
+  if (/^(?:command|entrypoint)$/.test(key) && uncheckedItems.has(SCRIPT_ITEM))
+    return changeOf(key, REASONS.script, at);
+  if (/^network\.(?!labels)/.test(key)) return changeOf(key, 'the network must be created again', at);
+  if (key.startsWith('volume.driver'))
+    return changeOf(key, 'that takes a new volume, without the present data', at);
+  return why === null || STATELESS_KEY.test(key) ? [] : changeOf(key, REASONS.unknown, at);
+}
+
+function userOf({ server, instance, image }: NodeOrigin): string {
+  const [user = ''] = (instance.service.user ?? image.user).split(':');
+  return server.isRoot ? 'root' : user.replace(/^(?:|0|root|redis|valkey)$/, '999');
+}
+
+function nodeServiceChanges(old: NodeOrigin, next: NodeOrigin, comparison: Comparison): UncheckedChange[] {
+  const [before, after] = [old.instance.service, next.instance.service];
+  const placeOf = (key: string): TreeEdit['at'] =>
+    (field(after.yaml, key) ?? field(before.yaml, key) ?? after).at;
+  const definitions = (kind: string, namesOf: (service: ComposeService) => string[]): UncheckedChange[] =>
+    namesOf(after)
+      .filter((name) => namesOf(before).includes(name))
+      .flatMap((name) =>
+        treeEditsOf(field(before.definitions, `${kind}s`, name), field(after.definitions, `${kind}s`, name)),
+      )
+      .flatMap((edit) => keyChange([kind, ...edit.keys], edit, comparison));
+  // Root can use any file, and an entry point that starts as root hands the files over.
+  const keepsAccess = userOf(old) === userOf(next) || next.server.isRoot || Boolean(next.server.owned);
+  const losesModules = old.image.name.includes('redis-stack') && !next.image.name.includes('redis-stack');
+  return [
+    ...changeOf('user', keepsAccess ? null : REASONS.owner, placeOf('user')),
+    ...changeOf('image', losesModules ? 'the present data may need its modules' : null, placeOf('image')),
+    ...treeEditsOf(before.yaml, after.yaml).flatMap((edit) => keyChange(tableKeysOf(edit), edit, comparison)),
+    ...definitions('volume', ({ volumes }) => [...volumes.values()]),
+    ...definitions('network', ({ networks }) => networks.map(({ network }) => network)),
+  ];
+}
+
+const writableStoresOf = ({ mounts, volumes }: ComposeService): string[] =>
+  mounts.flatMap(({ source, target, readOnly }) => (readOnly ? [] : (source ?? volumes.get(target) ?? [])));
+
+/** Whether a service without a node sends commands to one, or can write its files. */
+function isJob(service: ComposeService, { next, uncheckedItems }: Comparison): boolean {
+  const stores = [...next.compose!.origins.values()].flatMap(({ instance }) =>
+    writableStoresOf(instance.service),
+  );
+  // An application often mounts the whole project for its source code.
+  const own = writableStoresOf(service).filter(
+    (store) => !isInside(resolve(next.compose!.project.folder), resolve(store)),
+  );
+  return (
+    uncheckedItems.has(service.name) ||
+    (isSetUpByJob(next.deployment) && mayChangeRedis(serviceArgs(service).join(' '))) ||
+    own.some((folder) => stores.some((store) => isInside(store, folder)))
+  );
+}
+
+function serviceChanges(after: ComposeService, comparison: Comparison): UncheckedChange[] {
+  const { old, next, uncheckedItems } = comparison;
+  const before = old.compose!.project.services.find(({ name }) => name === after.name);
+  const [former, origin] = [old, next].map(({ compose }) =>
+    [...compose!.origins.values()].find(({ instance }) => instance.service.name === after.name),
+  );
+  const runsJob = origin === undefined && isJob(after, comparison);
+  const subject = `the service ${after.name}`;
+  if (before === undefined)
+    return runsJob ? [{ text: `${subject} is new, and ${REASONS.job}`, at: [after.at] }] : [];
+  const [was, is] = [
+    former?.container.call.environment ?? before.environment,
+    origin?.container.call.environment ?? after.environment,
+  ];
+  const whyVariable = (name: string): string | null => {
+    if (was.get(name) === is.get(name) || /^(?:TZ|HOSTNAME)$|_VERSION$/.test(name)) return null;
+    if (origin === undefined)
+      return runsJob ? REASONS.job : whyApplicationVariable(name, was.get(name), is.get(name), comparison);
+    if (uncheckedItems.has(name)) return REASONS.unknown;
+    return uncheckedItems.has(SCRIPT_ITEM) ? REASONS.script : null;
+  };
+  const variables = [...new Set([...is.keys(), ...was.keys()])].flatMap((name) => {
+    const { at } = field(after.yaml, 'environment', name) ?? field(before.yaml, 'environment', name) ?? after;
+    return changeOf(`the variable ${name}`, whyVariable(name), at);
+  });
+  if (origin === undefined && !runsJob) return variables;
+  const keys =
+    former && origin
+      ? nodeServiceChanges(former, origin, comparison)
+      : treeEditsOf(before.yaml, after.yaml).flatMap(({ path, at }) =>
+          changeOf(subject, JOB_KEY.test(path) ? REASONS.job : null, at),
+        );
+  return [...keys, ...variables, ...serviceFileChanges(before, after, runsJob, comparison)];
+}
+
+export function composeChanges(comparison: Comparison): UncheckedChange[] {
+  const { old, next } = comparison;
+  return old.compose && next.compose
+    ? next.compose.project.services.flatMap((service) => serviceChanges(service, comparison))
+    : [];
+}

@@ -1,0 +1,222 @@
+/** Judges the changes of the Kubernetes objects that concern the pods. */
+
+import { posix } from 'node:path';
+import { SCRIPT_ITEM, whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
+import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
+import { API_FIELDS } from '../../../../../input/kubernetes/apiFields.ts';
+import { coverageKeyOf, FIELD_COVERAGE } from '../../../../../input/kubernetes/fieldCoverage.ts';
+import { field, isTrueAt, listAt, scalarsBelow, textAt } from '../../../../../input/kubernetes/fields.ts';
+import type { KubernetesObject } from '../../../../../input/kubernetes/objects.ts';
+import { sourcesBelow } from '../../../../../input/kubernetes/otherObjects.ts';
+import { parseMilliQuantity } from '../../../../../input/kubernetes/resources.ts';
+import {
+  type Comparison,
+  changeOf,
+  REASONS,
+  type Side,
+  type UncheckedChange,
+  whyApplicationVariable,
+} from './comparison.ts';
+import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
+
+const IMMUTABLE =
+  /^(?:StatefulSet spec\.(?:selector|serviceName|podManagementPolicy|volumeClaimTemplates)|Deployment spec\.selector|Service spec\.clusterIP|Secret type|PersistentVolumeClaim spec\.(?!volumeAttributes)\w+)\b/;
+const DEFAULT_VALUE =
+  /(?:podManagementPolicy=OrderedReady|volumeMode=Filesystem|^type=Opaque|ordinals\.start=0|Templates\.(?:apiVersion|kind|status\.\w+)=.*)$/;
+/** A value that suits a new cluster suits a rollout too. The limits of a server are compared for each node. */
+const STATELESS_FIELD =
+  /^(?:annotations|labels|finalizers|limits|requests|resources|emptyDir|max(?:Unavailable|Surge)|\w+Affinity|nodeSelector|topologyKey|minDomains|serviceAccount\w*|priorityClassName|schedulerName|os|\w+Policy|runAsNonRoot|capabilities|\w+Profile|defaultMode|options|protocol|whenScaled|httpGet|hostPath|stopSignal)$/;
+
+export const isSameQuantity = ({ before = '', after = '' }: TreeEdit): boolean =>
+  parseMilliQuantity(before) !== null && parseMilliQuantity(before) === parseMilliQuantity(after);
+
+/** Whether the pods may no longer fit the nodes that they are on. */
+export const narrowsPlacement = ({ path, before, after }: TreeEdit): boolean =>
+  /\.tolerations\.(?!tolerationSeconds)/.test(path)
+    ? before !== undefined
+    : /\.(?:nodeSelector|nodeName|nodeAffinityPreset|\w+Affinity\.required)/.test(path) &&
+      after !== 'linux' &&
+      (after !== undefined || path.endsWith('.values'));
+
+function whyField(kind: string, { keys }: TreeEdit, { uncheckedItems }: Comparison): string | null {
+  let type = kind;
+  for (const name of keys) {
+    const known = API_FIELDS.get(type)?.get(name);
+    if (known === undefined) return REASONS.unknown;
+    const key = coverageKeyOf(type, name, known.use === 'read');
+    const why = key === undefined ? null : whyNotChecked(FIELD_COVERAGE, key);
+    if (why !== null && uncheckedItems.has(name)) return why;
+    if (why !== null && !STATELESS_FIELD.test(name)) return REASONS.unknown;
+    if (!API_FIELDS.has(known.type)) break;
+    type = known.type;
+  }
+  return null;
+}
+
+function whyPodField(
+  { kind, root }: KubernetesObject,
+  edit: TreeEdit,
+  comparison: Comparison,
+): string | null {
+  const { old, next, uncheckedItems } = comparison;
+  const {
+    path,
+    items: [container, variable],
+    before,
+    after,
+  } = edit;
+  const isCommand =
+    /ontainers\.(?:command|args|env|lifecycle)/.test(path) && textAt(variable, 'name') !== 'TZ';
+  const name = textAt(container, 'name') ?? '';
+  const isSimulated = ({ deployment }: Side): boolean =>
+    deployment.containerSetup!.containers.some((each) => each.name.endsWith(`/${name}`));
+  if (/\.(?:initC|c)ontainers\./.test(path) && ![old, next].some(isSimulated)) {
+    const claims = listAt(root, 'spec', 'volumeClaimTemplates').map((each) =>
+      textAt(each, 'metadata', 'name'),
+    );
+    const writesClaim = listAt(container, 'volumeMounts').some(
+      (each) => claims.includes(textAt(each, 'name')) && !isTrueAt(each, 'readOnly'),
+    );
+    return isCommand && (writesClaim || uncheckedItems.has(name)) ? REASONS.job : null;
+  }
+  if (path.endsWith('.runAsUser')) return REASONS.owner;
+  if (narrowsPlacement(edit)) return REASONS.placement;
+  if (/\.secret\w*\.(?:name|secretName|key)$/.test(path) && before && after) {
+    const isKnown = (side: Side, value: string): boolean =>
+      side.draft.objects!.some(
+        (each) =>
+          each.kind === 'Secret' &&
+          (each.name === value || ['data', 'stringData'].some((key) => field(each.root, key, value))),
+      );
+    if (!isKnown(old, before) || !isKnown(next, after)) return REASONS.secret;
+  }
+  if (isCommand && uncheckedItems.has(textAt(variable, 'name') ?? '')) return REASONS.unknown;
+  return isCommand && uncheckedItems.has(SCRIPT_ITEM) ? REASONS.script : whyField(kind, edit, comparison);
+}
+
+/** `used`: the pods depend on it. `unchecked`: it may act on them in a way that is not simulated. */
+type Role = 'workload' | 'used' | 'unchecked';
+
+function rolesOf({
+  draft: { objects = [], kubernetes: own },
+  deployment,
+}: Side): Map<KubernetesObject, Role> {
+  const pods = [...podsOf(deployment).values()];
+  const workloads = objects.filter(({ kind, name, namespace }) =>
+    pods.some(
+      ({ workload }) => workload.kind === kind && workload.name === name && workload.namespace === namespace,
+    ),
+  );
+  const unchecked = objects.filter((object) =>
+    deployment.notes.some(
+      ({ notChecked, at }) =>
+        notChecked === object.kind && at.file === object.at.file && at.line === object.at.line,
+    ),
+  );
+  const sourcesOf = (users: readonly KubernetesObject[]): KubernetesObject[] => {
+    const names = users.flatMap(({ root }) => sourcesBelow(root));
+    return objects.filter(
+      ({ kind, name, root }) =>
+        /^(?:ConfigMap|\w*Secret|Certificate)$/.test(kind) &&
+        names.includes(textAt(root, 'spec', 'target', 'name') ?? textAt(root, 'spec', 'secretName') ?? name),
+    );
+  };
+  const words = workloads.flatMap(({ root }) => scalarsBelow(root).map(({ text }) => text));
+  const used = objects.filter(({ kind, name }) =>
+    kind === 'Service'
+      ? own?.services.some((each) => each.name === name)
+      : kind === 'PersistentVolumeClaim' && words.includes(name),
+  );
+  const as = (role: Role, all: readonly KubernetesObject[]): [KubernetesObject, Role][] =>
+    all.map((each) => [each, role]);
+  return new Map([
+    ...as('unchecked', [...unchecked, ...sourcesOf(unchecked)]),
+    ...as('used', [...used, ...sourcesOf(workloads)]),
+    ...as('workload', workloads),
+  ]);
+}
+
+function editChange(
+  object: KubernetesObject,
+  role: Role | undefined,
+  edit: TreeEdit,
+  comparison: Comparison,
+): UncheckedChange[] {
+  const { kind, name, root } = object;
+  const { path, keys, before, after, items, at } = edit;
+  const report = (
+    reason: string | null,
+    subject = path.replace(/^spec\.(?:template\.spec\.)?/, ''),
+  ): UncheckedChange[] => changeOf(`${subject} of the ${kind} ${name}`, reason, at);
+  const isData = /^(?:data|stringData|binaryData)\./.test(path);
+  if (role === undefined) {
+    const variable =
+      kind === 'ConfigMap' ? keys[1] : path.endsWith('.env.value') && textAt(items.at(-1), 'name');
+    return variable ? report(whyApplicationVariable(variable, before, after, comparison), variable) : [];
+  }
+  const isDefault = [before, after].every(
+    (value) => value === undefined || DEFAULT_VALUE.test(`${path}=${value}`),
+  );
+  const isSize = path.endsWith('.requests.storage');
+  const isExpansion =
+    kind === 'PersistentVolumeClaim' && parseMilliQuantity(after ?? '')! > parseMilliQuantity(before ?? '')!;
+  if (isDefault || (isSize && (isSameQuantity(edit) || isExpansion))) return [];
+  const immutable = IMMUTABLE.exec(`${kind} ${path}`)?.[0].split(/[ .]/).at(-1);
+  if (immutable || (isTrueAt(root, 'immutable') && (isData || path === 'immutable')))
+    return report(REASONS.immutable, immutable);
+  if (role === 'workload') return report(whyPodField(object, edit, comparison));
+  if (role === 'unchecked' || !API_FIELDS.has(kind)) {
+    const isDescriptive = /(?:^|\.)metadata\.|^status\.|refreshInterval$/.test(path) && kind !== 'Namespace';
+    return isDescriptive ? [] : report(role === 'used' ? REASONS.secret : REASONS.job);
+  }
+  if (isData && comparison.opaqueFiles.some((file) => posix.basename(file) === keys[1]))
+    return report(REASONS.contents);
+  if (isData && comparison.uncheckedItems.has(SCRIPT_ITEM) && !/\.(?:conf|acl)$/.test(path))
+    return report(REASONS.script);
+  if (path === 'spec.type' && before !== undefined && before !== 'ClusterIP')
+    return report('applications outside the cluster may lose their route');
+  return report(whyField(kind, edit, comparison));
+}
+
+export function manifestChanges(comparison: Comparison): UncheckedChange[] {
+  const { old, next } = comparison;
+  const [olds, nexts] = [old.draft.objects, next.draft.objects];
+  if (olds === undefined || nexts === undefined) return [];
+  const roles = new Map([...rolesOf(old), ...rolesOf(next)]);
+  const sources = nexts.flatMap((each) => (roles.get(each) === 'workload' ? sourcesBelow(each.root) : []));
+  const pairIn = (
+    objects: readonly KubernetesObject[],
+    { kind, name, namespace }: KubernetesObject,
+  ): KubernetesObject | undefined => {
+    const alike = objects.filter((each) => each.kind === kind && each.name === name);
+    return alike.find((each) => each.namespace === namespace) ?? alike[0];
+  };
+  const added = nexts.filter(
+    (each) =>
+      roles.get(each) === 'unchecked' && !pairIn(olds, each) && comparison.uncheckedItems.has(each.kind),
+  );
+  return [
+    ...olds.flatMap((before): UncheckedChange[] => {
+      const { kind, name, at } = before;
+      const after = pairIn(nexts, before);
+      const role = roles.get(before) ?? (after && roles.get(after));
+      if (after === undefined)
+        return role === 'used' && (kind === 'PersistentVolumeClaim' || sources.includes(name))
+          ? [{ text: `the ${kind} ${name} is removed, and the pods may need it`, at: [at] }]
+          : [];
+      if (role === 'workload' && before.namespace !== after.namespace)
+        return changeOf(
+          `the namespace of ${name}`,
+          REASONS.installation,
+          (field(after.root, 'metadata', 'namespace') ?? after).at,
+        );
+      return treeEditsOf(before.root, after.root).flatMap((edit) =>
+        editChange(before, role, edit, comparison),
+      );
+    }),
+    ...added.map(({ kind, name, at }) => ({
+      text: `the ${kind} ${name} is new, and ${REASONS.job}`,
+      at: [at],
+    })),
+  ];
+}

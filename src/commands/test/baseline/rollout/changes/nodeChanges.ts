@@ -1,0 +1,177 @@
+/** Judges the changes of directives, ACL users and size limits, on any platform. */
+
+import { posix } from 'node:path';
+import { lookUp } from '../../../../../../models/lookUp.ts';
+import {
+  SENTINEL_DIRECTIVE_COVERAGE,
+  SERVER_DIRECTIVE_COVERAGE,
+} from '../../../../../domain/deployment/config/directiveCoverage.ts';
+import { settingChangesOf } from '../../../../../domain/deployment/config/nodeSettings.ts';
+import { directiveValueIn } from '../../../../../domain/deployment/config/uncheckedDirectives.ts';
+import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
+import { nodeIn, type RedisNode, type SentinelNode } from '../../../../../domain/deployment/deployment.ts';
+import { platformOf } from '../../../../../domain/scenario/operations.ts';
+import { type Comparison, changeOf, REASONS, type Side, type UncheckedChange } from './comparison.ts';
+
+type Node = RedisNode | SentinelNode;
+type Rule = (before: string, after: string, node: RedisNode, comparison: Comparison) => string | null;
+
+const LOWER_LIMIT = 'the present data or load may exceed the lower limit';
+
+/** Zero is no limit. */
+function unlessRaised(before: string, after: string): string | null {
+  const limitsOf = (text: string): number[] =>
+    (text.match(/\d+/g) ?? []).map((each) => Number(each) || Infinity);
+  return limitsOf(after).every((limit, index) => limit >= limitsOf(before)[index]!) ? null : LOWER_LIMIT;
+}
+
+const hasAllLines = (text: string, wanted: string): boolean =>
+  wanted.split('\n').every((line) => line === '' || text.split('\n').includes(line));
+
+const harmless: Rule = () => null;
+
+/** For the directives that are not simulated, and whose values are harmless in a new cluster. */
+const RULES: Readonly<Record<string, Rule>> = {
+  databases: (before, after) =>
+    unlessRaised(before, after) && 'a server exits if its files have keys in a database that is gone',
+  maxmemory: unlessRaised,
+  maxclients: unlessRaised,
+  'maxmemory-clients': unlessRaised,
+  'proto-max-bulk-len': unlessRaised,
+  'client-query-buffer-limit': unlessRaised,
+  'client-output-buffer-limit': unlessRaised,
+  'maxmemory-policy': (before, after, { config }) =>
+    config.maxmemoryBytes === 0 || before.split('-')[0] === after.split('-')[0]
+      ? null
+      : 'a full server then evicts other keys, or refuses writes',
+  'rename-command': () => 'applications and the AOF may use the former name',
+  loadmodule: (before, after) =>
+    hasAllLines(after, before) ? null : 'the present data may need the former module',
+  dir: (before, after, _, { next }) =>
+    platformOf(next.deployment) === 'hosts' && posix.isAbsolute(before) !== posix.isAbsolute(after)
+      ? 'the data stays behind unless that is the same folder'
+      : null,
+  // A simulated container knows the folder of the AOF, but not the files in it.
+  appendfilename: (_, __, { config }, { next }) =>
+    config.appendonly && next.deployment.containerSetup
+      ? 'a server does not load an AOF of another name'
+      : null,
+  appenddirname: harmless,
+  dbfilename: harmless,
+  activedefrag: harmless,
+  'aof-load-truncated': harmless,
+  'locale-collate': harmless,
+  'proc-title-template': harmless,
+  'tcp-backlog': harmless,
+};
+
+export const OPAQUE_FILE_DIRECTIVE = /^(?:tls-.*-(?:file|dir)|loadmodule|.*-script)$/;
+
+function whyDirective(name: string, old: RedisNode, node: RedisNode, comparison: Comparison): string | null {
+  const [before, after] = [directiveValueIn(old.config, name), directiveValueIn(node.config, name)];
+  const isCovered =
+    whyNotChecked(SERVER_DIRECTIVE_COVERAGE, name) === null && !OPAQUE_FILE_DIRECTIVE.test(name);
+  if (before === after) return null;
+  const fallback = comparison.uncheckedItems.has(name) ? REASONS.unknown : null;
+  const rule = isCovered ? harmless : lookUp(RULES, name);
+  return rule ? (rule(before, after, node, comparison) ?? fallback) : REASONS.unknown;
+}
+
+/** The simulated client stands for those who log in as `default`, but it sends few commands. */
+function whyUser(name: string, old: Node, node: Node): string | null {
+  const [before, after] = [old, node].map(({ config }) => {
+    const rules = config.users.find((each) => each.name === name)?.rules;
+    return name === 'default'
+      ? (rules?.filter((rule) => !/^[>#]|pass$|payload$/.test(rule)) ?? ['on', '~*', '&*', '+@all'])
+      : rules;
+  });
+  if (before === undefined) return null;
+  const onlyGrants =
+    after !== undefined &&
+    before.every((rule) => after.includes(rule) || /^-|^off$/.test(rule)) &&
+    after.every((rule) => before.includes(rule) || /^(?:[+~&%>#]|all|on$)/.test(rule));
+  return onlyGrants ? null : 'an application may still need the former login or permissions';
+}
+
+/** A save can double the memory in use, and needs room for a second file. */
+const HEADROOM = 2;
+const LIMITS = [
+  ['memoryLimit', 'the memory limit'],
+  ['diskLimit', 'the size of the volume'],
+  ['ephemeralLimit', 'the storage limit'],
+] as const;
+
+function limitChanges(old: RedisNode, node: RedisNode): UncheckedChange[] {
+  return LIMITS.flatMap(([key, subject]) => {
+    const limit = node[key];
+    const enoughBytes = Math.min(
+      old[key]?.bytes ?? Infinity,
+      HEADROOM * node.config.maxmemoryBytes || Infinity,
+    );
+    return limit && limit.bytes < enoughBytes ? changeOf(subject, LOWER_LIMIT, limit.at) : [];
+  });
+}
+
+/** The config of a Sentinel lacks the directives that are not simulated, so its lines are compared. */
+function sentinelChanges(name: string, { old, next, uncheckedItems }: Comparison): UncheckedChange[] {
+  const [before, after] = [old, next].map(
+    ({ draft }: Side) => draft.sentinels.find(({ node }) => node.name === name)?.places,
+  );
+  return [...new Map([...(before ?? []), ...(after ?? [])])].flatMap(([key, { words, at }]) => {
+    const [was, is] = [before, after].map((lines) =>
+      lines
+        ?.get(key)
+        ?.words.map(({ text }) => text)
+        .join(' '),
+    );
+    const directive = words[Number(/^sentinel$/i.test(words[0]!.text))]!.text.toLowerCase();
+    if (was === is || SENTINEL_DIRECTIVE_COVERAGE.get(directive)?.class === 'irrelevant') return [];
+    if (directive === 'maxclients')
+      return changeOf(directive, unlessRaised(was ?? '10000', is ?? '10000'), at);
+    return uncheckedItems.has(directive) || OPAQUE_FILE_DIRECTIVE.test(directive)
+      ? changeOf(directive, REASONS.unknown, at)
+      : [];
+  });
+}
+
+/** An application can depend on these as soon as it is deployed. */
+const USED_BY_APPLICATIONS = /^(?:user|requirepass|databases|loadmodule)$/;
+
+/** `isUnapplied` tells whether a node goes on with the former value of a setting. */
+export function nodeChanges(
+  comparison: Comparison,
+  isUnapplied: (node: string, setting: string) => boolean,
+): UncheckedChange[] {
+  const { redis, sentinels } = comparison.next.deployment;
+  return [...redis, ...sentinels].flatMap((node) => {
+    const old = nodeIn(comparison.old.deployment, node.name);
+    if (old?.kind !== node.kind) return [];
+    const servers = old.kind === 'redis' && node.kind === 'redis' ? ([old, node] as const) : null;
+    const removed = settingChangesOf(node, old);
+    const changes = settingChangesOf(old, node).map(({ name, at }) => ({
+      name,
+      at: at === node.at ? removed.find((each) => each.name === name)!.at : at,
+    }));
+    // The settings have only the last of these lines.
+    changes.push({
+      name: 'loadmodule',
+      at: node.lines?.get('loadmodule') ?? old.lines?.get('loadmodule') ?? node.at,
+    });
+    const settings = changes.flatMap(({ name, at }) => {
+      const [directive = '', user = ''] = name.split(' ');
+      const own =
+        directive === 'user'
+          ? whyUser(user, old, node)
+          : servers && whyDirective(directive, ...servers, comparison);
+      const isMissed =
+        USED_BY_APPLICATIONS.test(directive) &&
+        removed.some((each) => each.name === name) &&
+        isUnapplied(node.name, name);
+      const reason = isMissed
+        ? 'applications may rely on that, but the running nodes keep the former config'
+        : null;
+      return changeOf(directive === 'user' ? `the ACL user ${user}` : directive, own ?? reason, at);
+    });
+    return [...settings, ...(servers ? limitChanges(...servers) : sentinelChanges(node.name, comparison))];
+  });
+}

@@ -1,0 +1,300 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { lineAt } from '../../../src/commands/test/baseline/changedLines.ts';
+import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
+import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
+import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
+import { keepsNoData } from '../../../src/commands/test/baseline/rollout/dataFiles.ts';
+import { rolloutPlanOf } from '../../../src/commands/test/baseline/rollout/rolloutPlan.ts';
+import { uncheckedChangesOf } from '../../../src/commands/test/baseline/rollout/uncheckedChanges.ts';
+import { prepare } from '../../../src/index.ts';
+import { imageFromName } from '../../../src/platforms/containers/images/knownImages.ts';
+import { runCli } from '../../support/cli.ts';
+import { copyOf } from '../../support/editedExamples.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const versionsOf = (example, change, shared = []) =>
+  [shared, [...shared, ...change]].map((edits) => prepare(copyOf(example, edits)));
+const reportOf = ([old, next], facts = {}) =>
+  uncheckedChangesOf(old, next, facts)
+    .map(({ text, at }) => `${text} @ ${lineAt(at[0])}`)
+    .join('\n');
+const rolloutTextOf = ([old, next]) =>
+  checkRollout(old, next, { seed: 1 }, null)
+    .differences.map(({ text }) => text)
+    .join('\n');
+
+const directive = (line) => ['appendonly yes', `appendonly yes\n${line}`];
+const key = (line) => ['x-redis: &redis', `x-redis: &redis\n  ${line}`];
+const service = (line) => ['services:', `services:\n  ${line}`];
+const podField = (line) => ['      containers:', `      ${line}\n      containers:`];
+const USER = directive('user shop on >s3cret ~* +@all');
+
+test.each([
+  ['basic', [directive('databases 4')], [], /^databases.*@ databases 4$/],
+  ['basic', [['databases 32', '']], [directive('databases 32')], /@ databases 32$/],
+  ['basic', [['2gb', '1gb']], [directive('maxmemory 2gb')], /lower limit @ maxmemory 1gb$/],
+  ['basic', [['~*', '~cart:*']], [USER], /^the ACL user shop/],
+  ['basic', [['loadmodule /a.so', '']], [directive('loadmodule /a.so\nloadmodule /b.so')], /former module/],
+  ['ci', [key('user: "1234"')], [], /former user @ user/],
+  ['ci', [['1g', '128m']], [key('mem_limit: 1g')], /memory limit.*@ mem_limit/],
+  ['ci', [['10.0.0.1', '10.0.0.2']], [key('dns: [10.0.0.1]')], /^dns.*@ dns: .10.0.0.2/],
+  [
+    'ci',
+    [['redis-1: {}', 'redis-1: { driver_opts: { type: none, o: bind, device: /srv/a } }']],
+    [],
+    /new volume/,
+  ],
+  [
+    'ci',
+    [service('tidy: { image: alpine, command: rm -r /d/appendonlydir, volumes: ["redis-1:/d"] }')],
+    [],
+    /tidy is new/,
+  ],
+  [
+    'ci',
+    [['DB: 1', 'DB: 2']],
+    [service('web: { image: shop, environment: { REDIS_DB: 1 } }')],
+    /former database/,
+  ],
+  ['kubernetes', [['1Gi', '2Gi']], [], /^volumeClaimTemplates.*refuses.*2Gi/],
+  ['kubernetes', [['app: redis', 'app: store']], [], /^selector.*refuses/],
+  ['kubernetes', [['lag 3', 'lag 4']], [['kind: ConfigMap', 'kind: ConfigMap\nimmutable: true']], /refuses/],
+  ['kubernetes', [podField('nodeSelector: { pool: b }')], [], /no node/],
+])('%s: %j is not checked', (example, change, shared, wanted) => {
+  expect(reportOf(versionsOf(example, change, shared))).toMatch(wanted);
+});
+
+test.each([
+  [
+    'basic',
+    [
+      ['1gb', '2gb'],
+      directive('loglevel warning\ndatabases 32\nmaxclients 20000'),
+      ['>s3cret', '>s3cret >other'],
+    ],
+    [directive('maxmemory 1gb'), USER],
+  ],
+  [
+    'ci',
+    [
+      key(
+        'labels: { team: a }\n  logging: { options: { max-size: 1m } }\n  ulimits: { nofile: 65535 }\n  environment: { TZ: UTC }',
+      ),
+      ['1g', '2g'],
+      ['redis:7.0', 'redis:7.0.15'],
+      ['5s', '9s'],
+      ['shop:1', 'shop:2'],
+      ['redis-1: {}', 'redis-1: { driver: local }'],
+      service('metrics: { image: oliver006/redis_exporter }'),
+      directive('loglevel warning'),
+    ],
+    [
+      key('mem_limit: 1g\n  healthcheck: { test: redis-cli ping, interval: 5s }'),
+      service('web: { image: "shop:1" }'),
+    ],
+  ],
+  ['recommended', [['set -eu', 'set -eu\necho starting']], [[/\$\{REDIS_PASSWORD.*/g, 's3cret']]],
+  [
+    'kubernetes',
+    [
+      ['1Gi', '1024Mi'],
+      ['8.2.1', '8.2.2'],
+      ['periodSeconds: 5', 'periodSeconds: 4'],
+      [
+        ' labels: { app: redis }',
+        ' labels: { team: a, app: redis }\n      annotations: { prometheus.io/scrape: "true" }',
+      ],
+      [
+        '      containers:',
+        '      containers:\n        - { name: metrics, image: oliver006/redis_exporter, securityContext: { runAsUser: 7 } }',
+      ],
+    ],
+    [],
+  ],
+])('%s: everyday changes are known', (example, change, shared) => {
+  expect(reportOf(versionsOf(example, change, shared))).toBe('');
+});
+
+test('names the line of a Dockerfile, and of the script of a job', () => {
+  const versions = [
+    ['', 'ls /d'],
+    ['STOPSIGNAL SIGKILL', 'rm -r /d/*'],
+  ].map(([instruction, command]) => {
+    const folder = copyOf('ci', [
+      ['image: redis:7.0', 'build: .'],
+      service('job: { image: alpine, command: sh /job.sh, volumes: ["redis-1:/d", "./job.sh:/job.sh"] }'),
+    ]);
+    writeFileSync(join(folder, 'Dockerfile'), `FROM redis:7.0\n${instruction}\n`);
+    writeFileSync(join(folder, 'job.sh'), `set -e\n${command}\n`);
+    return prepare(folder);
+  });
+  expect(reportOf(versions)).toMatch(/job\.sh.*@ rm -r.*\n.*@ STOPSIGNAL SIGKILL$/);
+});
+
+test('a new user that the saved configs lack is a warning', () => {
+  expect(rolloutTextOf(versionsOf('ci', [USER]))).toMatch(
+    /^Rollout not checked: the ACL user shop.*former config.*\.conf:4/,
+  );
+});
+
+test.each([
+  ['replica: { persistence: { size: 16Gi } }', /refuses.*16Gi/],
+  ['global: { storageClass: fast }', /refuses/],
+  ['replica: { persistence: { subPath: a } }', /former folder/],
+  ['auth: { existingSecret: other }', /Secret/],
+  [
+    'metrics: { enabled: true }\nreplica: { podLabels: { a: b }, resourcesPreset: large, persistence: { size: 8Gi } }',
+    /^$/,
+  ],
+])('Helm values: %s', (values, wanted) => {
+  const chartOf = (text) =>
+    prepare(
+      writeFiles({
+        'values.yaml': `architecture: replication\nsentinel: { enabled: true, masterSet: a }\n${text}`,
+      }),
+    );
+  expect(reportOf(['', values].map(chartOf))).toMatch(wanted);
+});
+
+test('a Helm release with another name is not checked', () => {
+  const [old, next] = ['a', 'b'].map((name) =>
+    join(
+      writeFiles({
+        'release.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: store }
+spec:
+  releaseName: ${name}
+  chart: { spec: { chart: redis, sourceRef: { kind: HelmRepository, name: bitnami } } }
+  values: { sentinel: { enabled: true } }
+`,
+      }),
+      'release.yaml',
+    ),
+  );
+  expect(reportOf([prepare(old), prepare(next)], { files: [[next, old]] })).toMatch(
+    /second cluster.*releaseName: b/,
+  );
+});
+
+describe('data', () => {
+  const ANONYMOUS = [/, "redis-\d:\/data"/g, ''];
+  test.each([
+    ['basic', [['/srv/a', '/srv/b']], [directive('dir /srv/a')]],
+    ['ci', [['/data/redis.conf"', '/data/redis.conf --appenddirname other"']], []],
+    ['ci', [['redis:8.4', 'redis:8.6']], [ANONYMOUS, ['redis:7.0', 'redis:8.4']]],
+    ['kubernetes', [['mountPath: /data', 'mountPath: /data, subPath: a']], []],
+  ])('%s: stays behind after %j', (example, change, shared) => {
+    const { replacements } = rolloutPlanOf(...versionsOf(example, change, shared));
+    expect(replacements['redis-1'] ?? replacements['redis-1/redis']).toMatchObject({ losesData: true });
+  });
+
+  test.each([
+    ['ci', [['services:', 'name: other\nservices:']]],
+    ['ci', [[/redis-(\d)/g, 'store-$1']]],
+    ['kubernetes', [['name: data', 'name: files']]],
+    ['kubernetes', [['metadata: { name: redis }', 'metadata: { name: redis, namespace: other }']]],
+  ])('%s: its loss is named without a run after %j', (example, change) => {
+    expect(rolloutTextOf(versionsOf(example, change))).toMatch(/^Rollout not checked.*No server keeps/);
+  });
+
+  test('follows a volume to a renamed service, or to another mount path', () => {
+    expect(keepsNoData(...versionsOf('ci', [[/redis-(\d)(?=:\n|,|\])/g, 'store-$1']]))).toBe(false);
+    expect(keepsNoData(...versionsOf('kubernetes', [['/data', '/store']]))).toBe(false);
+  });
+
+  test('only older images declare a volume', () => {
+    const names = [
+      'redis:7',
+      'redis:8.4.1',
+      'valkey/valkey:8.0.2',
+      'redis:8.6',
+      'redis:8',
+      'redis',
+      'valkey/valkey:7.2',
+      'valkey/valkey:9.0.0',
+    ];
+    expect(names.filter((name) => imageFromName(name).volumes)).toEqual(names.slice(0, 3));
+  });
+});
+
+test('Compose re-creates a service with the one whose network it shares', () => {
+  const sidecar = ['networks: { default: { ipv4_address: 172.29.0.21 } }', 'network_mode: service:redis-1'];
+  const { replacements } = rolloutPlanOf(...versionsOf('ci', [key('labels: { a: b }')], [sidecar]));
+  expect(Object.keys(replacements)).toEqual(['redis-1', 'redis-2', 'redis-3', 'sentinel-1']);
+});
+
+describe('the baseline in git', () => {
+  const git = (cwd, ...args) =>
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], {
+      cwd,
+      stdio: 'pipe',
+    });
+  function commit(folder) {
+    git(folder, 'init', '-qb', 'main');
+    git(folder, 'add', '.');
+    git(folder, 'commit', '-qm', 'a');
+  }
+  function repositoryOf(example, isSubmodule = false) {
+    const top = temporaryFolder();
+    cpSync(join('examples', example), join(top, 'deploy'), { recursive: true });
+    if (isSubmodule) commit(join(top, 'deploy'));
+    commit(top);
+    return top;
+  }
+  function compare(...path) {
+    const request = { target: join(...path) };
+    const target = loadTarget(request);
+    return withBaseline(request, 'main', target, async (baseline) => {
+      if ('reason' in baseline) return baseline;
+      const { old, base, isSame } = changeOf(target, baseline);
+      return { isSame, losesData: keepsNoData(old, base) };
+    });
+  }
+
+  test('follows a renamed file, and a moved project, which gets new volumes', async () => {
+    const top = repositoryOf('ci');
+    git(top, 'mv', 'deploy/docker-compose.yml', 'deploy/compose.yaml');
+    expect(await compare(top, 'deploy/compose.yaml')).toEqual({ isSame: true, losesData: false });
+    git(top, 'mv', 'deploy', 'infra');
+    for (const target of ['infra', '.'])
+      expect(await compare(top, target)).toEqual({ isSame: false, losesData: true });
+  });
+
+  test('has the commit of a submodule that the superproject pinned', async () => {
+    const top = repositoryOf('basic', true);
+    expect(await compare(top, 'deploy')).toMatchObject({ isSame: true });
+    const file = join(top, 'deploy/redis-1.conf');
+    writeFileSync(file, `${readFileSync(file)}hz 12\n`);
+    commit(join(top, 'deploy'));
+    expect(await compare(top, 'deploy')).toMatchObject({ isSame: false });
+  });
+
+  test('a further deployment is a first one, but a lost one stops the job until it is accepted', async () => {
+    const top = repositoryOf('basic');
+    cpSync(join(top, 'deploy'), join(top, 'second'), { recursive: true });
+    expect(await compare(top, 'second')).toMatchObject({ isFirstDeployment: true });
+    renameSync(join(top, 'deploy'), join(top, 'infra'));
+    const gate = (...args) =>
+      runCli([
+        'test',
+        join(top, 'infra'),
+        '--baseline',
+        'main',
+        '--runs',
+        '1',
+        '--fail-on',
+        'warning',
+        '--out',
+        temporaryFolder(),
+        ...args,
+      ]);
+    const { status, out } = await gate();
+    expect([status, out]).toEqual([1, expect.stringMatching(/^WARN +The change was not compared/)]);
+    expect((await gate('--accept', /--accept\s+(\w+)/.exec(out)[1])).status).toBe(0);
+  });
+});
