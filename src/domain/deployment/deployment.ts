@@ -59,6 +59,14 @@ export interface ComposeLifecycle {
   readonly losesData?: true | undefined;
   /** Their paths in the container. */
   readonly anonymousVolumes?: readonly string[] | undefined;
+  /** What `deploy` does without a next version. It keeps anonymous volumes, such as those of the image, which `down` drops. */
+  readonly onDeploy?:
+    | {
+        readonly keptFolders?: readonly string[] | undefined;
+        readonly losesConfig?: true | undefined;
+        readonly losesData?: true | undefined;
+      }
+    | undefined;
   /** The nodes that it waits for. A role stands for a health check that passes only in that role. */
   readonly dependsOn?: Readonly<Record<string, 'started' | 'running' | 'master' | 'replica'>> | undefined;
   /** Those of `dependsOn` that `docker compose restart` waits for too, because of `restart: true`. */

@@ -123,6 +123,14 @@ const containerSchema = () =>
           z.array(z.string()),
           'The paths of the volumes that go with the container.',
         ),
+        onDeploy: optionalKey(
+          z.strictObject({
+            keptFolders: optionalKey(z.array(z.string()), 'The anonymous volumes of its image.'),
+            losesConfig: optionalKey(z.literal(true), 'The config file is not even in an anonymous volume.'),
+            losesData: optionalKey(z.literal(true), 'The data folder is not even in an anonymous volume.'),
+          }),
+          'What `deploy` does without `nextTopology`.',
+        ),
         dependsOn: optionalKey(
           z.record(z.string(), z.enum(['started', 'running', 'master', 'replica'])),
           'The nodes that start first, each with the state that it must reach.',

@@ -3,7 +3,8 @@
 import { posix } from 'node:path';
 import type { ComposeLifecycle } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import { type Mount, mountOf, realPath } from '../../platforms/containers/containerFiles.ts';
+import { isInside, type Mount, mountOf, realPath } from '../../platforms/containers/containerFiles.ts';
+import { imageVolumesOf } from '../../platforms/containers/images/image.ts';
 import { parseServerCommandLine } from '../../platforms/containers/serverCommandLine.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { child, childText } from '../../util/parsing/yamlTree.ts';
@@ -76,10 +77,20 @@ export function withLifecycle<Draft extends RedisDraft | SentinelDraft>(
   );
   const dependsOn = dependenciesOf(service, services, origins, (each) => each.dependsOn);
   const restartsAfter = dependenciesOf(service, services, origins, ({ yaml }) => restartDependencies(yaml));
+  const data = node.kind === 'redis' ? dataPathOf(origin, node.config) : null;
+  const keptFolders = imageVolumesOf(origin.image, service.mounts);
+  const isInLayer = (path: string | null): boolean =>
+    path !== null && !mountOf(server.files, path) && !keptFolders.some((folder) => isInside(path, folder));
+  const onDeploy: ComposeLifecycle['onDeploy'] = {
+    ...(keptFolders.length > 0 && { keptFolders }),
+    ...(isInLayer(config) && { losesConfig: true }),
+    ...(isInLayer(data) && { losesData: true }),
+  };
   const lifecycle: ComposeLifecycle = {
     ...(config !== null && isLost(config) && { losesConfig: 'with-container' }),
     ...(config !== null && isOverwrittenByJob(container, config) && { losesConfig: 'to-job' }),
-    ...(node.kind === 'redis' && isLost(dataPathOf(origin, node.config)) && { losesData: true }),
+    ...(data !== null && isLost(data) && { losesData: true }),
+    ...([config, data].some((path) => path !== null && !mountOf(server.files, path)) && { onDeploy }),
     ...(anonymousVolumes.length > 0 && { anonymousVolumes }),
     ...(Object.keys(dependsOn).length > 0 && { dependsOn }),
     ...(Object.keys(restartsAfter).length > 0 && { restartsAfter }),

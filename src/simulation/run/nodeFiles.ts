@@ -7,6 +7,7 @@ import { withSavedLogin } from '../../domain/deployment/config/savedLogin.ts';
 import type { ComposeLifecycle, Deployment } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { chosenAddressesOf } from '../../domain/deployment/placement.ts';
+import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import { platformOf } from '../../domain/scenario/operations.ts';
 import { reconnect } from '../../engine/containerNetwork.ts';
 import type { Cluster } from './cluster.ts';
@@ -75,7 +76,8 @@ export function replaceNode(cluster: Cluster, node: string): void {
   const { world, scenario, processByName } = cluster;
   const own = nodeIn(scenario.deployment, node);
   if (own === undefined) return;
-  const replacement = scenario.next?.replacements[node] ?? {};
+  const replacement: Replacement =
+    (scenario.next ? scenario.next.replacements[node] : own.lifecycle?.onDeploy) ?? {};
   const [before, after] = configVersionsOf(world.plan.programs[processByName.get(node)!]!);
   readdress(cluster, node);
   if (replacement.editsSavedConfig)

@@ -36,7 +36,7 @@ const USER = directive('user shop on >s3cret ~* +@all');
 test.each([
   ['basic', [directive('databases 4')], [], /^databases.*@ databases 4$/],
   ['basic', [['databases 32', '']], [directive('databases 32')], /@ databases 32$/],
-  ['basic', [['2gb', '1gb']], [directive('maxmemory 2gb')], /lower limit @ maxmemory 1gb$/],
+  ['basic', [['512mb', '256mb']], [], /lower limit @ maxmemory 256mb$/],
   ['basic', [['~*', '~cart:*']], [USER], /^the ACL user shop/],
   ['basic', [['loadmodule /a.so', '']], [directive('loadmodule /a.so\nloadmodule /b.so')], /former module/],
   ['ci', [key('user: "1234"')], [], /former user @ user/],
@@ -72,11 +72,11 @@ test.each([
   [
     'basic',
     [
-      ['1gb', '2gb'],
+      ['512mb', '2gb'],
       directive('loglevel warning\ndatabases 32\nmaxclients 20000'),
       ['>s3cret', '>s3cret >other'],
     ],
-    [directive('maxmemory 1gb'), USER],
+    [USER],
   ],
   [
     'ci',
@@ -207,6 +207,16 @@ describe('data', () => {
     expect(keepsNoData(...versionsOf('kubernetes', [['/data', '/store']]))).toBe(false);
   });
 
+  test.each([
+    ['8.4', false],
+    ['8.6', true],
+  ])('deploy without a mount on Redis %s loses it: %s', async (version, isLost) => {
+    const folder = copyOf('ci', [ANONYMOUS, ['redis:7.0', `redis:${version}`]]);
+    expect(/data set is lost/.test((await runCli(['run', folder, '--fault', 'deploy all'])).out)).toBe(
+      isLost,
+    );
+  });
+
   test('only older images declare a volume', () => {
     const names = [
       'redis:7',
@@ -294,7 +304,7 @@ describe('the baseline in git', () => {
         ...args,
       ]);
     const { status, out } = await gate();
-    expect([status, out]).toEqual([1, expect.stringMatching(/^WARN +The change was not compared/)]);
+    expect([status, out]).toEqual([1, expect.stringMatching(/^WARN.*\s+The change was not compared/)]);
     expect((await gate('--accept', /--accept\s+(\w+)/.exec(out)[1])).status).toBe(0);
   });
 });

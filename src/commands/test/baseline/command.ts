@@ -40,6 +40,7 @@ import { testJson } from '../report/ciOutputs.ts';
 import { explainWithProgress } from '../report/progress.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
 import { type TestAlone, withoutBaseline } from '../report/withoutBaseline.ts';
+import { acceptanceOf } from './acceptance.ts';
 import { isCutShort } from './compareTests.ts';
 import { type Difference, isNew } from './differences.ts';
 import { type Change, changeOf, type JudgedChange, judgeChange } from './judgeChange.ts';
@@ -116,11 +117,12 @@ export async function baselineCommand(
   testAlone: TestAlone,
 ): Promise<number> {
   const target = await interruptibly(() => loadTarget(request));
-  return withBaseline(request, name, target, (baseline) =>
-    'reason' in baseline
-      ? withoutBaseline(request, name, target, baseline, host, testAlone)
-      : compare(request, name, target, baseline, host),
-  );
+  return withBaseline(request, name, target, (baseline) => {
+    if ('old' in baseline) return compare(request, name, target, baseline, host);
+    const unpaired = target.files.map((file) => [file, ''] as const);
+    const acceptance = baseline.isFirstDeployment ? null : acceptanceOf(unpaired, [], request.accept);
+    return withoutBaseline(request, name, baseline.reason, acceptance, host, testAlone);
+  });
 }
 
 const UNCHANGED = 'The deployment is the same as in the baseline';

@@ -37,7 +37,7 @@ export interface Baseline {
   readonly withoutTemporaryPath: (text: string) => string;
 }
 
-export interface NoBaseline {
+interface NoBaseline {
   /** A clause. */
   readonly reason: string;
   /** False if there may be a running cluster, whose files were not found or do not load. */

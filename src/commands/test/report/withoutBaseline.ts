@@ -6,27 +6,19 @@ import { labelledText } from '../../../cli/screen.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { escapeMarkdown } from '../../../util/text/escapes.ts';
 import type { TestRequest } from '../arguments.ts';
-import { acceptanceOf } from '../baseline/acceptance.ts';
-import type { LoadedTarget, NoBaseline } from '../baseline/loadBaseline.ts';
 
 export type TestAlone = (host: CommandHost, warning?: KnownFailure) => Promise<number>;
 
+/** `reason` is a clause about the baseline. `acceptance` is null for a first deployment, which is no warning. */
 export async function withoutBaseline(
-  { json, md, accept }: TestRequest,
+  { json, md }: TestRequest,
   path: string,
-  { files }: LoadedTarget,
-  { reason, isFirstDeployment }: NoBaseline,
+  reason: string,
+  acceptance: { readonly id: string; readonly isAccepted: boolean } | null,
   host: CommandHost,
   testAlone: TestAlone,
 ): Promise<number> {
   const { output } = host;
-  const acceptance = isFirstDeployment
-    ? null
-    : acceptanceOf(
-        files.map((file) => [file, '']),
-        [],
-        accept,
-      );
   const why = `${path} is no baseline, because ${reason}.`;
   const warning: KnownFailure | undefined =
     acceptance?.isAccepted === false
