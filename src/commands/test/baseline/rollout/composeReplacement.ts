@@ -38,9 +38,15 @@ export function composeNodesOf(prepared: Version): Map<string, ComposeNode> {
 
 const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '');
 
-const isNamedAfterFolder = ({ project, origin }: ComposeNode): boolean =>
+const isNamedAfterFolder = ({ project, origin: { instance } }: ComposeNode): boolean =>
   lettersOf(project.name) ===
-  lettersOf(basename(dirname(resolve(origin.instance.service.definitions.at.file))));
+  lettersOf(
+    basename(
+      resolve(
+        instance.machine === undefined ? dirname(instance.service.definitions.at.file) : project.folder,
+      ),
+    ),
+  );
 
 export function isRenamedProject(old: Version, next: Version): boolean {
   const firsts = [old, next].flatMap((version) => [...composeNodesOf(version).values()].slice(0, 1));

@@ -1,6 +1,6 @@
 /** Judges the changes of Compose services, and of the volumes and networks of the nodes. */
 
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { SCRIPT_ITEM, whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
 import { isSetUpByJob } from '../../../../../experiment/runner/operationRuns.ts';
 import { COMPOSE_COVERAGE } from '../../../../../input/compose/composeCoverage.ts';
@@ -36,8 +36,16 @@ function tableKeysOf({ keys }: TreeEdit): readonly string[] {
 function keyChange(
   keys: readonly string[],
   { before, after, at }: TreeEdit,
-  { uncheckedItems }: Comparison,
+  { old, next, uncheckedItems }: Comparison,
 ): UncheckedChange[] {
+  // Loading has resolved it against the folder of each version.
+  if (
+    keys.at(-1) === 'device' &&
+    before &&
+    after &&
+    relative(old.compose!.project.folder, before) === relative(next.compose!.project.folder, after)
+  )
+    return [];
   const paths = keys.map((_, index) => keys.slice(0, index + 1).join('.'));
   const key = paths.findLast((path) => COMPOSE_COVERAGE.has(path)) ?? paths.at(-1)!;
   const isDefault = [before, after].every(
