@@ -11,6 +11,7 @@ import { withCluster } from 'sentinelsim/testing';
 import { basketService, FAIL_FAST } from './src/basket.js';
 import { fixedSell, sell } from './src/stock.js';
 import { sellTheLastOne, shop } from './test/customers.js';
+import { CLUSTER } from './test/faults.js';
 
 const host = '127.0.0.1';
 const folder = mkdtempSync(join(tmpdir(), 'compare-'));
@@ -33,7 +34,7 @@ async function start(lines, ...flags) {
   return { child, port };
 }
 
-/** The settings of the default cluster. */
+/** The settings of `CLUSTER`. */
 async function realCluster() {
   const master = await start([]);
   for (const _ of [1, 2]) await start([`replicaof ${host} ${master.port}`]);
@@ -51,24 +52,24 @@ async function realCluster() {
 
 const basket = (config, fault) => shop(basketService(config, FAIL_FAST), fault);
 const CASES = [
-  ['basket', 'kill', basket],
+  ['basket', 'crash', basket],
   ['basket', 'pause', basket],
-  ['stock', 'kill', (config, fault) => sellTheLastOne(config, sell, fault)],
-  ['fixed stock', 'kill', (config, fault) => sellTheLastOne(config, fixedSell, fault)],
+  ['stock', 'crash', (config, fault) => sellTheLastOne(config, sell, fault)],
+  ['fixed stock', 'crash', (config, fault) => sellTheLastOne(config, fixedSell, fault)],
 ];
 const print = (...words) => process.stdout.write(`${words.join(' ')}\n`);
 
 for (const [name, fault, run] of CASES) {
   for (const seed of [1, 2, 3, 4, 5]) {
     const body = (cluster) => run(cluster, () => cluster.inject({ [fault]: '@master' }));
-    print(name, fault, `seed ${seed}`, JSON.stringify(await withCluster({ seed }, body)));
+    print(name, fault, `seed ${seed}`, JSON.stringify(await withCluster(CLUSTER, { seed }, body)));
   }
 }
 await Promise.all(
   CASES.map(async ([name, fault, run], index) => {
     await sleep(500 * index);
     const { master, config } = await realCluster();
-    const result = await run(config, () => master.kill(fault === 'kill' ? 'SIGKILL' : 'SIGSTOP'));
+    const result = await run(config, () => master.kill(fault === 'crash' ? 'SIGKILL' : 'SIGSTOP'));
     print(name, fault, 'real', JSON.stringify(result));
   }),
 );

@@ -1,7 +1,7 @@
 import { forAllFaults, withCluster } from 'sentinelsim/testing';
 import { expect, test } from 'vitest';
 import { fixedInvoices, invoices } from '../src/invoices.js';
-import { RUNS, SEEDS } from './faults.js';
+import { CLUSTER, RUNS, SEEDS } from './faults.js';
 
 const ORDERS = Array.from({ length: 12 }, (_, index) => `order-${index}`);
 
@@ -38,7 +38,7 @@ async function bill(cluster, createInvoices) {
 /** The application still reaches the old master, but its replicas and the Sentinels do not. */
 const PARTITION = { at: '4500ms', partition: ['@master', ['@replicas', '@sentinels']], for: '25s' };
 const billDuringPartition = (seed, createInvoices) =>
-  withCluster({ seed, timeline: [PARTITION] }, (cluster) => bill(cluster, createInvoices));
+  withCluster(CLUSTER, { seed, timeline: [PARTITION] }, (cluster) => bill(cluster, createInvoices));
 const EACH_ONCE = { accepted: ORDERS, neverCharged: [], chargedTwice: [] };
 
 test.each(SEEDS)('finding: a failover loses some jobs and repeats others (seed %i)', async (seed) => {
@@ -57,6 +57,6 @@ test.each(SEEDS)(
 );
 
 test('fix: each order is charged once under up to three random faults of any node', () =>
-  forAllFaults({ numRuns: 2 * RUNS, until: '25s' }, async (cluster) => {
+  forAllFaults(CLUSTER, { numRuns: 2 * RUNS, until: '25s' }, async (cluster) => {
     expect(await bill(cluster, fixedInvoices)).toMatchObject(EACH_ONCE);
   }));

@@ -1,7 +1,7 @@
 import { CounterexampleError, forAllFaults, withCluster } from 'sentinelsim/testing';
 import { expect, test } from 'vitest';
 import { fixedLock, lock } from '../src/lock.js';
-import { ONE_FAULT, SEEDS } from './faults.js';
+import { CLUSTER, ONE_FAULT, SEEDS } from './faults.js';
 
 /** Two hosts run the same schedule: every 2 s a new report is due, and whoever gets its lock writes it. */
 const compete = (createLock) => async (cluster) => {
@@ -29,16 +29,16 @@ const compete = (createLock) => async (cluster) => {
 };
 
 test('finding: random faults give the lock two holders', async () => {
-  const error = await forAllFaults(ONE_FAULT, compete(lock)).catch((thrown) => thrown);
+  const error = await forAllFaults(CLUSTER, ONE_FAULT, compete(lock)).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(CounterexampleError);
   process.stdout.write(`${error.message}\n`);
-  await expect(withCluster(error.replay, compete(lock))).rejects.toThrow('two holders');
+  await expect(withCluster(CLUSTER, error.replay, compete(lock))).rejects.toThrow('two holders');
 });
 
-test('fix: the same search finds nothing', () => forAllFaults(ONE_FAULT, compete(fixedLock)));
+test('fix: the same search finds nothing', () => forAllFaults(CLUSTER, ONE_FAULT, compete(fixedLock)));
 
 test.each(SEEDS)('limit: a master that restarts empty forgets a confirmed lock (seed %i)', (seed) =>
-  withCluster({ seed }, async (cluster) => {
+  withCluster(CLUSTER, { seed }, async (cluster) => {
     const holders = [];
     const hold = (host) =>
       cluster.app(host, () =>
@@ -49,8 +49,8 @@ test.each(SEEDS)('limit: a master that restarts empty forgets a confirmed lock (
       );
     hold('a');
     // Too quick for a failover, so the replicas copy the empty master.
-    cluster.inject({ at: '1s', crash: 'r1' });
-    cluster.inject({ at: '2s', start: 'r1' });
+    cluster.inject({ at: '1s', crash: 'redis-1' });
+    cluster.inject({ at: '2s', start: 'redis-1' });
     await cluster.sleep('12s');
     hold('b');
     await cluster.sleep('1s');

@@ -2,7 +2,7 @@ import { forAllFaults, withCluster } from 'sentinelsim/testing';
 import { expect, test } from 'vitest';
 import { fixedOrders, orders } from '../src/orders.js';
 import { connect } from '../src/redis.js';
-import { ONE_FAULT, SEEDS } from './faults.js';
+import { CLUSTER, ONE_FAULT, SEEDS } from './faults.js';
 
 /** Customers pay twice a second for 20 s. Returns the confirmed orders, and those that Redis has lost since. */
 async function pay(cluster, createOrders) {
@@ -21,7 +21,7 @@ async function pay(cluster, createOrders) {
 }
 
 const payDuring = (fault, seed, createOrders) =>
-  withCluster({ seed, timeline: [fault] }, (cluster) => pay(cluster, createOrders));
+  withCluster(CLUSTER, { seed, timeline: [fault] }, (cluster) => pay(cluster, createOrders));
 const PAUSE = { at: '750ms', pause: '@master', for: '40s' };
 
 test.each(SEEDS)('finding: a paused master confirms orders and loses them (seed %i)', async (seed) => {
@@ -37,9 +37,9 @@ test.each(SEEDS)('fix: the new master takes the orders (seed %i)', async (seed) 
 });
 
 test.each(SEEDS)('limit: a master that resumes mid-failover still has one replica (seed %i)', (seed) =>
-  withCluster({ seed }, async (cluster) => {
-    cluster.inject({ at: '1s', pause: 'r1' });
-    cluster.waitFor('+failover-state-wait-promotion').then(() => cluster.inject({ resume: 'r1' }));
+  withCluster(CLUSTER, { seed }, async (cluster) => {
+    cluster.inject({ at: '1s', pause: 'redis-1' });
+    cluster.waitFor('+failover-state-wait-promotion').then(() => cluster.inject({ resume: 'redis-1' }));
     expect((await pay(cluster, fixedOrders)).lost).not.toEqual([]);
   }),
 );
@@ -47,7 +47,7 @@ test.each(SEEDS)('limit: a master that resumes mid-failover still has one replic
 const waitingForBoth = (config) => fixedOrders(config, 2);
 
 test('stricter fix: with both replicas, random faults of the master lose no confirmed order', () =>
-  forAllFaults(ONE_FAULT, async (cluster) => {
+  forAllFaults(CLUSTER, ONE_FAULT, async (cluster) => {
     expect((await pay(cluster, waitingForBoth)).lost).toEqual([]);
   }));
 
