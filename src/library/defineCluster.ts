@@ -11,6 +11,7 @@ import {
 } from '../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
 import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
 import { applyChanges } from '../domain/scenario/applyChanges.ts';
 import { inConfigUnits } from '../domain/scenario/configUnits.ts';
@@ -140,7 +141,8 @@ function changesOf({ from: _, nodes: __, settings, ...options }: ClusterDefiniti
 export function withChanges(from: ClusterTarget, change: readonly Change[]): PreparedRun {
   if (isPath(from)) return prepare(pathOf(from, 'defineCluster'), { change, sentinelsOptional: true });
   const base = loadTarget(from, 'defineCluster');
-  const deployment = applyChanges(base.scenario.deployment, { change });
+  const clients = base.scenario.clients.map(({ name }) => name);
+  const deployment = withHostNamesFreeFor(clients, applyChanges(base.scenario.deployment, { change }));
   return {
     ...base,
     reading: { ...base.reading, change: [...(base.reading?.change ?? []), ...change] },

@@ -1,6 +1,7 @@
 /** A property test of application code: fast-check draws the faults, and shrinks those of a failing run. */
 
 import fc from 'fast-check';
+import { withHostNamesFreeFor } from '../domain/deployment/placement.ts';
 import { SITUATION_NAMES, type Situation, zeroSituationCounts } from '../domain/metrics/situations.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { entryValue } from '../domain/scenario/timelineSyntax.ts';
@@ -131,7 +132,7 @@ async function search(
   const apps = [...new Set([...(options.apps ?? []), ...connections.map(({ record }) => record.host)])];
   const timelines = applicationFaults({
     ...space,
-    deployment: simulation.cluster.scenario.deployment,
+    deployment: withHostNamesFreeFor(apps, simulation.cluster.scenario.deployment),
     apps,
     untilMs: untilMs ?? Math.max(space.fromMs, Math.floor(simulation.nowUs / 1000)),
   });

@@ -1,7 +1,7 @@
 /** The `cluster` object that a test's body receives. */
 
 import type { EventName } from '../../models/events.ts';
-import { groupsOf } from '../domain/deployment/placement.ts';
+import { groupsOf, NUMBERED_HOST } from '../domain/deployment/placement.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
@@ -70,10 +70,8 @@ export function contextOn(run: TestRun, hostName: string): SimulatedContext {
     throw new TypeError(
       `A host name consists of letters, digits, dots and dashes, unlike ${String(hostName)}.`,
     );
-  const [firstNode] = groupsOf(run.simulation.cluster.scenario.deployment).get(hostName) ?? [];
   // The option `hosts` gives these names, which tests were free to use before it did.
-  if (firstNode !== undefined && /^host-\d+$/.test(hostName)) return contextOn(run, firstNode);
-  if (firstNode !== undefined)
+  if (!NUMBERED_HOST.test(hostName) && groupsOf(run.simulation.cluster.scenario.deployment).has(hostName))
     throw new TypeError(`${hostName} is a group of nodes. Name one of its nodes to run code on that host.`);
   const host = run.external.host(hostName);
   if (host === null)

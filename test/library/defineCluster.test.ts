@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -82,6 +83,17 @@ test.each(['host-2', 'machine-2'])('%s names a host of the option hosts', (down)
     'redis-2',
     'sentinel-2',
   ]);
+});
+
+test.each(['host-1', 'app'])('a scenario with the client %s and machine-1 loads with hosts', (name) => {
+  const from = `${temporaryFolder()}/scenario.yaml`;
+  const network = { overrides: [{ between: [name, 'machine-1'], latency: '5ms' }] };
+  writeFileSync(
+    from,
+    JSON.stringify({ deployment: 'example:basic', clients: [{ name, write: '1s' }], network }),
+  );
+  const { actions } = after({ isolate: [name, 'machine-2'] }, 1, defineCluster({ from, hosts: 2 })).result();
+  expect(actions[0].args.flat()).toEqual([name, 'redis-2', 'sentinel-2']);
 });
 
 test('options, settings and faults read durations alike', () => {

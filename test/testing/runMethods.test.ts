@@ -33,6 +33,56 @@ test('a body sees events and nodes as a run does, and a summary of its own write
     expect(cluster.summary().downtimeMs).toBeCloseTo(downtimeMs, -1);
   }));
 
+const readonly = (cluster) => ioredis(cluster, { role: 'slave' });
+const cutOff = (cluster) => cluster.inject({ isolate: 'other' });
+test.each([
+  [
+    'is cut off',
+    false,
+    (cluster) =>
+      ioredis(cluster)
+        .set('b', 1)
+        .then(() => cutOff(cluster)),
+  ],
+  ['never connects', false, (cluster) => [cutOff(cluster), ioredis(cluster)]],
+  ['is always refused', false, (cluster) => readonly(cluster).pipeline().hset('b', 'c', 1).get('a').exec()],
+  [
+    'only runs refused scripts',
+    false,
+    (cluster) => readonly(cluster).pipeline().eval("redis.call('set','b',1)", 0).get('a').exec(),
+  ],
+  ['only reads', true, (cluster) => ioredis(cluster).get('b')],
+  [
+    'has finished',
+    true,
+    async (cluster) => {
+      const redis = ioredis(cluster);
+      await redis.set('b', 1);
+      await redis.quit();
+    },
+  ],
+])('beside a host that writes, one that %s: writesResumed is %s', (_, writesResumed, other) =>
+  withCluster(target, { timeline: [{ at: '1s', crash: '@master' }] }, async (cluster) => {
+    await cluster.app('other', () => other(cluster));
+    await cluster.waitFor('+switch-master');
+    await cluster.sleep('5s');
+    await ioredis(cluster).set('a', 1);
+    expect(cluster.summary()).toMatchObject({ writesResumed });
+  }),
+);
+
+test.each([[[]], [['host-1']]])('an application host may be named host-1, with apps %j', (apps) =>
+  withCluster(defineCluster({ hosts: 2 }), { apps }, async (cluster) => {
+    cluster.inject({ at: '1s', crash: 'machine-1' });
+    cluster.app('host-1', () => cluster.inject({ isolate: 'host-1' }));
+    await cluster.sleep('2s');
+    expect(cluster.result().actions.map(({ args }) => args.flat())).toEqual([
+      ['host-1'],
+      ['redis-1', 'redis-3', 'sentinel-1', 'sentinel-3'],
+    ]);
+  }),
+);
+
 test.each([() => expect.fail('in the handler'), async () => expect.fail('in the handler')])(
   'a handler that throws fails the test (%#)',
   (handler) => {

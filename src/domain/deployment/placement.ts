@@ -107,6 +107,18 @@ export function hostNamed(deployment: Deployment, wanted: string): Host | undefi
   return isPosition ? hosts[Number(number) - 1] : hosts.find(({ name }) => name === wanted);
 }
 
+export const NUMBERED_HOST = /^host-\d+$/;
+
+/** Clients could be named `host-1` before hosts were. If one is, the hosts get their earlier names. */
+export function withHostNamesFreeFor(clients: readonly string[], deployment: Deployment): Deployment {
+  if (!clients.some((name) => NUMBERED_HOST.test(name) && deployment.boxes.has(name))) return deployment;
+  const earlierName = (name: string) => (NUMBERED_HOST.test(name) ? name.replace('host', 'machine') : name);
+  return {
+    ...deployment,
+    boxes: new Map([...deployment.boxes].map(([name, nodes]) => [earlierName(name), nodes])),
+  };
+}
+
 /** The site fields of a deployment or draft, without those that are unset. */
 export function siteFieldsOf({
   sites,

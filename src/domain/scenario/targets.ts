@@ -4,7 +4,7 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import { groupsOf, hostNamed, placementOf } from '../deployment/placement.ts';
+import { groupsOf, hostNamed, NUMBERED_HOST, placementOf } from '../deployment/placement.ts';
 import { proxyInstancesOf } from '../deployment/platforms/proxy.ts';
 
 /**
@@ -57,7 +57,8 @@ function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): rea
   const alias = names.deployment.aliases.get(node.text);
   if (alias !== undefined) return [alias];
   const host = hostNamed(names.deployment, node.text);
-  if (host !== undefined) return host.target;
+  // A test may yet give the name `host-1` to a host of its application.
+  if (host !== undefined) return NUMBERED_HOST.test(host.name) ? host.nodes : host.target;
   const hostNames = placementOf(names.deployment).hosts.map(({ name }) => name);
   const suggestion = /^(?:host|machine)-\d+$/.test(node.text)
     ? `the hosts are ${hostNames.join(', ')}`

@@ -7,6 +7,7 @@ import { basename, dirname } from 'node:path';
 import { withKubernetesTiming } from '../../domain/deployment/changes/kubernetesTiming.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { withHostNamesFreeFor } from '../../domain/deployment/placement.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
 import { readDurationUs, readNetwork } from '../../domain/scenario/networkConditions.ts';
@@ -184,6 +185,19 @@ export function readDataset(root: YamlNode): Scenario['dataset'] {
   };
 }
 
+/** Only a host that the files declare can conflict with the name of a client. */
+function withChanges(
+  deployment: Deployment,
+  root: YamlNode,
+  options: Parameters<typeof applyChanges>[1],
+): Deployment {
+  const setsHosts =
+    options.change?.some(({ name }) => name === 'hosts') ||
+    child(child(child(root, 'deployment'), 'change'), 'hosts');
+  const clients = itemsOf(child(root, 'clients')).map((client) => childText(client, 'name')!);
+  return withHostNamesFreeFor(setsHosts ? clients : [], applyChanges(deployment, options));
+}
+
 function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
   const clients = readClientNames(child(root, 'clients'), { deployment, problems });
   const names: ScenarioNames = { deployment, clients, problems };
@@ -274,7 +288,7 @@ function readScenario(
   // Changes come first, so that the timeline is checked against the nodes and sites that result.
   const deployment = hasErrors(problems)
     ? written
-    : applyChanges(withOwnWorkload(written, valid!, problems), options);
+    : withChanges(withOwnWorkload(written, valid!, problems), valid!, options);
   const known = problems.length;
   const scenario = withResolvedPasswords(readSections(valid!, name, deployment, problems));
   throwIfErrors(problems);

@@ -1,6 +1,7 @@
 /** A simulation that code outside it connects to. It has no end, and is at time zero once it is created. */
 
 import { listensOn } from '../../../models/tls.ts';
+import { withHostNamesFreeFor } from '../../domain/deployment/placement.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -33,7 +34,8 @@ function scenarioWithHosts({ scenario, isDeployment }: PreparedRun, hosts: reado
   const idle = [...new Set(hosts)]
     .filter((name) => !taken.has(name))
     .map((name) => ({ ...DEFAULT_CLIENT, name }));
-  return { ...base, clients: [...base.clients, ...idle], durationUs: ENDLESS_US };
+  const deployment = withHostNamesFreeFor(hosts, base.deployment);
+  return { ...base, deployment, clients: [...base.clients, ...idle], durationUs: ENDLESS_US };
 }
 
 export class ExternalSimulation {

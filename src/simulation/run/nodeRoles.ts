@@ -2,7 +2,7 @@
 
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
-import { groupsOf } from '../../domain/deployment/placement.ts';
+import { groupsOf, NUMBERED_HOST } from '../../domain/deployment/placement.ts';
 import { proxyInstancesOf, serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
@@ -135,6 +135,8 @@ function resolveWord({ cluster, recorder }: SimulationContext, word: string): re
       return node === undefined ? [] : [node];
     }
     default:
+      // `cluster.app` can take the name of a host during a run.
+      if (NUMBERED_HOST.test(word) && cluster.processByName.has(word)) return [word];
       return groupsOf(cluster.scenario.deployment).get(word) ?? [word];
   }
 }

@@ -1,6 +1,7 @@
 /** What a test's connections have done, for its result and for the report of a test that does not finish. */
 
 import type { Push, Reply, Request } from '../../../models/commands.ts';
+import { flagsOf } from '../../../models/redis/syntax/requestFlags.ts';
 import { MIN_GAP_US } from '../../domain/runResult/measureClient.ts';
 
 /** One connection of the code under test. Times are in ms after time zero. */
@@ -27,6 +28,9 @@ export const commandName = (request: Request) =>
     ? (request.words[0] ?? '').toUpperCase()
     : request.kind;
 
+const mayWrite = (request: Request): boolean =>
+  flagsOf(request).write || /^(?:EVAL|EVALSHA|FCALL)$/.test(commandName(request));
+
 /** Null unless the message confirms a change of subscriptions. RESP2 confirms UNSUBSCRIBE with an array. */
 function subscriptionCountIn(message: Reply | Push, isSubscribed: boolean): number | null {
   if (message.kind === 'subscribed' || message.kind === 'unsubscribed') return message.count;
@@ -51,6 +55,10 @@ export class ConnectionLog {
   readonly errorReplies = new Map<string, SentCommand>();
   /** When a reply was an error or late, or the other side ended the connection. */
   readonly failedAtUs: number[] = [];
+  /** When a reply last was no error. */
+  servedAtUs = -Infinity;
+  /** Whether it has sent a command that can change data. */
+  hasTriedToWrite = false;
   #hasQuit = false;
   isSubscribed = false;
   /** The last sign that the client is set up wrongly, such as a wrong password or master name. */
@@ -69,6 +77,7 @@ export class ConnectionLog {
   sent(request: Request, sentUs: number): void {
     this.unanswered.push({ name: commandName(request), sentUs });
     this.record.commands++;
+    this.hasTriedToWrite ||= mayWrite(request);
     this.#hasQuit ||= commandName(request) === 'QUIT';
   }
 
@@ -89,6 +98,7 @@ export class ConnectionLog {
     // A client greets with commands that old servers refuse.
     const isRefused = message.kind === 'error' && command !== 'CLIENT' && command !== 'HELLO';
     if (isRefused || nowUs - (sent?.sentUs ?? nowUs) > MIN_GAP_US) this.failedAtUs.push(nowUs);
+    if (message.kind !== 'error') this.servedAtUs = nowUs;
     const code = message.kind === 'error' ? SERVER_STATE_ERROR.exec(message.text)?.[0] : undefined;
     if (sent !== undefined && code !== undefined && !this.errorReplies.has(code))
       this.errorReplies.set(code, sent);

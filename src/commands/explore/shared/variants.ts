@@ -7,6 +7,7 @@ import {
   settingSuggestion,
 } from '../../../domain/deployment/changes/changes.ts';
 import { EXPECTED_SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
+import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../../domain/scenario/scenario.ts';
@@ -53,7 +54,10 @@ function finalize(scenario: Scenario): Scenario {
   const hasSentinels = deployment.sentinels.length > 0;
   return {
     ...scenario,
-    deployment: assignMachines(deployment),
+    deployment: withHostNamesFreeFor(
+      clients.map(({ name }) => name),
+      assignMachines(deployment),
+    ),
     clients: hasSentinels
       ? clients
       : clients.map((client) => withDirectConnection(client, firstMaster(deployment))),
