@@ -94,7 +94,8 @@ export function start(drawn, options = {}) {
     const { from, to } = run.waitFor('+switch-master', EVENTUALLY);
     run.inject({ start: from });
     for (let seconds = 0; seconds < 300 && !isHealthy(run); seconds++) run.advance('1s');
-    run.advance('3s');
+    // Until its next INFO, a Sentinel takes the old master for a master, and could undo its promotion (S-ROLE-5).
+    run.advance(10_000 + TICK_MS);
     expect(isHealthy(run), `healthy after the failover to ${to}`).toBe(true);
   }
   const master = run.currentMaster();
