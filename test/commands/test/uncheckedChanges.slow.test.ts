@@ -39,6 +39,9 @@ test.each([
   ['basic', [['512mb', '256mb']], [], /lower limit @ maxmemory 256mb$/],
   ['basic', [['~*', '~cart:*']], [USER], /^the ACL user shop/],
   ['basic', [['loadmodule /a.so', '']], [directive('loadmodule /a.so\nloadmodule /b.so')], /former module/],
+  ['basic', [['-@all +get', '+get -@all']], [USER, ['+@all', '-@all +get']], /^the ACL user shop/],
+  ['basic', [['nopass', 'nopass >a']], [USER, ['>s3cret', 'nopass']], /^the ACL user shop/],
+  ['basic', [['KEA', 'Ex']], [directive('notify-keyspace-events KEA')], /former events/],
   ['ci', [key('user: "1234"')], [], /former user @ user/],
   ['ci', [['1g', '128m']], [key('mem_limit: 1g')], /memory limit.*@ mem_limit/],
   ['ci', [['10.0.0.1', '10.0.0.2']], [key('dns: [10.0.0.1]')], /^dns.*@ dns: .10.0.0.2/],
@@ -73,7 +76,7 @@ test.each([
     'basic',
     [
       ['512mb', '2gb'],
-      directive('loglevel warning\ndatabases 32\nmaxclients 20000'),
+      directive('loglevel warning\ndatabases 32\nmaxclients 20000\nnotify-keyspace-events Ex'),
       ['>s3cret', '>s3cret >other'],
     ],
     [USER],
@@ -224,6 +227,7 @@ describe('data', () => {
       'valkey/valkey:8.0.2',
       'redis:8.6',
       'redis:8',
+      'redis/redis-stack-server:7.2.0-v10',
       'redis',
       'valkey/valkey:7.2',
       'valkey/valkey:9.0.0',
@@ -236,6 +240,14 @@ test('Compose re-creates a service with the one whose network it shares', () => 
   const sidecar = ['networks: { default: { ipv4_address: 172.29.0.21 } }', 'network_mode: service:redis-1'];
   const { replacements } = rolloutPlanOf(...versionsOf('ci', [key('labels: { a: b }')], [sidecar]));
   expect(Object.keys(replacements)).toEqual(['redis-1', 'redis-2', 'redis-3', 'sentinel-1']);
+});
+
+test('Compose re-creates nothing for more containers, or for another notation', () => {
+  const scaled = service(
+    'extra: { image: "redis:7.0", command: redis-server --replicaof 172.29.0.11 6379, environment: [B=b, A=1], deploy: { replicas: 2 } }',
+  );
+  const change = [['replicas: 2', 'replicas: 3'], ['[B=b, A=1]', '{ A: 1, B: b }']];
+  expect(rolloutPlanOf(...versionsOf('ci', change, [scaled])).replacements).toEqual({ 'extra-3': { isAdded: true } });
 });
 
 describe('the baseline in git', () => {

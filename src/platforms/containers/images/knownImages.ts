@@ -19,7 +19,7 @@ function officialDefaults(product: ServerVersion['product'], command = `${produc
   return { vendor: 'official', product, workingFolder: '/data', user: '', entrypoint, command: [command] };
 }
 
-/** Redis Stack has a default command but no entry point. */
+/** Redis Stack has a default command but no entry point, and declares no volume. */
 const REDIS_STACK: ImageDefaults = {
   ...officialDefaults('redis'),
   entrypoint: [],
@@ -73,7 +73,7 @@ function nonBitnamiImage(image: string): Image {
     name: image,
     ...defaults,
     server,
-    ...(server && declaresDataVolume(server) && { volumes: ['/data'] }),
+    ...(server && !name.includes('redis/redis-stack') && declaresDataVolume(server) && { volumes: ['/data'] }),
     isAlpine: tag.includes('alpine') || /(?:^|\/)(?:alpine|busybox)$/.test(name),
     environment: new Map(),
     steps: [],

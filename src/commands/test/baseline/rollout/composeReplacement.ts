@@ -65,12 +65,24 @@ function textOf(file: string): string | null {
   return 'text' in opened ? opened.text : null;
 }
 
+/** Compose hashes a service as it has parsed it, and without the number of its containers. */
+function hashedValueOf(key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value);
+  if (/^(?:environment|labels|sysctls)$/.test(key))
+    return entries.map(([name, each]) => (Array.isArray(value) ? each : `${name}=${each}`)).sort();
+  return entries
+    .filter(([name]) => key !== 'deploy' || name !== 'replicas')
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, each]) => [name, hashedValueOf(name, each)]);
+}
+
 function serviceJsonOf({ yaml, environment, mounts }: ComposeService): string {
   const keys = [...yaml.entries]
     .filter(([key]) => !IGNORED_KEY.test(key))
     .sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify([
-    keys.map(([key, { value }]) => [key, toPlain(value)]),
+    keys.map(([key, { value }]) => [key, hashedValueOf(key, toPlain(value))]),
     [...environment].sort(),
     mounts.map(({ target, readOnly, isInMemory, content }) => [target, readOnly, isInMemory, content]),
   ]);

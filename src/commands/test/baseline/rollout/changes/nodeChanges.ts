@@ -28,6 +28,8 @@ function unlessRaised(before: string, after: string): string | null {
 const hasAllLines = (text: string, wanted: string): boolean =>
   wanted.split('\n').every((line) => line === '' || text.split('\n').includes(line));
 
+const eventClassesOf = (flags: string): string[] => flags.replace('A', () => 'g$lshzxetd').match(/[\w$]/g) ?? [];
+
 const harmless: Rule = () => null;
 
 /** For the directives that are not simulated, and whose values are harmless in a new cluster. */
@@ -44,6 +46,10 @@ const RULES: Readonly<Record<string, Rule>> = {
     config.maxmemoryBytes === 0 || before.split('-')[0] === after.split('-')[0]
       ? null
       : 'a full server then evicts other keys, or refuses writes',
+  'notify-keyspace-events': (before, after) =>
+    eventClassesOf(before).every((each) => eventClassesOf(after).includes(each))
+      ? null
+      : 'an application may wait for the former events',
   'rename-command': () => 'applications and the AOF may use the former name',
   loadmodule: (before, after) =>
     hasAllLines(after, before) ? null : 'the present data may need the former module',
@@ -73,8 +79,23 @@ function whyDirective(name: string, old: RedisNode, node: RedisNode, comparison:
     whyNotChecked(SERVER_DIRECTIVE_COVERAGE, name) === null && !OPAQUE_FILE_DIRECTIVE.test(name);
   if (before === after) return null;
   const fallback = comparison.uncheckedItems.has(name) ? REASONS.unknown : null;
-  const rule = isCovered ? harmless : lookUp(RULES, name);
+  const rule = lookUp(RULES, name) ?? (isCovered ? harmless : undefined);
   return rule ? (rule(before, after, node, comparison) ?? fallback) : REASONS.unknown;
+}
+
+/** A later rule overrides an earlier one, and a password ends `nopass`. */
+function onlyGrants(before: readonly string[], after: readonly string[]): boolean {
+  const isGrant = (rule: string): boolean => /^(?:[+~&%>#]|all|on$)/.test(rule);
+  const isOpen = (rules: readonly string[]): boolean =>
+    rules.findLast((rule) => /^[>#]|^(?:no|reset)pass$/.test(rule)) === 'nopass';
+  const keepsItsPlace = (rule: string, index: number): boolean =>
+    before.includes(rule) &&
+    before.slice(before.lastIndexOf(rule)).every((later) => !isGrant(later) || after.includes(later, index));
+  return (
+    (isOpen(after) || !isOpen(before)) &&
+    before.every((rule) => after.includes(rule) || /^-|^off$/.test(rule)) &&
+    after.every((rule, index) => isGrant(rule) || keepsItsPlace(rule, index))
+  );
 }
 
 /** The simulated client stands for those who log in as `default`, but it sends few commands. */
@@ -86,11 +107,7 @@ function whyUser(name: string, old: Node, node: Node): string | null {
       : rules;
   });
   if (before === undefined) return null;
-  const onlyGrants =
-    after !== undefined &&
-    before.every((rule) => after.includes(rule) || /^-|^off$/.test(rule)) &&
-    after.every((rule) => before.includes(rule) || /^(?:[+~&%>#]|all|on$)/.test(rule));
-  return onlyGrants ? null : 'an application may still need the former login or permissions';
+  return after !== undefined && onlyGrants(before, after) ? null : 'an application may still need the former login or permissions';
 }
 
 /** A save can double the memory in use, and needs room for a second file. */
