@@ -119,7 +119,13 @@ describe('with Compose', () => {
   const FIVE = withNodes('sentinel', 4, 5);
   const THREE: Edit = [/^ {2}sentinel-[45]:\n(?: {4}.*\n)+/gm, ''];
   test.each([
-    ['removed Sentinels', 'ci', [THREE], FIVE, /Cause: .*3 run, but 5 are known.*Fix: .*SENTINEL RESET/],
+    [
+      'removed Sentinels, whom only a restart by hand would make the others forget',
+      'ci',
+      [THREE, ['sentinel monitor', 'loglevel warning\nsentinel monitor']],
+      [...FIVE, ['[ -f sentinel.conf ] || ', '']],
+      /Cause: .*3 run, but 5 are known.*Fix: .*SENTINEL RESET/,
+    ],
     [
       'removed Sentinels and a lower quorum',
       'ci',

@@ -246,8 +246,22 @@ test('Compose re-creates nothing for more containers, or for another notation', 
   const scaled = service(
     'extra: { image: "redis:7.0", command: redis-server --replicaof 172.29.0.11 6379, environment: [B=b, A=1], deploy: { replicas: 2 } }',
   );
-  const change = [['replicas: 2', 'replicas: 3'], ['[B=b, A=1]', '{ A: 1, B: b }']];
-  expect(rolloutPlanOf(...versionsOf('ci', change, [scaled])).replacements).toEqual({ 'extra-3': { isAdded: true } });
+  const change = [
+    ['replicas: 2', 'replicas: 3'],
+    ['[B=b, A=1]', '{ A: 1, B: b }'],
+  ];
+  expect(rolloutPlanOf(...versionsOf('ci', change, [scaled])).replacements).toEqual({
+    'extra-3': { isAdded: true },
+  });
+});
+
+test('a master that is added or removed with its servers is not checked', () => {
+  const versions = versionsOf('ci', [
+    service('extra: { image: "redis:7.0", networks: { default: { ipv4_address: 172.29.0.31 } } }'),
+    ['6379 2', '6379 2\nsentinel monitor extra 172.29.0.31 6379 2'],
+  ]);
+  for (const pair of [versions, versions.toReversed()])
+    expect(rolloutTextOf(pair)).toMatch(/^Rollout not checked: a monitored master/);
 });
 
 describe('the baseline in git', () => {

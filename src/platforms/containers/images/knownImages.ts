@@ -73,7 +73,9 @@ function nonBitnamiImage(image: string): Image {
     name: image,
     ...defaults,
     server,
-    ...(server && !name.includes('redis/redis-stack') && declaresDataVolume(server) && { volumes: ['/data'] }),
+    ...(server &&
+      !name.includes('redis/redis-stack') &&
+      declaresDataVolume(server) && { volumes: ['/data'] }),
     isAlpine: tag.includes('alpine') || /(?:^|\/)(?:alpine|busybox)$/.test(name),
     environment: new Map(),
     steps: [],

@@ -18,7 +18,7 @@ import type { AdviceRow, Difference } from '../differences.ts';
 import type { UncheckedChange } from './changes/comparison.ts';
 import { keepsNoData } from './dataFiles.ts';
 import { downgrade, newAof } from './rolloutCauses.ts';
-import { type RolloutPlan, rolloutPlanOf } from './rolloutPlan.ts';
+import { type RolloutPlan, rolloutPlanOf, withoutRestarts } from './rolloutPlan.ts';
 import { type RolloutOptions, type SimulatedRollout, simulateRollout } from './simulateRollout.ts';
 import { type ChangeFacts, locateObstacle, uncheckedChangesOf } from './uncheckedChanges.ts';
 import type { Version } from './versions.ts';
@@ -108,7 +108,7 @@ function assumptionNotesOf({ old, next, replacements }: RolloutPlan): string[] {
 }
 
 function effectNotesOf(
-  { waiting }: RolloutPlan,
+  { waiting, replacements }: RolloutPlan,
   { unapplied }: SimulatedRollout,
   platform: PlatformName,
 ): string[] {
@@ -127,7 +127,7 @@ function effectNotesOf(
     ...(waiting.length === 0
       ? []
       : [
-          `Nothing re-creates ${formatList(waiting)}, because ${why}. The edit does not take effect before a restart, which was simulated one node at a time.`,
+          `Nothing re-creates ${formatList(waiting)}, because ${why}. The edit does not take effect before a restart${waiting[0]! in replacements ? ', which was simulated one node at a time' : ''}.`,
         ]),
   ];
 }
@@ -179,7 +179,9 @@ function describe(
   const nodes = Object.keys(plan.replacements);
   const platform = platformOf(plan.next);
   const method =
-    METHODS[plan.waiting.length === nodes.length && platform === 'containers' ? 'hosts' : platform];
+    METHODS[
+      nodes.every((node) => plan.waiting.includes(node)) && platform === 'containers' ? 'hosts' : platform
+    ];
   const cost = `${method} costs ${downtimeText(downtimeMs)}${downtimeMs ? ' in its worst run' : ''}`;
   const about = failed
     ? `${failed.failure!.text} after ${operationCaseText(failed, plan.old)}`
@@ -223,6 +225,11 @@ function rolloutOf(old: Version, base: Version, options: CheckOptions, folder: s
   if (Object.keys(plan.replacements).length === 0) return withUnchecked(UNNEEDED_ROLLOUT, unchecked);
   const simulated = simulateRollout(old, plan, options);
   if (simulated === null) return stoppedBy({ text: 'the baseline is not healthy before it' });
+  // A restart that nobody may do must not repair the rollout.
+  const unattended = isRegression(simulated) ? null : withoutRestarts(plan);
+  const early = unattended && simulateRollout(old, unattended, options);
+  if (early?.failed && (isRegression(early) || !simulated.failed))
+    return withUnchecked(describe(unattended!, early, base.path, folder), unchecked);
   const rollout = describe(plan, simulated, base.path, folder);
   if (simulated.failed) return withUnchecked(rollout, unchecked);
   return withUnchecked(

@@ -18,6 +18,7 @@ import { isForSwarm } from '../../../../input/compose/parser/swarm.ts';
 import { field } from '../../../../input/kubernetes/fields.ts';
 import { findManifests, isKustomization } from '../../../../input/kubernetes/manifestFiles.ts';
 import { parseManifests } from '../../../../input/kubernetes/objects.ts';
+import { configuredMastersOf, masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { toPlain } from '../../../../util/parsing/yamlTree.ts';
 import { filesOf } from '../changedLines.ts';
 import { changesChartPods } from './changes/chartChanges.ts';
@@ -170,12 +171,21 @@ function podPlanOf(
 const flagged = (nodes: readonly string[], replacement: Replacement): Update['replacements'] =>
   Object.fromEntries(nodes.map((node) => [node, replacement]));
 
+/** What the platform does by itself. Null if that is all of the plan, or nothing. */
+export function withoutRestarts(plan: RolloutPlan): RolloutPlan | null {
+  const own = Object.entries(plan.replacements).filter(([node]) => !plan.waiting.includes(node));
+  if (plan.waiting.length === 0 || own.length === 0) return null;
+  return { ...plan, replacements: Object.fromEntries(own) };
+}
+
 export function rolloutPlanOf(baseline: Version, target: Version): RolloutPlan | RolloutObstacle {
   const [before, after] = [baseline.scenario.deployment, target.scenario.deployment];
   if (baseline.omitsFailedNodes || target.omitsFailedNodes) return { text: 'a node does not start' };
   const [added, removed] = [nodesOnlyIn(after, before), nodesOnlyIn(before, after)];
   if (added.length > 0 && removed.length > 0)
     return { text: 'nodes are renamed, or added and removed at once' };
+  if ([masterGroupsOf, configuredMastersOf].every((listOf) => listOf(before).length !== listOf(after).length))
+    return { text: 'a monitored master is added or removed', lines: /monitor/i };
   const [old, next] = [withNodesOf(before, after), withNodesOf(after, before)];
   const obstacle = rolloutObstacleOf(old, next);
   if (obstacle !== null) return obstacle;

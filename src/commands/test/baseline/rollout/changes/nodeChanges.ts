@@ -28,7 +28,8 @@ function unlessRaised(before: string, after: string): string | null {
 const hasAllLines = (text: string, wanted: string): boolean =>
   wanted.split('\n').every((line) => line === '' || text.split('\n').includes(line));
 
-const eventClassesOf = (flags: string): string[] => flags.replace('A', () => 'g$lshzxetd').match(/[\w$]/g) ?? [];
+const eventClassesOf = (flags: string): string[] =>
+  flags.replace('A', () => 'g$lshzxetd').match(/[\w$]/g) ?? [];
 
 const harmless: Rule = () => null;
 
@@ -107,7 +108,9 @@ function whyUser(name: string, old: Node, node: Node): string | null {
       : rules;
   });
   if (before === undefined) return null;
-  return after !== undefined && onlyGrants(before, after) ? null : 'an application may still need the former login or permissions';
+  return after !== undefined && onlyGrants(before, after)
+    ? null
+    : 'an application may still need the former login or permissions';
 }
 
 /** A save can double the memory in use, and needs room for a second file. */
