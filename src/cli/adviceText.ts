@@ -127,6 +127,10 @@ function fixText(
   ].join(' ');
 }
 
+function versionText({ parts: [part], cured, replayed }: NonNullable<FailureAdvice['version']>): string {
+  return `${part!.cause}, and ${cured} of ${replayed} failing runs pass ${part!.ideal!.condition}. ${part!.text}.`;
+}
+
 /** Pairs of a label and its text. */
 export function adviceRows(advice: FailureAdvice, placementFix?: string): (readonly [string, string])[] {
   const [cause, cost] = [causeText(advice), costText(advice)];
@@ -134,6 +138,7 @@ export function adviceRows(advice: FailureAdvice, placementFix?: string): (reado
     ...(cause === undefined ? [] : [['Cause', capitalizeWord(cause).replace(/\.?$/, '.')] as const]),
     ['Fix', fixText(advice, placementFix)],
     ...(cost === '' ? [] : [['Cost', cost] as const]),
+    ...(advice.version ? [['Version', versionText(advice.version)] as const] : []),
   ];
 }
 
@@ -151,6 +156,7 @@ export function adviceJson({
   objections,
   downtimeCause,
   suspect,
+  version,
 }: FailureAdvice): object {
   return {
     repairs: repairs.map(({ text, cause, at, steps = [], move, alternatives }) => ({
@@ -177,6 +183,7 @@ export function adviceJson({
           curedRuns: suspect.evidence.cured,
         }),
     },
+    ...(version && { assumedVersion: versionText(version) }),
     failedChecksAfter: result && failedChecksOf(result),
     searchRuns,
     fixFlags,

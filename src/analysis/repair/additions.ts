@@ -35,7 +35,9 @@ export function additionsFor(
     planOf(each)?.operations.some(
       (operation) =>
         operation.do === 'set' &&
-        operation.settings.some(({ name }) => parts.some(({ ideal }) => ideal?.settings?.test(name))),
+        operation.settings.some(({ name }) =>
+          parts.some(({ ideal, setting }) => setting === name || ideal?.settings?.test(name)),
+        ),
     ) === true;
   const isReported = (each: RepairCandidate) =>
     findings.some(

@@ -18,6 +18,7 @@ import { lastingOutageCauseOf } from '../search/counterexampleCauses.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
+import { type FoundCause, findDecidingVersion } from './findCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
 import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
 import { type RepairCost, repairCostsOf } from './repairCosts.ts';
@@ -56,6 +57,8 @@ export interface FailureAdvice {
   readonly hasOtherCause: boolean;
   /** True if a built-in check fails, for which replays can show a cause. */
   readonly seeksCause: boolean;
+  /** Set if the version is assumed, and the failing runs pass on another. */
+  readonly version: FoundCause | null;
   /** Why writes never resume in a failing run. Only looked for if no repair or replay has shown a cause. */
   readonly outageCause?: string | undefined;
 }
@@ -110,6 +113,13 @@ function outageCauseIn({ summary }: RecordedSearch): string | undefined {
   return (
     (stopped?.counterexample && lastingOutageCauseOf(stopped.check, stopped.counterexample)) ?? undefined
   );
+}
+
+async function decidingVersionOf({ plan, summary }: RecordedSearch, base: Revision, trials: Trials) {
+  const run = summary.findings.find(
+    ({ verdict, check }) => verdict === 'falsified' && plan.questions.includes(check.name),
+  )?.counterexample;
+  return run && base.prepared() ? findDecidingVersion(base, { plan, index: run.index }, trials) : null;
 }
 
 const keepsData = ({ move, operations }: Repair): boolean =>
@@ -257,6 +267,7 @@ export async function adviseOnFailure(
       ? ['--fix', '--errors-only', ...(planned.repairs.some(isUnsafeRepair) ? ['--unsafe-fixes'] : [])]
       : null,
     suspect,
+    version: await decidingVersionOf(before, base, trials),
     hasOtherCause:
       suspect === null ? result !== null && !concernsDataLoss(repairs, findings) : isShownByReplay(suspect),
     outageCause: suspect === null && (repairs.length === 0 || !isCure) ? outageCauseIn(before) : undefined,

@@ -6,13 +6,21 @@ import { searchChanges } from '../../experiment/changeSearch.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import type { TestRun } from '../search/replayRun.ts';
 import {
+  assumedVersionPartsOf,
+  clientPartsOf,
   limitPartsOf,
   networkPartsOf,
   orderedStartOf,
   separatePartsOf,
   workloadPartsOf,
 } from './idealParts.ts';
-import { announcedNamesOf, type Remedy, structuralRemediesOf, unreadyNamesOf } from './remedies.ts';
+import {
+  announcedNamesOf,
+  outlierRemediesOf,
+  type Remedy,
+  structuralRemediesOf,
+  unreadyNamesOf,
+} from './remedies.ts';
 import type { Revision } from './revision.ts';
 import type { Trials } from './trials.ts';
 
@@ -23,6 +31,9 @@ export interface FoundCause {
   readonly replayed: number;
   readonly cured: number;
 }
+
+/** `threshold` must pass too, besides the built-in checks. */
+type FailingRun = TestRun & { readonly threshold?: string };
 
 /** Enough to confirm the cure of a race that is lost in about one run of five. */
 const MAX_REPETITIONS = 20;
@@ -47,14 +58,17 @@ function candidatesOf(revision: Revision): Remedy[][] {
     ...networkPartsOf(deployment),
     ...structural,
     ...orderedStartOf(deployment),
+    ...revision.read(() => outlierRemediesOf(context)),
   ];
   return [limitPartsOf(deployment), ...singles.map((each) => [each])].filter(({ length }) => length > 0);
 }
 
 /** A run is cured only if all its built-in checks pass. A change that clears some of them hides a symptom. */
-async function fails(revision: Revision, run: TestRun, trials: Trials): Promise<boolean> {
+async function fails(revision: Revision, run: FailingRun, trials: Trials): Promise<boolean> {
   const failed = await trials.failedChecks(revision, run);
-  return failed === null || failed.some((name) => run.plan.questions.includes(name));
+  return (
+    failed === null || failed.some((name) => name === run.threshold || run.plan.questions.includes(name))
+  );
 }
 
 /**
@@ -64,12 +78,12 @@ async function fails(revision: Revision, run: TestRun, trials: Trials): Promise<
 async function confirmCure(
   before: Revision,
   after: Revision,
-  run: TestRun,
+  run: FailingRun,
   trials: Trials,
 ): Promise<Omit<FoundCause, 'parts'> | null> {
   const others = trials.otherFailuresOf(run).slice(0, MAX_OTHER_RUNS);
   let [replayed, cured] = [0, 0];
-  const replay = async (each: TestRun): Promise<[number, number]> => {
+  const replay = async (each: FailingRun): Promise<[number, number]> => {
     const [old, now] = [await fails(before, each, trials), await fails(after, each, trials)];
     replayed += Number(old);
     cured += Number(old && !now);
@@ -90,8 +104,7 @@ async function confirmCure(
 }
 
 /** The search for the causes in one revision. Most failing runs share one, so those that are known come first. */
-function causeSearchOf(revision: Revision) {
-  const candidates = candidatesOf(revision);
+function causeSearchOf(revision: Revision, candidates: readonly Remedy[][]) {
   const all = candidates.flat();
   let failedSearches = 0;
   const revisions = new Map<string, Revision>();
@@ -101,7 +114,7 @@ function causeSearchOf(revision: Revision) {
     if (!revisions.has(key)) revisions.set(key, revision.withRemedies(parts));
     return revisions.get(key)!;
   };
-  return async (run: TestRun, trials: Trials): Promise<FoundCause | null> => {
+  return async (run: FailingRun, trials: Trials): Promise<FoundCause | null> => {
     for (const cause of known) if (!(await fails(revisionOf(cause.parts), run, trials))) return cause;
     if (failedSearches >= MAX_FAILED_SEARCHES) return null;
     const { found } = await searchChanges<Remedy, boolean>(
@@ -127,6 +140,26 @@ function causeSearchOf(revision: Revision) {
 /** Revisions that differ only in where they write further repairs share their search. */
 const searches = new WeakMap<Deployment, ReturnType<typeof causeSearchOf>>();
 
+const clientPartsIn = ({ plan: { space } }: TestRun): Remedy[][] =>
+  'base' in space ? clientPartsOf(space.base.scenario) : [];
+
+/** Most ideal parts shorten any outage, so only the client is tried for a missed threshold. */
+export const findSlowClient = (
+  revision: Revision,
+  run: FailingRun,
+  trials: Trials,
+): Promise<FoundCause | null> => causeSearchOf(revision, clientPartsIn(run))(run, trials);
+
+/** Null unless the version is assumed, and the run passes on another. */
+export function findDecidingVersion(
+  revision: Revision,
+  run: TestRun,
+  trials: Trials,
+): Promise<FoundCause | null> {
+  const sets = assumedVersionPartsOf(revision.prepared()!.scenario.deployment).map((each) => [each]);
+  return causeSearchOf(revision, sets)(run, trials);
+}
+
 /** Null if the run passes the built-in checks, or no part cures it. */
 export async function findCause(
   revision: Revision,
@@ -135,7 +168,8 @@ export async function findCause(
 ): Promise<FoundCause | null> {
   const deployment = revision.prepared()?.scenario.deployment;
   if (deployment === undefined || !(await fails(revision, run, trials))) return null;
-  if (!searches.has(deployment)) searches.set(deployment, causeSearchOf(revision));
+  if (!searches.has(deployment))
+    searches.set(deployment, causeSearchOf(revision, [...clientPartsIn(run), ...candidatesOf(revision)]));
   return trials.withoutEventLimit(() => searches.get(deployment)!(run, trials));
 }
 

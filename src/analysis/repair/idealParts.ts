@@ -2,14 +2,24 @@
 
 import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { defaultRedisConfig } from '../../../models/redis/config/config.ts';
+import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
+import { withServer } from '../../domain/deployment/changes/serverChange.ts';
 import { placeKeyOf, settingsOfNode, withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode, SizeLimit } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes, PodContainer } from '../../domain/deployment/platforms/kubernetes.ts';
-import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
-import { isAtLeast } from '../../domain/deployment/versions/versions.ts';
+import {
+  formatVersion,
+  SIMULATED_VERSION,
+  serverName,
+} from '../../domain/deployment/versions/serverVersion.ts';
+import { isAtLeast, seriesOf } from '../../domain/deployment/versions/versions.ts';
+import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { defectOf, type LintFinding } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { formatBytes } from '../../util/text/format.ts';
 import { proxyPartsOf } from './proxyRemedies.ts';
 import type { IdealWorld, Remedy } from './remedies.ts';
@@ -228,6 +238,49 @@ function versions({ redis }: Deployment): Remedy[] {
         apply: onServers((each) => ({ ...each, server: versionOf(newest) })),
       }),
     );
+}
+
+/** The versions to try where the input names none. They qualify a result, whatever its cause. */
+export function assumedVersionPartsOf(deployment: Deployment): Remedy[] {
+  if (nodesOf(deployment).some(({ server }) => server !== undefined)) return [];
+  return [[], [6, 2]].map((version) => {
+    const server = seriesOf({ product: 'redis', version });
+    return partOf('versions', {
+      cause: `${formatVersion(SIMULATED_VERSION)} is only assumed`,
+      at: fileStart(''),
+      text: `State your version, as in --change server=${serverName(server)}`,
+      condition: `on ${formatVersion(server)}`,
+      rules: [],
+      apply: (each) => ({ deployment: each, ...withServer(each, serverName(server)) }).deployment,
+    });
+  });
+}
+
+/** Sets with one part for each client library: its recommended options, and at last the generic client. They act through `withDeployment`. */
+export function clientPartsOf({ clients }: Scenario): Remedy[][] {
+  const users = groupBy(
+    clients.filter(({ library }) => library),
+    ({ library }) => JSON.stringify(library),
+  );
+  const sets = ([0, 1, 'generic'] as const).map((change) =>
+    [...users.values()].flatMap((own): Remedy | [] => {
+      const library = own[0]!.library!;
+      const label = libraryLabel(library);
+      const changes = Object.fromEntries(own.map(({ name }) => [name, change]));
+      const part = {
+        cause: `the client, ${label} with ${hasDefaultOptions(library) ? 'its default' : 'your'} options, does not reach the master in time`,
+        at: fileStart(''),
+        apply: (each: Deployment) => withIdeal(each, { clients: { ...each.ideal?.clients, ...changes } }),
+      };
+      if (change === 'generic') {
+        const text = `Check the logins and timeouts of ${label}. It must ask the Sentinels again after an error`;
+        return partOf('client', { ...part, text, condition: 'with the generic client', rules: [] });
+      }
+      const fix = clientFixesOf(own[0]!)[change];
+      return fix ? { ...part, text: `Give ${label} the options ${fix.text}`, repairs: [] } : [];
+    }),
+  );
+  return sets.filter(({ length }) => length > 0);
 }
 
 const PROBE_EFFECTS = {

@@ -14,7 +14,7 @@ import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
 import { symptomsOfCounterexample } from '../verdict/testSymptoms.ts';
-import { type FoundCause, findCause, findingsAbout } from './findCause.ts';
+import { type FoundCause, findCause, findingsAbout, findSlowClient } from './findCause.ts';
 import type { Remedy } from './remedies.ts';
 import type { Revision } from './revision.ts';
 import type { Trials } from './trials.ts';
@@ -79,8 +79,13 @@ export async function remainingCauseOf(
   const failed = summary.findings.flatMap(({ verdict, check, counterexample: run }) =>
     verdict === 'falsified' && run !== null ? { check, run } : [],
   );
-  for (const { run } of failed.toSorted((a, b) => a.run.index - b.run.index)) {
-    const evidence = trials && (await findCause(revision, { plan, index: run.index }, trials));
+  for (const { check, run } of failed.toSorted((a, b) => a.run.index - b.run.index)) {
+    const failing = { plan, index: run.index };
+    const evidence =
+      trials &&
+      ((await findCause(revision, failing, trials)) ??
+        (check.requirement &&
+          (await findSlowClient(revision, { ...failing, threshold: check.name }, trials))));
     if (evidence)
       return { defects: evidence.parts.map((part) => defectOfPart(part, revision, run)), evidence };
   }

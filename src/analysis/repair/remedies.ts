@@ -1,5 +1,6 @@
 /** Changes that may cure a failed run or operation. They act in memory, so they can be tried on any kind of input. */
 
+import { saferAlternativeTo } from '../../domain/deployment/changes/tradeOffs.ts';
 import { withNodeSettings } from '../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
@@ -16,7 +17,7 @@ import {
   type RepairId,
   withRepair,
 } from '../../input/lint/repairs/repair.ts';
-import { revertRepairs } from '../../input/lint/repairs/reverts.ts';
+import { outlierRepairs, revertRepairs } from '../../input/lint/repairs/reverts.ts';
 import { tableRepairs } from '../../input/lint/repairs/table.ts';
 import { isScriptedNode } from '../../simulation/run/scriptedNodes.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
@@ -32,6 +33,7 @@ export interface IdealWorld {
     | 'versions'
     | 'probes'
     | 'proxy'
+    | 'client'
     | 'dns'
     | 'addresses'
     | 'start-order'
@@ -49,6 +51,8 @@ export interface Remedy extends Pick<Repair, 'text' | 'cause' | 'at' | 'steps' |
   readonly repairs: readonly RepairCandidate[];
   /** If set, `apply` makes the world ideal, and `text` is advice that has not been tried. */
   readonly ideal?: IdealWorld;
+  /** The one setting that it changes. */
+  readonly setting?: string;
   /** Edits the file of `at`, before it is read again. */
   readonly editFile?: (text: string) => string;
   apply(deployment: Deployment): Deployment;
@@ -292,6 +296,14 @@ function settingRemedies(context: LintContext, candidates: readonly RepairCandid
       : [];
   });
 }
+
+/** Gives one node the value of its peers. A safety setting is no cause merely because the others lack it. */
+export const outlierRemediesOf = (context: LintContext): Remedy[] =>
+  outlierRepairs(context).flatMap(({ setting, contrast, candidate }) =>
+    settingRemedies(context, [candidate])
+      .filter(({ move }) => saferAlternativeTo(move) === undefined)
+      .map((each) => ({ ...each, setting, cause: `${each.cause}, ${contrast}` })),
+  );
 
 /** The changes of volumes, addresses and start conditions. The likeliest cause comes first. */
 export function structuralRemediesOf(context: LintContext, deployment: Deployment): Remedy[] {

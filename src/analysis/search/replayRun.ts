@@ -2,6 +2,7 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
+import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { failoverTo } from '../../experiment/runner/firstFailovers.ts';
@@ -25,24 +26,30 @@ export const REPETITION_SEED = 100_000;
 
 const IDEAL_BYTES_PER_SECOND = 10 * 2 ** 30;
 
+function idealClientOf(client: ClientPlan, { ideal }: Deployment): ClientPlan {
+  const { library: _, ...generic } = client;
+  const change = ideal?.clients?.[client.name];
+  const fix = typeof change === 'number' ? clientFixesOf(client)[change] : undefined;
+  const changed = change === 'generic' ? generic : (fix?.client ?? client);
+  const { sentinelLogin: __, ...anonymous } = changed;
+  return ideal?.logins ? { ...anonymous, user: null, password: null } : changed;
+}
+
 /** Clients follow the deployment: without their proxy they go, and without passwords they do not log in. */
 export function withDeployment(base: PreparedRun, deployment: Deployment): PreparedRun {
   const { scenario } = base;
   const lacksProxy = ({ connect }: ClientPlan) =>
     proxyNamed(scenario.deployment, connect) !== undefined && proxyNamed(deployment, connect) === undefined;
-  const clients = scenario.clients
-    .filter((each) => !lacksProxy(each))
-    .map((each) => {
-      const { sentinelLogin: _, ...client } = each;
-      return deployment.ideal?.logins ? { ...client, user: null, password: null } : each;
-    });
+  const follow = (clients: readonly ClientPlan[]) =>
+    clients.filter((each) => !lacksProxy(each)).map((each) => idealClientOf(each, deployment));
   const { bandwidth, withoutWait } = deployment.ideal ?? {};
   return {
     ...base,
+    ...(base.namedFaultClients && { namedFaultClients: follow(base.namedFaultClients) }),
     scenario: {
       ...scenario,
       deployment,
-      clients,
+      clients: follow(scenario.clients),
       ...(bandwidth && { network: { ...scenario.network, bandwidthBytesPerSecond: IDEAL_BYTES_PER_SECOND } }),
       ...(withoutWait && { workload: { ...scenario.workload, waitReplicas: 0 } }),
     },

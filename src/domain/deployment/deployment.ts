@@ -256,6 +256,8 @@ export interface Deployment {
     /** The links carry any load. */
     readonly bandwidth?: true;
     readonly withoutWait?: true;
+    /** By the name of a client: the index of the change of `clientFixesOf` that it has, or the generic client in its place. */
+    readonly clients?: Readonly<Record<string, number | 'generic'>>;
   };
   /** Set if container commands run during the simulation. The nodes show the result of their first start. */
   readonly containerSetup?: ContainerSetup;

@@ -11,7 +11,7 @@ import {
   type ServerVersion,
 } from '../versions/serverVersion.ts';
 import { introducedIn, supportsName } from '../versions/versionSupport.ts';
-import { applyVersionDefaults } from '../versions/versions.ts';
+import { applyVersionDefaults, serverHas } from '../versions/versions.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 
 /** The name of the setting in `--change` and `--vary`. */
@@ -46,6 +46,8 @@ function withVersion(
   const [before, explicit] = [defaultsOf(node.server), explicitDirectives(node, lines)];
   for (const [name, value] of defaultsOf(server))
     if (value !== before.get(name) && !explicit.includes(name)) setDirective(config, name, [value]);
+  if (explicit.includes('bind') && !serverHas(server, 'protectedModeDespiteBind'))
+    config.protectedMode = false;
   return { ...node, config, server };
 }
 

@@ -77,9 +77,12 @@ function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | 
   };
 }
 
+const settingNamesOf = (all: readonly NodeDraft[]): string[] => [
+  ...new Set(all.flatMap(({ node }) => [...settingsOfNode(node).keys()])),
+];
+
 function revertsAmong(all: readonly NodeDraft[]): { size: number; candidate: RepairCandidate }[] {
-  const names = new Set(all.flatMap(({ node }) => [...settingsOfNode(node).keys()]));
-  return [...names].flatMap((name) => {
+  return settingNamesOf(all).flatMap((name) => {
     const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(name);
     const having = all.filter((each) => valueOn(each) !== undefined);
     const groups = [...groupBy(having, valueOn).values()];
@@ -105,4 +108,27 @@ export function revertRepairs(context: LintContext): RepairCandidate[] {
     .flatMap(({ servers, sentinels }) => [...revertsAmong(servers), ...revertsAmong(sentinels)])
     .sort((a, b) => a.size - b.size)
     .map(({ candidate }) => candidate);
+}
+
+/** The settings in which one node differs from all its peers, of which there are two or more. `contrast` gives their value. */
+export function outlierRepairs(
+  context: LintContext,
+): { setting: string; contrast: string; candidate: RepairCandidate }[] {
+  const kinds = repairScopesOf(context).flatMap(({ servers, sentinels }): (readonly NodeDraft[])[] => [
+    servers,
+    sentinels,
+  ]);
+  return kinds.flatMap((all) =>
+    settingNamesOf(all).flatMap((setting) => {
+      const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(setting);
+      const [odd = [], peers = [], third] = [...groupBy(all, valueOn).values()].sort(
+        (a, b) => a.length - b.length,
+      );
+      if (odd.length !== 1 || peers.length < 2 || third || PER_NODE_SETTING.test(setting)) return [];
+      const value = valueOn(peers[0]!);
+      if (setting === 'replicaof' || (value === undefined && NEVER_REMOVED.test(setting))) return [];
+      const contrast = `${value === undefined || SECRET.test(setting) ? 'unlike' : `but ${value}`} on its peers`;
+      return { setting, contrast, candidate: revertOf(setting, odd, value === undefined ? null : peers[0]!) };
+    }),
+  );
 }
