@@ -128,6 +128,8 @@ export interface Finding<Point = string> {
    */
   readonly ahead: RunPrediction | null;
   readonly toChange: readonly string[];
+  /** Only set for the finding with the worst harm of a simulated run. */
+  readonly cause?: string;
   /** A summary of what prevented the failover. Only set for `no-failover`. */
   readonly obstacle?: string;
   /** Set for a simulated finding that is worse than lost writes and write downtime. */
@@ -197,6 +199,12 @@ export interface TriedFix {
   readonly effects: readonly Effect[];
   /** A cost that the run does not show. */
   readonly tradeOff?: string;
+  /** The weakness that it removes. */
+  readonly cause?: string;
+  /** Where it fails: with a shorter or a longer fault, or with one server down. */
+  readonly limit?: string;
+  /** Set for what an operator can do during this incident. It does not prevent the next one. */
+  readonly isImmediate?: true;
 }
 
 export interface Explanation {

@@ -222,7 +222,9 @@ function notDetected(incidentContext: IncidentContext): Obstacle {
     incident.from,
     incident.until ?? evidence.document.durationMs,
   );
-  if (loads.some(({ node }) => node === incident.host)) {
+  const outageMs = (incident.until ?? Infinity) - incident.from;
+  const isShort = groups.some(({ numbers }) => outageMs < (numbers.downAfterMs ?? 0));
+  if (!isShort && loads.some(({ node }) => node === incident.host)) {
     return {
       summary: 'Sentinel treats a master that is loading its data as available',
       steps,

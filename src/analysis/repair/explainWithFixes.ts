@@ -1,20 +1,21 @@
 /** Explains a run with its files at hand: with the defect that fits it, and the fixes that a replay has confirmed. */
 
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { explainRun } from '../explain/explain.ts';
-import type { Explanation, Finding, FindingKind, TriedFix } from '../explain/explanation.ts';
+import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import { findFixes } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import { triedFixText } from '../explain/fixes/fixText.ts';
 import { outlookAfterDuration } from '../explain/fixes/outlook.ts';
 import { type Replay, replay } from '../explain/fixes/replay.ts';
 import { rankFindings } from '../explain/ranking.ts';
 import { likelyCauseOfRun } from '../verdict/likelyCause.ts';
+import { adviseOnRun } from './adviseOnRun.ts';
 import { withReplayedFix } from './replayFileFix.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
@@ -49,18 +50,25 @@ function failedStartFindings({ scenario }: PreparedRun): Finding[] {
   }));
 }
 
-/** The finding whose `toChange` lists the fix. `ranked` has the most important first. */
-function ownerOf({ aim, client }: TriedFix, ranked: readonly Finding[]): Finding | undefined {
-  const kinds: readonly FindingKind[] = LOSS_FIGURES.includes(aim)
-    ? ['lost-dataset', 'lost-writes']
-    : aim === 'fullResyncs'
-      ? ['replication']
-      : client === undefined
-        ? ['no-failover', 'failover']
-        : ['waited', 'refused-writes'];
-  return (
-    ranked.find(({ kind, subject }) => kinds.includes(kind) && (client ?? subject) === subject) ?? ranked[0]
-  );
+/** An outage that outlasts a failover by more than this is told by the finding about the client. */
+const CLIENT_DELAY_MS = 5000;
+
+/** The finding that tells of the figure. `ranked` has the most important first. */
+function ownerOf(
+  { aim, client }: Pick<TriedFix, 'aim' | 'client'>,
+  ranked: readonly Finding[],
+  { document }: Replay,
+): Finding | undefined {
+  const downtime = writeDowntimeOf(document, client);
+  const [from, to] = downtime?.gap ?? [0, 0];
+  const fitOf = ({ kind, subject, at, until }: Finding): number => {
+    if (LOSS_FIGURES.includes(aim)) return ['lost-writes', 'lost-dataset', 'cause'].indexOf(kind);
+    if (aim === 'fullResyncs') return Number(kind === 'replication');
+    const overlapMs = Math.max(1, Math.min(to, until ?? to) - Math.max(from, at));
+    if (kind === 'failover' || kind === 'no-failover') return client ? 0 : overlapMs + CLIENT_DELAY_MS;
+    return kind !== 'lost-writes' && subject === (client ?? downtime?.client.name) ? overlapMs : 0;
+  };
+  return ranked.toSorted((a, b) => fitOf(b) - fitOf(a))[0];
 }
 
 export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Reload): Explanation {
@@ -83,17 +91,21 @@ export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Re
   const hasDefect =
     findings.some((each) => 'lasting' in each && (prepared.isDeployment || each.lasting?.isFixConfirmed)) ||
     (prepared.isDeployment && causes.length > 0);
-  const { fixes, failedTries } = hasDefect
+  const { fixes, failedTries, cause } = hasDefect
     ? { fixes: [], failedTries: 0 }
-    : findFixes(original, reload, causes.length > 0);
+    : adviseOnRun(original, reload, causes.length > 0);
   const ranked = rankFindings(findings, explanation.durationMs);
   const outlook = outlookAfterDuration(prepared, original.document);
   return {
     ...explanation,
-    findings: findings.map((each) => ({
-      ...each,
-      toChange: [...fixes.filter((fix) => ownerOf(fix, ranked) === each).map(triedFixText), ...each.toChange],
-    })),
+    findings: findings.map((each) => {
+      const own = cause && ownerOf(cause, ranked, original) === each ? cause : undefined;
+      const tried = fixes.filter((fix) => ownerOf(fix, ranked, original) === each).map(triedFixText);
+      // The fix of a defect stays first.
+      const toChange =
+        each.kind === 'cause' ? [...each.toChange, ...tried] : [own?.fix ?? [], tried, each.toChange].flat();
+      return { ...each, ...(own && { cause: own.text }), toChange };
+    }),
     result: [...figuresText(figuresOf(original), original.document), ...(outlook === null ? [] : [outlook])],
     fixes,
     failedTries,

@@ -43,7 +43,7 @@ const MAX_PARTS = 2;
 const MAX_FAILED_SEARCHES = 2;
 
 /** The sets of parts to replay. The more specific a part is, the earlier it comes. */
-function candidatesOf(revision: Revision): Remedy[][] {
+export function candidatesOf(revision: Revision): Remedy[][] {
   const { context } = revision;
   const { deployment } = revision.prepared()!.scenario;
   const unready = unreadyNamesOf(context);

@@ -54,10 +54,10 @@ function interruptedLoadIn({ prepared, seed }: Counterexample): Defect | null {
 }
 
 /** The run or a finding may know more than the part that has cured the run. */
-function defectOfPart(part: Remedy, revision: Revision, run: Counterexample): Defect {
+export function defectOfPart(part: Remedy, revision: Revision, run?: Counterexample): Defect {
   const [finding] = findingsAbout(part, revision);
   return (
-    (part.ideal?.id === 'probes' ? interruptedLoadIn(run) : null) ??
+    (run && part.ideal?.id === 'probes' ? interruptedLoadIn(run) : null) ??
     (finding ? defectOfFinding(finding) : { cause: part.cause, at: part.at, fix: `${part.text}.` })
   );
 }

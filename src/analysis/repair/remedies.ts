@@ -156,7 +156,7 @@ function restartPolicyRepairOf(context: LintContext): Repair | null {
   const lacksAof = manual.some(({ node }) => node.kind === 'redis' && !node.config.appendonly);
   return {
     cause: `Docker does not start ${nodes[0]} after a reboot`,
-    text: `Set restart: unless-stopped on ${formatList(nodes)}${lacksAof ? ', but enable the AOF first, as a master that restarts at once can empty its replicas' : ''}`,
+    text: `Set restart: unless-stopped on ${formatList(nodes)}${lacksAof ? ', but enable the AOF first (with CONFIG SET), as a master that restarts at once can empty its replicas' : ''}`,
     at: manual[0]!.node.at,
     operations: [{ do: 'restart-policy', nodes }],
   };

@@ -1,7 +1,6 @@
 /** Replays a run with the edit of the files that `check` gives for a defect. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
 import {
@@ -18,19 +17,25 @@ import type { Reload } from '../explain/fixes/fix.ts';
 import { type Replay, replay } from '../explain/fixes/replay.ts';
 import { deploymentSource, Revision } from './revision.ts';
 
-/** Null if the defect has no repair that can be applied. */
-function withRepairedFiles(prepared: PreparedRun, { rule, at }: PermanentProblem, reload: Reload) {
+/** Null if the run has no files. */
+export function revisionOf(prepared: PreparedRun, reload: Reload): Revision | null {
   const context = lintContextOf(prepared);
-  if (context === null) return null;
-  const findings = lintDeployment(context).findings.filter((each) => each.rule.id === rule);
-  const finding =
-    findings.find((each) => each.at.file === at.file && each.at.line === at.line) ?? findings[0];
   const source = {
     ...deploymentSource(prepared.path, prepared.reading ?? {}),
     prepare: () => reload([]),
     edits: 'memory',
   } as const;
-  const base = new Revision(source, context, { loaded: () => prepared });
+  return context && new Revision(source, context, { loaded: () => prepared });
+}
+
+/** Null if the defect has no repair that can be applied. */
+function withRepairedFiles(prepared: PreparedRun, { rule, at }: PermanentProblem, reload: Reload) {
+  const base = revisionOf(prepared, reload);
+  if (base === null) return null;
+  const { context } = base;
+  const findings = base.findings().filter((each) => each.rule.id === rule);
+  const finding =
+    findings.find((each) => each.at.file === at.file && each.at.line === at.line) ?? findings[0];
   const all = finding?.repairs ?? [];
   // Beside another repair, more nodes are only an alternative.
   const edits = all.filter(

@@ -9,7 +9,8 @@ import { decisiveSteps, rankFindings } from '../../analysis/explain/ranking.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
-import { bodyLines, type Note, notesOf, titleLines } from './findingText.ts';
+import { bodyLines, notesOf, titleLines } from './findingText.ts';
+import type { Note } from './fixLines.ts';
 import { type Clock, clockOf } from './logCoverageText.ts';
 
 function nothingFound({ logs, replies }: Explanation): string {
@@ -28,7 +29,7 @@ export function explanationText(explanation: Explanation, paint: Paint): string 
     .map((finding) =>
       [
         ...titleLines(finding, paint),
-        ...bodyLines(finding.steps, notesOf(finding), paint, clockOf(explanation)),
+        ...bodyLines(finding.steps, notesOf(finding, explanation.fixes), paint, clockOf(explanation)),
       ].join('\n'),
     )
     .join('\n\n');
@@ -130,7 +131,11 @@ export function summaryLines(explanation: Explanation, maxLines: number, paint: 
   const { findings, durationMs } = explanation;
   if (findings.length === 0) return [nothingFound(explanation)];
   const blocks = rankFindings(findings, durationMs).map(
-    (finding): Block => ({ finding, notes: notesOf(finding), question: explanation.question }),
+    (finding): Block => ({
+      finding,
+      notes: notesOf(finding, explanation.fixes),
+      question: explanation.question,
+    }),
   );
   const shown = new Set<Part>([blocks[0]!]);
   const texts = new Set<string>();
@@ -141,6 +146,15 @@ export function summaryLines(explanation: Explanation, maxLines: number, paint: 
         .map((block) => blockLines(block, shown, paint, clockOf(explanation))),
       omittedLines(blocks, shown).map(paint.dim),
     ].flatMap((lines, index) => (index === 0 || lines.length === 0 ? lines : ['', ...lines]));
+  // What replays have shown gets its space first, with the title of its finding.
+  for (const block of blocks) {
+    const count = block.notes.findLastIndex(({ options }) => options) + 1 || (block.finding.cause ? 2 : 0);
+    for (const note of block.notes.slice(0, count)) {
+      const added = [block, note].filter((part) => !shown.has(part));
+      for (const part of added) shown.add(part);
+      if (render().length > maxLines) for (const part of added) shown.delete(part);
+    }
+  }
   for (const [block, part] of partsByPriority(blocks.slice(0, MAX_FINDINGS))) {
     const text = 'finding' in part ? null : textOf(part);
     // A finding never appears without the more important ones, nor a step without its title.

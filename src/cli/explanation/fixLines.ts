@@ -1,25 +1,48 @@
-/** The fixes of an incident on the screens of `run` and `explain`. */
+/** The cause and the fixes of an incident on the screens of `run` and `explain`. */
 
 import type { TriedFix } from '../../analysis/explain/explanation.ts';
-import { fixOptionsText, triedFixText } from '../../analysis/explain/fixes/fixText.ts';
+import type { FoundFixes } from '../../analysis/explain/fixes/findFixes.ts';
+import { triedFixText } from '../../analysis/explain/fixes/fixText.ts';
 import { capitalizeWord, pluralize } from '../../util/text/format.ts';
+import { shellCommand } from '../../util/text/shellCommand.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { LABEL_WIDTH } from '../footer.ts';
 
-const WIDTH = PAGE_WIDTH - LABEL_WIDTH;
-
-function linesOf(fix: TriedFix): string[] {
-  const lines = wrapKeepingUnits(`${capitalizeWord(triedFixText(fix))}.`, WIDTH);
-  const options = fixOptionsText(fix);
-  if (options === '') return lines;
-  // The options are never wrapped, so that they can be copied.
-  const last = `${lines.at(-1)} Try ${options}`;
-  return last.length <= WIDTH ? lines.with(-1, last) : [...lines, `Try ${options}`];
+/** A labelled sentence about a finding. */
+export interface Note {
+  readonly label: 'Cause:' | 'Follows:' | 'Fix:' | 'Now:' | 'No fix' | 'Outlook:' | 'Unknown:';
+  readonly text: string;
+  /** Set for a replayed fix: the arguments that apply it. */
+  readonly options?: readonly string[];
 }
 
-/** The lines of each fix, the best first. */
-export function fixBlocks(fixes: readonly TriedFix[], failedTries: number): string[][] {
-  if (fixes.length > 0) return fixes.map((fix) => withLabelColumn('Fix:', linesOf(fix), LABEL_WIDTH));
-  const text = `${pluralize(failedTries, 'change was', 'changes were')} replayed, and none clearly helps.`;
-  return failedTries === 0 ? [] : [withLabelColumn('No fix', [text], LABEL_WIDTH)];
+export const fixNote = (fix: TriedFix): Note => ({
+  label: fix.isImmediate ? 'Now:' : 'Fix:',
+  text: `${capitalizeWord(triedFixText(fix))}.`,
+  options: fix.options,
+});
+
+export function noteLines({ text, options = [] }: Omit<Note, 'label'>, width: number): string[] {
+  const lines = wrapKeepingUnits(text, width);
+  if (options.length === 0) return lines;
+  // The options are never wrapped, so that they can be copied.
+  const hint = `Try ${shellCommand(options)}`;
+  const last = `${lines.at(-1)} ${hint}`;
+  return last.length <= width ? lines.with(-1, last) : [...lines, hint];
+}
+
+/** The rows of the cause and of each fix. `isFirst` marks the first with its label. */
+export function fixRows({ cause, fixes, failedTries }: FoundFixes): { lines: string[]; isFirst: boolean }[] {
+  const noteOf = (label: Note['label'], text?: string | false): Note[] =>
+    text ? [{ label, text: `${text}.` }] : [];
+  const tries = pluralize(failedTries, 'change was', 'changes were');
+  return [
+    ...noteOf('Cause:', cause?.text),
+    ...noteOf('Fix:', cause?.fix),
+    ...fixes.map(fixNote),
+    ...noteOf('No fix', failedTries > 0 && `${tries} replayed, and none clearly helps`),
+  ].map((note, index, all) => ({
+    lines: withLabelColumn(note.label, noteLines(note, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+    isFirst: all[index - 1]?.label !== note.label,
+  }));
 }

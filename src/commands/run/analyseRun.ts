@@ -7,10 +7,10 @@ import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
-import { findFixes } from '../../analysis/explain/fixes/findFixes.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
 import { replay } from '../../analysis/explain/fixes/replay.ts';
+import { adviseOnRun } from '../../analysis/repair/adviseOnRun.ts';
 import { withReplayedFix } from '../../analysis/repair/replayFileFix.ts';
 import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
@@ -107,7 +107,7 @@ export function analyseRun(
     noFailover,
     likelyCause: likelyCause && withReplayedFix(likelyCause, original(), reload),
     replayNotes: replayNotesOf(prepared, result.document, original),
-    fixes: () => (needsFixes ? findFixes(original(), reload, likelyCause !== null) : null),
+    fixes: () => (needsFixes ? adviseOnRun(original(), reload, likelyCause !== null) : null),
     outlook: outlookAfterDuration(prepared, result.document),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),

@@ -30,6 +30,9 @@ export const LOSS_FIGURES: readonly FigureName[] = [
   'lostLoadBytes',
 ];
 
+export const isSameHarm = (a: FigureName, b: FigureName): boolean =>
+  LOSS_FIGURES.includes(a) === LOSS_FIGURES.includes(b);
+
 export interface Figure {
   readonly value: number;
   /** Set if the outage lasts to the end of the run. */
@@ -101,7 +104,9 @@ export function clearlyImproves(name: FigureName, before: Figures, after: Figure
   return (
     now !== null &&
     differenceIn(name, before, after) === 'better' &&
-    sizeOf(now) <= MAX_REMAINING_SHARE * sizeOf(old)
+    sizeOf(now) <= MAX_REMAINING_SHARE * sizeOf(old) &&
+    // An open outage might have ended just after the run.
+    now.value < old!.value
   );
 }
 

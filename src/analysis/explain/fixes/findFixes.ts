@@ -1,9 +1,13 @@
 /** Replays an incident with each fix that may suit it, and keeps those that clearly help. */
 
-import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
+import {
+  briefTradeOff,
+  saferAlternativeTo,
+  withPrecaution,
+} from '../../../domain/deployment/changes/tradeOffs.ts';
 import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
-import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
+import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
 import { searchChangesSync, type Tried } from '../../../experiment/changeSearch.ts';
@@ -13,19 +17,29 @@ import type { TriedFix } from '../explanation.ts';
 import {
   clearlyImproves,
   differenceIn,
+  type Effect,
   effectsOf,
+  effectsText,
   FIGURE_NAMES,
   type FigureName,
   type Figures,
   figuresOf,
+  isSameHarm,
   LOSS_FIGURES,
   sizeOf,
   unitOf,
 } from './figures.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { type Replay, replay } from './replay.ts';
-import { clientFixes, downtimeFixes, lossFixes, resyncFixes } from './settingFixes.ts';
+import {
+  clientFixes,
+  downtimeFixes,
+  lossFixes,
+  resyncFixes,
+  unnecessaryFailoverFixes,
+} from './settingFixes.ts';
 import { outageFixes, plannedFailoverFixes, startOrderFixes } from './timelineFixes.ts';
+import { type Variant, variantsOf, withSharedFaults } from './variants.ts';
 
 const MAX_FIXES = 3;
 /** A fix is confirmed on so many other seeds that show the same harm, out of the next `SEARCHED_SEEDS`. */
@@ -37,7 +51,16 @@ const MIN_TRIED = 4;
 /** A crash can lose the writes in flight, whatever the settings are. */
 const MINOR_LOSS_WRITES = 3;
 
+export interface RunCause {
+  /** The figure that it explains. */
+  readonly aim: FigureName;
+  readonly text: string;
+  /** Its own advice, which no option applies. */
+  readonly fix?: string;
+}
+
 export interface FoundFixes {
+  readonly cause?: RunCause;
   /** The best first. */
   readonly fixes: readonly TriedFix[];
   /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
@@ -51,6 +74,7 @@ interface Trial {
   readonly after: Figures;
   /** The most important figure that the fix clearly improves. */
   readonly aim: FigureName;
+  readonly limit?: string | undefined;
 }
 
 function* candidatesOf(run: Replay): Generator<Fix> {
@@ -58,6 +82,7 @@ function* candidatesOf(run: Replay): Generator<Fix> {
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
   if (hasAnyLoss && canEdit) yield* [...startOrderFixes(run), ...plannedFailoverFixes(run)];
+  yield* unnecessaryFailoverFixes(run);
   if (hasAnyLoss) yield* lossFixes(run);
   yield* clientFixes(run);
   if (canEdit) yield* outageFixes(run);
@@ -79,12 +104,17 @@ export function endsWorse(original: Replay, fixed: Replay): boolean {
   return statesOf(fixed).some((isBad, index) => isBad && !before[index]);
 }
 
-const hasLoss = (figures: Figures): boolean =>
-  LOSS_FIGURES.some((name) => sizeOf(figures[name]) > MINOR_LOSS_WRITES);
+/** True for more than an ordinary failover costs. */
+function isSerious(name: FigureName, run: Replay): boolean {
+  const size = sizeOf(figuresOf(run)[name]);
+  if (unitOf(name) === 'ms') return size > promptFailoverMs(run.prepared.scenario.deployment);
+  return size > (LOSS_FIGURES.includes(name) ? MINOR_LOSS_WRITES : 0);
+}
 
-/** True for more downtime than an ordinary failover costs. */
-const hasLongOutage = (figures: Figures, { prepared }: Replay): boolean =>
-  sizeOf(figures.downtimeMs) > promptFailoverMs(prepared.scenario.deployment);
+const hasLoss = (run: Replay): boolean => LOSS_FIGURES.some((name) => isSerious(name, run));
+
+export const worstHarmOf = (run: Replay): FigureName | undefined =>
+  ([...LOSS_FIGURES, 'downtimeMs', 'failedSteps'] as const).find((name) => isSerious(name, run));
 
 function compareTrials(a: Trial, b: Trial): number {
   const [first, second] = [figuresOf(a.run), figuresOf(b.run)];
@@ -100,7 +130,9 @@ function compareTrials(a: Trial, b: Trial): number {
  * is does not count if only this fix shortens a long outage.
  */
 function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolean {
-  const isNeeded = hasLongOutage(before, run) && !clearlyImproves(aim, other.before, other.after);
+  const isNeeded =
+    sizeOf(before.downtimeMs) > promptFailoverMs(run.prepared.scenario.deployment) &&
+    !clearlyImproves(aim, other.before, other.after);
   return (
     !LOSS_FIGURES.includes(aim) &&
     LOSS_FIGURES.some(
@@ -112,11 +144,11 @@ function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolea
   );
 }
 
-function triedFixOf({ fix, run, before, after, aim }: Trial): TriedFix {
-  const { text, move, tradeOff, entry, client } = fix;
+function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
+  const { text, cause, isImmediate, move, tradeOff, entry, client } = fix;
   const cost = move ? briefTradeOff(move).slice(0, -1) : tradeOff && `Trade-off: ${tradeOff}`;
   return {
-    text,
+    text: withPrecaution(text, fix.change ?? []),
     options: optionsOf(fix),
     ...(entry && { entry }),
     ...(client && { client: client.name }),
@@ -126,15 +158,20 @@ function triedFixOf({ fix, run, before, after, aim }: Trial): TriedFix {
       ({ figure }) => figure !== 'fullResyncs' || figure === aim || run.datasetKeys > 0,
     ),
     ...(cost && { tradeOff: cost }),
+    ...(cause && { cause }),
+    ...(limit && { limit }),
+    ...(isImmediate && { isImmediate }),
   };
 }
 
-class FixSearch {
+/** `original` is the replay of the incident as it is. */
+export class FixSearch {
   readonly #original: Replay;
   readonly #reload: Reload;
   readonly #seed: number;
   /** The incident as it is, with the following seeds. */
   readonly #others: readonly (() => Replay)[];
+  readonly #variants: readonly (Variant & { unfixed(): Replay })[];
   #events = 0;
   triedCount = 0;
 
@@ -145,21 +182,69 @@ class FixSearch {
     this.#others = Array.from({ length: SEARCHED_SEEDS }, (_, index) =>
       lazy(() => replay(original.prepared, this.#seed + 1 + index)),
     );
+    this.#variants = variantsOf(original.prepared).map((variant) => ({
+      ...variant,
+      unfixed: lazy(() => this.#replay(variant.apply(original.prepared))),
+    }));
+  }
+
+  #replay(prepared: PreparedRun): Replay {
+    const run = replay(prepared, this.#seed, maxOutageMsAfter(this.#original));
+    this.#events += run.events;
+    return run;
   }
 
   #try(fix: Fix): Trial | null {
     const original = this.#original;
     const prepared = applyFix(original.prepared, fix, this.#reload);
     if (prepared === null || exceededLimitOf(prepared.scenario) !== null) return null;
-    const run = replay(prepared, this.#seed, maxOutageMsAfter(original));
-    this.#events += run.events;
+    const run = this.#replay(prepared);
     this.triedCount++;
     const [before, after] = [figuresOf(original, fix.client?.name), figuresOf(run, fix.client?.name)];
     const aim = FIGURE_NAMES.find(
       (name) =>
         clearlyImproves(name, before, after) && (name !== 'fullResyncs' || /^(repl|client)-/.test(fix.group)),
     );
-    return aim === undefined || endsWorse(original, run) ? null : { fix, run, before, after, aim };
+    // A client that cannot write loses no writes.
+    if (aim === undefined || endsWorse(original, run) || (after.downtimeMs?.isOpen && aim !== 'lostKeys'))
+      return null;
+    const shared = withSharedFaults(prepared, original.prepared.scenario.deployment);
+    if (shared !== null && !clearlyImproves(aim, before, figuresOf(this.#replay(shared)))) return null;
+    return { fix, run, before, after, aim };
+  }
+
+  /** The first variant of the incident in which a change of settings does not help, or does harm. */
+  #limitOf({ fix, run, after, aim }: Trial): string | undefined {
+    for (const { condition, isOtherFault, apply, unfixed } of fix.change ? this.#variants : []) {
+      const prepared = apply(run.prepared);
+      if (exceededLimitOf(prepared.scenario) !== null) continue;
+      const fixed = this.#replay(prepared);
+      const now = figuresOf(fixed);
+      const old = lazy(() => figuresOf(unfixed()));
+      if (now.downtimeMs?.isOpen && !old().downtimeMs?.isOpen) return `writes stop ${condition}`;
+      const figure = (isOtherFault ? [] : [aim, ...LOSS_FIGURES]).find(
+        (name) =>
+          isSerious(name, fixed) &&
+          clearlyImproves(name, after, now) &&
+          (name === aim ? differenceIn(name, old(), now) !== 'better' : clearlyImproves(name, now, old())),
+      );
+      if (figure)
+        return `it fails ${condition}: ${effectsText([{ figure, before: old()[figure], after: now[figure] }])}`;
+    }
+    return undefined;
+  }
+
+  /** The effect of a changed run on the harm, if it removes that harm with other seeds too. */
+  cure(prepared: PreparedRun, aim: FigureName): Effect[] | null {
+    if (this.#events > 2 * BUDGET_EVENTS) return null;
+    const run = this.#replay(prepared);
+    const [before, after] = [figuresOf(this.#original), figuresOf(run)];
+    const isCured =
+      clearlyImproves(aim, before, after) &&
+      (!isSerious(aim, run) || sizeOf(after[aim]) < before[aim]!.value / 3) &&
+      !endsWorse(this.#original, run) &&
+      this.#isConfirmed({ fix: { text: '', group: '' }, run, before, after, aim });
+    return isCured ? [{ figure: aim, before: before[aim], after: after[aim] }] : null;
   }
 
   /** A race can decide one replay, so the fix must help with other seeds too, where they show the harm. */
@@ -180,10 +265,11 @@ class FixSearch {
     return comparison.result === 'better';
   }
 
-  find(candidates: readonly Fix[]): Trial[] {
+  /** `hasRestartFix`: an edit of the files already keeps the data. */
+  find(hasRestartFix: boolean): TriedFix[] {
     const { ranked } = searchChangesSync<Fix, Trial | undefined>(
       {
-        candidates: () => candidates.map((fix) => [fix]),
+        candidates: () => [...candidatesOf(this.#original)].map((fix) => [fix]),
         judge: ([fix]) => this.#try(fix!),
         compare: (a: Tried<Fix, Trial | undefined>, b) => compareTrials(a.outcome!, b.outcome!),
         isOver: () => this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED,
@@ -195,7 +281,7 @@ class FixSearch {
     const kept: Trial[] = [];
     const ordered = [
       ...trials.filter((each) => !weakensSafety(each)),
-      ...trials.filter((each) => weakensSafety(each) && !hasLoss(each.after)),
+      ...trials.filter((each) => weakensSafety(each) && !hasLoss(each.run)),
     ];
     for (const [index, trial] of ordered.entries()) {
       const isRedundant = kept.some(
@@ -211,22 +297,14 @@ class FixSearch {
         kept.length === MAX_FIXES - 1 && !isWanted(trial) && ordered.slice(index).some(isWanted);
       if (kept.length < MAX_FIXES && !isRedundant && !mustYield && this.#isConfirmed(trial)) kept.push(trial);
     }
-    return kept.sort(compareTrials);
+    const harm = worstHarmOf(this.#original);
+    const rankOf = ({ fix, aim, limit }: Trial) =>
+      fix.isImmediate ? 3 : harm && !isSameHarm(aim, harm) ? 2 : limit ? 1 : 0;
+    // A fix that repeats that edit is tried all the same, because it rules out those that lose more.
+    return kept
+      .filter(({ fix }) => !(hasRestartFix && fix.group === 'appendonly' && fix.change?.length === 1))
+      .map((trial) => ({ ...trial, limit: this.#limitOf(trial) }))
+      .sort((a, b) => rankOf(a) - rankOf(b) || compareTrials(a, b))
+      .map(triedFixOf);
   }
-}
-
-/** `original` is the replay of the incident as it is. `hasRestartFix`: an edit of the files already keeps the data. */
-export function findFixes(original: Replay, reload: Reload, hasRestartFix = false): FoundFixes {
-  // A setting would change the old version, and so undo the change that is deployed.
-  if (original.prepared.scenario.next !== undefined) return { fixes: [], failedTries: 0 };
-  const search = new FixSearch(original, reload);
-  // A fix that repeats that edit is tried all the same, because it rules out those that lose more.
-  const fixes = search
-    .find([...candidatesOf(original)])
-    .filter(({ fix }) => !(hasRestartFix && fix.group === 'appendonly' && fix.change?.length === 1))
-    .map(triedFixOf);
-  const figures = figuresOf(original);
-  const hasFailed =
-    fixes.length === 0 && !hasRestartFix && (hasLoss(figures) || hasLongOutage(figures, original));
-  return { fixes, failedTries: hasFailed ? search.triedCount : 0 };
 }

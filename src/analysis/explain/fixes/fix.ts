@@ -19,6 +19,9 @@ export interface Fix {
   readonly text: string;
   /** Of the fixes with one group, only the best is shown. */
   readonly group: string;
+  /** What was wrong, if this fix helps. */
+  readonly cause?: string;
+  readonly isImmediate?: true;
   /** Values of `--change`. */
   readonly change?: readonly Change[];
   /** Values of `--fault`: what an operator does. */

@@ -3,10 +3,10 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
-import { maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { placementOf } from '../../../domain/deployment/placement.ts';
 import { lostLoadOf, resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, sumByName } from '../../../domain/metrics/runMetrics.ts';
+import { countFalseFailovers, promotionsOf, sumByName } from '../../../domain/metrics/runMetrics.ts';
 import { longestOutageMs, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
 import { isPowerLoss } from '../../../domain/scenario/actionTable.ts';
@@ -24,8 +24,16 @@ function setting(text: string, values: Record<string, string | number>, rest: Pa
   return { text, group: change[0]!.name, change, ...rest };
 }
 
-const raising = (name: SettingMove['setting']) => ({ move: { setting: name, direction: 'raise' } }) as const;
-const lowering = (name: SettingMove['setting']) => ({ move: { setting: name, direction: 'lower' } }) as const;
+const moving =
+  (direction: SettingMove['direction']) =>
+  (name: SettingMove['setting'], cause?: string): Partial<Fix> => ({
+    move: { setting: name, direction },
+    ...(cause && { cause }),
+  });
+const [raising, lowering] = [moving('raise'), moving('lower')];
+
+const quorumOf = ({ sentinels }: Deployment): number =>
+  Math.max(...sentinels.flatMap(({ config }) => config.masters.map((each) => each.quorum)));
 
 const replicaCountOf = ({ prepared }: Replay): number =>
   prepared.scenario.deployment.redis.filter(({ config }) => config.replicaof !== null).length;
@@ -35,7 +43,11 @@ function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
   const configs = deployment.redis.map(({ config }) => config);
   const hasAof = configs.every(({ appendonly }) => appendonly);
   if (!hasAof)
-    yield setting('set appendonly yes on every server', { appendonly: 'yes' }, raising('appendonly'));
+    yield setting(
+      'set appendonly yes on every server',
+      { appendonly: 'yes' },
+      raising('appendonly', 'a server without an AOF restarts without its latest writes'),
+    );
   if (
     document.actions.some((action) => isPowerLoss(action.do)) &&
     configs.some(({ appendfsync }) => appendfsync !== 'always')
@@ -43,7 +55,7 @@ function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
     yield setting(
       `set ${hasAof ? '' : 'appendonly yes and '}appendfsync always on every server`,
       { ...(!hasAof && { appendonly: 'yes' }), appendfsync: 'always' },
-      raising('appendfsync'),
+      raising('appendfsync', 'a power loss discards the writes that are not yet synced to disk'),
     );
 }
 
@@ -53,12 +65,19 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
   const replicas = replicaCountOf(run);
   const counts = [...new Set([1, ...(mayNeedAll ? [replicas] : [])])].filter((n) => n > 0 && n <= replicas);
   const least = Math.min(...configs.map(({ minReplicasToWrite }) => minReplicasToWrite));
-  for (const count of counts.filter((each) => each > least))
-    yield setting(
+  const fence = raising(
+    'min-replicas-to-write',
+    `with min-replicas-to-write ${least}, the master accepts writes that its successor does not get`,
+  );
+  for (const count of counts.filter((each) => each > least)) {
+    const [text, values] = [
       `set min-replicas-to-write ${count} on every server`,
       { 'min-replicas-to-write': count },
-      raising('min-replicas-to-write'),
-    );
+    ];
+    if (replicas === 1)
+      yield setting(`add a replica on another host, and ${text}`, { ...values, replicas: 2 }, fence);
+    yield setting(text, values, fence);
+  }
   const lagSec = Math.max(...configs.map(({ minReplicasMaxLagSec }) => minReplicasMaxLagSec));
   // Replicas report once a second, so a lag of one second is normal.
   const lowerSec = Math.max(2, Math.floor(lagSec / 3));
@@ -66,7 +85,10 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
     yield setting(
       `lower min-replicas-max-lag from ${lagSec} to ${lowerSec}`,
       { 'min-replicas-max-lag': lowerSec },
-      lowering('min-replicas-max-lag'),
+      lowering(
+        'min-replicas-max-lag',
+        `a master without replicas accepts writes until min-replicas-max-lag (${lagSec} s) has passed`,
+      ),
     );
   for (const count of counts.filter((each) => each > (workload?.waitReplicas ?? 0)))
     yield setting(
@@ -77,7 +99,7 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
 }
 
 export function* lossFixes(run: Replay): Generator<Fix> {
-  const { document, prepared } = run;
+  const { document } = run;
   const reasons = sumByName(document.clients.map(({ lost }) => lost?.reasons ?? {}));
   const has = (...names: string[]) => names.some((name) => reasons.has(name));
   const hasLostLoad = (lostLoadOf(document)?.bytes ?? 0) > 0;
@@ -90,7 +112,7 @@ export function* lossFixes(run: Replay): Generator<Fix> {
     yield setting(
       'set maxmemory-policy noeviction',
       { 'maxmemory-policy': 'noeviction' },
-      lowering('maxmemory-policy'),
+      lowering('maxmemory-policy', 'the master evicts keys at maxmemory'),
     );
   if (
     !hasLostLoad &&
@@ -103,13 +125,35 @@ export function* lossFixes(run: Replay): Generator<Fix> {
     has('stale-server', 'not-replicated', 'isolated-master'),
     !has('stale-server'),
   );
-  const downAfterMs = maxMasterSetting(prepared.scenario.deployment, 'downAfterMs');
-  if (countFalseFailovers(document) > 0)
+}
+
+/** For the failover of a master that was only paused, or that still served the application. */
+export function* unnecessaryFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
+  const { deployment } = prepared.scenario;
+  const gaps = writeDowntimeOf(document)?.client.gaps ?? [];
+  const wasServing = promotionsOf(document).some(
+    ({ odownAt }) => odownAt !== null && !gaps.some(([from, to]) => from < odownAt && odownAt < to),
+  );
+  if (!wasServing && countFalseFailovers(document) === 0) return;
+  const [quorum, needed] = [quorumOf(deployment), majority(deployment.sentinels.length)];
+  if (quorum < needed)
     yield setting(
-      `raise down-after-milliseconds from ${formatExactMs(downAfterMs)} to ${formatExactMs(3 * downAfterMs)}`,
-      { 'down-after-milliseconds': 3 * downAfterMs },
-      raising('down-after-milliseconds'),
+      `raise the quorum from ${quorum} to ${needed}`,
+      { quorum: needed },
+      raising(
+        'quorum',
+        `with a quorum of ${quorum}, a minority of the Sentinels can fail over a working master`,
+      ),
     );
+  const downAfterMs = maxMasterSetting(deployment, 'downAfterMs');
+  yield setting(
+    `raise down-after-milliseconds from ${formatExactMs(downAfterMs)} to ${formatExactMs(3 * downAfterMs)}`,
+    { 'down-after-milliseconds': 3 * downAfterMs },
+    raising(
+      'down-after-milliseconds',
+      'a brief fault outlasts down-after-milliseconds, so a running master is replaced',
+    ),
+  );
 }
 
 const MIN_DOWN_AFTER_MS = 2000;
@@ -121,10 +165,14 @@ function* sentinelFixes({ prepared, document }: Replay): Generator<Fix> {
   const isAffected = document.actions.some(
     (action) => isFault(action) && sentinels.some(({ name }) => action.args.flat().includes(name)),
   );
-  const quorum = Math.max(...sentinels.flatMap(({ config }) => config.masters.map((each) => each.quorum)));
+  const quorum = quorumOf(deployment);
   const needed = majority(sentinels.length);
   if (quorum > needed)
-    yield setting(`lower the quorum from ${quorum} to ${needed}`, { quorum: needed }, lowering('quorum'));
+    yield setting(
+      `lower the quorum from ${quorum} to ${needed}`,
+      { quorum: needed },
+      lowering('quorum', `fewer Sentinels than the quorum of ${quorum} can agree that the master is down`),
+    );
   if (!isAffected) return;
   if (placementOf(deployment).hosts.length < 3)
     yield setting('spread the nodes over three hosts', { hosts: 3 });
@@ -194,7 +242,7 @@ export function* resyncFixes({ prepared: { scenario }, document }: Replay): Gene
     yield setting(
       `raise repl-backlog-size to ${size}`,
       { 'repl-backlog-size': size },
-      raising('repl-backlog-size'),
+      raising('repl-backlog-size', 'a replica misses more writes than the backlog holds'),
     );
   }
   if (fullResyncs.some(({ cause }) => cause === 'timeout')) {

@@ -48,6 +48,7 @@ function fixOf(group: string, atMs: number, remedies: readonly Remedy[]): Fix {
     group,
     fault: remedies.flatMap(({ faultsAt }) => faultsAt(atMs)),
     actsAfterOnset: true,
+    isImmediate: true,
   };
 }
 

@@ -1,8 +1,7 @@
 /** The screen of `explain`: the findings, then what they rest on and what to run next. */
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
-import { triedFixText } from '../../../analysis/explain/fixes/fixText.ts';
 import { explanationText, summaryLines } from '../../../cli/explanation/explanationText.ts';
-import { fixBlocks } from '../../../cli/explanation/fixLines.ts';
+import { fixRows } from '../../../cli/explanation/fixLines.ts';
 import { coverageRows } from '../../../cli/explanation/logCoverageText.ts';
 import { footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../cli/screen.ts';
@@ -36,30 +35,23 @@ export function explainScreen(
   input: ExplainedInput,
   { isVerbose, paint, maxLines = SCREEN_LINES }: ScreenOptions,
 ): string {
-  const { fixes = [], failedTries = 0, result = [] } = explanation;
-  const findings = withoutFixes(explanation, fixes.map(triedFixText));
+  const { failedTries = 0, result = [] } = explanation;
   const rows =
     explanation.findings.length === 0
       ? []
-      : [...labelledRow('Result', result), ...fixBlocks(fixes, failedTries).flat()];
+      : [
+          ...labelledRow('Result', result),
+          ...fixRows({ fixes: [], failedTries }).flatMap(({ lines }) => lines),
+        ];
   const outcome = rows.length === 0 ? [] : ['', ...rows];
   if (isVerbose) {
-    const text = explanationText(findings, paint);
+    const text = explanationText(explanation, paint);
     const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, text, true)];
     return [text, ...outcome, '', ...footer].join('\n');
   }
   const footer = footerOf(explanation, input, '');
-  const lines = summaryLines(findings, maxLines - outcome.length - footer.length - 1, paint);
+  const lines = summaryLines(explanation, maxLines - outcome.length - footer.length - 1, paint);
   return [...lines, ...outcome, '', ...footer].join('\n');
-}
-
-/** The replayed fixes follow all findings, so that the best comes first. */
-function withoutFixes(explanation: Explanation, texts: readonly string[]): Explanation {
-  const findings = explanation.findings.map((each) => ({
-    ...each,
-    toChange: each.toChange.filter((text) => !texts.includes(text)),
-  }));
-  return { ...explanation, findings };
 }
 
 function scenarioRow({ scenario, about, source, basis }: Explanation): string[] {

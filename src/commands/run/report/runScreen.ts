@@ -3,7 +3,7 @@
 import { createEventContext } from '../../../analysis/explain/eventContext.ts';
 import type { TriedFix } from '../../../analysis/explain/explanation.ts';
 import { sizeOf } from '../../../analysis/explain/fixes/figures.ts';
-import { fixBlocks } from '../../../cli/explanation/fixLines.ts';
+import { fixRows } from '../../../cli/explanation/fixLines.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
@@ -66,10 +66,10 @@ const shortensDowntime = ({ effects }: TriedFix): boolean =>
 
 /** `isRelevant` leaves out the fixes that do not address the failure. */
 export function fixesSection(context: ReportContext, isRelevant = (_: TriedFix) => true): Section {
-  const { fixes = [], failedTries = 0 } = context.fixes?.() ?? {};
-  const entries = fixBlocks(fixes.filter(isRelevant), failedTries).map((lines, index) => ({
+  const found = context.fixes?.() ?? { fixes: [], failedTries: 0 };
+  const entries = fixRows({ ...found, fixes: found.fixes.filter(isRelevant) }).map(({ lines, isFirst }) => ({
     lines,
-    rank: index < 2 ? RANK.failure : RANK.medium,
+    rank: isFirst ? RANK.failure : RANK.medium,
   }));
   return {
     entries,

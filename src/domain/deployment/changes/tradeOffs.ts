@@ -86,6 +86,14 @@ export function twoSidedTradeOff(subject: string, move: SettingMove): string {
   return `Trade-off: ${subject} reduces ${gain} but risks ${cost}.`;
 }
 
+/** A server that restarts with the AOF newly on ignores its snapshot, and starts empty. */
+export const AOF_PRECAUTION = ' (on a running one, with CONFIG SET first)';
+
+/** Advice that ends with the servers to change, and the step without which the change does harm. */
+export const withPrecaution = (advice: string, changes: readonly { name: string; value: string }[]): string =>
+  advice +
+  (changes.some(({ name, value }) => name === 'appendonly' && value === 'yes') ? AOF_PRECAUTION : '');
+
 /** What to try first, if the move weakens a safety setting. An instruction in lower case. */
 export function saferAlternativeTo(move: SettingMove | undefined): string | undefined {
   const { safety }: Partial<TradeOff> = move === undefined ? {} : TRADE_OFFS[move.setting];

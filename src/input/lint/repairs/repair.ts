@@ -3,6 +3,7 @@
 import { applyChange } from '../../../domain/deployment/changes/changes.ts';
 import { moveBetween } from '../../../domain/deployment/changes/settingMoves.ts';
 import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { AOF_PRECAUTION } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { NodeSetting } from '../../../domain/deployment/config/nodeSettings.ts';
 import {
   hasNodeSetting,
@@ -141,7 +142,7 @@ export const isUnsafeRepair = ({ steps = [] }: Repair): boolean => steps.length 
 
 /** The repair as a sentence. A server that restarts with the AOF newly on starts empty, so that step cannot wait for `--fix`. */
 export const repairSentence = ({ text, steps }: Pick<Repair, 'text' | 'steps'>): string =>
-  `${text}${steps?.includes('enable-aof') ? ' (on a running one, with CONFIG SET first)' : ''}.`;
+  `${text}${steps?.includes('enable-aof') ? AOF_PRECAUTION : ''}.`;
 
 export const nodeDraftsOf = ({ draft }: LintContext): NodeDraft[] => [...draft.redis, ...draft.sentinels];
 

@@ -1,3 +1,4 @@
+import { AOF_PRECAUTION } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { ENABLE_AOF } from '../advice.ts';
 import { hasRestartPolicy } from '../composeServices.ts';
 import { nameOf } from '../lintContext.ts';
@@ -8,7 +9,7 @@ export const noRestartPolicy: StaticRule = {
   severity: 'note',
   when: 'The master has no restart policy.',
   costs: 'It stays down after a crash or reboot.',
-  fix: 'Set restart: unless-stopped, together with appendonly yes, on every server.',
+  fix: `Set restart: unless-stopped, together with appendonly yes, on every server${AOF_PRECAUTION}.`,
   source: 'Docker documentation, "Start containers automatically"',
   notSimulated: 'needs-manual-recovery',
   find: ({ groups, compose }) =>

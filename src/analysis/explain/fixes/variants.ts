@@ -1,0 +1,91 @@
+/** Variants of an incident, which show whether a change of settings fits more than one run. */
+
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { actionDurationUs, type Target, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import { asDerived, defaultDurationUs, runLengthOf } from '../../../domain/scenario/timeSpans.ts';
+import { SECOND_US } from '../../../util/time.ts';
+
+export interface Variant {
+  /** A phrase such as "while redis-2 is down". */
+  readonly condition: string;
+  /** Set if it is not the incident, so that a fix need only do no harm. */
+  readonly isOtherFault?: true;
+  apply(prepared: PreparedRun): PreparedRun;
+}
+
+function withTimeline(prepared: PreparedRun, timeline: readonly TimelineEntry[]): PreparedRun {
+  const { failoverTest: _, ...scenario } = { ...prepared.scenario, timeline };
+  const length = runLengthOf(scenario, defaultDurationUs);
+  return { ...prepared, isDeployment: false, scenario: asDerived({ ...scenario, ...length }) };
+}
+
+const isRepair = ({ verb }: TimelineEntry): boolean =>
+  ['start', 'resume', 'rejoin', 'heal'].includes(verb.do);
+
+/** Resizes each duration and each wait for a repair. Other waits only grow, so that faults do not begin to overlap. */
+function resized(prepared: PreparedRun, resize: (us: number) => number): PreparedRun {
+  let shiftUs = 0;
+  const timeline = prepared.scenario.timeline.map((entry, index, all) => {
+    const { atUs, verb } = entry;
+    const waitUs = atUs - (all[index - 1] ?? entry).atUs;
+    if (isRepair(entry) || resize(waitUs) > waitUs) shiftUs += resize(waitUs) - waitUs;
+    const forUs = actionDurationUs(verb);
+    return { ...entry, atUs: atUs + shiftUs, verb: { ...verb, ...(forUs && { forUs: resize(forUs) }) } };
+  });
+  return withTimeline(prepared, timeline);
+}
+
+const LENGTHS: readonly Variant[] = [
+  {
+    condition: 'with a shorter fault (1 s)',
+    apply: (each) => resized(each, (us) => Math.min(us, SECOND_US)),
+  },
+  { condition: 'with a fault three times as long', apply: (each) => resized(each, (us) => 3 * us) },
+];
+
+const replicasOf = ({ redis }: Deployment) => redis.filter(({ config }) => config.replicaof !== null);
+
+export function variantsOf({ scenario: { deployment, timeline }, isDeployment }: PreparedRun): Variant[] {
+  const hasEnd = timeline.some((entry) => isRepair(entry) || actionDurationUs(entry.verb) !== null);
+  // A replica leaves as few servers as the master would, and needs no election that chance could delay.
+  const down = replicasOf(deployment).map(
+    ({ name }): Variant => ({
+      condition: `while ${name} is down`,
+      isOtherFault: true,
+      apply: (each) => withTimeline(each, [{ atUs: 0, verb: { do: 'kill', target: [name], forUs: null } }]),
+    }),
+  );
+  return [...down.slice(0, 1), ...(hasEnd && !isDeployment ? LENGTHS : [])];
+}
+
+/** Equal for the entries that make up one fault. An operator sends a command to one node after the other. */
+const faultKeyOf = ({ atUs, verb }: TimelineEntry): string =>
+  verb.do === 'command' ? verb.words.join(' ') : `${verb.do} ${atUs}`;
+
+/** Lets each node that `old` lacks share the faults that hit all its peers. Null if there are none. */
+export function withSharedFaults(prepared: PreparedRun, old: Deployment): PreparedRun | null {
+  const { scenario } = prepared;
+  let isShared = false;
+  const extend = (target: Target, hit: Target, named: Target): Target => {
+    const added = [replicasOf, (each: Deployment) => each.redis, (each: Deployment) => each.sentinels]
+      .map((nodesOf) => [old, scenario.deployment].map((each) => nodesOf(each).map(({ name }) => name)))
+      .filter(([peers]) => peers!.length > 1 && peers!.every((name) => hit.includes(name)))
+      .flatMap(([peers, all]) => (target.includes(peers!.at(-1)!) ? all! : []))
+      .filter((name) => !named.includes(name));
+    isShared ||= added.length > 0;
+    return [...target, ...new Set(added)];
+  };
+  const timeline = scenario.timeline.map((entry): TimelineEntry => {
+    const { verb } = entry;
+    if ('groups' in verb && verb.groups !== null) {
+      const [left, right] = verb.groups.map((side) => extend(side, side, verb.groups!.flat()));
+      return { ...entry, verb: { ...verb, groups: [left!, right!] } };
+    }
+    const hit = scenario.timeline.flatMap((each) =>
+      'target' in each.verb && faultKeyOf(each) === faultKeyOf(entry) ? each.verb.target : [],
+    );
+    return 'target' in verb ? { ...entry, verb: { ...verb, target: extend(verb.target, hit, hit) } } : entry;
+  });
+  return isShared ? { ...prepared, scenario: { ...scenario, timeline } } : null;
+}

@@ -1,0 +1,113 @@
+/** The cause of the worst harm of one run, from the replays with which `test` finds a cause, and its fixes. */
+
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { downtimeCauseOf } from '../../simulation/run/downtimeCause.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { formatDowntime } from '../../util/text/format.ts';
+import { effectsText, type FigureName, isSameHarm } from '../explain/fixes/figures.ts';
+import { FixSearch, type FoundFixes, type RunCause, worstHarmOf } from '../explain/fixes/findFixes.ts';
+import type { Reload } from '../explain/fixes/fix.ts';
+import type { Replay } from '../explain/fixes/replay.ts';
+import { candidatesOf } from './findCause.ts';
+import { defectOfPart } from './remainingCause.ts';
+import { revisionOf } from './replayFileFix.ts';
+
+interface Suspect {
+  readonly text: string;
+  readonly fix: string;
+  /** A phrase such as "with unlimited disk space". Undefined if the replay applies the fix itself. */
+  readonly condition: string | undefined;
+  readonly prepared: PreparedRun | null;
+}
+
+/** A command that changes a setting, without its values, which can be secrets. Empty for any other action. */
+function settingCommandOf({ verb }: TimelineEntry): string {
+  const text = verb.do === 'command' ? verb.words.join(' ') : '';
+  const name =
+    /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user) \S+/i.exec(text)?.[0] ?? '';
+  return /^acl|(?:pass|auth|user)$/i.test(name) ? 'logins' : name;
+}
+
+const CHANGED_LOGINS = {
+  text: 'a command changes a password or a user, and a Sentinel, replica or client is then refused',
+  fix: 'Change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+};
+
+/** The ideal parts concern the files, so they miss a setting that the timeline changes. */
+function* suspectsOf(prepared: PreparedRun, reload: Reload): Generator<Suspect> {
+  const { scenario } = prepared;
+  for (const [name, entries] of groupBy(scenario.timeline.filter(settingCommandOf), settingCommandOf)) {
+    const timeline = scenario.timeline.filter((each) => !entries.includes(each));
+    yield {
+      ...(name === 'logins' ? CHANGED_LOGINS : { text: `the change by ${name}`, fix: '' }),
+      condition: 'without that change',
+      prepared: { ...prepared, scenario: { ...scenario, timeline } },
+    };
+  }
+  const revision = revisionOf(prepared, reload);
+  if (revision === null) return;
+  for (const part of candidatesOf(revision).flat()) {
+    const { cause, at, fix } = defectOfPart(part, revision);
+    yield {
+      text: `${cause} (${lineText(at)})`,
+      fix: fix.replace(/\.$/, ''),
+      condition: part.ideal?.condition,
+      prepared: revision.withRemedies([part]).prepared(),
+    };
+  }
+}
+
+function replayedCause(
+  search: FixSearch,
+  suspects: Iterable<Suspect>,
+  aim: FigureName,
+): RunCause | undefined {
+  for (const { text, fix, condition, prepared } of suspects) {
+    const effects = prepared && search.cure(prepared, aim);
+    if (effects === null) continue;
+    return condition === undefined
+      ? { aim, text, fix: `${fix}. Replayed: ${effectsText(effects)}` }
+      : {
+          aim,
+          text: `${text}. Replayed ${condition}: ${effectsText(effects)}`,
+          ...(fix && { fix: `${fix} (not simulated)` }),
+        };
+  }
+  return undefined;
+}
+
+/** A missing failover has its own reason, and the phases of a failover do not explain an outage without an end. */
+function longestPartOf({ document, prepared }: Replay): string | undefined {
+  const downtime = writeDowntimeOf(document);
+  if (!downtime?.gap) return undefined;
+  const { client, gap, isOpen } = downtime;
+  const { code, text, ms } = downtimeCauseOf(document, client, gap, prepared.scenario.deployment);
+  return code === 'no-failover' || (isOpen && !['min-replicas', 'wait', 'maxmemory', 'disk'].includes(code))
+    ? undefined
+    : `the longest part of the downtime (${formatDowntime(ms)}) is ${text}`;
+}
+
+/** `hasFileCause`: the report already names a defect of the files, with its edit. */
+export function adviseOnRun(original: Replay, reload: Reload, hasFileCause: boolean): FoundFixes {
+  // A setting would change the old version, and so undo the change that is deployed.
+  if (original.prepared.scenario.next !== undefined) return { fixes: [], failedTries: 0 };
+  const search = new FixSearch(original, reload);
+  const fixes = search.find(hasFileCause);
+  const harm = worstHarmOf(original);
+  const aim = harm ?? fixes[0]?.aim;
+  if (hasFileCause || aim === undefined) return { fixes, failedTries: 0 };
+  const text =
+    fixes.find((each) => each.cause && isSameHarm(each.aim, aim))?.cause ??
+    (aim === 'downtimeMs' ? longestPartOf(original) : undefined);
+  const cause =
+    (harm && replayedCause(search, suspectsOf(original.prepared, reload), harm)) ??
+    (text === undefined ? undefined : { aim, text });
+  return {
+    fixes,
+    failedTries: fixes.length > 0 || cause?.fix ? 0 : search.triedCount,
+    ...(cause && { cause }),
+  };
+}
