@@ -56,10 +56,14 @@ function argsWithFix(incident: Incident, printed: string): string[] {
 }
 
 const fixesOn = (screen: string): string[] =>
-  (screen.match(/^Fix: .*(?:\n {9}[^ …].*)*/gm) ?? []).map((each) => oneLine(each).slice(5));
+  (screen.match(/^(?:Fix|Now): .*(?:\n {9}[^ …].*)*|^ {6}(?:Fix|Now): .*(?:\n {12}\S.*)*/gm) ?? [])
+    .map((each) => oneLine(each).trim().slice(5))
+    // An edit of the files has no options to follow.
+    .filter((each) => each.includes('→') && !each.includes('Replayed:'));
 
 function expectEffect(printed: string, before, after): void {
   const compared = printed
+    .replace(/ But .*/, '')
     .replace(/stays? at ([\d.,]*\d)/g, '$1 → $1')
     .replace(/lost writes (\S+) afterwards/, 'lost writes unknown → $1')
     .replace('lost writes cannot be counted afterwards', `lost writes ${before.lost} → unknown`);

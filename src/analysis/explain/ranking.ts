@@ -66,6 +66,7 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     harm,
     outcome,
     cause,
+    lasting,
   }: Finding) => {
     if (outcome === 'cannot-start') return RANKS.get(outcome)!;
     if (outcome !== undefined && kind !== 'lost-dataset') return RANKS.get('outcome')!;
@@ -77,7 +78,7 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return RANKS.get('open:symptom')!;
     if (kind === 'state' && causes.length === 1 && unknown.length === 0) return RANKS.get('settled:state')!;
     if (cause !== undefined) return Math.min(RANKS.get(kind)!, RANKS.get('worst-harm')!);
-    if (kind === 'no-failover' && until !== null && hasWorseHarm && !replaced.has(subject))
+    if (kind === 'no-failover' && until !== null && !lasting && hasWorseHarm && !replaced.has(subject))
       return RANKS.get('failover')!;
     // A master that was never replaced explains the other findings, even if it came back.
     const isOpen = until === null || (kind === 'no-failover' && !replaced.has(subject));

@@ -26,6 +26,7 @@ test('a stale server becomes the master: it is named, and the fix starts the las
   expect(textsOf(explanation)).toContainEqual(
     expect.stringMatching(/^start redis-2, the last master, at 3\d s/),
   );
+  expect(explanation.fixes.at(-1).isImmediate).toBe(true);
   for (const { effects } of explanation.fixes)
     expect(effects.find(({ figure }) => figure === 'lostWrites').after).toEqual({ value: 0 });
 });
@@ -41,7 +42,7 @@ test('writes that a replica had: the full resync that discards them is named, an
   });
   const screen = await screenOf('run', file, '--verbose');
   expect(screen).toMatch(/redis-3 was down then.* redis-2 discards its copy in a full resync from redis-3/);
-  expect(screen).toMatch(/Fix: .*lost writes \d+ → 0/);
+  expect(screen).toMatch(/(Fix|Now): .*lost writes \d+ → 0/);
   expect(screen).not.toContain('WAIT 1');
 });
 
@@ -63,6 +64,44 @@ test('a later restart is no fix where no failover can happen', async () => {
 test('a fix that lowers a setting names its cost', async () => {
   const { fixes } = await explained(...basic(['quorum=3'], 'crash sentinel-1', 'crash redis-1'));
   expect(fixes.find(({ text }) => text.startsWith('lower the quorum')).tradeOff).toMatch(/false failovers/);
+});
+
+const fixFor = ({ fixes }, words: string) => fixes.find(({ text }) => text.includes(words));
+
+test.each([
+  [['appendonly=no', 'down-after-milliseconds=15s'], 'crash redis-1 for 10s', 'lower down-after', /shorter/],
+  [['replicas=1', 'min-replicas-to-write=0'], 'partition host-1 for 9s', 'WAIT 1', /stop while redis-2/],
+  [['min-replicas-to-write=0'], 'partition redis-1 from @sentinels for 9s', 'raise down-after', /as long/],
+])('with %s and %s, "%s" says where it fails', async (changes, fault, words, limit) => {
+  expect(fixFor(await explained(...basic(changes, fault)), words).limit).toMatch(limit);
+});
+
+test('an unnecessary failover: the loss leads, with the quorum as its cause and first fix', async () => {
+  const args = basic(['quorum=1'], 'partition sentinel-3 from redis-1 for 20s');
+  const [first] = (await runCli(['explain', ...args])).out.split('\n\n');
+  expect(first).toMatch(/^\S+ lost .*Cause: +with a quorum of 1[^:]*Fix: +Raise the quorum from 1 to 2/s);
+});
+
+test('a changed password is the cause, and a replica that escapes the change is no fix', async () => {
+  const rotation = [1, 2, 3].map((n) => `command: [redis-${n}, CONFIG, SET, requirepass, walnut]`);
+  const screen = await screenOf('run', ...basic([], ...rotation, 'crash redis-1 at 5s'));
+  expect(screen).toMatch(/Cause: a command changes a password/);
+  expect(screen).not.toMatch(/replicas=|walnut/);
+});
+
+test('an added replica shares a fault of all replicas', async () => {
+  expect(fixFor(await explained(...basic([], 'crash redis-2,redis-3 for 20s')), 'add a')).toBeUndefined();
+});
+
+test('the AOF is advised with the step that keeps the data', async () => {
+  expect(
+    fixFor(await explained(...basic(['appendonly=no'], 'power-off redis-1 for 2s')), 'appendonly').text,
+  ).toContain('CONFIG SET first');
+});
+
+test('loading is not blamed for an outage that is shorter than down-after', async () => {
+  const { findings } = await explained(...basic(['data=60mb'], 'crash redis-1 for 1s'));
+  expect(findings.find(({ kind }) => kind === 'no-failover').obstacle).toContain('down-after');
 });
 
 test('a run without harm gets no fix', async () => {

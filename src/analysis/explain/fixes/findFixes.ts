@@ -222,11 +222,14 @@ export class FixSearch {
       const now = figuresOf(fixed);
       const old = lazy(() => figuresOf(unfixed()));
       if (now.downtimeMs?.isOpen && !old().downtimeMs?.isOpen) return `writes stop ${condition}`;
+      const isLossBack = LOSS_FIGURES.includes(aim) && !hasLoss(run);
       const figure = (isOtherFault ? [] : [aim, ...LOSS_FIGURES]).find(
         (name) =>
           isSerious(name, fixed) &&
-          clearlyImproves(name, after, now) &&
-          (name === aim ? differenceIn(name, old(), now) !== 'better' : clearlyImproves(name, now, old())),
+          clearlyImproves(name, now, after) &&
+          (name === aim
+            ? isLossBack || differenceIn(name, old(), now) !== 'better'
+            : clearlyImproves(name, now, old())),
       );
       if (figure)
         return `it fails ${condition}: ${effectsText([{ figure, before: old()[figure], after: now[figure] }])}`;

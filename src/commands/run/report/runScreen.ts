@@ -44,7 +44,7 @@ export function runScreenText(
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
     storySection(events),
     warningsSection('Warnings', warnings, paint),
-    fixesSection(context, missesOnlyDowntime ? shortensDowntime : undefined),
+    fixesSection(context, missesOnlyDowntime),
     fixedSection(footer === undefined ? [] : footerLines(footer)),
   ];
   return fitSections(sections, maxLines);
@@ -64,13 +64,17 @@ const shortensDowntime = ({ effects }: TriedFix): boolean =>
       figure === 'downtimeMs' && compareFigure(sizeOf(before), sizeOf(after), 'ms') === 'better',
   );
 
-/** `isRelevant` leaves out the fixes that do not address the failure. */
-export function fixesSection(context: ReportContext, isRelevant = (_: TriedFix) => true): Section {
-  const found = context.fixes?.() ?? { fixes: [], failedTries: 0 };
-  const entries = fixRows({ ...found, fixes: found.fixes.filter(isRelevant) }).map(({ lines, isFirst }) => ({
-    lines,
-    rank: isFirst ? RANK.failure : RANK.medium,
-  }));
+/** `isForDowntime` leaves out what concerns another harm. The verdict then names the longest part of the downtime. */
+export function fixesSection(context: ReportContext, isForDowntime = false): Section {
+  const { fixes = [], failedTries = 0, cause } = context.fixes?.() ?? {};
+  const hasCause = cause && (!isForDowntime || (cause.aim === 'downtimeMs' && cause.fix !== undefined));
+  const shown = isForDowntime ? fixes.filter(shortensDowntime) : fixes;
+  const entries = fixRows({ fixes: shown, failedTries, ...(hasCause && { cause }) }).map(
+    ({ lines, isFirst }) => ({
+      lines,
+      rank: isFirst ? RANK.failure : RANK.medium,
+    }),
+  );
   return {
     entries,
     moreLine: (count) => `         … ${count} more ${count === 1 ? 'fix' : 'fixes'} (--verbose)`,
