@@ -228,7 +228,7 @@ export class ClusterRun extends RunView {
   #restart(absent: readonly string[]): Simulation {
     const { seed, timeline } = this.#simulation;
     this.#simulation = new Simulation(openEndedRunOf(this.#target), seed, { literalTicks: false, absent });
-    this.setCluster(this.#simulation.cluster, this.#simulation.zeroUs);
+    RunView.setCluster(this, this.#simulation.cluster, this.#simulation.zeroUs);
     this.#runToZero();
     for (const entry of timeline.entries) this.#simulation.add(entry);
     return this.#simulation;

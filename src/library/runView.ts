@@ -75,10 +75,10 @@ export class RunView {
     this.#zeroUs = zeroUs;
   }
 
-  /** For a run that has started again. */
-  protected setCluster(cluster: Cluster, zeroUs: number): void {
-    this.#cluster = cluster;
-    this.#zeroUs = zeroUs;
+  /** For a run that has started again. It is static, so that the exported type gains no required member. */
+  protected static setCluster(view: RunView, cluster: Cluster, zeroUs: number): void {
+    view.#cluster = cluster;
+    view.#zeroUs = zeroUs;
   }
 
   /** Simulated milliseconds since time zero. */

@@ -38,6 +38,7 @@ test(
 
 test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT, () => {
   const cases = settings(() => ({ cutMs: between(200, 4000), minReplicas: fc.constant(0) }));
+  const outcomes = new Set();
   const property = fc.property(cases, (drawn) => {
     const backlogBytes = 1024 * drawn.backlogKb;
     // This load fills the backlog in two seconds.
@@ -55,8 +56,10 @@ test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT,
 
     if (event === 'partial-resync') expect(missedAtFirst).toBeLessThanOrEqual(backlogBytes + BLOCK_BYTES);
     else expect(missedBytes()).toBeGreaterThan(backlogBytes);
+    outcomes.add(event);
   });
-  assertProperty(property, { mustReach: ['partial-resync'] });
+  assertProperty(property);
+  expect(outcomes.size).toBe(2);
 });
 
 test('replicas have what their offsets, INFO and WAIT say', TEST_TIMEOUT, () => {

@@ -50,7 +50,7 @@ export function observeHistory({ on, cluster }: PropertyScope, group: MasterGrou
     history.failedSwitches.delete(node);
     pendingSwitches.set(node, parseSwitch(message).to);
   });
-  on('+slave', ({ node }) => pendingSwitches.delete(node));
+  on('+slave', ({ node, master }) => master === group.name && pendingSwitches.delete(node));
   on('resolve-failed', ({ node, atMs }, { message }) => {
     if (atMs < 0) wrongNames.add(message);
     if (wrongNames.has(message)) return;

@@ -42,7 +42,7 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> =
   restart: '{ at: 0s, restart: all }',
   recreate: '{ at: 0s, recreate: all }',
   'rolling-restart': '{ at: 0s, rolling-restart: all }',
-  'add-node': '{ at: 10s, add-node: r3 }',
+  'add-node': '{ at: 10s, add-node: s3 }',
   'remove-node': '{ at: 0s, remove-node: s3 }',
   'rolling-reboot': '{ at: 0s, rolling-reboot: all }',
   deploy: '{ at: 0s, deploy: all }',

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { actionSchemas } from '../../../src/domain/scenario/actionSyntax.ts';
-import { isPodAction } from '../../../src/domain/scenario/actionTable.ts';
+import { changesMembership, isPodAction } from '../../../src/domain/scenario/actionTable.ts';
 import { isOperation } from '../../../src/domain/scenario/operations.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
@@ -36,7 +36,9 @@ test('generates every timeline action, targeting nodes, host groups and roles', 
     .sample(shortClusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
   // The deployment has no pods.
-  const actionNames = Object.keys(actionSchemas()).filter((name) => !isPodAction(name) && !isOperation(name));
+  const actionNames = Object.keys(actionSchemas()).filter(
+    (name) => !isPodAction(name) && !isOperation(name) && !changesMembership(name),
+  );
   expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(actionNames));
   const targets = new Set(
     timelines.flatMap(({ verb }) =>

@@ -1,10 +1,10 @@
 /** Why a rollout went wrong, from the state at its end, and the steps that may prevent that. */
 
-import { logIn, needsNoAuth } from '../../../../../models/acl/access.ts';
+import { needsNoAuth } from '../../../../../models/acl/access.ts';
 import type { Credentials } from '../../../../../models/client/libraries/credentials.ts';
 import type { Instance } from '../../../../../models/sentinel/state.ts';
 import { canLoadRdb, savedRdbFormat } from '../../../../../models/serverTraits.ts';
-import { operatorCredentials } from '../../../../domain/deployment/credentials.ts';
+import { operatorCredentials, refusesLogin } from '../../../../domain/deployment/credentials.ts';
 import { type Deployment, nodeIn } from '../../../../domain/deployment/deployment.ts';
 import { chosenAddressesOf } from '../../../../domain/deployment/placement.ts';
 import { serverTraitsOf } from '../../../../domain/deployment/versions/versions.ts';
@@ -54,6 +54,8 @@ export interface RolloutCause {
 export interface RolloutEnd {
   readonly plan: RolloutPlan;
   readonly cluster: Cluster;
+  /** Node → the changed settings that keep their old value. */
+  readonly unapplied: ReadonlyMap<string, readonly string[]>;
   /** Undefined if the rollout only took long. */
   readonly outcome: BadOutcome | undefined;
 }
@@ -108,25 +110,30 @@ function newStorage({ plan: { old, replacements }, outcome }: RolloutEnd): Diagn
   );
 }
 
-function newPassword({ plan: { old, next }, cluster, outcome }: RolloutEnd): Diagnosis {
+function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: RolloutEnd): Diagnosis {
   const loginOf = (version: Deployment, name: string): Credentials =>
     operatorCredentials(nodeIn(version, name)!);
   const changed = [...runningRedis(cluster), ...runningSentinels(cluster)].filter(
     ({ name }) => loginOf(old, name).password !== loginOf(next, name).password,
   );
   const rejecting = changed.filter(({ name, state }) => {
-    const accounts = 'masterIds' in state ? state : state.config;
-    const { user, password } = loginOf(next, name);
-    return password === null
-      ? !needsNoAuth(accounts)
-      : 'refusal' in logIn(accounts, { kind: 'AUTH', user, password });
+    const [accounts, login] = ['masterIds' in state ? state : state.config, loginOf(next, name)];
+    return refusesLogin(accounts, login) || (login.password !== null && needsNoAuth(accounts));
   });
+  const sending = [...unapplied].flatMap(([name, settings]) =>
+    settings.some((each) => /auth-pass|masterauth/.test(each)) ? { name } : [],
+  );
+  const text =
+    rejecting.length > 0
+      ? `The new password is rejected by ${namesText(rejecting)}: the saved config keeps the old login.`
+      : sending.length > 0
+        ? `The servers get the new password, but the old one stays in the saved config of ${namesText(sending)}.`
+        : outcome === undefined &&
+          'Nodes and clients with the old and the new password reject each other until all are replaced.';
   return (
-    (outcome === undefined ? changed : rejecting).length > 0 && {
-      text:
-        rejecting.length > 0
-          ? `The new password is rejected by ${namesText(rejecting)}: the saved config keeps the old login.`
-          : 'Nodes and clients with the old and the new password reject each other until all are replaced.',
+    changed.length > 0 &&
+    text !== false && {
+      text,
       remedy:
         platformOf(next) === 'containers'
           ? {

@@ -98,13 +98,15 @@ function runPlan(
     inspect({ simulation }, outcome) {
       const { cluster } = simulation;
       simulation.endAt(simulation.nowUs);
+      const unapplied = unappliedSettingsOf(cluster, deployed);
       tries.push({
         outcome,
         run: { prepared: simulation.prepared, seed: simulation.seed },
-        unapplied: unappliedSettingsOf(cluster, deployed),
+        unapplied,
         causes: rolloutCausesOf({
           plan,
           cluster,
+          unapplied,
           outcome: 'outcome' in outcome ? outcome.outcome : undefined,
         }),
       });
