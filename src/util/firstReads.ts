@@ -1,6 +1,7 @@
-/** Lets a command that edits files work on one state of them, and notice if another program has saved one since. */
+/** What has been read: no output may replace an input, and a command that edits files works on one state of them. */
 import { resolve } from 'node:path';
 
+export const readPaths = new Set<string>();
 let bytesByPath: Map<string, Uint8Array> | null = null;
 
 /** During `work`, a file is read from disk only once, and `replaceFiles` refuses one that has changed since. */
@@ -16,6 +17,7 @@ export async function withFirstReads<Result>(work: () => Promise<Result>): Promi
 export const firstReadOf = (path: string): Uint8Array | undefined => bytesByPath?.get(resolve(path));
 
 export function rememberRead(path: string, bytes: Uint8Array): Uint8Array {
+  readPaths.add(resolve(path));
   bytesByPath?.set(resolve(path), bytes);
   return bytes;
 }

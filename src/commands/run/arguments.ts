@@ -96,7 +96,7 @@ export function registerRun(program: Command, accept: (request: RunRequest) => v
           throw new UsageError(
             'error: --trace judges nothing and cannot be combined with --require.\nFix: Leave out one of them. The same seed gives the same run.',
           );
-        if (runs > 1 && client.length > 0 && options.fault === undefined)
+        if (runs > 1 && client.length > 0 && (options.fault ?? options.require) === undefined)
           throw new UsageError(
             'error: --client cannot be combined with --runs.\nFix: To run a client library with many seeds, use sentinelsim test --client.',
           );

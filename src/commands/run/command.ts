@@ -33,6 +33,7 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
@@ -42,6 +43,7 @@ import {
   separateThresholdsOf,
   withNamedRuns,
 } from '../../experiment/requirements/runThresholds.ts';
+import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
@@ -148,10 +150,14 @@ async function runOnce(
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
   const evidence = furtherEvidenceOf(prepared, result, requested, request);
-  const corners = cornerFields(prepared.scenario.deployment, evidence);
+  const staleReads = hasTimeline(prepared) ? staleReadsOf(prepared, document) : null;
+  const fields = {
+    ...cornerFields(prepared.scenario.deployment, evidence),
+    ...(staleReads && { staleReads }),
+  };
   const text =
     file !== null || request.json
-      ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), corners)
+      ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields)
       : '';
   file?.write(`${text}\n`);
   file?.commit();
@@ -172,6 +178,7 @@ async function runOnce(
       ...analyseRun(request, prepared, result, requested, evidence, reload),
       replay,
       speed,
+      staleReads,
       separateThresholds: separateThresholdsOf(prepared, namedRuns),
     };
     if (request.verbose) {

@@ -1,14 +1,23 @@
 /** Loads what the options of `run` describe. */
 
 import { requestedApplications } from '../../cli/options/deploymentOptions.ts';
-import { UsageError } from '../../cli/usageError.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import {
   type RunWithThresholds,
   withNamedFault,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
 import { prepare } from '../../input/load/prepare.ts';
+import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
+import { durationText } from '../../util/text/durations.ts';
 import type { RunRequest } from './arguments.ts';
+
+/** The crashes of the built-in failover test, which itself measures only the generic client. */
+const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>
+  failoverTestPlansOf(scenario.deployment, scenario).map(
+    ({ group, crashAt, backAt }) =>
+      `crash ${group.master} at ${durationText(1000 * crashAt)} for ${durationText(1000 * (backAt - crashAt))}`,
+  );
 
 /**
  * With `--fault`, the requested libraries write in the run itself, instead of in the faults of the client table.
@@ -22,9 +31,7 @@ export function prepareRun(request: RunRequest): RunWithThresholds & { readonly 
   if (withFault !== request) return prepareRun(withFault);
   if (!request.client?.length) return { ...withGenericClient, request };
   if (request.fault === undefined && request.require !== undefined && loaded.isDeployment)
-    throw new UsageError(
-      'error: the built-in failover test judges thresholds only for the generic client.\nFix: Add --fault "crash @master for 30s", or use sentinelsim test --client.',
-    );
+    return prepareRun({ ...request, fault: builtInFaultsOf(loaded) });
   const applications = request.fault === undefined ? [] : requestedApplications(request, loaded);
   return { ...withThresholds(loaded, request.require, applications), request };
 }

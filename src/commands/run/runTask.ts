@@ -1,5 +1,6 @@
 import { gatherEvidence, PER_RUN_ROWS } from '../../analysis/verdict/evidence.ts';
 import { overallVerdictOf, type VerdictContext, withFailures } from '../../analysis/verdict/runVerdict.ts';
+import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { withNamedRuns } from '../../experiment/requirements/runThresholds.ts';
@@ -12,10 +13,15 @@ export function judgedRunJson(
   { document, tests }: Pick<RunResult, 'document' | 'tests'>,
   context: VerdictContext,
   scenarioJson: string,
-  corners: object = {},
+  furtherFields: object = {},
 ): string {
   const verdict = overallVerdictOf(runChecksOf(document, tests), context);
-  const judged = { ...document, ...verdictFields(verdict, context.knownFailures ?? []), ...corners };
+  const judged = {
+    ...document,
+    ...totalsOf(document),
+    ...verdictFields(verdict, context.knownFailures ?? []),
+    ...furtherFields,
+  };
   return runResultJson(judged, scenarioJson);
 }
 

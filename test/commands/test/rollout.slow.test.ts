@@ -230,6 +230,12 @@ describe('on hosts', () => {
     expect(writeDowntimeOf(replayOf(replay).document).ms).toBeCloseTo(downtimeMs, -3);
   });
 
+  test('a renamed master is monitored at its first address', () => {
+    expect(rolloutOf('basic', [['mymaster', 'orders']]).text).toMatch(
+      /Cause: The new monitor line.*Fix: .*MONITOR/,
+    );
+  });
+
   test('a timer passes, and restarts only the Sentinels', () => {
     expect(rolloutOf('basic', [['mymaster 5000', 'mymaster 4000']])).toMatchObject({
       status: 'passed',

@@ -34,5 +34,5 @@ export function exportLab(
   labFolder: URL,
   withLessons: boolean,
 ): void {
-  writeFile(file, selfContainedPage(inputs, labFolder, withLessons));
+  writeFile(file, selfContainedPage(inputs, labFolder, withLessons), '--export');
 }

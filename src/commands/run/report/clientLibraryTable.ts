@@ -14,7 +14,7 @@ import { moreLineFor, RANK, type Section } from './screenLayout.ts';
 
 const COLUMN_GAP = 2;
 /** Longer names, such as those with options, get their own line above their figures. */
-const MAX_NAME_WIDTH = 22;
+const MAX_NAME_WIDTH = 26;
 /** In a narrower last column, the recommended options go below their row. */
 const MIN_OPTIONS_WIDTH = 36;
 

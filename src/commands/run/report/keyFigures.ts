@@ -11,13 +11,21 @@ import {
   mainFullResyncOf,
   resyncCountText,
 } from '../../../domain/metrics/resyncs.ts';
-import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
+import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { totalsOf } from '../../../domain/metrics/runTotals.ts';
 import { MIN_SPLIT_BRAIN_MS, splitBrainMs, unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
-import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
-import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import type { RunClient, RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { configuredMastersOf } from '../../../simulation/run/masterGroups.ts';
-import { formatDowntime, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  formatDowntime,
+  formatList,
+  formatMs,
+  formatNumber,
+  pluralize,
+} from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
 import { podRestartFigures } from './podRestartTexts.ts';
 import type { ReportContext } from './reportContext.ts';
@@ -30,11 +38,19 @@ type Figure = readonly [label: string, text: string];
 /** `hasLibraries`: a table of client libraries follows, so the figures must say which client they are for. */
 export function keyFigureLines(
   document: RunDocument,
-  { tests, podRestarts = [], deployment }: ReportContext,
+  { tests, podRestarts = [], deployment, staleReads }: ReportContext,
   hasLibraries: boolean,
 ): string[] {
   const writers = document.clients.filter((client) => !writesNothing(client));
   const downtime = downtimeText(document) + (hasLibraries ? ' with the generic client' : '');
+  const { totalDowntimeMs, outages, finalMasters } = totalsOf(document);
+  const total = asLowerBound(formatDowntime(totalDowntimeMs ?? 0), writeDowntimeOf(document)?.isOpen);
+  const promotions = promotionsOf(document);
+  // The headline names the master after a single failover.
+  const isMasterTold =
+    promotions.length === 0 ||
+    (promotions.length === 1 && String(finalMasters) === promotions[0]!.to) ||
+    tests.length > 1;
   const splitMs = splitBrainMs(document);
   const unmeasured = document.unmeasuredSplitBrain?.[0];
   const caveat = unmeasured ? `; ${unmeasuredLossText(unmeasured.node)}` : '';
@@ -43,10 +59,12 @@ export function keyFigureLines(
       ? []
       : [['Split brain', `${formatDowntime(splitMs)} with two masters${caveat}`]];
   const figures: Figure[] = [
-    ['Write downtime', downtime],
+    ['Write downtime', downtime + (outages! > 1 ? `; ${total} in total, in ${outages} outages` : '')],
     ...lostWritesFigure(writers, tests),
     ...receiversFigure(document),
+    ...staleReadsFigure(staleReads, promotions),
     ...splitBrain,
+    ...(isMasterTold ? [] : [['Final master', formatList(finalMasters) || 'none'] as const]),
     ...replicationFigures(document, deployment),
     ...podRestartFigures(podRestarts),
   ];
@@ -118,6 +136,25 @@ function replicationFigures(document: RunDocument, deployment: Deployment | unde
   return [
     ...lost,
     ['Replication', resyncCountText(partial, full) + reason + finalSyncText(document, deployment)],
+  ];
+}
+
+const MIN_STALE_MS = 1000;
+
+/** Unless a client reads, it leaves out a former master, which is always stale until its resync. */
+function staleReadsFigure(stale: ReportContext['staleReads'], promotions: readonly RunFailover[]): Figure[] {
+  if (!stale) return [];
+  const { maxStaleMs, node, atMs, client } = stale;
+  if (client === null && (maxStaleMs < MIN_STALE_MS || promotions.some(({ from }) => from === node)))
+    return [];
+  const reader = client === null ? 'a read from' : `${client} on`;
+  return [
+    [
+      'Stale reads',
+      maxStaleMs === 0
+        ? 'none seen'
+        : `up to ${formatMs(maxStaleMs)} behind, for ${reader} ${node} at ${formatDowntime(atMs)}`,
+    ],
   ];
 }
 

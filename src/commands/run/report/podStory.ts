@@ -11,6 +11,7 @@ export interface StoryEvent {
   readonly at: number;
   readonly text: string;
   readonly rank: number;
+  readonly step?: 'fault' | 'detection' | 'quorum' | 'election' | 'abort' | 'promotion' | 'clients';
 }
 
 const RANKS: Partial<Record<PodEventName, number>> = {

@@ -7,6 +7,7 @@ import type { LikelyCause } from '../../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import type { Footer } from '../../../cli/footer.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { StaleReads } from '../../../experiment/runner/staleReads.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import type { RunNote } from './runNote.ts';
 
@@ -42,6 +43,7 @@ export interface ReportContext extends VerdictContext {
   readonly outlook?: string | null;
   /** The thresholds that were judged in a run with another fault than the reported one. */
   readonly separateThresholds?: readonly string[];
+  readonly staleReads?: StaleReads | null;
   readonly footer?: Footer;
 }
 

@@ -1,13 +1,17 @@
-/** The default screen of a run: verdict, key figures, failed checks, the decisive events and warnings. */
+/** The default screen of a run: verdict, the decisive events, key figures, failed checks and warnings. */
 
 import { createEventContext } from '../../../analysis/explain/eventContext.ts';
 import type { TriedFix } from '../../../analysis/explain/explanation.ts';
 import { sizeOf } from '../../../analysis/explain/fixes/figures.ts';
 import { fixRows } from '../../../cli/explanation/fixLines.ts';
 import { footerLines } from '../../../cli/footer.ts';
+import { noteLines } from '../../../cli/screen.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
+import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { runChecksOf, unmetChecksOf } from '../../../simulation/run/runChecks.ts';
+import { worstOutcomeOf } from '../../../simulation/run/runOutcome.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { clientLibrarySection } from './clientLibraryTable.ts';
 import { keyFigureLines } from './keyFigures.ts';
@@ -16,7 +20,7 @@ import { runNotesOf } from './runNotes.ts';
 import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { storySection } from './story.ts';
 import { unmetCheckLines } from './unmetChecks.ts';
-import { runVerdictSection } from './verdict.ts';
+import { asideTexts, runVerdictSection } from './verdict.ts';
 import { configWarningsOf, warningsSection } from './warnings.ts';
 
 /** The screen in at most `maxLines` lines, without a trailing newline. */
@@ -30,22 +34,37 @@ export function runScreenText(
   const paint = createPaint(colour);
   const events = createEventContext(document, deployment);
   const forecasts = context.applications?.() ?? null;
+  const hasHarm = Boolean(
+    lostWritesOf(document.clients) || (deployment && worstOutcomeOf(document, deployment)),
+  );
+  const mayPlayPart = (rule: string | undefined): boolean => rule === undefined || hasHarm;
+  const otherLint = configWarningsOf(context, false, (rule) => !mayPlayPart(rule)).length;
+  const asides = asideTexts(document, context);
+  const lintLine =
+    otherLint === 0 || asides.some((text) => text.includes('sentinelsim check'))
+      ? []
+      : [
+          `The files have ${pluralize(otherLint, 'warning')} about other faults (--verbose, or sentinelsim check).`,
+        ];
   const warnings = [
     ...[...replayNotes, ...runNotesOf(events)].flatMap(({ text, isRoutine }) => (isRoutine ? [] : text)),
-    ...configWarningsOf(context, false),
+    ...configWarningsOf(context, false, mayPlayPart),
     ...(context.furtherWarnings?.() ?? []),
   ];
   const unmet = unmetChecksOf(runChecksOf(document, context.tests));
   const missesOnlyDowntime = unmet.length > 0 && unmet.every(({ text }) => text.startsWith('downtime'));
   const sections = [
-    runVerdictSection(document, context, paint),
+    runVerdictSection(document, context, paint, asides),
+    storySection(events),
     fixedSection(keyFigureLines(document, context, forecasts !== null)),
     failedChecksSection(document, context, paint),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
-    storySection(events),
-    warningsSection('Warnings', warnings, paint),
+    warningsSection('Warnings', warnings, paint, hasHarm ? RANK.step : RANK.high),
     fixesSection(context, missesOnlyDowntime),
-    fixedSection(footer === undefined ? [] : footerLines(footer)),
+    fixedSection([
+      ...noteLines([asides.join(' ').replace('this warning', 'the WARN'), ...lintLine].filter(Boolean)),
+      ...(footer === undefined ? [] : footerLines({ ...footer, isBrief: asides.length > 0 })),
+    ]),
   ];
   return fitSections(sections, maxLines);
 }

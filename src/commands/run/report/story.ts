@@ -10,12 +10,14 @@ import {
   votesFor,
 } from '../../../analysis/explain/eventContext.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { describeAction, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
 import { toPluralVerb } from '../../../domain/runResult/actions/timelineEntryText.ts';
-import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
+import { parseInstance, parseQuorum } from '../../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
 import { FAILOVER_OUTCOMES } from '../../../domain/runResult/outcomeTexts.ts';
 import type { RunAction, RunEvent, RunFailover } from '../../../domain/runResult/runDocument.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
 import {
   capitalize,
   formatDowntime,
@@ -34,25 +36,36 @@ const START_UP_MS = 1000;
 /** Refusals and loading times shorter than this are routine. */
 const MIN_NOTABLE_MS = 1500;
 /** Only so many events keep their rank, so that a long timeline leaves room for the warnings. */
-const MAX_HIGH_RANKS = 6;
+const MAX_HIGH_RANKS = 9;
 
 export function storySection(context: EventContext): Section {
   const events = [
     ...context.document.actions.flatMap((action) => actionEvents(context, action)),
     ...earlyPromotionEvents(context),
     ...sdownEvents(context),
+    ...odownEvents(context),
     ...context.document.failovers.flatMap((failover) => attemptEvents(context, failover)),
     ...context.document.failovers.flatMap((failover) => handoverEvents(context, failover)),
     ...promotionEvents(context),
     ...demotionEvents(context),
     ...obstacleEvents(context),
     ...podEvents(context),
+    ...clientEvents(context),
   ].sort((a, b) => a.at - b.at);
   const timeWidth = Math.max(6, ...events.map(({ at }) => formatRoughTime(at).length));
-  let highRanks = 0;
-  const entries = events.map(({ at, text, rank }) => ({
-    lines: hangingLines(`  ${formatRoughTime(at).padStart(timeWidth)}  `, text),
-    rank: rank === RANK.high && ++highRanks > MAX_HIGH_RANKS ? RANK.medium : rank,
+  // The steps of the first failover are the subject of the report, so only a failure and its fix displace them.
+  const firstSteps = firstOfEach(
+    events.filter(({ step }) => step),
+    ({ step }) => step!,
+  );
+  let highRanks = firstSteps.length;
+  const rankOf = (event: StoryEvent): number => {
+    if (firstSteps.includes(event)) return RANK.step;
+    return event.rank === RANK.high && ++highRanks > MAX_HIGH_RANKS ? RANK.medium : event.rank;
+  };
+  const entries = events.map((event) => ({
+    lines: hangingLines(`  ${formatRoughTime(event.at).padStart(timeWidth)}  `, event.text),
+    rank: rankOf(event),
   }));
   return { entries, moreLine: moreLineFor('event', timeWidth + 4) };
 }
@@ -73,7 +86,12 @@ function namesText(names: readonly string[]): string {
 
 function actionEvents(context: EventContext, action: RunAction): StoryEvent[] {
   const rank = meaningOf(action)?.effect === 'repair' ? RANK.medium : RANK.high;
-  return actionTexts(context, action).map((text) => ({ at: action.t, text, rank }));
+  return actionTexts(context, action).map((text) => ({
+    at: action.t,
+    text,
+    rank,
+    ...(action.t >= 0 && rank === RANK.high && { step: 'fault' }),
+  }));
 }
 
 function actionTexts(context: EventContext, action: RunAction): string[] {
@@ -107,8 +125,30 @@ function sdownEvents(context: EventContext): StoryEvent[] {
     const isKnown = downAfterMs !== undefined && eventsOf(context, '+set').length === 0;
     const setting = isKnown ? `, down-after-milliseconds ${downAfterMs}` : '';
     const text = `${event.node} marks ${host || master} as down (SDOWN${setting})`;
-    return [{ at: event.t, text, rank: RANK.medium }];
+    return [{ at: event.t, text, rank: RANK.medium, step: 'detection' }];
   });
+}
+
+function odownEvents(context: EventContext): StoryEvent[] {
+  return eventsOf(context, '+odown').flatMap(({ t, message }, index, all) => {
+    const { host, master } = parseInstance(message);
+    const quorum = parseQuorum(message);
+    const isRepeated = all
+      .slice(0, index)
+      .some((each) => t - each.t < 10_000 && parseInstance(each.message).host === host);
+    if (quorum === null || isRepeated) return [];
+    const text = `${pluralize(quorum.agree, 'Sentinel finds', 'Sentinels agree')} that ${host || master} is down (ODOWN, quorum ${quorum.needed})`;
+    return [{ at: t, text, rank: RANK.low, step: 'quorum' }];
+  });
+}
+
+/** The end of the longest write outage. */
+function clientEvents({ document }: EventContext): StoryEvent[] {
+  const { gap, client } = writeDowntimeOf(document) ?? {};
+  if (!gap || gap[1] <= 0 || gap[1] >= document.durationMs) return [];
+  return [
+    { at: gap[1], text: `the client ${client!.name} writes again`, rank: RANK.medium, step: 'clients' },
+  ];
 }
 
 function attemptEvents(context: EventContext, failover: RunFailover): StoryEvent[] {
@@ -117,14 +157,24 @@ function attemptEvents(context: EventContext, failover: RunFailover): StoryEvent
     if (abortedAt === null) return [];
     const isFirst = context.document.failovers.find((each) => each.outcome === outcome) === failover;
     const text = `${leader} aborts its failover: ${FAILOVER_OUTCOMES[outcome].ended}`;
-    return [{ at: abortedAt, text, rank: isFirst && outcome !== 'superseded' ? RANK.high : RANK.low }];
+    return [
+      {
+        at: abortedAt,
+        text,
+        rank: RANK.low,
+        ...(isFirst && outcome !== 'superseded' && { rank: RANK.high, step: 'abort' }),
+      },
+    ];
   }
   const reported = { at: promotedAt, text: `${leader} starts reporting ${to} as master`, rank: RANK.medium };
   if (isForced(failover) || electedAt === null) return [reported];
   const [votes, needed] = [votesFor(context, leader, epoch), votesNeeded(context, master)];
   // The number required comes from the configuration, which commands in the timeline can override.
   const count = votes >= needed ? ` (${pluralize(votes, 'vote')}, ${needed} required)` : '';
-  return [{ at: electedAt, text: `${leader} is elected leader${count}`, rank: RANK.low }, reported];
+  return [
+    { at: electedAt, text: `${leader} is elected leader${count}`, rank: RANK.low, step: 'election' },
+    reported,
+  ];
 }
 
 function handoverEvents(
@@ -145,7 +195,7 @@ function handoverEvents(
 function promotionEvents(context: EventContext): StoryEvent[] {
   return eventsOf(context, 'role-changed')
     .filter(({ message, node, t }) => message === 'master' && !findEventNear(context, 'ready', node, t, 5))
-    .map(({ t, node }) => ({ at: t, text: `${node} is promoted`, rank: RANK.high }));
+    .map(({ t, node }) => ({ at: t, text: `${node} is promoted`, rank: RANK.high, step: 'promotion' }));
 }
 
 function demotionEvents(context: EventContext): StoryEvent[] {

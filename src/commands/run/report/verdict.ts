@@ -3,7 +3,7 @@
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
 import { overallVerdictOf, type VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
-import { headlineOf } from '../../../cli/screen.ts';
+import { headlineOf, knownFailureTexts } from '../../../cli/screen.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import type { ProxyFrontend } from '../../../domain/deployment/platforms/proxy.ts';
 import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
@@ -54,11 +54,13 @@ interface Headline {
   readonly verdict: Verdict | null;
   readonly sentence: string;
   readonly details: readonly string[];
+  /** The paragraphs that the caller prints elsewhere. */
+  readonly omitted?: readonly string[];
 }
 
 /** The verdict, and a paragraph with the details that do not fit in it. */
 export function verdictSection(
-  { verdict, sentence, details }: Headline,
+  { verdict, sentence, details, omitted = [] }: Headline,
   { knownFailures = [], cautions = [] }: VerdictContext,
   paint: Paint,
 ): Section {
@@ -72,7 +74,8 @@ export function verdictSection(
   );
   const { lines, rest } = headlineOf({ verdict, result: sentence, knownFailures: uncautioned, notes }, paint);
   const paragraphs = rest.filter(
-    (text) => !rest.some((other) => other.startsWith(`Caution: ${text.slice(0, -1)}`)),
+    (text) =>
+      !omitted.includes(text) && !rest.some((other) => other.startsWith(`Caution: ${text.slice(0, -1)}`)),
   );
   return {
     entries: [
@@ -178,10 +181,26 @@ function missedDowntimeTexts(
   ];
 }
 
+/** The paragraphs of a WARN that are not about this run. */
+export function asideTexts(document: RunDocument, context: ReportContext): string[] {
+  const { knownFailures = [], cautions = [] } = context;
+  const verdict = overallVerdictOf(runChecksOf(document, context.tests), context);
+  if (verdict !== 'WARN' || cautions.length > 0 || knownFailures.some(({ source }) => source !== 'check'))
+    return [];
+  return [knownFailureTexts(knownFailures).slice(1).join(' '), ...scopeTexts(verdict, context)].filter(
+    Boolean,
+  );
+}
+
 /** A longer reason would push the figures out of the two lines of a headline. */
 const MAX_LEADING_REASON = 120;
 
-export function runVerdictSection(document: RunDocument, context: ReportContext, paint: Paint): Section {
+export function runVerdictSection(
+  document: RunDocument,
+  context: ReportContext,
+  paint: Paint,
+  omitted: readonly string[] = [],
+): Section {
   const { tests, noFailover, deployment } = context;
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, context);
@@ -219,7 +238,7 @@ export function runVerdictSection(document: RunDocument, context: ReportContext,
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   return verdictSection(
-    { verdict, sentence: [...leadingTexts(document, context), ...sentences].join(' '), details },
+    { verdict, sentence: [...leadingTexts(document, context), ...sentences].join(' '), details, omitted },
     context,
     paint,
   );

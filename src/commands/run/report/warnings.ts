@@ -61,7 +61,10 @@ export function withCautions(
   return [...details.toSpliced(index, 0, ...cautions(true)), ...cautions(false)];
 }
 
-/** The lint warnings that the verdict does not already state. With `isVerbose`, all of them with their fixes. */
+/**
+ * The lint warnings that the verdict does not already state. With `isVerbose`, all of them with their fixes.
+ * `isWanted` selects by rule.
+ */
 export function configWarningsOf(
   {
     deployment,
@@ -71,6 +74,7 @@ export function configWarningsOf(
     knownFailures = [],
   }: Pick<ReportContext, 'deployment' | 'tests' | 'noFailover' | 'likelyCause' | 'knownFailures'>,
   isVerbose: boolean,
+  isWanted: (rule: string | undefined) => boolean = () => true,
 ): string[] {
   const isInVerdict = (note: Diagnostic) =>
     isCaution(note, tests) ||
@@ -83,7 +87,7 @@ export function configWarningsOf(
         cause?.at.file === note.at.file && cause.at.line === note.at.line && cause.rule === note.rule,
     );
   return lintWarningsOf(deployment)
-    .filter((note) => isVerbose || !isInVerdict(note))
+    .filter((note) => isWanted(note.rule) && (isVerbose || !isInVerdict(note)))
     .map((note) =>
       [
         sentenceOf(note),
@@ -94,12 +98,17 @@ export function configWarningsOf(
 }
 
 /** A bulleted list, most important first. */
-export function warningsSection(heading: string, texts: readonly string[], paint: Paint): Section {
+export function warningsSection(
+  heading: string,
+  texts: readonly string[],
+  paint: Paint,
+  firstRank: number = RANK.high,
+): Section {
   return {
     heading: [paint.bold(heading)],
     entries: texts.map((text, index) => ({
       lines: hangingLines('  - ', text),
-      rank: index < 2 ? RANK.high : RANK.medium,
+      rank: [firstRank, RANK.high][index] ?? RANK.medium,
     })),
     moreLine: moreLineFor('warning'),
   };

@@ -17,6 +17,7 @@ import type { Cluster } from '../../../../simulation/run/cluster.ts';
 import { masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { replaceClients } from '../../../../simulation/run/nextClients.ts';
 import {
+  currentMaster,
   isPresent,
   runningRedis,
   runningSentinels,
@@ -137,7 +138,7 @@ function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: Rollo
       remedy:
         platformOf(next) === 'containers'
           ? {
-              text: 'Stop the nodes. In the saved config of each, replace the password and delete the line "user default". Then deploy.',
+              text: 'Stop the nodes. In the saved config of each, replace the password and delete a "user default" line that Redis has added. Then deploy.',
               replace: ({ keepsContainer: _, ...own }) => ({ ...own, editsSavedConfig: true }),
             }
           : {
@@ -152,7 +153,7 @@ function newPassword({ plan: { old, next }, cluster, outcome, unapplied }: Rollo
 }
 
 const MONITOR_AGAIN =
-  "run SENTINEL REMOVE on all Sentinels, and then SENTINEL MONITOR with the master's new name and address, and SENTINEL SET for its settings. Writes stop until then.";
+  "run SENTINEL REMOVE on all Sentinels, and then SENTINEL MONITOR with the master's present name and address, and SENTINEL SET for its settings. Writes stop until then.";
 
 function unknownMasterName({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis {
   const names = masterGroupsOf(next).map(({ name }) => name);
@@ -184,6 +185,22 @@ function staleAddresses({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis
           monitorAgain(old, next)(experiment);
         },
       },
+    }
+  );
+}
+
+function monitoredReplica({ plan: { old, next }, cluster }: RolloutEnd): Diagnosis {
+  const isNew = (name: string): boolean => masterGroupsOf(old).every((each) => each.name !== name);
+  const group = masterGroupsOf(next).find(
+    ({ name, master }) =>
+      isNew(name) &&
+      ![master, null].includes(singleMaster(cluster, master)) &&
+      currentMaster(cluster, name) === master,
+  );
+  return (
+    group !== undefined && {
+      text: `The new monitor line of ${group.name} names ${group.master}, which is a replica after a failover.`,
+      remedy: { text: `Right after the rollout, ${MONITOR_AGAIN}`, after: monitorAgain(old, next) },
     }
   );
 }
@@ -250,6 +267,7 @@ const DIAGNOSES = {
   newStorage,
   newPassword,
   unknownMasterName,
+  monitoredReplica,
   staleAddresses,
   strayReplica,
   staleQuorum,

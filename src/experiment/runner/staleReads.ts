@@ -1,0 +1,73 @@
+/** How far the data that replicas serve falls behind the acknowledged writes. */
+
+import { type ClientState, type WriteRecord, writeKey } from '../../../models/client/state.ts';
+import type { RedisState } from '../../../models/redis/state.ts';
+import { hasKey, redisView } from '../../../models/redis/view.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import type { Cluster } from '../../simulation/run/cluster.ts';
+import { processOf, rootsByServer, runningRedis } from '../../simulation/run/nodeRoles.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
+import { replicationRootOf } from '../faults/testClients.ts';
+
+export interface StaleReads {
+  /** The age of the oldest of the latest acknowledged writes that the replica lacked. */
+  readonly maxStaleMs: number;
+  readonly node: string;
+  readonly atMs: number;
+  /** The generic client that read there. Null if none reads, so that the figure is that of any read. */
+  readonly client: string | null;
+}
+
+const MIN_STEP_US = 100_000;
+const MAX_SAMPLES = 3000;
+
+function servesReads(state: RedisState): boolean {
+  const { role, link, loading } = redisView(state);
+  return role === 'replica' && !loading && (link === 'up' || state.config.replicaServeStaleData);
+}
+
+/** When the first of the latest writes that the server lacks was acknowledged. */
+function lacksSinceUs(server: RedisState, { name, ackedSequences, ackedAtUs }: WriteRecord): number {
+  return (
+    ackedAtUs[ackedSequences.findLastIndex((each) => hasKey(server, writeKey(name, each))) + 1] ?? Infinity
+  );
+}
+
+/** True if the server has answered a read of the client since then. */
+function hasRead(cluster: Cluster, client: string, server: string, sinceUs: number): boolean {
+  const { state, ends } = processOf(cluster, client);
+  const { reader, received } = (state ?? {}) as Partial<ClientState>;
+  const peer = reader && ends[reader.connection]?.peer.process;
+  return peer === cluster.processByName.get(server) && (received?.atUs.at(-1) ?? -Infinity) > sinceUs;
+}
+
+/** Simulates the run again, and samples it. Null if no replica served reads beside acknowledged writes. */
+export function staleReadsOf(prepared: PreparedRun, { seed, durationMs }: RunDocument): StaleReads | null {
+  const simulation = new Simulation(prepared, seed);
+  const { cluster } = simulation;
+  const { scenario, world } = cluster;
+  const writers = scenario.clients.filter(({ task, measuresLossOnly }) => !task && !measuresLossOnly);
+  const readers = scenario.clients.filter(({ readsUs, library }) => readsUs !== null && !library);
+  const stepUs = Math.max(MIN_STEP_US, Math.ceil((1000 * durationMs) / MAX_SAMPLES));
+  let worst: StaleReads | null = null;
+  simulation.endAt(1000 * durationMs);
+  for (let atUs = 0; atUs <= simulation.endUs; atUs += stepUs) {
+    simulation.runTo(atUs);
+    for (const { name: node, state } of runningRedis(cluster).filter((each) => servesReads(each.state))) {
+      const client =
+        readers.find(({ name }) => hasRead(cluster, name, node, world.nowUs - stepUs))?.name ?? null;
+      const records = writers
+        .filter((writer) => replicationRootOf(scenario, writer) === rootsByServer(cluster).get(node))
+        .flatMap((writer) => writeRecordsOf(cluster, writer))
+        .filter(({ ackedAtUs }) => ackedAtUs.length > 0);
+      if (records.length === 0 || (readers.length > 0 && client === null)) continue;
+      const sinceUs = Math.min(world.nowUs, ...records.map((record) => lacksSinceUs(state, record)));
+      const maxStaleMs = Math.round((world.nowUs - sinceUs) / 1000);
+      if (worst === null || maxStaleMs > worst.maxStaleMs)
+        worst = { maxStaleMs, node, atMs: atUs / 1000, client };
+    }
+  }
+  return worst;
+}
