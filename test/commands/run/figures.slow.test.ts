@@ -1,6 +1,7 @@
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { staleReadsOf } from '../../../src/experiment/runner/staleReads.ts';
 import { parseScenario, simulate } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
@@ -36,11 +37,13 @@ test.each([
   ['redis-3', 'yes', 0],
   ['redis-2', 'no', 13],
 ])('reads from %s, with replica-serve-stale-data %s, are up to %i s stale', (node, servesStale, sec) => {
-  const prepared = parseScenario(`
+  const prepared = prepareScenario(
+    parseScenario(`
 deployment: { path: examples/basic, change: { replica-serve-stale-data: "${servesStale}", repl-timeout: 12 } }
 clients: [{ name: app, write: 100ms }, { name: reader, connect: ${node}, reads: 100ms }]
 timeline: [{ at: 0s, cut: [redis-1, redis-2] }]
-duration: 20s`);
+duration: 20s`),
+  );
   const stale = staleReadsOf(prepared, simulate(prepared, 1).document);
   expect(stale).toMatchObject({ node, client: 'reader' });
   expect(Math.abs(stale.maxStaleMs / 1000 - sec)).toBeLessThanOrEqual(1);

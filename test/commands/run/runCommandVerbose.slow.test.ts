@@ -32,7 +32,7 @@ function writeScenario(name: string, replicas: number, sentinels: number, rest: 
 }
 
 describe('examples/redis-ha', () => {
-  test('the default screen names only the project’s library, and has the lint warnings only once', async () => {
+  test('the default screen names only the project’s library, and counts the lint warnings in one line', async () => {
     const outcome = await outcomeOf(
       'examples/redis-ha --set allow=roles-not-kept,saved-addresses,name-vanishes',
     );
@@ -42,7 +42,7 @@ describe('examples/redis-ha', () => {
     );
     expect(outcome.out).not.toContain('ioredis');
     expect(outcome.out).toContain('redis-py 5.2 (ai-service)');
-    expect(oneLine(outcome.out)).toMatch(/min-replicas-to-write is missing .* Trade-off: /);
+    expect(oneLine(outcome.out)).toMatch(/The files have \d warnings? about other faults/);
     expect(outcome.err).toBe('');
   });
 

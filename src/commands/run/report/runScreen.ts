@@ -46,11 +46,11 @@ export function runScreenText(
       : [
           `The files have ${pluralize(otherLint, 'warning')} about other faults (--verbose, or sentinelsim check).`,
         ];
-  const warnings = [
+  const ownWarnings = [
     ...[...replayNotes, ...runNotesOf(events)].flatMap(({ text, isRoutine }) => (isRoutine ? [] : text)),
     ...configWarningsOf(context, false, mayPlayPart),
-    ...(context.furtherWarnings?.() ?? []),
   ];
+  const warnings = [...ownWarnings, ...(context.furtherWarnings?.() ?? [])];
   const unmet = unmetChecksOf(runChecksOf(document, context.tests));
   const missesOnlyDowntime = unmet.length > 0 && unmet.every(({ text }) => text.startsWith('downtime'));
   const sections = [
@@ -59,7 +59,12 @@ export function runScreenText(
     fixedSection(keyFigureLines(document, context, forecasts !== null)),
     failedChecksSection(document, context, paint),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
-    warningsSection('Warnings', warnings, paint, hasHarm ? RANK.step : RANK.high),
+    warningsSection(
+      'Warnings',
+      warnings,
+      paint,
+      hasHarm ? RANK.step : ownWarnings.length > 0 ? RANK.high : RANK.medium,
+    ),
     fixesSection(context, missesOnlyDowntime),
     fixedSection([
       ...noteLines([asides.join(' ').replace('this warning', 'the WARN'), ...lintLine].filter(Boolean)),

@@ -108,7 +108,7 @@ export function warningsSection(
     heading: [paint.bold(heading)],
     entries: texts.map((text, index) => ({
       lines: hangingLines('  - ', text),
-      rank: [firstRank, RANK.high][index] ?? RANK.medium,
+      rank: [firstRank, Math.max(firstRank, RANK.high)][index] ?? RANK.medium,
     })),
     moreLine: moreLineFor('warning'),
   };
