@@ -10,6 +10,8 @@ export interface Cause {
   readonly meaning: string;
   /** May contain the placeholders of `withNames`. */
   readonly fix: string;
+  /** Replaces a `fix` that can destroy data or state, until the evidence proves the cause. */
+  readonly cautiousFix?: string;
   /** What to change in the files, if `fix` is about a cluster that has already failed. */
   readonly prevention?: string;
   /** The symptoms for which it is a candidate. */
@@ -56,6 +58,10 @@ export function withNames(text: string, names: CauseNames = {}): string {
     /<(name|master|observer|host|port)>/g,
     (_, key: keyof CauseNames) => names[key] || UNKNOWN_NAMES[key],
   );
+}
+
+export function fixFor({ fix, cautiousFix = fix }: Cause, isConfirmed: boolean): string {
+  return isConfirmed ? fix : cautiousFix;
 }
 
 /** The fix as a clause: in lower case and without its full stop. */

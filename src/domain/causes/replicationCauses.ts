@@ -1,4 +1,5 @@
 /** Known causes that stop replication or make it destroy data. */
+import { AOF_PRECAUTION } from '../deployment/changes/tradeOffs.ts';
 import type { Cause } from './cause.ts';
 
 export const replicationCycle: Cause = {
@@ -6,6 +7,8 @@ export const replicationCycle: Cause = {
   title: 'replicas follow each other, or a replica follows itself',
   meaning: 'No server in the cycle is a master, and each waits for data from the next.',
   fix: 'Run REPLICAOF NO ONE on the server with the newest data. Then correct the script or file that sets replicaof.',
+  cautiousFix:
+    'Run ROLE on every server to see which one it follows. Correct the script or file that sets replicaof.',
   symptoms: ['master-has-no-link'],
   sideEffects: ['no-good-replica', 'no-link'],
   confirmedBy: ['is-in-cycle'],
@@ -16,7 +19,8 @@ export const masterIsReplica: Cause = {
   id: 'master-is-replica',
   title: 'the server that is taken for the master is a replica',
   meaning: 'It refuses writes, and gives no data to its own replicas while its link is down.',
-  fix: 'Point the replicas and Sentinels at the real master, or run REPLICAOF NO ONE on this server.',
+  fix: 'Point the replicas and Sentinels at the real master. Only if there is none, run REPLICAOF NO ONE on the server with the newest data.',
+  cautiousFix: 'Find the real master with ROLE, and point the replicas and Sentinels at it.',
   symptoms: ['master-has-no-link', 'client-writes-to-replica'],
   sideEffects: ['master-silent', 'master-down'],
   confirmedBy: ['is-linked-replica', 'started-as-replica'],
@@ -29,8 +33,9 @@ export const masterRestartedEmpty: Cause = {
   id: 'master-restarted-empty',
   title: 'the master started again without data, and replicas copied that',
   meaning: 'It was back before a failover redirected them, so the full resync deleted their data too.',
-  fix: 'Restore a backup. Set appendonly yes (with CONFIG SET first) on a persistent volume, or delay restarts until the failover is done.',
-  prevention: 'Set appendonly yes on every server (on a running one, with CONFIG SET first).',
+  fix: `Restore a backup. Set appendonly yes on every server${AOF_PRECAUTION} and use a persistent volume, or delay restarts until the failover is done.`,
+  cautiousFix: `Check with DBSIZE whether keys are missing. Set appendonly yes on every server${AOF_PRECAUTION} and use a persistent volume.`,
+  prevention: `Set appendonly yes on every server${AOF_PRECAUTION}.`,
   symptoms: ['master-restarted'],
   confirmedBy: ['logged'],
 };
@@ -39,7 +44,7 @@ export const masterRestarted: Cause = {
   id: 'master-restarted',
   title: 'the master started again from its disk, as a master',
   meaning: 'Writes that were not on its disk are lost, also on the replicas that resync from it.',
-  fix: 'Run SENTINEL FAILOVER before a planned restart. If the AOF is off, set appendonly yes (with CONFIG SET first).',
+  fix: `Run SENTINEL FAILOVER before a planned restart. If the AOF is off, set appendonly yes on every server${AOF_PRECAUTION}.`,
   symptoms: ['master-restarted'],
   confirmedBy: ['logged'],
 };

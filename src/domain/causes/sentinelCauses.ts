@@ -39,6 +39,8 @@ export const savedAddressesOutdated: Cause = {
   meaning:
     'Sentinel learns new addresses only through a server that it reaches, so it cannot recover when all have changed.',
   fix: 'Run SENTINEL REMOVE <name> and SENTINEL MONITOR with the current master on each Sentinel. Give the nodes stable addresses.',
+  cautiousFix:
+    'Compare sentinel.conf with the present addresses. Only if all have changed, run SENTINEL REMOVE <name> and SENTINEL MONITOR on each Sentinel. Give the nodes stable addresses.',
   prevention: 'Give each server and Sentinel a fixed IP (ipv4_address).',
   symptoms: ['saved-nodes-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
@@ -73,6 +75,8 @@ export const staleSentinels: Cause = {
   meaning:
     'Sentinel never forgets a peer. Each one that returns with a new ID and address raises the majority.',
   fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
+  cautiousFix:
+    'Only if they are gone for good, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
   prevention:
     'Keep sentinel.conf in a volume. Mount a directory instead of the file, and create the file only if it is missing.',
   symptoms: ['peer-replaced', 'too-few-votes'],
@@ -90,6 +94,7 @@ export const sentinelStateLost: Cause = {
   meaning:
     'It has forgotten the replicas, the other Sentinels and every failover. It learns of them only through the master in its file, so it cannot replace that master if it is down.',
   fix: 'Keep sentinel.conf on a volume, and create it only if it is missing. If the master stays down, run SENTINEL REMOVE <name> and SENTINEL MONITOR with a server that is a master.',
+  cautiousFix: 'Keep sentinel.conf on a volume, and create it only if it is missing.',
   sideEffects: ['no-agreement', 'master-silent', 'peers-unknown', 'replicas-unknown', 'no-good-replica'],
   notSimulated: 'it needs a start script that rewrites the file. The test uses logs that were written for it',
 };
@@ -99,6 +104,8 @@ export const staleReplicas: Cause = {
   title: 'Sentinel still lists replicas that no longer exist',
   meaning: 'This does not prevent a failover. Sentinel makes any server that gets such an address a replica.',
   fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
+  cautiousFix:
+    'Only if they are gone for good, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
   symptoms: ['replica-replaced', 'replica-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
   excludedBy: [
@@ -198,7 +205,7 @@ export const replicasOutdated: Cause = {
   title: 'no replica was in sync recently enough',
   meaning:
     'Sentinel skips a replica that lost its link more than 10 × down-after-milliseconds before the master failed. Older versions also skip one that has not synced since its start.',
-  fix: 'Start the master again, or run REPLICAOF NO ONE on the replica with the newest data and monitor that one.',
+  fix: 'Start the master again. Only if its data is gone, run REPLICAOF NO ONE on the replica with the newest data and monitor that one.',
   symptoms: ['no-good-replica'],
   confirmedBy: ['replicas-outdated'],
   typicalFacts: ['replicas-up'],
@@ -277,9 +284,21 @@ export const clustersMerged: Cause = {
   title: 'the Sentinels of one cluster control a server of another',
   meaning:
     'Sentinel never forgets an address. When a server of another cluster gets it, as pods do, Sentinel makes that server a replica.',
-  fix: 'Save the data of both clusters. Give each its own password and master name, and stable addresses. Then run SENTINEL RESET on every Sentinel, and restore a backup.',
+  fix: 'Save the data of both clusters. Give each its own password and master name, and stable addresses. Then run SENTINEL RESET on every Sentinel. Only if a full resync has replaced data, restore a backup.',
+  cautiousFix:
+    'Check with ROLE which master each server follows. Give each cluster its own password and master name, and stable addresses.',
   sideEffects: ['master-down', 'master-flaps', 'reconfigured-repeatedly', 'replica-replaced'],
   confirmedBy: ['groups-overlap'],
+  notSimulated: 'the test uses logs that were written for it',
+};
+
+export const replicaMonitored: Cause = {
+  id: 'replica-monitored',
+  title: 'a replica is monitored as a master under a second name',
+  meaning:
+    'Sentinel marks a master that reports the role of a replica as down after down-after-milliseconds plus 20 s, although it answers. It finds replicas by itself.',
+  fix: 'If <master> is meant to be a replica, run SENTINEL REMOVE <name> on each Sentinel, and delete the lines for <name> from your files. All Sentinels and clients must use the other name.',
+  sideEffects: ['master-down', 'master-silent', 'no-good-replica', 'replicas-unknown'],
   notSimulated: 'the test uses logs that were written for it',
 };
 

@@ -1,5 +1,6 @@
 /** Turns the known causes that imported logs show into findings. */
 
+import { fixFor } from '../../../domain/causes/cause.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { capitalize, formatNumber } from '../../../util/text/format.ts';
@@ -81,7 +82,7 @@ function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): Finding
     'cause' in signature
       ? {
           follows: [sentence(signature.cause.meaning, names)],
-          fixes: [sentence(signature.cause.fix, names)],
+          fixes: [sentence(fixFor(signature.cause, !isOpen(matches) && !hasEnded(matches)), names)],
           unknown: [],
         }
       : ofSymptom!;

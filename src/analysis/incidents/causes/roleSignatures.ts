@@ -39,7 +39,7 @@ function findOwnReplica(log: NodeLog): Match[] {
       address: addressOf(first),
       name: master,
       follows: `Sentinel also lists the master of ${master} as a replica, and told it to replicate from itself`,
-      fix: `Run SENTINEL RESET ${master} on each Sentinel, then REPLICAOF NO ONE on ${host}. Remove old known-replica lines, and give each server one address`,
+      fix: `If ROLE shows that ${host} still follows itself, run SENTINEL RESET ${master} on each Sentinel, then REPLICAOF NO ONE on ${host}. Remove old known-replica lines, and give each server one address`,
       ...(isNumeric(host) ? {} : { unknown: `whether ${host} stands for several hosts in an edited log` }),
     },
   ];

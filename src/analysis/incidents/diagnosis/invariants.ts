@@ -1,15 +1,19 @@
 /** What must hold across all nodes, whichever log, reply or config file tells of them. */
 
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
-import type { Cause } from '../../../domain/causes/cause.ts';
+import { type Cause, fixFor } from '../../../domain/causes/cause.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
-import { clustersMerged, masterNamesDiffer } from '../../../domain/causes/sentinelCauses.ts';
+import {
+  clustersMerged,
+  masterNamesDiffer,
+  replicaMonitored,
+} from '../../../domain/causes/sentinelCauses.ts';
 import { isMasked } from '../../../domain/liveState/liveState.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { Finding } from '../../explain/explanation.ts';
 import type { Fact, Facts, MemberEntry, SentinelId } from './fact.ts';
-import { factStep, sentence, splitAddress } from './notes.ts';
+import { factStep, namesOf, sentence, splitAddress } from './notes.ts';
 import { USUAL_SENTINELS, viewFacts } from './viewFacts.ts';
 
 interface Violation {
@@ -36,6 +40,31 @@ function isIdentifying({ address }: MemberEntry, all: readonly MemberEntry[]): b
 
 const overlap = ({ period: a }: MemberEntry, { period: b }: MemberEntry) =>
   a === undefined || b === undefined || (a[0] <= b[1] && b[0] <= a[1]);
+
+/** A group whose first master was a replica of another without being told to, and that has no server of its own. */
+function monitoredReplicas(servers: readonly MemberEntry[]): Violation[] {
+  const masters = firstOfEach(
+    servers.filter(({ role }) => role === 'master'),
+    ({ name }) => name,
+  );
+  return masters.flatMap((master) => {
+    const { name, address, node } = master;
+    const others = servers.filter(
+      (each) => each.address === address && each.name !== name && overlap(each, master),
+    );
+    const replica = others.find((each) => each.node === node) ?? others[0];
+    if (replica?.role !== 'replica' || others.some(({ wasConverted }) => wasConverted)) return [];
+    const members = new Set(servers.flatMap((each) => (each.name === replica.name ? each.address : [])));
+    if (servers.some((each) => each.name === name && !members.has(each.address))) return [];
+    return {
+      cause: replicaMonitored,
+      kind: 'groups-overlap',
+      memberEntries: [master, replica],
+      follows: `"sentinel monitor ${name}" names ${address}, which is a replica of ${replica.name}`,
+      isCertain: replica.node === node,
+    };
+  });
+}
 
 /** An address belongs to one master name. */
 function sharedAddresses(all: readonly MemberEntry[]): Violation[] {
@@ -84,7 +113,7 @@ function sharedAddresses(all: readonly MemberEntry[]): Violation[] {
     },
   );
   return firstOfEach(
-    violations.sort((x, y) => Number(y.isCertain) - Number(x.isCertain)),
+    [...monitoredReplicas(servers), ...violations.sort((x, y) => Number(y.isCertain) - Number(x.isCertain))],
     ({ memberEntries }) =>
       distinct(memberEntries.map(({ name }) => name))
         .sort()
@@ -110,7 +139,8 @@ function mixedInstallations(all: readonly MemberEntry[]): Violation[] {
 function factsOf({ cause, kind, memberEntries }: Violation): Fact[] {
   return memberEntries.map(({ node, name, role, address, wasConverted, t, source }) => ({
     node,
-    name,
+    // A second name explains no outage of the real master.
+    name: cause === replicaMonitored ? memberEntries[0]!.name : name,
     kind,
     cause,
     text: wasConverted
@@ -136,7 +166,7 @@ function findingOf(violation: Violation): Finding {
     ahead: null,
     causes: [cause.id],
     follows: [follows, sentence(cause.meaning)],
-    toChange: [sentence(cause.fix)],
+    toChange: [sentence(fixFor(cause, isCertain), namesOf(memberEntries[0]!))],
     unknown: [],
   };
 }

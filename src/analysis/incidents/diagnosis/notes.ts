@@ -1,6 +1,6 @@
 /** Words the evaluation of a symptom. */
 
-import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
+import { type Cause, type CauseNames, fixFor, withNames } from '../../../domain/causes/cause.ts';
 import { FACTS } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
@@ -77,9 +77,9 @@ function stepsOf({ facts, ruleFindings }: Evaluation): Step[] {
 
 function candidateFix(cause: Cause, { question, causes }: Evaluation): string {
   const kind = question === null ? null : typicalAnswer(question, cause);
-  if (kind === null) return `if ${cause.title}: ${cause.fix}`;
+  if (kind === null) return `if ${cause.title}: ${fixFor(cause, false)}`;
   const isShared = causes.some((other) => other !== cause && other.typicalFacts?.includes(kind));
-  return `if ${FACTS[kind].text}${isShared ? ', one possibility' : ''}: ${cause.title}. ${cause.fix}`;
+  return `if ${FACTS[kind].text}${isShared ? ', one possibility' : ''}: ${cause.title}. ${fixFor(cause, false)}`;
 }
 
 const MAX_NAMED_OTHERS = 2;
@@ -133,7 +133,7 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
       verdict: `${isConfirmed ? 'Cause' : 'Likely cause'}: ${formatList(causes.map(({ title }) => title))}`,
       follows: [...causes.map(({ meaning }) => sentence(meaning, names)), ...rest],
       fixes: causes.map((cause) =>
-        sentence(ruleFindings.find((each) => each.cause === cause)?.fix ?? cause.fix, names),
+        sentence(ruleFindings.find((each) => each.cause === cause)?.fix ?? fixFor(cause, isConfirmed), names),
       ),
       unknown: [],
     };

@@ -17,6 +17,17 @@ export function leaderOf({ episodes, to }: LogIncident): Episode | undefined {
   });
 }
 
+/** The SDOWN and the new master in one log, so that no second clock enters. */
+export function timedEpisodeOf(
+  view: LogView,
+  incident: LogIncident,
+): { node: string; downT: number; doneT: number } | null {
+  const { node, events } = leaderOf(incident) ?? incident.episodes[0]!;
+  const down = events.findLast(({ event }) => event === '+sdown');
+  const done = events.find(({ event }) => event === '+promoted-slave' || event === '+switch-master');
+  return view.isTimed && down && done && done.t > down.t ? { node, downT: down.t, doneT: done.t } : null;
+}
+
 /** The events of a leader's last attempt, from the command that forced it if there is one. */
 function lastAttempt({ events }: Episode): RunEvent[] {
   const start = events.findLastIndex(({ event }) => event === '+try-failover');
@@ -103,16 +114,11 @@ export function observedFailoverFinding(view: LogView, incident: LogIncident): D
     leader === undefined ? withoutLeader(view, incident, events) : withLeader(view, incident, leader);
   const hasSwitched = episodes.some((episode) => episode.end === 'switched' && episode.to === to);
   const result = hasSwitched ? `${to} replaced ${host}` : `${to} was promoted to replace ${host}`;
-  // Both times are from one log, so that no second clock enters.
-  const own = (leader ?? episodes[0]!).events;
-  const down = own.findLast(({ event }) => event === '+sdown');
-  const done = own.find(({ event }) => event === '+promoted-slave' || event === '+switch-master');
-  const took =
-    view.isTimed && down !== undefined && done !== undefined && done.t > down.t ? done.t - down.t : null;
+  const timed = timedEpisodeOf(view, incident);
   return {
     kind: 'failover',
     subject: master,
-    title: `Failover of ${master}${took === null ? '' : ` ${formatRoughTime(took)} after SDOWN`}: ${result}${suffix}`,
+    title: `Failover of ${master}${timed === null ? '' : ` ${formatRoughTime(timed.doneT - timed.downT)} after SDOWN`}: ${result}${suffix}`,
     at: startT,
     until: hasSwitched ? endT : null,
     steps: incidentSteps(view, incident),

@@ -2,10 +2,11 @@
 
 import { parseInstance, parseSwitch, parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
-import { formatList, formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Facts } from '../diagnosis/fact.ts';
 import { symptomNotes } from '../diagnosis/notes.ts';
 import { ask, type DraftFinding, type OpenPoint } from '../diagnosis/requests.ts';
+import { electionOf } from './election.ts';
 import { type Episode, eventsOfIncident, isAbort, isOwnAttempt, type LogIncident } from './episodes.ts';
 import { hostOf } from './eventSteps.ts';
 import { incidentSteps, writersOf } from './incidentContext.ts';
@@ -20,14 +21,24 @@ interface Reading extends Pick<DraftFinding, 'kind' | 'title' | 'obstacle'> {
 
 type Reader = (view: LogView, incident: LogIncident, events: readonly RunEvent[]) => Reading | null;
 
+const winnerQuestion = (winner: string) => `what ${winner} did as the leader. To settle it, add its log`;
+
 function abortReading(
   view: LogView,
-  { master }: LogIncident,
+  incident: LogIncident,
   abort: RunEvent,
 ): Omit<Reading, 'kind' | 'title'> & { obstacle: string } {
   const name = writerOf(view, abort.node);
+  const { master } = incident;
+  const election = electionOf(view, eventsOfIncident(incident), abort.node, abort.t);
   switch (abort.event) {
     case '-failover-abort-not-elected':
+      if (election?.winner)
+        return {
+          obstacle: `${name} was not elected`,
+          follows: [],
+          unknown: [winnerQuestion(election.winner)],
+        };
       return {
         obstacle: `${name} was not elected`,
         follows: [`${name} lacked the votes of a majority of the Sentinels that it knows, or of the quorum`],
@@ -103,14 +114,6 @@ interface Progress {
   readonly unknown: readonly string[];
 }
 
-/** The votes that a candidate logs: its own, and those that its peers report. */
-function votesOf(events: readonly RunEvent[]) {
-  return events.flatMap(({ event, message }) => {
-    if (event === '+vote-for-leader') return parseVote(message);
-    return event === 'vote-received' ? parseVote(message.replace(/^\S+ voted for /, '')) : [];
-  });
-}
-
 /** How far an attempt got before its log ends, and what would settle the next step. */
 function attemptProgress(view: LogView, { node, master, events: all }: Episode): Progress {
   const start = all.findLastIndex(({ event }) => event === '+try-failover');
@@ -126,13 +129,12 @@ function attemptProgress(view: LogView, { node, master, events: all }: Episode):
       ],
     };
   }
-  const votes = votesOf(events);
-  const epoch = votes[0]?.epoch;
-  const candidates = new Set(votes.filter((vote) => vote.epoch === epoch).map(({ candidate }) => candidate));
-  if (candidates.size < 2 || events.some(({ event }) => event === '+elected-leader'))
+  const election = electionOf(view, all, node, Infinity);
+  if (!election?.hasRivals || events.some(({ event }) => event === '+elected-leader'))
     return { follows: [], unknown: [] };
+  if (election.winner) return { follows: [election.text], unknown: [winnerQuestion(election.winner)] };
   return {
-    follows: [`the votes in epoch ${epoch} went to ${formatList([...candidates])}`],
+    follows: [election.text],
     unknown: [
       `whether one of them got a majority. +elected-leader in its log would settle it. After a split vote, the next attempt for ${master} waits for twice failover-timeout`,
     ],

@@ -12,6 +12,7 @@ import { eventsOfIncident, type LogIncident } from '../logs/episodes.ts';
 import type { LogView } from '../logs/logView.ts';
 import { MIN_PERIOD_MS } from '../periods/periods.ts';
 import { failedAttemptSteps } from './attemptSteps.ts';
+import { failoverDelayOf } from './failoverDelay.ts';
 import { failoverLossOf } from './failoverLoss.ts';
 import { lastSyncOf, type Promotion, type Server } from './lastSync.ts';
 import { type Resync, resyncReason, resyncStep, resyncsOf } from './resyncSteps.ts';
@@ -90,6 +91,7 @@ export class OutageAccounts {
     const lastSync = lastSyncOf(this.#logs, promotion);
     const isForced = promotion.downT === undefined && this.#isForced(incident);
     const loss = failoverLossOf(promotion, lastSync, resyncs, isForced);
+    const delay = failoverDelayOf(this.#view, incident, this.#incidents);
     return {
       ...finding,
       steps: withSteps(finding.steps, [...(lastSync ? [lastSync.step] : []), ...steps]),
@@ -98,6 +100,7 @@ export class OutageAccounts {
         ...(loss && { lostMs: loss.ms }),
       },
       follows: [
+        ...(delay?.follows ?? []),
         // A period knows less about lost writes than the title does.
         ...follows.filter((text) => !(loss && /writes/i.test(text))),
         ...(loss ? [sentence(loss.cause.meaning)] : []),
@@ -106,8 +109,8 @@ export class OutageAccounts {
       ...(loss && {
         title: `${finding.title}. ${loss.text}`,
         causes: [loss.cause.id],
-        toChange: [sentence(loss.cause.fix), ...finding.toChange],
       }),
+      toChange: [...(loss ? [sentence(loss.cause.fix)] : []), ...(delay?.fixes ?? []), ...finding.toChange],
     };
   }
 

@@ -2,10 +2,11 @@
 import { parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
+import { formatList, formatMs } from '../../../util/text/format.ts';
 import { type Step, step } from '../../explain/explanation.ts';
 import { addressOf, logAt, type NodeLog } from '../causes/nodeLogs.ts';
 import { holdsAt, spansOf } from '../history/history.ts';
+import { electionOf } from '../logs/election.ts';
 import { eventsOfIncident, isAbort, type LogIncident } from '../logs/episodes.ts';
 import { eventStep } from '../logs/eventSteps.ts';
 import { type LogView, writerOf } from '../logs/logView.ts';
@@ -22,20 +23,12 @@ function markedDown(logs: readonly NodeLog[], attempt: RunFailover, type: 'slave
   return names.length === 0 ? [] : [`it had marked ${formatList(names)} as down`];
 }
 
-function votesText(incident: LogIncident, { epoch }: RunFailover): string[] {
-  const votes = new Map(
-    eventsOfIncident(incident).flatMap(({ node, event, message }) => {
-      if (event !== '+vote-for-leader' && event !== 'vote-received') return [];
-      const [vote, voter = node] = message.split(' voted for ').reverse();
-      return parseVote(vote!).epoch === epoch ? [[voter, parseVote(vote!).candidate] as const] : [];
-    }),
-  );
-  const candidates = [...new Set(votes.values())];
-  if (candidates.length > 1) return [`the votes were split between ${formatList(candidates)}`];
-  return votes.size === 0 ? [] : [`the logs show ${pluralize(votes.size, 'vote')}`];
-}
-
-function reasonsOf(logs: readonly NodeLog[], incident: LogIncident, attempt: RunFailover): string[] {
+function reasonsOf(
+  view: LogView,
+  logs: readonly NodeLog[],
+  incident: LogIncident,
+  attempt: RunFailover,
+): string[] {
   if (attempt.outcome === 'no-good-replica')
     return [
       markedDown(logs, attempt, 'slave')[0] ??
@@ -44,7 +37,9 @@ function reasonsOf(logs: readonly NodeLog[], incident: LogIncident, attempt: Run
   if (attempt.to !== null)
     return [`it did not see ${attempt.to} as a master`, ...markedDown(logs, attempt, 'slave')];
   if (attempt.electedAt !== null) return ['it was elected'];
-  return [...votesText(incident, attempt), ...markedDown(logs, attempt, 'sentinel')];
+  const election = electionOf(view, eventsOfIncident(incident), attempt.leader, attempt.tryAt);
+  if (election?.winner) return [`${election.text}. Add its log to see what it did next`];
+  return [...(election ? [election.text] : []), ...markedDown(logs, attempt, 'sentinel')];
 }
 
 /** One step for each epoch, about the attempt that got furthest in it. */
@@ -82,7 +77,7 @@ export function failedAttemptSteps(view: LogView, logs: readonly NodeLog[], inci
     return {
       ...((abort && eventStep(view, abort)) ??
         step(tryAt, writerOf(view, leader), 'starts a failover, and logs no result')),
-      because: [...reasonsOf(logs, incident, attempt), ...wait].join('; '),
+      because: [...reasonsOf(view, logs, incident, attempt), ...wait].join('; '),
       numbers: { epoch },
       importance: 'high',
     } satisfies Step;

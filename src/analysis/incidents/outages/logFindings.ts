@@ -23,6 +23,7 @@ import { withReasonForSdown } from '../logs/sdownReason.ts';
 import { serverFindings } from '../logs/serverFindings.ts';
 import { unresolvedIncidentFindings } from '../logs/unresolvedIncident.ts';
 import { OutageAccounts } from './accounts.ts';
+import { SLOW_PHASE_MS } from './failoverDelay.ts';
 
 /** If a log has more incidents, the first and the last are explained. */
 const MAX_INCIDENTS = 200;
@@ -212,8 +213,13 @@ export function logFindings(
     findings[0] = { ...findings[0], unknown: [...findings[0].unknown, omitted] };
   const other = otherEventsFinding(view, findings.length > 0);
   const { periods, resyncs } = accounts.rest();
+  // A +reboot alone shows no harm, so it follows an outage that does.
+  const hasHarm = findings.some(({ harm }) => (harm?.downMs ?? 0) >= SLOW_PHASE_MS);
+  const isBareRestart = ({ diagnosis, steps }: Finding) =>
+    diagnosis?.symptom === 'master-restarted' &&
+    steps.every(({ node }) => view.sentinels.includes(node ?? ''));
   return [
-    ...periods,
+    ...periods.map((each): Finding => (hasHarm && isBareRestart(each) ? { ...each, isMinor: true } : each)),
     ...repeatedFailoverFindings(view, all),
     ...findings,
     ...resyncs,

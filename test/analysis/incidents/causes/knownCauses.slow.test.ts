@@ -32,6 +32,7 @@ const WRITTEN_LOGS = [
   'sentinel-state-lost',
   'master-names-differ',
   'clusters-merged',
+  'replica-monitored',
   'outside-control',
   'maxmemory-reached',
   'bind-order',

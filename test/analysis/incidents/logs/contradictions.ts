@@ -131,11 +131,22 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
       truth.events(null, 'replica-connecting', host!).length > 0 &&
       truth.events(null, '+sdown', 'master', host!).length > 0,
   ],
+  [
+    /^(\S+) spent (.+?) (without the quorum|waiting to retry|on \d+ failed|between)/,
+    (truth, node, length, phase) => {
+      const times = truth.events(node, '').map(({ t }) => t);
+      const hasWaited = truth.events(node, 'next-failover-delay').length > 0;
+      return /^(without|between)/.test(phase)
+        ? times.some((from) => times.some((to) => isDuration(length, to - from)))
+        : hasWaited;
+    },
+  ],
+  [/^(\S+) won epoch/, (truth, node) => truth.events(node, '+elected-leader').length > 0],
   [/^(\S+) lacked the votes/, aborted('-failover-abort-not-elected')],
   [/^(\S+) did not see the selected replica as a master/, aborted('-failover-abort-slave-timeout')],
   [/^the election was no obstacle/, (truth) => truth.events(null, '+elected-leader').length > 0],
   [
-    /^the votes in epoch (\d+) went to (.+)$/,
+    /^the votes in epoch (\d+) (?:went to|were split between) (.+)$/,
     (truth, epoch, candidates) =>
       namesIn(candidates!).every((node) => truth.events(null, '+vote-for-leader', node, epoch!).length > 0),
   ],

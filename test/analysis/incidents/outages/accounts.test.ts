@@ -115,3 +115,65 @@ test.each(['REDIS_MASTER_ADDR=10.5.0.9:6379', 'redis host resolved: 10.5.0.9:637
     expect(findings[0].title).toContain('cannot connect to 10.5.0.9:6379');
   },
 );
+
+const MASTER = 'master m 10.0.0.1 6379';
+const [A, B, C] = ['a', 'b', 'c'].map((letter) => `${letter}1`.repeat(20));
+/** Each line begins with its minute and second. */
+const findingsIn = (...lines) =>
+  explainPastes({
+    s: lines.map((line) => `1:X 02 Mar 2026 10:${line.slice(0, 5)}.000 #${line.slice(5)}\n`).join(''),
+  }).findings;
+const downAt = (time) => [`${time} +sdown ${MASTER}`, `${time} +odown ${MASTER} #quorum 2/2`];
+const FAILOVER = [
+  '06:01 +new-epoch 2',
+  `06:01 +vote-for-leader ${C} 2`,
+  '06:02 +switch-master m 10.0.0.1 6379 10.0.0.2 6379',
+];
+
+test('the wait after a vote in an earlier outage comes before a restart that shows no harm', () => {
+  const findings = findingsIn(
+    ...downAt('00:00'),
+    '00:01 +new-epoch 1',
+    `00:01 +vote-for-leader ${B} 1`,
+    '00:01 Next failover delay: I will not start a failover before Mon Mar  2 10:06:01 2026',
+    `00:09 +reboot ${MASTER}`,
+    `00:09 -sdown ${MASTER}`,
+    ...downAt('05:00'),
+    ...FAILOVER,
+  );
+  expect(textOf(findings[0])).toMatch(/spent 61.0 s waiting to retry.*epoch 1.*Lower failover-timeout/s);
+  expect(findings.map(textOf).join()).not.toContain('backup');
+});
+
+test('a late quorum is not blamed on failover-timeout', () => {
+  const [{ follows, toChange }] = findingsIn(`05:30 +sdown ${MASTER}`, ...FAILOVER);
+  expect([follows[0], toChange]).toEqual(['s spent 31.0 s without the quorum', []]);
+});
+
+test.each([
+  ['won epoch 1 with 2 of 3 votes', [`00:01 ${C} voted for ${B} 1`]],
+  ['in epoch 1 were split', [`00:01 ${C} voted for ${C} 1`]],
+  ['in epoch 1 went to', []],
+])('the third vote decides an election: %s', (text, third) => {
+  const [finding] = findingsIn(
+    ...downAt('00:00'),
+    '00:00 +new-epoch 1',
+    `00:00 +try-failover ${MASTER}`,
+    `00:00 +vote-for-leader ${A} 1`,
+    `00:01 ${B} voted for ${B} 1`,
+    ...third,
+    `00:11 -failover-abort-not-elected ${MASTER}`,
+  );
+  expect(textOf(finding)).toContain(text);
+});
+
+test('a replica under a second name is no second cluster', () => {
+  const findings = findingsIn(
+    `00:00 +monitor ${MASTER} quorum 2`,
+    '00:00 +monitor master copy 10.0.0.2 6379 quorum 2',
+    '00:01 +slave slave 10.0.0.2:6379 10.0.0.2 6379 @ m 10.0.0.1 6379',
+    '00:25 +sdown master copy 10.0.0.2 6379',
+  );
+  expect(findings[0].causes).toEqual(['replica-monitored']);
+  expect(findings[0].toChange[0]).toContain('SENTINEL REMOVE copy');
+});
