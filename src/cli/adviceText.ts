@@ -1,15 +1,17 @@
 /** The cause and the fix of a failed test, as text and as JSON. */
 
-import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
+import type { Diagnosis, diagnose, FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
 import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
+import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { asLowerBound, capitalize, capitalizeWord, formatList, pluralize } from '../util/text/format.ts';
+import { LABEL_WIDTH } from './footer.ts';
 import { fileText } from './positionText.ts';
 import { labelledText } from './screen.ts';
 
@@ -60,12 +62,12 @@ function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
 }
 
 function causeText({
-  repairs,
+  repairs = [],
   suspect,
   downtimeCause,
   outageCause,
   seeksCause,
-}: FailureAdvice): string | undefined {
+}: Diagnosis & Partial<FailureAdvice>): string | undefined {
   const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
   const asClause = (cause: string) =>
     cause === downtimeCause?.text
@@ -86,7 +88,7 @@ function causeText({
 }
 
 function fixText(
-  { repairs, result, searchRuns, suspect, downtimeCause }: FailureAdvice,
+  { repairs = [], result = null, searchRuns = 0, suspect, downtimeCause }: Diagnosis & Partial<FailureAdvice>,
   placementFix?: string,
 ): string {
   const remedy = downtimeCause?.remedy ? ` Not tried: ${capitalize(downtimeCause.remedy)}.` : '';
@@ -112,7 +114,9 @@ function fixText(
     alternativesLead(alternatives) + repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
   const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
   const firstWithGeneralFix = repairs.find(({ generalFix }) => generalFix !== undefined);
+  const isForOthers = untried !== '' && remaining.length > 0 && repairs.every(({ cause }) => cause === null);
   return [
+    ...(isForOthers ? [untried.trim(), 'For other errors:'] : []),
     // The edits keep their order: a higher quorum blocks every failover until the new Sentinels run.
     ...repairs.flatMap((each) =>
       each === firstWithGeneralFix ? [...general, 'The tested edit:', editOf(each)] : editOf(each),
@@ -123,7 +127,7 @@ function fixText(
       : []),
     remaining.length === 0
       ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.${suspect === null ? '' : untried}`
-      : `Tried, but ${remaining.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(remaining)}.${untried}`,
+      : `Tried, but ${remaining.length === 1 ? 'this check still fails' : 'these checks still fail'}: ${formatList(remaining)}.${isForOthers ? '' : untried}`,
   ].join(' ');
 }
 
@@ -131,11 +135,53 @@ function versionText({ parts: [part], cured, replayed }: NonNullable<FailureAdvi
   return `${part!.cause}, and ${cured} of ${replayed} failing runs pass ${part!.ideal!.condition}. ${part!.text}.`;
 }
 
+const asSentence = (clause: string): string => capitalizeWord(clause).replace(/\.?$/, '.');
+
+/** The cause and the fix of a failed test that a command reports as a known failure. */
+export async function diagnosisTexts(
+  ...args: Parameters<typeof diagnose>
+): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
+  const diagnosis = await (await import('../analysis/repair/adviseOnFailure.ts')).diagnose(...args);
+  const cause = causeText(diagnosis);
+  return {
+    ...(cause && { cause: asSentence(cause) }),
+    ...(diagnosis.suspect && { fix: fixText(diagnosis) }),
+  };
+}
+
+/** Pairs of a label and its text. The fix gives the line, unless the cause or the headline does. */
+export function knownAdviceRows({ cause, fix, replay, at, application }: KnownFailure): [string, string][] {
+  const place = at && !cause && !application ? placeText(at) : '';
+  const rows = { Cause: cause, Fix: fix?.replace(/(?=\.(?: |$))/, () => place), Replay: replay };
+  return Object.entries(rows).flatMap(([label, text]) => (text ? [[label, text]] : []));
+}
+
+/** The advice on the known failure of the headline. Advice on any other begins with that failure. */
+export function knownAdviceLines(
+  {
+    verdict,
+    knownFailures = [],
+  }: { readonly verdict?: Verdict | null; readonly knownFailures?: readonly KnownFailure[] },
+  isVerbose = false,
+): string[] {
+  const blocks = knownFailures.flatMap((each, index) => {
+    const rows = knownAdviceRows(each);
+    if (index === 0 && (verdict === 'WARN' || each.required)) return rows.length > 0 ? [rows] : [];
+    return each.cause || each.replay ? [[['Finding', each.text] as const, ...rows]] : [];
+  });
+  return blocks
+    .slice(0, isVerbose ? undefined : 1)
+    .flat()
+    .flatMap(([label, text]) =>
+      label === 'Replay' ? label.padEnd(LABEL_WIDTH) + text : labelledText(label, text),
+    );
+}
+
 /** Pairs of a label and its text. */
 export function adviceRows(advice: FailureAdvice, placementFix?: string): (readonly [string, string])[] {
   const [cause, cost] = [causeText(advice), costText(advice)];
   return [
-    ...(cause === undefined ? [] : [['Cause', capitalizeWord(cause).replace(/\.?$/, '.')] as const]),
+    ...(cause === undefined ? [] : [['Cause', asSentence(cause)] as const]),
     ['Fix', fixText(advice, placementFix)],
     ...(cost === '' ? [] : [['Cost', cost] as const]),
     ...(advice.version ? [['Version', versionText(advice.version)] as const] : []),

@@ -97,7 +97,7 @@ const deploymentsWith = (changes) =>
 
 export const soundDeployments = deploymentsWith(Object.keys(HARMLESS_CHANGES));
 // The runs that explain a result simulate all of down-after, so a day takes too long.
-const defective = deploymentsWith(Object.keys(DEFECTS).filter((name) => !name.includes('of a day')));
+export const defective = deploymentsWith(Object.keys(DEFECTS).filter((name) => !name.includes('of a day')));
 export const deployments = fc.oneof(soundDeployments, defective, deploymentsWith(Object.keys(WARNINGS)));
 
 export const seeds = fc.integer({ min: 1, max: 99_999 });

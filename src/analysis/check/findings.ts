@@ -17,7 +17,7 @@ import { describeInvalidDuration, parseDuration } from '../../util/text/duration
 import { LINT_RULES } from './checkRules.ts';
 import { withConsequencesUnderCauses } from './consequences.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
-import { costRankOf, withSeverities } from './severity.ts';
+import { costRankOf, withSeverities, withWarningsByHarm } from './severity.ts';
 import { simulateCost } from './simulateCost.ts';
 import { rulesForSnapshot, withAssumedMark } from './snapshotRules.ts';
 
@@ -101,8 +101,7 @@ export function checkDeployment(
 ): LintResult {
   validateExtension(context);
   const { findings, allowed } = lint(context, () => true);
-  return {
-    findings: findings.map((finding) => (isReported(finding) ? withCost(finding, context) : finding)),
-    allowed,
-  };
+  const costed = findings.map((finding) => (isReported(finding) ? withCost(finding, context) : finding));
+  // What the replies of a snapshot show has happened, so it stays in front.
+  return { findings: context.draft.snapshot ? costed : withWarningsByHarm(costed), allowed };
 }

@@ -12,11 +12,13 @@ import type { DowntimeCause } from '../../simulation/run/downtimeCause.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import { lintContextOf } from '../check/loadLintContext.ts';
 import { simulateCost } from '../check/simulateCost.ts';
 import { outcomeOfCheck } from '../search/checkAdvice.ts';
 import { lastingOutageCauseOf } from '../search/counterexampleCauses.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
+import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
 import { type FoundCause, findDecidingVersion } from './findCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
@@ -116,8 +118,8 @@ function outageCauseIn({ summary }: RecordedSearch): string | undefined {
 }
 
 async function decidingVersionOf({ plan, summary }: RecordedSearch, base: Revision, trials: Trials) {
-  const run = summary.findings.find(
-    ({ verdict, check }) => verdict === 'falsified' && plan.questions.includes(check.name),
+  const run = failedWorstFirst(summary.findings).find(({ check }) =>
+    plan.questions.includes(check.name),
   )?.counterexample;
   return run && base.prepared() ? findDecidingVersion(base, { plan, index: run.index }, trials) : null;
 }
@@ -142,14 +144,14 @@ function objectionsTo(revision: Revision): FailureAdvice['objections'] {
 }
 
 /** The deployment as it is. Its files are edited only for the default test of an input without `--change`. */
-function revisionOf(prepared: PreparedRun, isDefaultTest: boolean) {
+function revisionOf(prepared: PreparedRun, isDefaultTest: boolean, files?: LintContext | null) {
   const {
     path,
     reading = {},
     scenario: { deployment },
   } = prepared;
   const source = deploymentSource(path, reading);
-  const loaded = unlessInputError(source.loadContext);
+  const loaded = files === undefined ? unlessInputError(source.loadContext) : files;
   const context = loaded ?? contextOfDeployment(deployment);
   const isForFiles = isDefaultTest && loaded !== null && !reading.change?.length;
   const base = new Revision(
@@ -209,6 +211,23 @@ const concernsDataLoss = (
 
 const isShownByReplay = ({ evidence }: NonNullable<FailureAdvice['suspect']>): boolean =>
   typeof evidence === 'object' && evidence?.parts[0]?.ideal !== undefined;
+
+export type Diagnosis = Pick<FailureAdvice, 'suspect' | 'downtimeCause' | 'outageCause'>;
+
+/** The cause alone, which takes a few replays where a search for repairs takes whole tests. */
+export async function diagnose(
+  prepared: PreparedRun,
+  test: DeploymentTest,
+  setup: TestSetup,
+): Promise<Diagnosis> {
+  const { base } = revisionOf(prepared, false, lintContextOf(prepared));
+  const suspect = await remainingCauseOf(test, base, base.findings(), new Trials(setup, base, test));
+  return {
+    suspect,
+    downtimeCause: downtimeCauseIn(test),
+    outageCause: suspect ? undefined : outageCauseIn(test),
+  };
+}
 
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
 export async function adviseOnFailure(

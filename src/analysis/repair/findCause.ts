@@ -12,6 +12,7 @@ import {
   networkPartsOf,
   orderedStartOf,
   separatePartsOf,
+  withoutReplicaMonitors,
   workloadPartsOf,
 } from './idealParts.ts';
 import {
@@ -52,6 +53,7 @@ export function candidatesOf(revision: Revision): Remedy[][] {
     .filter(({ at }) => unready.every((each) => each.at !== at));
   const singles = [
     ...workloadPartsOf(revision.findings()),
+    ...withoutReplicaMonitors(context),
     ...separatePartsOf(deployment),
     ...unready,
     ...announcedNamesOf(deployment),

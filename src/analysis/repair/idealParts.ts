@@ -16,11 +16,13 @@ import {
 import { isAtLeast, seriesOf } from '../../domain/deployment/versions/versions.ts';
 import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
+import { replicaMonitorsOf } from '../../input/lint/rules/replicaMonitored.ts';
 import { defectOf, type LintFinding } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatBytes } from '../../util/text/format.ts';
+import { formatBytes, formatList } from '../../util/text/format.ts';
 import { proxyPartsOf } from './proxyRemedies.ts';
 import type { IdealWorld, Remedy } from './remedies.ts';
 
@@ -262,7 +264,8 @@ export function clientPartsOf({ clients }: Scenario): Remedy[][] {
     clients.filter(({ library }) => library),
     ({ library }) => JSON.stringify(library),
   );
-  const sets = ([0, 1, 'generic'] as const).map((change) =>
+  const fixCount = Math.max(0, ...clients.map((each) => clientFixesOf(each).length));
+  const sets = ([...Array(fixCount).keys(), 'generic'] as const).map((change) =>
     [...users.values()].flatMap((own): Remedy | [] => {
       const library = own[0]!.library!;
       const label = libraryLabel(library);
@@ -383,6 +386,25 @@ export function workloadPartsOf(findings: readonly LintFinding[]): Remedy[] {
           apply: (each) => withIdeal(each, ideal),
         }),
       ),
+  );
+}
+
+export function withoutReplicaMonitors(context: LintContext): Remedy[] {
+  const monitors = replicaMonitorsOf(context).filter(({ rightName }) => rightName !== undefined);
+  const names = [...new Set(monitors.map(({ master }) => master.name))];
+  const without = ({ config, ...node }: SentinelNode): SentinelNode => ({
+    ...node,
+    config: { ...config, masters: config.masters.filter(({ name }) => !names.includes(name)) },
+  });
+  return monitors.slice(0, 1).map(({ at, replica }) =>
+    partOf('monitors', {
+      cause: `the replica ${replica} is monitored as a master`,
+      at,
+      text: 'Monitor only the master',
+      condition: `without ${formatList(names)}`,
+      rules: ['replica-monitored'],
+      apply: (each) => ({ ...each, sentinels: each.sentinels.map(without) }),
+    }),
   );
 }
 

@@ -13,6 +13,7 @@ import { findingFor, type RunSymptom } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
+import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import { symptomsOfCounterexample } from '../verdict/testSymptoms.ts';
 import { type FoundCause, findCause, findingsAbout, findSlowClient } from './findCause.ts';
 import type { Remedy } from './remedies.ts';
@@ -76,10 +77,10 @@ export async function remainingCauseOf(
   const fitting = (symptoms: readonly RunSymptom[]) => findingFor(symptoms, ofNodes, context)?.finding;
   const startError = fitting([{ outcome: 'cannot-start', defects: ['no-sentinel'] }]);
   if (startError) return { defects: [defectOfFinding(startError)], evidence: 'files' };
-  const failed = summary.findings.flatMap(({ verdict, check, counterexample: run }) =>
-    verdict === 'falsified' && run !== null ? { check, run } : [],
+  const failed = failedWorstFirst(summary.findings).flatMap(({ check, counterexample: run }) =>
+    run ? { check, run } : [],
   );
-  for (const { check, run } of failed.toSorted((a, b) => a.run.index - b.run.index)) {
+  for (const { check, run } of failed) {
     const failing = { plan, index: run.index };
     const evidence =
       trials &&

@@ -34,6 +34,7 @@ export interface IdealWorld {
     | 'probes'
     | 'proxy'
     | 'client'
+    | 'monitors'
     | 'dns'
     | 'addresses'
     | 'start-order'

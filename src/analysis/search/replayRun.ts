@@ -8,6 +8,7 @@ import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { failoverTo } from '../../experiment/runner/firstFailovers.ts';
 import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import { mastersAtZero } from '../../simulation/run/builtInChecks.ts';
+import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import { generateRun } from './generateRuns.ts';
 import { type JudgedRun, judgeCase, type RunChecks } from './judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault } from './namedFaultRuns.ts';
@@ -35,13 +36,17 @@ function idealClientOf(client: ClientPlan, { ideal }: Deployment): ClientPlan {
   return ideal?.logins ? { ...anonymous, user: null, password: null } : changed;
 }
 
-/** Clients follow the deployment: without their proxy they go, and without passwords they do not log in. */
+/** Clients follow the deployment: without their proxy or master they go, and without passwords they do not log in. */
 export function withDeployment(base: PreparedRun, deployment: Deployment): PreparedRun {
   const { scenario } = base;
   const lacksProxy = ({ connect }: ClientPlan) =>
     proxyNamed(scenario.deployment, connect) !== undefined && proxyNamed(deployment, connect) === undefined;
+  const lacksMaster = ({ master }: ClientPlan) =>
+    masterGroupOf(scenario.deployment, master) && !masterGroupOf(deployment, master);
   const follow = (clients: readonly ClientPlan[]) =>
-    clients.filter((each) => !lacksProxy(each)).map((each) => idealClientOf(each, deployment));
+    clients
+      .filter((each) => !lacksProxy(each) && !lacksMaster(each))
+      .map((each) => idealClientOf(each, deployment));
   const { bandwidth, withoutWait } = deployment.ideal ?? {};
   return {
     ...base,

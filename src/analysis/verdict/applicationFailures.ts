@@ -29,6 +29,8 @@ import { formatList } from '../../util/text/format.ts';
 
 /** A way in which an application differs from the generic client. `value` is a clause about it. */
 interface Deviation extends Stated<string> {
+  /** What to give the application instead. */
+  readonly needs: string;
   readonly client?: Partial<ClientPlan>;
   readonly unreachable?: readonly string[];
 }
@@ -60,17 +62,24 @@ function deviationsOf(
     deviations.push({
       at: password.at,
       value: 'the servers refuse its password',
+      needs: "the servers' password",
       client: { password: password.value },
     });
   const cutOff = group.servers.filter((node) => unreachable.includes(node));
   if (cutOff.length > 0)
-    deviations.push({ at, value: `it shares no network with ${formatList(cutOff)}`, unreachable: cutOff });
+    deviations.push({
+      at,
+      value: `it shares no network with ${formatList(cutOff)}`,
+      needs: 'a network that it shares with every server',
+      unreachable: cutOff,
+    });
   if ('server' in to)
     return [
       ...deviations,
       {
         at,
         value: `it connects to ${to.address} instead of asking the Sentinels`,
+        needs: `a client that asks ${formatList(group.sentinels)} for the master ${group.name}`,
         client: { discover: null, connect: to.server },
       },
     ];
@@ -82,6 +91,7 @@ function deviationsOf(
     deviations.push({
       at: name.at,
       value: `it asks for the master ${name.value}, but the Sentinels call it ${group.name}`,
+      needs: `the master name ${group.name}`,
       client: { master: name.value },
     });
   const sentinels = deployment.sentinels.filter((each) => group.sentinels.includes(each.name));
@@ -96,6 +106,7 @@ function deviationsOf(
     deviations.push({
       at: login.at,
       value: 'the Sentinels refuse its password',
+      needs: "the Sentinels' password",
       client: { sentinelLogin: { user: null, password: login.value } },
     });
   const known = sentinels.flatMap((each) =>
@@ -108,6 +119,7 @@ function deviationsOf(
         known.length === 0
           ? 'none of its addresses leads to a Sentinel'
           : `it can ask only ${formatList(known)} for the master`,
+      needs: `addresses at which it reaches ${formatList(group.sentinels)}`,
       client: { discover: known },
     });
   return deviations;
@@ -219,7 +231,8 @@ export function applicationFailures(
         discover !== null && !measuresLossOnly && (master ?? groups[0]?.name) === group?.name,
     );
     if (group === undefined || generic === undefined) return [];
-    for (const deviation of deviationsOf(wiring, deployment, group, generic)) {
+    const deviations = deviationsOf(wiring, deployment, group, generic);
+    for (const [index, deviation] of deviations.entries()) {
       const { at, value: why } = deviation;
       const occasion = isAllowedAt(at, APPLICATION_RULE)
         ? null
@@ -232,6 +245,10 @@ export function applicationFailures(
           source: 'run',
           code: APPLICATION_RULE,
           text,
+          fix: `Give ${wiring.name} ${deviations
+            .slice(index)
+            .map(({ needs }) => needs)
+            .join(', and ')}.`,
           at,
           allow: APPLICATION_RULE,
           outcome: 'writes-stop',

@@ -1,6 +1,6 @@
 /** Finds out whether a cluster is broken without any fault, so that no report blames a fault for it. */
 
-import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
+import { isNeverServed, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -24,10 +24,26 @@ function sentinelProblemOf({ final }: RunDocument, { name, servers, sentinels }:
   const problem = (has: (view: (typeof views)[number]) => boolean, text: string) =>
     views.some(has) ? [`${formatList(views.filter(has).map(({ node }) => node))} ${text}`] : [];
   return [
+    ...problem(
+      ({ master }) => final.some((each) => each.node === master && 'role' in each && each.role === 'replica'),
+      `would send clients of ${name} to a replica`,
+    ),
     ...problem(({ flags }) => flags.includes('s_down'), 'cannot get a valid reply from the master'),
     ...problem(({ replicas }) => replicas === 0 && servers.length > 1, 'cannot find any replica'),
     ...problem((view) => view.sentinels === 0 && sentinels.length > 1, 'cannot find another Sentinel'),
   ];
+}
+
+function writeProblemOf(document: RunDocument): string | null {
+  const failing = document.clients.find(isNeverServed);
+  if (failing !== undefined) return `no write succeeds (${Object.keys(failing.refused).join(', ')})`;
+  const { gap, client } = writeDowntimeOf(document) ?? {};
+  const [error] = Object.keys(client?.refused ?? {});
+  if (!gap || gap[1] <= 0 || error === undefined) return null;
+  const looped = [...document.startUp, ...document.events].find(
+    ({ node, event, message }) => event === 'role-changed' && message === `replica ${node}`,
+  );
+  return `${looped ? `the Sentinels make ${looped.node} replicate from itself, and ` : ''}writes fail (${error})`;
 }
 
 /** What is wrong after a run without faults, as a clause. Null if the cluster is healthy and accepts writes. */
@@ -45,12 +61,9 @@ export const problemWithoutFaults = memoize((scenario: Scenario): string | null 
     durationUs: 1000 * (downAfterMs + SETTLE_MS),
   };
   const { document } = simulate(prepareScenario(idle), 1);
-  const problem =
-    groups.flatMap((group) => sentinelProblemOf(document, group))[0] ??
-    describeUnhealthyState(document, deployment);
-  const failing = document.clients.find(isNeverServed);
   return (
-    problem ??
-    (failing === undefined ? null : `no write succeeds (${Object.keys(failing.refused).join(', ')})`)
+    groups.flatMap((group) => sentinelProblemOf(document, group))[0] ??
+    describeUnhealthyState(document, deployment) ??
+    writeProblemOf(document)
   );
 });

@@ -68,7 +68,14 @@ export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): Know
 /** The libraries that do not follow a failover promptly, each with its worst fault. */
 export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
   (all?.forecasts ?? []).flatMap((each) =>
-    each.recoversPromptly ? [] : libraryFailure(each, failureText(each)),
+    each.recoversPromptly
+      ? []
+      : {
+          ...libraryFailure(each, failureText(each)),
+          ...(each.fix && {
+            fix: `Give it the options ${each.fix.text}. Tried: writes resume within ${formatDowntime(each.fix.waitMs)}.`,
+          }),
+        },
   );
 
 /** The applications that connect to a master which the failover test has replaced. */

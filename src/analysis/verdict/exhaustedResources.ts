@@ -59,6 +59,7 @@ export function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
     source: each.notChecked ? 'input' : 'check',
     code: codeOf(each),
     text: shortageText(each),
+    fix: each.fix,
     at: shortagePosition(each),
     allow: codeOf(each),
     ...(!each.notChecked && { outcome: each.effect === 'eviction' ? 'data-lost' : 'writes-stop' }),

@@ -11,7 +11,9 @@ import { plainFaultText } from '../../domain/runResult/actions/timelineEntryText
 import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
+import { outcomeOfCheck } from '../search/checkAdvice.ts';
 import { isNamedFaultRun } from '../search/namedFaultRuns.ts';
 import type { SearchFinding } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
@@ -102,6 +104,12 @@ export function counterexampleSummary(counterexample: Counterexample, plan: Sear
   const fault = faultSummary(withoutPreparation(counterexample, plan));
   return failover === null ? fault : `${fault} (after a failover to ${failover.promoted})`;
 }
+
+/** The first is that of the headline, the cause and the replay. */
+export const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFinding[] =>
+  findings
+    .filter(({ verdict }) => verdict === 'falsified')
+    .sort((a, b) => outcomeRankOf(outcomeOfCheck(a.check)) - outcomeRankOf(outcomeOfCheck(b.check)));
 
 /** For a failed test: what is wrong without any fault, as a clause. Null if nothing is. */
 export function brokenClusterText({ space }: SearchPlan): string | null {

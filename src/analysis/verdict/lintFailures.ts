@@ -8,6 +8,7 @@ import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { applicationWiringsOf } from '../../input/lint/applicationWirings.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
+import { fixOutsideCheck } from '../../input/lint/runRules.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { lintDeployment } from '../check/findings.ts';
@@ -44,6 +45,8 @@ export function lintFailures(
       source: 'check',
       code: rule.id,
       text,
+      at,
+      fix: fixOutsideCheck(finding),
       outcome: outcome === 'cannot-start' ? 'writes-stop' : outcome,
       ...(rule.id === APPLICATION_RULE && { subject: applicationAt(at) }),
     };
@@ -52,6 +55,6 @@ export function lintFailures(
     const isAccepted =
       (context.draft.isTopology && !('notSimulated' in rule && rule.notSimulated === 'not-simulated')) ||
       (outcome === 'data-lost' && allowsDataLoss(deployment));
-    return isAccepted ? [] : [{ ...failure, at, allow: finding.allowId ?? rule.id }];
+    return isAccepted ? [] : [{ ...failure, allow: finding.allowId ?? rule.id }];
   });
 }

@@ -31,11 +31,13 @@ export interface DeploymentTest extends RecordedSearch {
   judge(files?: ReadonlyMap<string, string>): Promise<JudgedTest>;
 }
 
+type LibraryTest = OwnLibraryResult & { readonly base: PreparedRun; readonly test: DeploymentTest };
+
 export interface JudgedTest extends DeploymentTest {
   readonly verdict: Verdict;
   readonly knownFailures: readonly KnownFailure[];
   readonly operations: OperationResults | null;
-  readonly ownLibraries: readonly OwnLibraryResult[];
+  readonly ownLibraries: readonly LibraryTest[];
   readonly splitVote: SplitVote | null;
 }
 
@@ -51,22 +53,20 @@ function operationsOf(prepared: PreparedRun, { plan, summary }: RecordedSearch):
 }
 
 /** A test with the generic client says little about an application whose library keeps waiting for the old master. */
-async function testOwnLibraries(
-  { plan, summary }: RecordedSearch,
-  setup: TestSetup,
-): Promise<OwnLibraryResult[]> {
+async function testOwnLibraries({ plan, summary }: RecordedSearch, setup: TestSetup): Promise<LibraryTest[]> {
   const { space } = plan;
   if (space.kind === 'clusters' || !space.base.isDeployment || plan.questions.length === 0) return [];
-  const results: OwnLibraryResult[] = [];
+  const results: LibraryTest[] = [];
   const options = { runs: summary.coveredRuns, timeMs: null, stopsAtFirstFailure: true };
   for (const application of untestedLibrariesOf(space.base)) {
     const base = withClientLibraries(space.base, [application]);
     const own = { plan: { ...plan, space: { ...space, base } }, skipsShrinking: space.kind === 'single' };
-    const { findings, interrupted } = (await testDeployment(base, setup, { ...options, ...own })).summary;
+    const test = await testDeployment(base, setup, { ...options, ...own });
+    const { findings, interrupted } = test.summary;
     if (interrupted) break;
     const failed = findings.find(({ verdict }) => verdict === 'falsified');
     const failure = failed && failureText(failed, plan);
-    results.push({ application, failedCheck: failed?.check.name, failure });
+    results.push({ application, failedCheck: failed?.check.name, failure, base, test });
   }
   return results;
 }

@@ -21,10 +21,9 @@ export function withApplicationFindings(
   const rule = clientNotFollowing;
   const reported = found.findings.flatMap((each) => (each.rule === rule ? lineText(each.at) : []));
   const added = gatherEvidence('check', { prepared }, [EVIDENCE.applications]).flatMap(
-    ({ at, text: message, application }) => {
+    ({ at, text: message, fix, application }) => {
       // The rule itself finds the applications that write until a fault.
       if (reported.some((line) => !application!.neverWrites || line === lineText(at!))) return [];
-      const fix = `Correct this line, so that ${application!.name} matches the servers and Sentinels.`;
       return findAll(context, [{ ...rule, find: () => [{ at: at!, message, fix, fault: null }] }]);
     },
   );

@@ -1,10 +1,12 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 
+import { adviseOnOperations } from '../../analysis/repair/adviseOnOperations.ts';
 import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
-import { operationRowsOf, operationsJson } from '../../cli/operationText.ts';
+import { operationAdviceTexts, operationRowsOf, operationsJson } from '../../cli/operationText.ts';
 import { clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { printConfigWarnings, printText, printToStderr, startProgress } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
@@ -112,6 +114,11 @@ export async function runSurvive(
       const scriptAssumptions = stages.flatMap((each) => each.scriptAssumptions);
       const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries: requested };
       knownFailures = await interruptibly(() => gatherEvidence('survive', facts));
+      const [first] = knownFailures;
+      if (first && isOperationFailure(first)) {
+        const advice = await interruptibly(() => adviseOnOperations(prepared, operations, seed));
+        knownFailures[0] = { ...first, ...operationAdviceTexts(advice) };
+      }
     }
     if (!interrupted.aborted) {
       bar.printAbove([...surviveHeadline(stages, knownFailures, paint).lines, 'Double failures follow.', '']);

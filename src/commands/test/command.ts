@@ -8,7 +8,7 @@ import type { SearchFinding, SearchSummary } from '../../analysis/search/search.
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { brokenClusterText, failureText } from '../../analysis/verdict/faultSummary.ts';
 import { type JudgedTest, testDeployment } from '../../analysis/verdict/testDeployment.ts';
-import { adviceLines } from '../../cli/adviceText.ts';
+import { adviceLines, knownAdviceLines } from '../../cli/adviceText.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -45,7 +45,6 @@ import { testAnnotations, testJson, testJunit } from './report/ciOutputs.ts';
 import { counterexampleLines } from './report/counterexampleBlock.ts';
 import { deploymentReportText } from './report/deploymentReport.ts';
 import { describeProperty } from './report/describeProperty.ts';
-import { operationAdviceLines } from './report/operationReport.ts';
 import { explainWithProgress } from './report/progress.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
@@ -173,7 +172,7 @@ export async function reportTest(
 }
 
 function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, output: Output): void {
-  const { plan, summary: result, verdict, saved, knownFailures, advice, operations } = test;
+  const { plan, summary: result, verdict, saved, knownFailures, advice } = test;
   const paint = createPaint(output.colour);
   if (request.json) {
     printText(output, JSON.stringify(testJson(test, request.target)));
@@ -182,11 +181,10 @@ function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, 
     const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : '';
     const { lines, rest } = headlineOf({ verdict, result: text, knownFailures }, paint);
     if (verdict === 'INCONCLUSIVE' || verdictFields(verdict, knownFailures).knownFailures.length > 0)
-      printText(output, [...lines, ...noteLines(rest)].join('\n'));
+      printText(output, [...lines, ...knownAdviceLines(test), ...noteLines(rest)].join('\n'));
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
       printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
     }
-    if (operations?.failure) printText(output, operationAdviceLines(operations).join('\n'));
     if (advice !== undefined) printText(output, adviceLines(advice).join('\n'));
   } else if (plan.questions.length > 0) {
     const next =

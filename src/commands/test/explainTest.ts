@@ -12,10 +12,12 @@ import {
 import { verdictOfSearch } from '../../analysis/search/search.ts';
 import { failedOperationsOf, isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { JudgedTest, TestSetup } from '../../analysis/verdict/testDeployment.ts';
+import { diagnosisTexts } from '../../cli/adviceText.ts';
+import { operationAdviceTexts } from '../../cli/operationText.ts';
 import type { TestSettings } from '../../cli/testPlan.ts';
 import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isStartFailure } from '../../domain/verdict/verdict.ts';
+import { isStartFailure, type KnownFailure } from '../../domain/verdict/verdict.ts';
 import { operationCaseText } from '../../experiment/runner/operationRuns.ts';
 import { InterruptedError } from '../../util/environmentError.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
@@ -47,6 +49,16 @@ async function withFailedOperation(
   return { ...operations, failure: { ...advice, state, replay } };
 }
 
+function adviceOf({
+  state,
+  replay,
+  ...advice
+}: NonNullable<OperationReport['failure']>): Partial<KnownFailure> {
+  const { cause, fix } = operationAdviceTexts(advice);
+  const at = advice.remedies[0]?.at;
+  return { cause: `${cause} In the end, ${state}.`, fix, ...(at && { at }), ...(replay && { replay }) };
+}
+
 /** `folder` is null if no run can be saved. */
 export async function explainTest(
   base: PreparedRun,
@@ -57,11 +69,11 @@ export async function explainTest(
 ): Promise<ExplainedTest> {
   const { plan, summary, knownFailures, splitVote } = test;
   const hasFailedCheck = verdictOfSearch(summary, knownFailures.filter(isStartFailure)) === 'FAIL';
-  const operations: OperationReport | null =
-    !hasFailedCheck && knownFailures.some(isOperationFailure)
-      ? await withFailedOperation(base, test, folder)
-      : test.operations;
-  const at = operations?.failure?.remedies[0]?.at;
+  const operations: OperationReport | null = knownFailures.some(
+    (each) => isOperationFailure(each) && (!hasFailedCheck || each.required),
+  )
+    ? await withFailedOperation(base, test, folder)
+    : test.operations;
   const isDefaultTest = plan.space.kind === 'single' && require.length === 0 && !client?.length;
   const advice =
     summary.interrupted || !hasFailedCheck
@@ -69,12 +81,20 @@ export async function explainTest(
       : await (await import('../../analysis/repair/adviseOnFailure.ts'))
           .adviseOnFailure(base, test, setup, isDefaultTest)
           .catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
+  const vote = splitVote && saveSplitVote(splitVote, plan, folder);
+  const library = knownFailures[0]?.source === 'library' && test.ownLibraries.find(({ failure }) => failure);
+  const ofLibrary = library && (await diagnosisTexts(library.base, library.test, setup));
   return {
     ...test,
     operations,
     advice,
-    knownFailures: knownFailures.map((each) => (at && isOperationFailure(each) ? { ...each, at } : each)),
+    knownFailures: knownFailures.map((each, index) => ({
+      ...each,
+      ...(index === 0 && ofLibrary),
+      ...(each.code === 'split-vote' && vote?.replay && { replay: vote.replay }),
+      ...(isOperationFailure(each) && operations?.failure && adviceOf(operations.failure)),
+    })),
     saved: folder === null ? [] : saveCounterexamples(summary.findings, plan, folder),
-    splitVote: splitVote && saveSplitVote(splitVote, plan, folder),
+    splitVote: vote,
   };
 }

@@ -32,6 +32,12 @@ export interface KnownFailure {
   readonly at?: Position;
   /** Set for what is not checked, and for some rules: the id with which `allow` accepts it. */
   readonly allow?: string;
+  /** Sentences. Set if `text` does not give the cause, and the command has looked for it. */
+  readonly cause?: string | undefined;
+  /** Sentences. They say so if a run has tried it. */
+  readonly fix?: string | undefined;
+  /** The command that repeats its run, if that was saved. */
+  readonly replay?: string | undefined;
   /** What it leads to, if that is known. */
   readonly outcome?: BadOutcome;
   /** Set if a requirement covers it: the status of that requirement. */

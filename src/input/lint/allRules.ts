@@ -58,6 +58,7 @@ import { quorumOne } from './rules/quorumOne.ts';
 import { quorumUnreachable } from './rules/quorumUnreachable.ts';
 import { rdbFormatTooNew } from './rules/rdbFormatTooNew.ts';
 import { replicaListedTwice } from './rules/replicaListedTwice.ts';
+import { replicaMonitored } from './rules/replicaMonitored.ts';
 import { replicasOnOneMachine } from './rules/replicasOnOneMachine.ts';
 import { replicaUnusable } from './rules/replicaUnusable.ts';
 import { rolesNotKept } from './rules/rolesNotKept.ts';
@@ -92,6 +93,7 @@ export const FILE_RULES: readonly LintRule[] = [
   folderNotWritable,
   scriptNotExecutable,
   masterNotFound,
+  replicaMonitored,
   noSentinel,
   quorumUnreachable,
   sentinelsClosed,

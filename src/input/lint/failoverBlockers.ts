@@ -11,6 +11,7 @@ import { passwordsDiffer } from './rules/passwordsDiffer.ts';
 import { priorityZero } from './rules/priorityZero.ts';
 import { quorumNeedsAll } from './rules/quorumNeedsAll.ts';
 import { quorumUnreachable } from './rules/quorumUnreachable.ts';
+import { replicaMonitored } from './rules/replicaMonitored.ts';
 import { replicaUnusable } from './rules/replicaUnusable.ts';
 import { sentinelConfigShared } from './rules/sentinelConfigShared.ts';
 import { sentinelsAnnounceWrongAddress } from './rules/sentinelsAnnounceWrongAddress.ts';
@@ -23,6 +24,7 @@ import { findWriteObstacles } from './writeObstacles.ts';
 /** Root causes come before the rules that report their effects. */
 export const BLOCKER_RULES: readonly LintRule[] = [
   masterNotFound,
+  replicaMonitored,
   tlsOneSided,
   networkPolicyBlocks,
   quorumUnreachable,

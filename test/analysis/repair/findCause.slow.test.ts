@@ -1,5 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { problemWithoutFaults } from '../../../src/analysis/verdict/brokenCluster.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -53,4 +58,60 @@ timeline:
   const { out } = await tested(`${writeFiles({ 'all.yaml': scenario })}/all.yaml`);
   expect(out).toMatch(/^Cause +The master is not replaced: .*could not detect/m);
   expect(out).toMatch(/^Fix +None was found/m);
+});
+
+test('blames the library that keeps waiting, and tries its options', async () => {
+  const { untried } = await adviceOn(
+    'example:basic',
+    '--fault',
+    'down @master for 40s',
+    '--client',
+    'ioredis',
+  );
+  expect(untried.fix).toMatch(/^Give ioredis .*socketTimeout/);
+  expect(untried.curedRuns).toBe(untried.replayedRuns);
+});
+
+function topologyWith(serverLines, sentinelLines) {
+  const server = ['appendonly yes', ...serverLines];
+  const replica = [...server, 'replicaof a 6379'];
+  const sentinel = [
+    'resolve-hostnames yes',
+    'monitor m a 6379 2',
+    'down-after-milliseconds m 2000',
+    ...sentinelLines,
+  ].map((line) => `sentinel ${line}`);
+  const topology = {
+    redis: { a: server, b: replica, c: replica },
+    sentinels: { x: sentinel, y: sentinel, z: sentinel },
+  };
+  return `${writeFiles({ 'cluster.yaml': JSON.stringify({ topology }) })}/cluster.yaml`;
+}
+
+test('says that the assumed version decides whether bind turns protected mode off', async () => {
+  const { assumedVersion } = await adviceOn(topologyWith(['bind 0.0.0.0', 'protected-mode yes'], []));
+  expect(assumedVersion).toContain('pass on Redis 6.2');
+});
+
+test('knows that writes fail without a fault, although a failover ends that', () => {
+  const { scenario } = prepare(
+    topologyWith([], ['down-after-milliseconds m 9000', 'known-replica m a 6379']),
+  );
+  expect(problemWithoutFaults(scenario)).toMatch(/make a replicate from itself, and writes fail/);
+  expect(problemWithoutFaults(prepare(topologyWith([], [])).scenario)).toBeNull();
+});
+
+test('lists a warning with simulated harm before a setting without effect', async () => {
+  const folder = commandProject({ options: ' --appendonly yes' });
+  const file = `${folder}/compose.yaml`;
+  const compose = parse(readFileSync(file, 'utf8'));
+  Object.values(compose.services)[0].environment = { REDIS_REPLICATION_MODE: 'master' };
+  writeFileSync(file, stringify(compose));
+  const warnings = checkDeployment(loadLintContext(folder, {})).findings.filter(
+    ({ severity }) => severity === 'warning',
+  );
+  expect(warnings.some(({ played }) => played)).toBe(true);
+  expect(warnings.findIndex(({ rule }) => rule.id === 'setting-without-effect')).toBeGreaterThan(
+    warnings.findLastIndex(({ played }) => played),
+  );
 });

@@ -4,8 +4,9 @@ import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
-import { failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { type DeploymentTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import { diagnosisTexts } from '../../../cli/adviceText.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -122,7 +123,7 @@ export async function runTrial(
   } while (!isTimeline && results.length < seeds && unmetFindings.length === 0 && !stop.aborted);
   const { plan, summary, judge } = results[0]!;
   const knownFailures = async (): Promise<KnownFailure[]> => {
-    const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
+    const [failed] = failedWorstFirst(summary.findings);
     const others = (await judge()).knownFailures;
     if (!failed) return [...others];
     // `test` tries no library after a failed check, but here the thresholds decide.
@@ -130,7 +131,8 @@ export async function runTrial(
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
     );
     const text = `${capitalize(failureText(failed, plan))}.`;
-    return [{ source: 'run', code: failed.check.name, text }, ...others, ...libraries];
+    const advice = await diagnosisTexts(prepared, results[0]!, setupOf(plan.seed));
+    return [{ source: 'run', code: failed.check.name, text, ...advice }, ...others, ...libraries];
   };
   const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);
   return {

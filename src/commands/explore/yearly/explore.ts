@@ -29,6 +29,7 @@ import { comparedVariantsOf } from './comparedTargets.ts';
 import { measureSingleFaults } from './singleFaultFigures.ts';
 import type { SampledVariant } from './statistics.ts';
 import { knownFailuresOfStudy } from './studyVerdict.ts';
+import { rejectedOf } from './summary.ts';
 import { testVariant } from './testVariant.ts';
 import { withTimelineResult } from './timelines.ts';
 import { saveWorstRun } from './worstRun.ts';
@@ -155,6 +156,8 @@ export async function* explore(
       if (!stop.aborted && losesTooMuchInPartition(sampler, candidate))
         candidate.test ??= await testVariant(candidate.variant, study, stop);
     const knownFailures = stop.aborted || timelines ? [] : await knownFailuresOfStudy(sampler);
+    const rejected = sampler.best && rejectedOf(sampler, sampler.bestOf(sampler.candidates))?.test;
+    if (rejected && !stop.aborted) rejected.cause = (await rejected.advice?.())?.cause;
     const year = buildStudyResult(sampler, {
       end: stop.aborted ? 'stopped' : sampler.isConclusive ? 'firm' : 'budget',
       worstRunOf: (candidate) => saveWorstRun(sampler, candidate, folder),

@@ -40,14 +40,15 @@ export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<Know
   const failures: KnownFailure[] = text ? [{ source: 'run', code: 'timeline-not-run', text }] : [];
   for (const candidate of leading) {
     if (candidate?.test === undefined) continue;
-    const { failure, knownFailures } = candidate.test;
+    const { failure, advice, knownFailures } = candidate.test;
     const own = [...(await knownFailures())];
-    // The fault that breaks a threshold comes first. Without one, an error of `check` is the likely cause.
-    const place = stats.study.requirements.every(({ isYearly }) => isYearly)
-      ? own.findLastIndex(({ source }) => source === 'check') + 1
-      : 0;
     if (failure !== null && !own.some(isStartFailure))
-      own.splice(place, 0, { source: 'run', code: 'test-fails', text: `${capitalize(failure)}.` });
+      own.unshift({
+        source: 'run',
+        code: 'test-fails',
+        text: `${capitalize(failure)}.`,
+        ...(await advice?.()),
+      });
     const lead = stats.study.isComparison ? `“${titleOf(candidate.variant, stats.study.varied)}”: ` : '';
     failures.push(...own.map((each) => ({ ...each, text: lead + each.text })));
   }

@@ -296,12 +296,21 @@ function noRecommendationText(stats: StudyStatistics, leader: SampledVariant): s
   ];
 }
 
+export const rejectedOf = (
+  stats: StudyStatistics,
+  leader: SampledVariant | null,
+): SampledVariant | undefined =>
+  leader?.test?.failure ? leader : stats.candidates.find(({ test }) => test?.missed);
+
 /** Why the variant with the best yearly figures is not the recommended one. */
 function rejectionText(stats: StudyStatistics, leader: SampledVariant): string[] {
-  const rejected = leader.test?.failure ? leader : stats.candidates.find(({ test }) => test?.missed);
+  const rejected = rejectedOf(stats, leader);
+  const cause = rejected?.test?.cause;
   return rejected === undefined
     ? []
-    : [`${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${rejected.test!.failure}.`];
+    : [
+        `${capitalize(nameOf(stats, rejected))} fails sentinelsim test: ${rejected.test!.failure}.${cause ? ` Cause: ${cause}` : ''}`,
+      ];
 }
 
 export function summarizeStudy(

@@ -1,7 +1,8 @@
 /** Runs `test` on a variant of a yearly study, which by itself applies a threshold only to a master crash. */
 
-import { failureText } from '../../../analysis/verdict/faultSummary.ts';
+import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import { diagnosisTexts } from '../../../cli/adviceText.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
@@ -17,6 +18,10 @@ export interface VariantTest {
   readonly failure: string | null;
   /** The threshold that this failure misses, unless it has a percentile, and the worst value. */
   readonly missed?: { readonly text: string; readonly value: number } | undefined;
+  /** The cause and the fix of `failure`. Takes further runs. */
+  advice?(): ReturnType<typeof diagnosisTexts>;
+  /** From `advice`, once another variant is recommended in its place. */
+  cause?: string | undefined;
   /** What else fails, or is not checked. Takes further runs. */
   knownFailures(): Promise<readonly KnownFailure[]>;
 }
@@ -47,8 +52,9 @@ export async function testVariant(
   const startFailures = startFailuresOf(prepared.scenario.deployment);
   if (startFailures.length > 0)
     return { failure: 'a node cannot start', knownFailures: async () => startFailures };
-  const { summary, judge } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: true });
-  const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
+  const test = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: true });
+  const { summary, judge } = test;
+  const [failed] = failedWorstFirst(summary.findings);
   const unmeasured = summary.findings.flatMap(({ check, verdict }): KnownFailure[] => {
     if (failed !== undefined || check.requirement === null || verdict !== 'not tested') return [];
     const text = `sentinelsim test cannot measure "${check.name}".`;
@@ -65,6 +71,7 @@ export async function testVariant(
       value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
     },
     failure: failed?.counterexample ? failureText(failed, plan) : null,
+    advice: () => diagnosisTexts(prepared, test, setup),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
 }

@@ -1,5 +1,6 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
+import { knownAdviceLines } from '../../../cli/adviceText.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
 import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
@@ -158,8 +159,10 @@ export function surviveText(
   { next, maxLines, knownFailures = [], operationRows = [] }: SurviveReportContext,
   paint: Paint,
 ): string {
-  const { lines: verdict, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
+  const { lines, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
+  const advice = knownAdviceLines({ verdict: survivalVerdictOf(survivals, knownFailures), knownFailures });
+  const verdict = [...lines, ...(advice.length > 0 ? ['', ...advice] : [])];
   const method = labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE);
   const tail = [
     ...noteLines(rest),

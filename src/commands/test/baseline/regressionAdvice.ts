@@ -6,17 +6,15 @@ import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
-import { adviceRows, placeText } from '../../../cli/adviceText.ts';
+import { adviceRows, knownAdviceRows, placeText } from '../../../cli/adviceText.ts';
 import { type NodeSetting, withNodeSettings } from '../../../domain/deployment/config/nodeSettings.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
-import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../../domain/verdict/propertyVerdict.ts';
 import { defectOf, fixWithoutRemark } from '../../../input/lint/runRules.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { capitalizeWord } from '../../../util/text/format.ts';
 import type { ExplainedTest } from '../explainTest.ts';
-import { operationAdviceRows } from '../report/operationReport.ts';
 import { type ChangedLines, changedText, filesOf } from './changedLines.ts';
 import { exceeds } from './compareTests.ts';
 import type { AdviceRow, Difference } from './differences.ts';
@@ -98,9 +96,10 @@ export async function regressionAdviceOf(
   explain: () => Promise<ExplainedTest>,
 ): Promise<readonly AdviceRow[]> {
   if (difference.status === 'newly-fails' && failedChecksOf(before).length === 0) {
-    const { advice, operations } = await explain();
+    const { advice, knownFailures } = await explain();
     if (advice?.repairs.length || advice?.suspect) return adviceRows(advice);
-    if (difference.label === SURVIVES_RESTARTS && operations?.failure) return operationAdviceRows(operations);
+    const known = knownFailures.find(({ code, cause }) => cause && code === difference.label);
+    if (known) return knownAdviceRows({ ...known, replay: undefined });
   }
   const ofLint = adviceOfLint(difference, base);
   return ofLint.length > 0 ? ofLint : interruptibly(() => adviceByUndoing(difference, changedLines, after));

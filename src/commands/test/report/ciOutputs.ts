@@ -7,16 +7,16 @@ import type { SavedCounterexample } from '../../../analysis/search/saveCounterex
 import { isRequested, type SearchFinding } from '../../../analysis/search/search.ts';
 import { titleOf } from '../../../analysis/search/searchPlan.ts';
 import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
-import { adviceJson, adviceRows } from '../../../cli/adviceText.ts';
+import { adviceJson, adviceRows, knownAdviceRows } from '../../../cli/adviceText.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
-import { verdictFields } from '../../../domain/verdict/verdict.ts';
+import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { TestRequest } from '../arguments.ts';
 import type { ExplainedTest } from '../explainTest.ts';
-import { type OperationReport, operationAdviceRows, operationFields } from './operationReport.ts';
+import { operationFields } from './operationReport.ts';
 import { inconclusiveText, untestedText } from './reportLayout.ts';
 
 function findSaved(
@@ -125,8 +125,7 @@ function failureMessage(finding: SearchFinding): string {
 const adviceTexts = (advice?: FailureAdvice): string[] =>
   advice === undefined ? [] : adviceRows(advice).map((row) => row.join(': '));
 
-const detailsOf = (code: string, operations?: OperationReport | null): string[] =>
-  code === SURVIVES_RESTARTS ? operationAdviceRows(operations).map((row) => row.join(': ')) : [];
+const detailsOf = (failure: KnownFailure): string[] => knownAdviceRows(failure).map((row) => row.join(': '));
 
 function testCase(
   finding: SearchFinding,
@@ -160,10 +159,10 @@ export function testJunit(
 ): string {
   const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding), advice));
   const warnings = verdictFields(verdict, knownFailures).knownFailures.map(
-    ({ code: name, text: message }): JunitCase =>
+    (each): JunitCase =>
       failOn === 'warning' || verdict !== 'WARN'
-        ? { name, status: 'failed', message, details: detailsOf(name, operations).join('\n') }
-        : { name, status: 'skipped', message },
+        ? { name: each.code, status: 'failed', message: each.text, details: detailsOf(each).join('\n') }
+        : { name: each.code, status: 'skipped', message: each.text },
   );
   if (operations?.results.every(({ runs, failure }) => runs > 0 && failure === null))
     cases.push({ name: SURVIVES_RESTARTS, status: 'passed' });
@@ -180,14 +179,14 @@ export function testJunit(
 
 /** One `::error` line for GitHub Actions per failed check, or one `::warning` for each reason of a WARN. */
 export function testAnnotations(test: ExplainedTest): string[] {
-  const { summary: search, verdict: overall, saved, knownFailures, advice, operations } = test;
+  const { summary: search, verdict: overall, saved, knownFailures, advice } = test;
   const decisive = verdictFields(overall, knownFailures).knownFailures;
   if (decisive.length > 0)
-    return decisive.map(({ code, text, at }) =>
+    return decisive.map(({ code, text, at }, index) =>
       formatGitHubAnnotation(
         overall === 'WARN' ? 'warning' : 'error',
         { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${code}` },
-        [text, ...detailsOf(code, operations)].join('\n'),
+        [text, ...detailsOf(decisive[index]!)].join('\n'),
       ),
     );
   if (overall === 'INCONCLUSIVE')

@@ -1,11 +1,16 @@
 /** The terminal report of `sentinelsim test` for the built-in checks: verdict, table, and runs to replay. */
 
-import { adviceOn, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
+import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
-import { brokenClusterText, failureText, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
+import {
+  brokenClusterText,
+  failedWorstFirst,
+  failureText,
+  faultSummary,
+} from '../../../analysis/verdict/faultSummary.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
@@ -13,7 +18,6 @@ import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
-import { outcomeRankOf } from '../../../domain/verdict/outcomes.ts';
 import { isStartFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -23,11 +27,6 @@ import { assembleReport, inconclusiveText, type ReportContext } from './reportLa
 import { briefSubjectRows, detailedSubjectRows, formatRows, type Row } from './subjectRows.ts';
 
 const MAX_NAMED_KINDS = 3;
-
-const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFinding[] =>
-  findings
-    .filter(({ verdict }) => verdict === 'falsified')
-    .sort((a, b) => outcomeRankOf(outcomeOfCheck(a.check)) - outcomeRankOf(outcomeOfCheck(b.check)));
 
 function coveredFaultsText({ space }: SearchPlan, isAll: boolean): string {
   if (space.kind !== 'around') return '';

@@ -1,28 +1,14 @@
 /** What `test` says about the worst operation that the cluster has not survived. */
 
 import type { OperationAdvice } from '../../../analysis/repair/adviseOnOperations.ts';
-import { operationAdviceTexts, operationsJson } from '../../../cli/operationText.ts';
+import { operationsJson } from '../../../cli/operationText.ts';
 import { fileText } from '../../../cli/positionText.ts';
-import { labelledText } from '../../../cli/screen.ts';
 import type { OperationResults } from '../../../experiment/runner/operationRuns.ts';
 
 export interface OperationReport extends OperationResults {
   /** Set if a failure is reported. `replay` is null if its run could not be saved. */
   readonly failure?: OperationAdvice & { readonly state: string; readonly replay: string | null };
 }
-
-/** Pairs of a label and its text. */
-export function operationAdviceRows(report?: OperationReport | null): (readonly [string, string])[] {
-  if (report?.failure === undefined) return [];
-  const { cause, fix } = operationAdviceTexts(report.failure);
-  return [
-    ['Cause', `${cause} In the end, ${report.failure.state}.`],
-    ['Fix', fix],
-  ];
-}
-
-export const operationAdviceLines = (report?: OperationReport | null): string[] =>
-  operationAdviceRows(report).flatMap(([label, text]) => labelledText(label, text));
 
 export function operationFields(report: OperationReport): object {
   const { failure } = report;

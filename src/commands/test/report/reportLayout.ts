@@ -5,18 +5,17 @@ import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import { isRequested, type SearchFinding, type SearchSummary } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { adviceLines } from '../../../cli/adviceText.ts';
+import { adviceLines, failedTitlesOf, knownAdviceLines } from '../../../cli/adviceText.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
 import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
-import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { formatList, formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { withLabelColumn } from '../../../util/text/wrap.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
-import { operationAdviceLines } from './operationReport.ts';
 
 export interface ReportContext extends Partial<ExplainedTest> {
   readonly plan: SearchPlan;
@@ -116,26 +115,22 @@ function distinctRuns(saved: readonly SavedCounterexample[]): SavedCounterexampl
 
 function replayCommands(
   runs: readonly SavedCounterexample[],
-  { splitVote, operations, knownFailures = [] }: ReportContext,
+  { splitVote, knownFailures = [] }: ReportContext,
   isVerbose: boolean,
 ): string[] {
   // With `--verbose`, each failure has its command in its own block.
   const listed = runs.filter((each) => hasFailed(each) !== isVerbose);
-  const showsSplitVote = isVerbose || knownFailures.some(({ code }) => code === 'split-vote');
+  const showsSplitVote = isVerbose && knownFailures.every(({ code }) => code !== 'split-vote');
   const commands = new Set([
-    operations?.failure?.replay,
     ...listed.map(({ replayArgs }) => shellCommand(replayArgs)),
     showsSplitVote ? splitVote?.replay : null,
   ]);
   return [...commands].flatMap((command) => command ?? []).slice(0, isVerbose ? undefined : 1);
 }
 
-/** Names the folder, unless a replay command does. */
-function savedLines(runs: readonly SavedCounterexample[], replays: readonly string[]): string[] {
+function savedLines(runs: readonly SavedCounterexample[]): string[] {
   const [file] = runs.flatMap((each) => each.file ?? []);
-  return file === undefined || replays.length > 0
-    ? []
-    : labelledText('Saved', `the worst runs, in ${dirname(file)}/`);
+  return file === undefined ? [] : labelledText('Saved', `the worst runs, in ${dirname(file)}/`);
 }
 
 /** The rows keep this many lines when a counterexample needs room. */
@@ -146,16 +141,7 @@ export function assembleReport(
   paint: Paint,
   { headline: { lines: verdict, rest }, notes = [], placementFix, rows, method, alsoNext = [] }: ReportParts,
 ): string {
-  const {
-    summary: search,
-    saved = [],
-    plan,
-    next,
-    maxLines,
-    advice,
-    operations,
-    knownFailures = [],
-  } = context;
+  const { summary: search, saved = [], plan, next, maxLines, advice, knownFailures = [] } = context;
   if (search.runs === 0) return 'No run finished.';
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const cannotStart = knownFailures.some(isStartFailure);
@@ -163,15 +149,22 @@ export function assembleReport(
   const failed = runs.filter(hasFailed);
   const replays = replayCommands(runs, context, isVerbose);
   const isBrief = !isVerbose && failed.length === 0 && !cannotStart;
+  const known =
+    failed.length === 0 || isVerbose || knownFailures[0]?.required
+      ? knownAdviceLines(context, isVerbose)
+      : [];
   const tail = [
     '',
+    ...known,
+    ...(known.length > 0 && failed.length > 0
+      ? labelledText('Finding', `Not met: ${formatList(failedTitlesOf(search))}.`)
+      : []),
     // The rest of a failure's headline says how its run ends.
     ...(failed.length > 0 ? labelledText('Result', rest.join(' ')) : []),
     ...adviceLines(advice, placementFix),
-    ...operationAdviceLines(operations),
-    ...noteLines([[...(failed.length > 0 ? [] : rest), ...notes].join(' ')]),
     ...withLabelColumn('Replay', replays, LABEL_WIDTH),
-    ...(isBrief ? savedLines(runs, replays) : []),
+    ...noteLines([[...(failed.length > 0 ? [] : rest), ...notes].join(' ')]),
+    ...(isBrief && known.length === 0 ? savedLines(runs) : []),
     ...method,
     ...(isVerbose
       ? [

@@ -1,4 +1,5 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
+import { knownAdviceLines } from '../../../../cli/adviceText.ts';
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
 import { briefLine, headlineOf, knownFailureTexts, noteLines } from '../../../../cli/screen.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
@@ -79,7 +80,8 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   });
   // Two blank lines, the heads, and a legend of up to two lines.
   const freeLines = maxLines - head.length - footer.length - 5;
-  const note = noteLines(rest, freeLines - MIN_ROWS);
+  const advice = knownAdviceLines(answer);
+  const note = [...advice, ...noteLines(rest, Math.max(1, freeLines - MIN_ROWS - advice.length))];
   const shown = mainVariants(answer, freeLines - note.length);
   const hidden =
     shown.length < variants.length ? ` --verbose shows ${variants.length - shown.length} more.` : '';

@@ -62,7 +62,8 @@ export function studyMarkdown(answer: Answer): string {
     variants.length === 1 ? '' : ` Parentheses show significant differences from “${escapeMarkdown(title)}”.`;
   return [
     ...(answer.knownFailures ?? []).map(
-      ({ text }) => `**${answer.verdict === 'FAIL' ? 'FAIL' : 'WARN'}:** ${escapeMarkdown(text)}`,
+      ({ text, cause }) =>
+        `**${answer.verdict === 'FAIL' ? 'FAIL' : 'WARN'}:** ${escapeMarkdown(cause ? `${text} Cause: ${cause}` : text)}`,
     ),
     `**${first}** ${others.join(' ')}`.trim(),
     tableLines(answer).join('\n'),

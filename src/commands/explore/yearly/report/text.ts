@@ -1,5 +1,6 @@
 /** Formats the result of a study for a terminal: the verdict, a table of the variants, and the footer. */
 
+import { knownAdviceLines } from '../../../../cli/adviceText.ts';
 import { footerLines } from '../../../../cli/footer.ts';
 import { type Headline, headlineOf, SCREEN_LINES } from '../../../../cli/screen.ts';
 import { capitalize, formatList, pluralize } from '../../../../util/text/format.ts';
@@ -109,6 +110,7 @@ function reportLines(
   const { lines, rest } = studyHeadline(answer, paint, isVerbose);
   return [
     ...spaced(lines),
+    ...spaced(knownAdviceLines(answer, isVerbose)),
     ...spaced([
       ...studyTableLines(answer, rows, paint, isVerbose),
       ...paragraphs([...singleFaultLegend(answer), tableNotes.join(' · ')]).map((line) => paint.dim(line)),
