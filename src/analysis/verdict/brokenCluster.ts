@@ -38,12 +38,11 @@ function writeProblemOf(document: RunDocument): string | null {
   const failing = document.clients.find(isNeverServed);
   if (failing !== undefined) return `no write succeeds (${Object.keys(failing.refused).join(', ')})`;
   const { gap, client } = writeDowntimeOf(document) ?? {};
-  const [error] = Object.keys(client?.refused ?? {});
-  if (!gap || gap[1] <= 0 || error === undefined) return null;
+  if (!gap || gap[1] <= 0 || Object.keys(client!.refused).length === 0) return null;
   const looped = [...document.startUp, ...document.events].find(
     ({ node, event, message }) => event === 'role-changed' && message === `replica ${node}`,
   );
-  return `${looped ? `the Sentinels make ${looped.node} replicate from itself, and ` : ''}writes fail (${error})`;
+  return `${looped ? `the Sentinels make ${looped.node} replicate from itself, and ` : ''}writes fail`;
 }
 
 /** What is wrong after a run without faults, as a clause. Null if the cluster is healthy and accepts writes. */
