@@ -11,7 +11,9 @@ import { effectsText, type FigureName, isSameHarm } from '../explain/fixes/figur
 import { FixSearch, type FoundFixes, type RunCause, worstHarmOf } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import type { Replay } from '../explain/fixes/replay.ts';
+import { withDeployment } from '../search/replayRun.ts';
 import { candidatesOf } from './findCause.ts';
+import { assumedVersionPartsOf, clientPartsOf } from './idealParts.ts';
 import { defectOfPart } from './remainingCause.ts';
 import { revisionOf } from './replayFileFix.ts';
 
@@ -49,10 +51,11 @@ function* suspectsOf(prepared: PreparedRun, reload: Reload): Generator<Suspect> 
   }
   const revision = revisionOf(prepared, reload);
   if (revision === null) return;
-  for (const part of candidatesOf(revision).flat()) {
+  // The last set has the generic client. The options of a library are tried as fixes.
+  for (const part of [...clientPartsOf(scenario).slice(-1), ...candidatesOf(revision)].flat()) {
     const { cause, at, fix } = defectOfPart(part, revision);
     yield {
-      text: `${cause} (${lineText(at)})`,
+      text: at.file === '' ? cause : `${cause} (${lineText(at)})`,
       fix: fix.replace(/\.$/, ''),
       condition: part.ideal?.condition,
       prepared: revision.withRemedies([part]).prepared(),
@@ -79,6 +82,14 @@ function replayedCause(
   return undefined;
 }
 
+const versionSuspectsOf = (prepared: PreparedRun): Suspect[] =>
+  assumedVersionPartsOf(prepared.scenario.deployment).map(({ cause, ideal, apply }) => ({
+    text: cause,
+    fix: '',
+    condition: ideal?.condition,
+    prepared: withDeployment(prepared, apply(prepared.scenario.deployment)),
+  }));
+
 /** A missing failover has its own reason, and the phases of a failover do not explain an outage without an end. */
 function longestPartOf({ document, prepared }: Replay): string | undefined {
   const downtime = writeDowntimeOf(document);
@@ -99,15 +110,18 @@ export function adviseOnRun(original: Replay, reload: Reload, hasFileCause: bool
   const harm = worstHarmOf(original);
   const aim = harm ?? fixes[0]?.aim;
   if (hasFileCause || aim === undefined) return { fixes, failedTries: 0 };
-  const text =
-    fixes.find((each) => each.cause && isSameHarm(each.aim, aim))?.cause ??
-    (aim === 'downtimeMs' ? longestPartOf(original) : undefined);
-  const cause =
-    (harm && replayedCause(search, suspectsOf(original.prepared, reload), harm)) ??
-    (text === undefined ? undefined : { aim, text });
+  const [part, version] = [suspectsOf(original.prepared, reload), versionSuspectsOf(original.prepared)].map(
+    (suspects) => harm && replayedCause(search, suspects, harm),
+  );
+  const own = fixes.filter((each) => isSameHarm(each.aim, aim) && !each.isImmediate);
+  const reason =
+    part?.text ?? own.find(({ cause }) => cause)?.cause ?? (aim === 'downtimeMs' && longestPartOf(original));
+  const text = [reason, version?.text].filter(Boolean).join('. ');
+  // The replayed options of a client are better advice than a general one.
+  const fix = own[0]?.client === undefined ? part?.fix : undefined;
   return {
     fixes,
-    failedTries: fixes.length > 0 || cause?.fix ? 0 : search.triedCount,
-    ...(cause && { cause }),
+    failedTries: fixes.length > 0 || fix ? 0 : search.triedCount,
+    ...(text && { cause: { aim, text, ...(fix && { fix }) } }),
   };
 }

@@ -70,7 +70,8 @@ export function analyseRun(
   const likelyCause = hasBlocker ? null : likelyCauseOfRun(prepared, result, podRestarts);
   const verdict = runVerdictOf(runChecksOf(result.document, result.tests), knownFailures);
   const needsFixes =
-    hasTimeline(prepared) &&
+    (hasTimeline(prepared) ||
+      (result.tests.some(hasFailed) && !hasBlocker && !likelyCause && knownFailures.length === 0)) &&
     !noFailover.some(({ lasting }) => lasting?.isFixConfirmed) &&
     (verdict === null || !isAccepted(verdict));
   const own = selectApplications(requested, deployment).filter(({ isOwn }) => isOwn);

@@ -204,4 +204,5 @@ test('the options of a fix can be added to a fault that names a role', async () 
 test('a client that hangs beyond the end of the run is not said to be down permanently', async () => {
   const screen = await screenOf('run', ...basic([], 'down host-1'), '--client', 'ioredis');
   expect(screen).toMatch(/^Writes have not resumed when the run ends: app is still waiting/);
+  expect(screen).toMatch(/Cause: the client, ioredis .*Replayed with the generic client.* Fix: Let app use/);
 });

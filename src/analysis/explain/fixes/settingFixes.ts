@@ -94,7 +94,10 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
     yield setting(
       `let the client confirm each write with WAIT ${count}`,
       { wait: count },
-      { tradeOff: `each write waits for ${pluralize(count, 'replica')}` },
+      {
+        cause: 'replication is asynchronous, so the master acknowledges writes that its successor lacks',
+        tradeOff: `each write waits for ${pluralize(count, 'replica')}`,
+      },
     );
 }
 
