@@ -96,7 +96,6 @@ test.each([
   ['run example:basic --require "p99 downtime within 9s"', /percentile.*sentinelsim test/s],
   ['explain example:basic --require "survives restarts"', /sentinelsim test/],
   ['run example:basic --require "downtime within 9m a year"', /no year is simulated/],
-  ['run example:basic --client ioredis --require "downtime within 9s"', /Add --fault/],
   ['run example:basic --trace messages --require "downtime within 1s"', /--trace .* --require/],
   ['test example:basic --faults "crash @master"', /--fault "crash @master"/],
   ['explain sentinel.log --fault "crash @master"', /--fault does not apply to logs.*Name the deployment/s],

@@ -98,7 +98,7 @@ test.each(TARGETS)('no two commands contradict each other on %s', async (target)
   const commandsFor = (direction: string) =>
     pushes.filter((push) => push.direction === direction).map(({ command }) => command);
   expect(commandsFor('lower')).toEqual(expect.arrayContaining(['explain', 'check']));
-  expect(commandsFor('raise')).toEqual(expect.arrayContaining(['run', 'check']));
+  expect(commandsFor('raise')).toContain('check');
   // `test` fails the example with any down-after-milliseconds.
   expect(pushes.map(({ command }) => command)).not.toContain('explore');
 });

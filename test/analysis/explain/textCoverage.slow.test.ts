@@ -14,6 +14,7 @@ import { explainableRun, runDocumentSchema } from '../../../src/input/runResults
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.ts';
+import { copyOf } from '../../support/editedExamples.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import {
   HANDOVER_SCENARIOS,
@@ -123,7 +124,23 @@ function* lossRuns(): Generator<PreparedRun> {
   yield { ...rest, scenario: { ...outage, clients } };
 }
 
+/** The client gets the change, and none of the nodes that it concerns. */
+function* lockoutRuns(): Generator<PreparedRun> {
+  for (const [from, to, deployed] of [
+    ['mymaster', 'VERSION', 'redis-3'],
+    ['mymaster 5000', '$&\nrequirepass VERSION', 'redis-3'],
+    ['appendonly yes', '$&\nrequirepass VERSION\nmasterauth VERSION', 'sentinel-3'],
+  ]) {
+    const [old, { scenario: next }] = ['v1-text', 'v2-text'].map((version) =>
+      prepare(copyOf('basic', [[from, to.replace('VERSION', version)]])),
+    );
+    const run = withActions(old, 80, [0, 'deploy', deployed]);
+    yield { ...run, scenario: { ...run.scenario, next: { deployment: next.deployment, replacements: {} } } };
+  }
+}
+
 function* explanations(): Generator<Explanation> {
+  for (const prepared of lockoutRuns()) yield explainRun(prepared, 1);
   for (const prepared of lossRuns()) yield explainRun(prepared, 1);
   for (const prepared of podRuns()) yield explainRun(prepared, 1);
   for (const [setting] of Object.values(PERMANENT_BLOCKER_CASES))
