@@ -7,7 +7,7 @@ import { downtimeCauseOf } from '../../simulation/run/downtimeCause.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatDowntime } from '../../util/text/format.ts';
-import { effectsText, type FigureName, isSameHarm } from '../explain/fixes/figures.ts';
+import { effectsText, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/fixes/figures.ts';
 import { FixSearch, type FoundFixes, type RunCause, worstHarmOf } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import type { Replay } from '../explain/fixes/replay.ts';
@@ -106,8 +106,15 @@ export function adviseOnRun(original: Replay, reload: Reload, hasFileCause: bool
   // A setting would change the old version, and so undo the change that is deployed.
   if (original.prepared.scenario.next !== undefined) return { fixes: [], failedTries: 0 };
   const search = new FixSearch(original, reload);
-  const fixes = search.find(hasFileCause);
   const harm = worstHarmOf(original);
+  // A replica that never rejoins matters more than the seconds of an ordinary failover.
+  const unsynced =
+    !harm &&
+    !hasFileCause &&
+    sizeOf(figuresOf(original).unsyncedReplicas) > 0 &&
+    replayedCause(search, suspectsOf(original.prepared, reload), 'unsyncedReplicas');
+  if (unsynced) return { cause: unsynced, fixes: [], failedTries: 0 };
+  const fixes = search.find(hasFileCause);
   const aim = harm ?? fixes[0]?.aim;
   if (hasFileCause || aim === undefined) return { fixes, failedTries: 0 };
   const [part, version] = [suspectsOf(original.prepared, reload), versionSuspectsOf(original.prepared)].map(

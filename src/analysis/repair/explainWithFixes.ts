@@ -1,10 +1,15 @@
 /** Explains a run with its files at hand: with the defect that fits it, and the fixes that a replay has confirmed. */
 
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
+import { asLowerBound, formatDowntime, formatList } from '../../util/text/format.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { explainRun } from '../explain/explain.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
@@ -63,12 +68,25 @@ function ownerOf(
   const [from, to] = downtime?.gap ?? [0, 0];
   const fitOf = ({ kind, subject, at, until }: Finding): number => {
     if (LOSS_FIGURES.includes(aim)) return ['lost-writes', 'lost-dataset', 'cause'].indexOf(kind);
-    if (aim === 'fullResyncs') return Number(kind === 'replication');
+    if (aim === 'fullResyncs' || aim === 'unsyncedReplicas') return Number(kind === 'replication');
     const overlapMs = Math.max(1, Math.min(to, until ?? to) - Math.max(from, at));
     if (kind === 'failover' || kind === 'no-failover') return client ? 0 : overlapMs + CLIENT_DELAY_MS;
     return kind !== 'lost-writes' && subject === (client ?? downtime?.client.name) ? overlapMs : 0;
   };
   return ranked.toSorted((a, b) => fitOf(b) - fitOf(a))[0];
+}
+
+/** The figures of `run` that apply only to some runs. */
+function totalsTexts({ prepared, document }: Replay): string[] {
+  const { totalDowntimeMs, outages, finalMasters } = totalsOf(document);
+  const stale = hasTimeline(prepared) && staleReadsText(staleReadsOf(prepared, document), document);
+  return [
+    ...(outages! > 1
+      ? [`${asLowerBound(formatDowntime(totalDowntimeMs!), writeDowntimeOf(document)?.isOpen)} in total`]
+      : []),
+    ...(promotionsOf(document).length > 1 ? [`final master ${formatList(finalMasters) || 'none'}`] : []),
+    ...(stale ? [`stale reads: ${stale}`] : []),
+  ];
 }
 
 export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Reload): Explanation {
@@ -106,7 +124,11 @@ export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Re
         each.kind === 'cause' ? [...each.toChange, ...tried] : [own?.fix ?? [], tried, each.toChange].flat();
       return { ...each, ...(own && { cause: own.text }), toChange };
     }),
-    result: [...figuresText(figuresOf(original), original.document), ...(outlook === null ? [] : [outlook])],
+    result: [
+      ...figuresText(figuresOf(original), original.document),
+      ...totalsTexts(original),
+      ...(outlook === null ? [] : [outlook]),
+    ],
     fixes,
     failedTries,
   };

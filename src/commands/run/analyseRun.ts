@@ -6,7 +6,8 @@ import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
-import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import type { Explanation, NoFailover } from '../../analysis/explain/explanation.ts';
+import type { FoundFixes } from '../../analysis/explain/fixes/findFixes.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
 import { replay } from '../../analysis/explain/fixes/replay.ts';
@@ -59,8 +60,9 @@ export function analyseRun(
   const { podRestarts, knownFailures } = evidence;
   const isReplaced = hasFailover(result);
   const original = lazy(() => replay(prepared, request.seed));
+  const explanation = lazy(() => explainRun(prepared, request.seed, lintContextOf));
   const endsWithoutWrites = hasTimeline(prepared) && writeDowntimeOf(result.document)?.isOpen === true;
-  const noFailover = (isReplaced && !endsWithoutWrites ? [] : noFailoverReasons(prepared, request.seed)).map(
+  const noFailover = (isReplaced && !endsWithoutWrites ? [] : noFailoverReasons(prepared, explanation)).map(
     ({ lasting, ...reason }) => ({
       ...reason,
       lasting: lasting && withReplayedFix(lasting, original(), reload),
@@ -108,7 +110,13 @@ export function analyseRun(
     noFailover,
     likelyCause: likelyCause && withReplayedFix(likelyCause, original(), reload),
     replayNotes: replayNotesOf(prepared, result.document, original),
-    fixes: () => (needsFixes ? adviseOnRun(original(), reload, likelyCause !== null) : null),
+    fixes: () =>
+      needsFixes
+        ? {
+            ...(noFailover.length > 0 && !hasBlocker && abortCauseOf(result, explanation)),
+            ...adviseOnRun(original(), reload, likelyCause !== null),
+          }
+        : null,
     outlook: outlookAfterDuration(prepared, result.document),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),
@@ -191,11 +199,28 @@ function footerOf(
   };
 }
 
-function noFailoverReasons(prepared: PreparedRun, seed: number): NoFailover[] {
-  if (prepared.scenario.deployment.sentinels.length > 0)
-    return whyNoFailover(explainRun(prepared, seed, lintContextOf));
+function noFailoverReasons(prepared: PreparedRun, explanation: () => Explanation): NoFailover[] {
+  if (prepared.scenario.deployment.sentinels.length > 0) return whyNoFailover(explanation());
   const because = 'there is no Sentinel';
   return [{ master: '', text: `No failover: ${because}.`, because, lasting: null }];
+}
+
+/** The abort itself, and the replicas that it has rejected. */
+const MAX_ABORT_STEPS = 4;
+
+/** Why the first attempt of the longest outage was given up. A cause that a replay shows takes its place. */
+function abortCauseOf({ document }: RunResult, explanation: () => Explanation): Pick<FoundFixes, 'cause'> {
+  const [from, to] = writeDowntimeOf(document)?.gap ?? [0, 0];
+  const attempt = document.failovers.find(
+    ({ abortedAt }) => abortedAt !== null && abortedAt > from && abortedAt < to,
+  );
+  const texts = (attempt ? explanation().findings : [])
+    .flatMap(({ steps }) => steps)
+    .filter(({ at, because }) => at === attempt!.abortedAt && because !== '')
+    .map(({ node, what, because }) => `${node} ${what}: ${because.split('. ')[0]}`);
+  return texts.length === 0
+    ? {}
+    : { cause: { aim: 'downtimeMs', text: texts.slice(0, MAX_ABORT_STEPS).join('. ') } };
 }
 
 /** Whether every tested master was replaced or, without a failover test, whether any replica was promoted. */

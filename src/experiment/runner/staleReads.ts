@@ -3,12 +3,14 @@
 import { type ClientState, type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { hasKey, redisView } from '../../../models/redis/view.ts';
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf, rootsByServer, runningRedis } from '../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
+import { formatDowntime, formatMs } from '../../util/text/format.ts';
 import { replicationRootOf } from '../faults/testClients.ts';
 
 export interface StaleReads {
@@ -18,9 +20,12 @@ export interface StaleReads {
   readonly atMs: number;
   /** The generic client that read there. Null if none reads, so that the figure is that of any read. */
   readonly client: string | null;
+  /** A stale replica that the client happened not to read from. */
+  readonly elsewhere?: StaleReads;
 }
 
 const MIN_STEP_US = 100_000;
+const MIN_STALE_MS = 1000;
 const MAX_SAMPLES = 3000;
 
 function servesReads(state: RedisState): boolean {
@@ -51,7 +56,7 @@ export function staleReadsOf(prepared: PreparedRun, { seed, durationMs }: RunDoc
   const writers = scenario.clients.filter(({ task, measuresLossOnly }) => !task && !measuresLossOnly);
   const readers = scenario.clients.filter(({ readsUs, library }) => readsUs !== null && !library);
   const stepUs = Math.max(MIN_STEP_US, Math.ceil((1000 * durationMs) / MAX_SAMPLES));
-  let worst: StaleReads | null = null;
+  const worst = new Map<boolean, StaleReads>();
   simulation.endAt(1000 * durationMs);
   for (let atUs = 0; atUs <= simulation.endUs; atUs += stepUs) {
     simulation.runTo(atUs);
@@ -62,12 +67,37 @@ export function staleReadsOf(prepared: PreparedRun, { seed, durationMs }: RunDoc
         .filter((writer) => replicationRootOf(scenario, writer) === rootsByServer(cluster).get(node))
         .flatMap((writer) => writeRecordsOf(cluster, writer))
         .filter(({ ackedAtUs }) => ackedAtUs.length > 0);
-      if (records.length === 0 || (readers.length > 0 && client === null)) continue;
+      if (records.length === 0) continue;
       const sinceUs = Math.min(world.nowUs, ...records.map((record) => lacksSinceUs(state, record)));
       const maxStaleMs = Math.round((world.nowUs - sinceUs) / 1000);
-      if (worst === null || maxStaleMs > worst.maxStaleMs)
-        worst = { maxStaleMs, node, atMs: atUs / 1000, client };
+      if (maxStaleMs > (worst.get(client !== null)?.maxStaleMs ?? -1))
+        worst.set(client !== null, { maxStaleMs, node, atMs: atUs / 1000, client });
     }
   }
-  return worst;
+  const [read, unread] = [worst.get(true), worst.get(false)];
+  // The seed decides which replica a client of Sentinel reads from.
+  const wasLucky =
+    read &&
+    unread &&
+    read.maxStaleMs < MIN_STALE_MS &&
+    unread.maxStaleMs >= MIN_STALE_MS &&
+    readers.some(({ connect }) => connect === null);
+  return wasLucky ? { ...read, elsewhere: unread } : (read ?? unread ?? null);
+}
+
+/** Null if no client reads, and only a former master is stale, as it always is until its resync. */
+export function staleReadsText(stale: StaleReads | null, document: RunDocument): string | null {
+  if (stale === null) return null;
+  const { maxStaleMs, node, atMs, client, elsewhere = null } = stale;
+  if (
+    client === null &&
+    (maxStaleMs < MIN_STALE_MS || promotionsOf(document).some(({ from }) => from === node))
+  )
+    return null;
+  const reader = client === null ? `a read from ${node}` : `${client} on ${node}`;
+  const own =
+    maxStaleMs === 0
+      ? `none for ${reader}`
+      : `up to ${formatMs(maxStaleMs)} behind, for ${reader} at ${formatDowntime(atMs)}`;
+  return [own, staleReadsText(elsewhere, document)].filter(Boolean).join('; ');
 }

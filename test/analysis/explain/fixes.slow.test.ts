@@ -206,3 +206,39 @@ test('a client that hangs beyond the end of the run is not said to be down perma
   expect(screen).toMatch(/^Writes have not resumed when the run ends: app is still waiting/);
   expect(screen).toMatch(/Cause: the client, ioredis .*Replayed with the generic client.* Fix: Let app use/);
 });
+
+test.each([
+  [
+    'run',
+    basic(['sentinels=4', 'replicas=3', 'sites=2'], 'down site-1'),
+    /Cause: .*2 of 3 required votes.*Fix: .*three sites/,
+  ],
+  ['run', basic(['min-replicas-to-write=2'], 'shutdown redis-3 for 40s'), /Fix: Add a replica.*from 2 to 1/],
+  [
+    'explain',
+    basic(['min-replicas-to-write=0'], 'partition host-1 for 40s'),
+    /Fix: Set min-replicas-to-write 1.*WAIT 1/,
+  ],
+  [
+    'explain',
+    basic(['down-after-milliseconds=3s'], 'pause @master for 7s'),
+    /Fix: Raise down-after.*false failovers 1 → 0/,
+  ],
+  ['explain', basic([], 'partition redis-2 for 20s'), /stale reads: up to .* redis-2/],
+])('%s %s gives the answer of an operator', async (command, args, answer) => {
+  expect(await screenOf(command, ...args)).toMatch(answer);
+});
+
+test('a replica that never rejoins gets the cause, and not the time of the failover', async () => {
+  const screen = await screenOf(
+    'run',
+    ...basic(
+      [],
+      'command: [redis-2, CONFIG, SET, masterauth, stale-text]',
+      'command: [redis-2, CONFIG, SET, replica-priority, 200]',
+      'crash redis-1 at 15s for 20s',
+    ).concat('--change', 'min-replicas-to-write=0'),
+  );
+  expect(screen).toMatch(/Cause: .*password.*out of sync 1 → 0/);
+  expect(screen).not.toContain('Lower down-after');
+});

@@ -3,7 +3,7 @@
 import { lostKeysOf } from '../../../domain/metrics/lostDataset.ts';
 import { compareFigure, type Difference, type FigureUnit } from '../../../domain/metrics/pairedComparison.ts';
 import { countResyncs, lostLoadOf } from '../../../domain/metrics/resyncs.ts';
-import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
+import { countFalseFailovers, lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
 import { longestGap, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
@@ -19,10 +19,13 @@ const FIGURES = {
   downtimeMs: { label: 'write downtime', unit: 'ms', format: formatDowntime },
   readDowntimeMs: { label: 'read downtime', unit: 'ms', format: formatDowntime },
   fullResyncs: { label: 'full resyncs', unit: 'count', format: formatNumber },
+  falseFailovers: { label: 'false failovers', unit: 'count', format: formatNumber },
+  unsyncedReplicas: { label: 'replicas that stay out of sync', unit: 'count', format: formatNumber },
 } as const satisfies Record<string, { label: string; unit: FigureUnit; format(value: number): string }>;
 
 export type FigureName = keyof typeof FIGURES;
-export const FIGURE_NAMES = Object.keys(FIGURES) as FigureName[];
+/** The last two count only for a change that is meant for them. */
+export const FIGURE_NAMES = Object.keys(FIGURES).slice(0, -2) as FigureName[];
 export const LOSS_FIGURES: readonly FigureName[] = [
   'lostKeys',
   'lostWrites',
@@ -84,6 +87,10 @@ export function figuresOf(
       readGaps.some(([, end]) => end >= document.durationMs),
     ),
     fullResyncs: figureOf(countResyncs(document).full),
+    falseFailovers: figureOf(countFalseFailovers(document)),
+    unsyncedReplicas: figureOf(
+      document.final.filter((view) => 'link' in view && view.link === 'down').length,
+    ),
   };
 }
 
@@ -111,12 +118,14 @@ export function clearlyImproves(name: FigureName, before: Figures, after: Figure
 }
 
 /** Lost writes and write downtime, and each other figure that has changed. */
-export function effectsOf(before: Figures, after: Figures): Effect[] {
-  return FIGURE_NAMES.filter((name) =>
-    name === 'lostWrites' || name === 'downtimeMs'
-      ? sizeOf(before[name]) + sizeOf(after[name]) > 0 || (before[name] === null) !== (after[name] === null)
-      : after[name] !== null && differenceIn(name, before, after) !== 'undecided',
-  ).map((figure) => ({ figure, before: before[figure], after: after[figure] }));
+export function effectsOf(before: Figures, after: Figures, names = FIGURE_NAMES): Effect[] {
+  return names
+    .filter((name) =>
+      name === 'lostWrites' || name === 'downtimeMs'
+        ? sizeOf(before[name]) + sizeOf(after[name]) > 0 || (before[name] === null) !== (after[name] === null)
+        : after[name] !== null && differenceIn(name, before, after) !== 'undecided',
+    )
+    .map((figure) => ({ figure, before: before[figure], after: after[figure] }));
 }
 
 function valueText(name: FigureName, figure: Figure): string {

@@ -82,7 +82,7 @@ function* candidatesOf(run: Replay): Generator<Fix> {
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
   if (hasAnyLoss && canEdit) yield* [...startOrderFixes(run), ...plannedFailoverFixes(run)];
-  yield* unnecessaryFailoverFixes(run);
+  for (const fix of unnecessaryFailoverFixes(run)) yield { ...fix, alsoAims: 'falseFailovers' };
   if (hasAnyLoss) yield* lossFixes(run);
   yield* clientFixes(run);
   if (canEdit) yield* outageFixes(run);
@@ -144,6 +144,8 @@ function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolea
   );
 }
 
+const figureNamesFor = ({ alsoAims }: Fix): FigureName[] => FIGURE_NAMES.concat(alsoAims ?? []);
+
 function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
   const { text, cause, isImmediate, move, tradeOff, entry, client } = fix;
   const cost = move ? briefTradeOff(move).slice(0, -1) : tradeOff && `Trade-off: ${tradeOff}`;
@@ -154,7 +156,7 @@ function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
     ...(client && { client: client.name }),
     aim,
     // Without data, a full resync costs nothing.
-    effects: effectsOf(before, after).filter(
+    effects: effectsOf(before, after, figureNamesFor(fix)).filter(
       ({ figure }) => figure !== 'fullResyncs' || figure === aim || run.datasetKeys > 0,
     ),
     ...(cost && { tradeOff: cost }),
@@ -201,7 +203,7 @@ export class FixSearch {
     const run = this.#replay(prepared);
     this.triedCount++;
     const [before, after] = [figuresOf(original, fix.client?.name), figuresOf(run, fix.client?.name)];
-    const aim = FIGURE_NAMES.find(
+    const aim = figureNamesFor(fix).find(
       (name) =>
         clearlyImproves(name, before, after) && (name !== 'fullResyncs' || /^(repl|client)-/.test(fix.group)),
     );
@@ -291,7 +293,10 @@ export class FixSearch {
         (each) =>
           each.fix.group === trial.fix.group ||
           losesMoreThan(trial, each) ||
-          (weakensSafety(trial) && each.aim === trial.aim && each.fix.change !== undefined),
+          (weakensSafety(trial) &&
+            !(Number(trial.fix.change?.[0]?.value) > 0) &&
+            each.aim === trial.aim &&
+            each.fix.change !== undefined),
       );
       // The last place is kept for a figure that no other fix improves.
       const isWanted = ({ aim }: Trial) =>
@@ -301,8 +306,21 @@ export class FixSearch {
       if (kept.length < MAX_FIXES && !isRedundant && !mustYield && this.#isConfirmed(trial)) kept.push(trial);
     }
     const harm = worstHarmOf(this.#original);
-    const rankOf = ({ fix, aim, limit }: Trial) =>
-      fix.isImmediate ? 3 : harm && !isSameHarm(aim, harm) ? 2 : limit ? 1 : 0;
+    // WAIT changes every write of the application, so a setting that removes most of the loss comes first.
+    const isSecondChoice = (trial: Trial): boolean =>
+      weakensSafety(trial) ||
+      (trial.fix.group === 'wait' &&
+        kept.some(
+          ({ fix, aim, before, after }) =>
+            fix.move && aim === trial.aim && 5 * sizeOf(after[aim]) <= sizeOf(before[aim]),
+        ));
+    const rankOf = (trial: Trial): number =>
+      [
+        isSecondChoice(trial),
+        trial.limit,
+        harm && !isSameHarm(trial.aim, harm),
+        trial.fix.isImmediate,
+      ].findLastIndex(Boolean);
     // A fix that repeats that edit is tried all the same, because it rules out those that lose more.
     return kept
       .filter(({ fix }) => !(hasRestartFix && fix.group === 'appendonly' && fix.change?.length === 1))

@@ -13,6 +13,7 @@ import {
 } from '../../../domain/scenario/timeSpans.ts';
 import { withFaults } from '../../../input/load/faultOptions.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
+import type { FigureName } from './figures.ts';
 
 export interface Fix {
   /** An instruction in lower case. */
@@ -21,6 +22,8 @@ export interface Fix {
   readonly group: string;
   /** What was wrong, if this fix helps. */
   readonly cause?: string;
+  /** A further figure by which it is judged. */
+  readonly alsoAims?: FigureName;
   readonly isImmediate?: true;
   /** Values of `--change`. */
   readonly change?: readonly Change[];

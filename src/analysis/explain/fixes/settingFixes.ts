@@ -179,9 +179,16 @@ function* sentinelFixes({ prepared, document }: Replay): Generator<Fix> {
   if (!isAffected) return;
   if (placementOf(deployment).hosts.length < 3)
     yield setting('spread the nodes over three hosts', { hosts: 3 });
-  if (placementOf(deployment).sites.length === 2)
-    yield setting('spread the nodes over three sites', { sites: 3 });
   const count = sentinels.length < 3 ? 3 : sentinels.length + 1 + (sentinels.length % 2);
+  if (placementOf(deployment).sites.length === 2) {
+    yield setting('spread the nodes over three sites', { sites: 3 });
+    if (sentinels.length % 2 === 0)
+      yield setting(
+        `spread the nodes over three sites, with ${spellCount(count)} Sentinels`,
+        { sentinels: count, sites: 3 },
+        { group: 'sites' },
+      );
+  }
   if (count <= 7)
     yield setting(
       `run ${spellCount(count)} Sentinels on separate hosts, with a quorum of ${majority(count)}`,

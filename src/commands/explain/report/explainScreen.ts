@@ -36,13 +36,10 @@ export function explainScreen(
   { isVerbose, paint, maxLines = SCREEN_LINES }: ScreenOptions,
 ): string {
   const { failedTries = 0, result = [] } = explanation;
-  const rows =
-    explanation.findings.length === 0
-      ? []
-      : [
-          ...labelledRow('Result', result),
-          ...fixRows({ fixes: [], failedTries }).flatMap(({ lines }) => lines),
-        ];
+  const rows = [
+    ...labelledRow('Result', result),
+    ...fixRows({ fixes: [], failedTries }).flatMap(({ lines }) => lines),
+  ];
   const outcome = rows.length === 0 ? [] : ['', ...rows];
   if (isVerbose) {
     const text = explanationText(explanation, paint);

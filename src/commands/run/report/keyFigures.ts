@@ -15,14 +15,14 @@ import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.t
 import { totalsOf } from '../../../domain/metrics/runTotals.ts';
 import { MIN_SPLIT_BRAIN_MS, splitBrainMs, unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import type { RunClient, RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
+import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
+import { staleReadsText } from '../../../experiment/runner/staleReads.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { configuredMastersOf } from '../../../simulation/run/masterGroups.ts';
 import {
   asLowerBound,
   formatDowntime,
   formatList,
-  formatMs,
   formatNumber,
   pluralize,
 } from '../../../util/text/format.ts';
@@ -51,6 +51,7 @@ export function keyFigureLines(
     promotions.length === 0 ||
     (promotions.length === 1 && String(finalMasters) === promotions[0]!.to) ||
     tests.length > 1;
+  const stale = staleReadsText(staleReads ?? null, document);
   const splitMs = splitBrainMs(document);
   const unmeasured = document.unmeasuredSplitBrain?.[0];
   const caveat = unmeasured ? `; ${unmeasuredLossText(unmeasured.node)}` : '';
@@ -62,7 +63,7 @@ export function keyFigureLines(
     ['Write downtime', downtime + (outages! > 1 ? `; ${total} in total, in ${outages} outages` : '')],
     ...lostWritesFigure(writers, tests),
     ...receiversFigure(document),
-    ...staleReadsFigure(staleReads, promotions),
+    ...(stale === null ? [] : [['Stale reads', stale] as const]),
     ...splitBrain,
     ...(isMasterTold ? [] : [['Final master', formatList(finalMasters) || 'none'] as const]),
     ...replicationFigures(document, deployment),
@@ -136,25 +137,6 @@ function replicationFigures(document: RunDocument, deployment: Deployment | unde
   return [
     ...lost,
     ['Replication', resyncCountText(partial, full) + reason + finalSyncText(document, deployment)],
-  ];
-}
-
-const MIN_STALE_MS = 1000;
-
-/** Unless a client reads, it leaves out a former master, which is always stale until its resync. */
-function staleReadsFigure(stale: ReportContext['staleReads'], promotions: readonly RunFailover[]): Figure[] {
-  if (!stale) return [];
-  const { maxStaleMs, node, atMs, client } = stale;
-  if (client === null && (maxStaleMs < MIN_STALE_MS || promotions.some(({ from }) => from === node)))
-    return [];
-  const reader = client === null ? 'a read from' : `${client} on`;
-  return [
-    [
-      'Stale reads',
-      maxStaleMs === 0
-        ? 'none seen'
-        : `up to ${formatMs(maxStaleMs)} behind, for ${reader} ${node} at ${formatDowntime(atMs)}`,
-    ],
   ];
 }
 

@@ -58,9 +58,10 @@ export function storySection(context: EventContext): Section {
     events.filter(({ step }) => step),
     ({ step }) => step!,
   );
+  const lastFault = events.findLast(({ step }) => step === 'fault');
   let highRanks = firstSteps.length;
   const rankOf = (event: StoryEvent): number => {
-    if (firstSteps.includes(event)) return RANK.step;
+    if (firstSteps.includes(event) || event === lastFault) return RANK.step;
     return event.rank === RANK.high && ++highRanks > MAX_HIGH_RANKS ? RANK.medium : event.rank;
   };
   const entries = events.map((event) => ({
