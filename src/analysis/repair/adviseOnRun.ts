@@ -1,12 +1,15 @@
 /** The cause of the worst harm of one run, from the replays with which `test` finds a cause, and its fixes. */
 
-import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { applicationCredentials } from '../../domain/deployment/credentials.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
+import { isNeverServed, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { downtimeCauseOf } from '../../simulation/run/downtimeCause.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatDowntime } from '../../util/text/format.ts';
+import { formatDowntime, formatList } from '../../util/text/format.ts';
 import { effectsText, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/fixes/figures.ts';
 import { FixSearch, type FoundFixes, type RunCause, worstHarmOf } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
@@ -27,10 +30,16 @@ interface Suspect {
 
 /** A command that changes a setting, without its values, which can be secrets. Empty for any other action. */
 function settingCommandOf({ verb }: TimelineEntry): string {
-  const text = verb.do === 'command' ? verb.words.join(' ') : '';
-  const name =
-    /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user) \S+/i.exec(text)?.[0] ?? '';
-  return /^acl|(?:pass|auth|user)$/i.test(name) ? 'logins' : name;
+  const words = verb.do === 'command' ? verb.words : [];
+  const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user)/i.exec(
+    words.join(' '),
+  )?.[0];
+  if (command === undefined) return '';
+  const names = words.slice(command.split(' ').length).filter((_, index) => index % 2 === 0);
+  if (/^acl/i.test(command) || names.some((name) => /(?:pass|auth|user)$/i.test(name))) return 'logins';
+  // It takes two values, so a later word may be a secret.
+  const end = names.findIndex((name) => /^rename-command$/i.test(name)) + 1 || undefined;
+  return `${command} ${formatList(names.slice(0, end))}`;
 }
 
 const CHANGED_LOGINS = {
@@ -38,8 +47,30 @@ const CHANGED_LOGINS = {
   fix: 'Change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
 };
 
+/** Ideal logins cure a client's wrong password too, and would blame the files for it. */
+function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Suspect> {
+  const { scenario } = prepared;
+  const names: string[] = [];
+  const clients = scenario.clients.map((client) => {
+    if (!document.clients.some((each) => each.name === client.name && isNeverServed(each))) return client;
+    const master = nodeIn(scenario.deployment, firstMaster(scenario.deployment, client.master));
+    const login = master ? applicationCredentials(master.config) : client;
+    if (login.password !== client.password || login.user !== client.user) names.push(client.name);
+    return { ...client, ...login };
+  });
+  if (names.length > 0)
+    yield {
+      text: `the servers refuse the login of ${formatList(names)}`,
+      fix: `Give ${formatList(names)} the servers' user and password`,
+      condition: undefined,
+      prepared: { ...prepared, scenario: { ...scenario, clients } },
+    };
+}
+
 /** The ideal parts concern the files, so they miss a setting that the timeline changes. */
-function* suspectsOf(prepared: PreparedRun, reload: Reload): Generator<Suspect> {
+function* suspectsOf(original: Replay, reload: Reload): Generator<Suspect> {
+  yield* clientLoginSuspectsOf(original);
+  const { prepared } = original;
   const { scenario } = prepared;
   for (const [name, entries] of groupBy(scenario.timeline.filter(settingCommandOf), settingCommandOf)) {
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
@@ -112,12 +143,12 @@ export function adviseOnRun(original: Replay, reload: Reload, hasFileCause: bool
     !harm &&
     !hasFileCause &&
     sizeOf(figuresOf(original).unsyncedReplicas) > 0 &&
-    replayedCause(search, suspectsOf(original.prepared, reload), 'unsyncedReplicas');
+    replayedCause(search, suspectsOf(original, reload), 'unsyncedReplicas');
   if (unsynced) return { cause: unsynced, fixes: [], failedTries: 0 };
   const fixes = search.find(hasFileCause);
   const aim = harm ?? fixes[0]?.aim;
   if (hasFileCause || aim === undefined) return { fixes, failedTries: 0 };
-  const [part, version] = [suspectsOf(original.prepared, reload), versionSuspectsOf(original.prepared)].map(
+  const [part, version] = [suspectsOf(original, reload), versionSuspectsOf(original.prepared)].map(
     (suspects) => harm && replayedCause(search, suspects, harm),
   );
   const own = fixes.filter((each) => isSameHarm(each.aim, aim) && !each.isImmediate);

@@ -5,6 +5,7 @@ import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { BLOCKER_RULES } from '../../input/lint/failoverBlockers.ts';
 import { isStartError } from '../../input/lint/findingOutcome.ts';
 import { allServicesOf } from '../../input/lint/lintContext.ts';
+import { repairSentence } from '../../input/lint/repairs/repair.ts';
 import { defectOf, fixOutsideCheck, type LintFinding } from '../../input/lint/runRules.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -59,7 +60,7 @@ export function defectOfPart(part: Remedy, revision: Revision, run?: Counterexam
   const [finding] = findingsAbout(part, revision);
   return (
     (run && part.ideal?.id === 'probes' ? interruptedLoadIn(run) : null) ??
-    (finding ? defectOfFinding(finding) : { cause: part.cause, at: part.at, fix: `${part.text}.` })
+    (finding ? defectOfFinding(finding) : { cause: part.cause, at: part.at, fix: repairSentence(part) })
   );
 }
 

@@ -26,13 +26,19 @@ export function notesOf(
       ...notes('Unknown:', unknown),
       ...notes('Fix:', toChange.map(capitalizeWord)),
     ];
+  const replayed = notes('Cause:', cause === undefined ? [] : [cause]);
+  const isSameCause =
+    lasting !== undefined &&
+    cause?.startsWith(lasting.why) &&
+    toChange[0]?.startsWith(lasting.fix.split('. ')[0]!);
   return [
-    ...(lasting === undefined
-      ? notes('Cause:', cause === undefined ? [] : [cause])
+    ...(lasting === undefined || isSameCause
+      ? []
       : [
           ...notes('Cause:', [`${lasting.why} (${lineText(lasting.at)})`]),
           ...notes('Fix:', [lasting.fix.replace(/\.$/, '')]),
         ]),
+    ...replayed,
     ...notes('Follows:', follows),
     ...toChange.flatMap((text) => {
       const tried = fixes.find((each) => triedFixText(each) === text);

@@ -150,7 +150,8 @@ async function runOnce(
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
   const evidence = furtherEvidenceOf(prepared, result, requested, request);
-  const staleReads = hasTimeline(prepared) ? staleReadsOf(prepared, document) : null;
+  const isReported = !request.quiet || request.json || file !== null;
+  const staleReads = isReported && hasTimeline(prepared) ? staleReadsOf(prepared, document) : null;
   const fields = {
     ...cornerFields(prepared.scenario.deployment, evidence),
     ...(staleReads && { staleReads }),
@@ -173,7 +174,9 @@ async function runOnce(
     await printRunResult(output, `${text}\n`);
     printPodFailures(podFailures(evidence), output);
   } else if (!request.quiet) {
-    const reload: Reload = (change) => prepareRun(withFurtherChanges(request, change)).prepared;
+    // A fix is replayed with the clients of this run.
+    const same = request.fault === undefined ? { ...request, client: [] } : request;
+    const reload: Reload = (change) => prepareRun(withFurtherChanges(same, change)).prepared;
     const context = {
       ...analyseRun(request, prepared, result, requested, evidence, reload),
       replay,

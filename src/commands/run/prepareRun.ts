@@ -2,6 +2,7 @@
 
 import { requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import {
   type RunWithThresholds,
   withNamedFault,
@@ -9,8 +10,10 @@ import {
 } from '../../experiment/requirements/runThresholds.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
 import { durationText } from '../../util/text/durations.ts';
 import type { RunRequest } from './arguments.ts';
+import { hasFailed } from './report/masterOutcome.ts';
 
 /** The crashes of the built-in failover test, which itself measures only the generic client. */
 const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>
@@ -18,6 +21,11 @@ const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>
     ({ group, crashAt, backAt }) =>
       `crash ${group.master} at ${durationText(1000 * crashAt)} for ${durationText(1000 * (backAt - crashAt))}`,
   );
+
+function failsBuiltInTest(prepared: PreparedRun, seed: number): boolean {
+  assertWithinLimits(prepared);
+  return simulate(prepared, seed).tests.some(hasFailed);
+}
 
 /**
  * With `--fault`, the requested libraries write in the run itself, instead of in the faults of the client table.
@@ -30,8 +38,11 @@ export function prepareRun(request: RunRequest): RunWithThresholds & { readonly 
   const withFault = withNamedFault(request, loaded);
   if (withFault !== request) return prepareRun(withFault);
   if (!request.client?.length) return { ...withGenericClient, request };
-  if (request.fault === undefined && request.require !== undefined && loaded.isDeployment)
-    return prepareRun({ ...request, fault: builtInFaultsOf(loaded) });
-  const applications = request.fault === undefined ? [] : requestedApplications(request, loaded);
-  return { ...withThresholds(loaded, request.require, applications), request };
+  const applications = requestedApplications(request, loaded);
+  if (request.fault !== undefined)
+    return { ...withThresholds(loaded, request.require, applications), request };
+  // The crashes alone lack the checks of the built-in test, so they must not hide its failure.
+  return request.require === undefined || failsBuiltInTest(withGenericClient.prepared, request.seed)
+    ? { ...withGenericClient, request }
+    : prepareRun({ ...request, fault: builtInFaultsOf(loaded) });
 }

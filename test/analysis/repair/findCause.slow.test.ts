@@ -72,7 +72,7 @@ test('blames the library that keeps waiting, and tries its options', async () =>
   expect(untried.curedRuns).toBe(untried.replayedRuns);
 });
 
-function topologyWith(serverLines, sentinelLines) {
+function topologyWith(serverLines, sentinelLines, masterLines = [], rest = {}) {
   const server = ['appendonly yes', ...serverLines];
   const replica = [...server, 'replicaof a 6379'];
   const sentinel = [
@@ -82,15 +82,43 @@ function topologyWith(serverLines, sentinelLines) {
     ...sentinelLines,
   ].map((line) => `sentinel ${line}`);
   const topology = {
-    redis: { a: server, b: replica, c: replica },
+    redis: { a: [...server, ...masterLines], b: replica, c: replica },
     sentinels: { x: sentinel, y: sentinel, z: sentinel },
   };
-  return `${writeFiles({ 'cluster.yaml': JSON.stringify({ topology }) })}/cluster.yaml`;
+  return `${writeFiles({ 'cluster.yaml': JSON.stringify({ topology, ...rest }) })}/cluster.yaml`;
 }
 
 test('says that the assumed version decides whether bind turns protected mode off', async () => {
   const { assumedVersion } = await adviceOn(topologyWith(['bind 0.0.0.0', 'protected-mode yes'], []));
   expect(assumedVersion).toContain('pass on Redis 6.2');
+});
+
+test.each([
+  [
+    /but yes on its peers[^F]*Fix: On a, set appendonly to yes [^.]*CONFIG SET first/,
+    [],
+    [],
+    ['appendonly no', 'save 60 1'],
+    'crash a for 1s',
+  ],
+  [/only assumed. Replayed on Redis 6.2/, ['bind 0.0.0.0', 'protected-mode yes'], [], [], 'crash a for 9s'],
+  [
+    /Cause: the servers refuse the login of app/,
+    ['requirepass oak', 'masterauth oak'],
+    ['auth-pass m oak'],
+    ['masterauth elm'],
+    'crash c for 1s',
+  ],
+  [
+    /SET timeout and min-replicas-to-write\./,
+    [],
+    [],
+    [],
+    'command: [a, CONFIG, SET, timeout, "0", min-replicas-to-write, "5"]',
+  ],
+])('the cause of one run: %s', async (pattern, servers, sentinels, master, fault) => {
+  const file = topologyWith(servers, sentinels, master, { clients: [{ name: 'app', write: '100ms' }] });
+  expect((await runCli(['explain', file, '--fault', fault])).out.replace(/\s+/g, ' ')).toMatch(pattern);
 });
 
 test('knows that writes fail without a fault, although a failover ends that', () => {

@@ -54,6 +54,14 @@ test('a threshold with --client is that of the library', async () => {
   expect([(await run(...args)).status, (await run(...args.slice(2))).status]).toEqual([1, 0]);
 });
 
+test('--client neither hides a failed built-in test, nor is ignored for a scenario', async () => {
+  const args = ['--client', 'ioredis', '--require', 'lostWrites atMost 5', '--quiet'];
+  expect((await run(...args, '--change', 'replica-priority=0')).status).toBe(1);
+  expect(
+    (await runCli(['run', 'examples/causes/master-is-replica.yaml', ...args, '--runs', '2'])).status,
+  ).toBe(2);
+});
+
 test('--out replaces its earlier result, but no input, even through a link', async () => {
   const folder = copyOf('basic', []);
   const [input, link, result] = ['redis-1.conf', 'link', 'run.json'].map((name) => join(folder, name));

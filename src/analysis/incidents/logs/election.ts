@@ -51,7 +51,11 @@ export function electionOf(
     (each) => each.leader === first && each.epoch === epoch && each.electedAt === null,
   );
   if (most >= needed && first !== node && !isUnelected)
-    return { hasRivals, winner: first, text: `${first} won epoch ${epoch} with ${most} of ${count} votes` };
+    return {
+      hasRivals,
+      winner: first,
+      text: `${first} won epoch ${epoch} with ${most} votes, unless there are more than ${2 * most - 1} Sentinels`,
+    };
   if (!hasRivals) return { hasRivals, text: `the logs show ${pluralize(votes.size, 'vote')}` };
   const isSplit = most + count - votes.size < needed;
   return {

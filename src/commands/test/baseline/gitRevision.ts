@@ -32,6 +32,8 @@ export interface Checkout {
 /** Null if git fails, or is not installed. */
 function git(folder: string, args: readonly string[], variables: Record<string, string> = {}): string | null {
   const env = { ...process.env, ...variables };
+  // A hook of a linked worktree gets GIT_DIR alone, with which git takes any folder for the top.
+  if (env.GIT_WORK_TREE === undefined) delete env.GIT_DIR;
   const { status, stdout } = spawnSync('git', args, {
     cwd: folder,
     env,
@@ -46,9 +48,9 @@ function addIgnoredFiles(top: string, root: string): void {
   const listed = git(top, ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory']);
   for (const name of (listed ?? '').split('\0').filter(Boolean)) {
     const [from, to] = [top, root].map((folder) => join(folder, name.replace(/\/$/, ''))) as [string, string];
-    const stat = statSync(from, { throwIfNoEntry: false });
-    if (existsSync(to) || !(stat?.isDirectory() || stat?.isFile())) continue;
     try {
+      const stat = statSync(from);
+      if (existsSync(to) || !(stat.isDirectory() || stat.isFile())) continue;
       mkdirSync(dirname(to), { recursive: true });
       if (stat.isDirectory()) symlinkSync(from, to, 'junction');
       else copyFileSync(from, to);

@@ -1,4 +1,5 @@
 import { masterIsReplica } from '../../../domain/causes/replicationCauses.ts';
+import { replicaMonitored as secondName } from '../../../domain/causes/sentinelCauses.ts';
 import { findRedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { isClusterIpHost } from '../../../domain/deployment/platforms/pods.ts';
 import { oncePerLine } from '../hits.ts';
@@ -56,6 +57,7 @@ export const replicaMonitored: StaticRule = {
           rightName === undefined
             ? `Use the address of ${root} in every sentinel monitor line of ${name}.`
             : `Remove the lines for ${name}, and send SENTINEL REMOVE ${name} to each running Sentinel. Sentinel finds the replicas of ${rightName} by itself.`,
+        ...(rightName !== undefined && { cause: secondName }),
         ...(lacksQuorum && { consequence: 'stops-writes' as const }),
       })),
     ),

@@ -151,7 +151,7 @@ test('a late quorum is not blamed on failover-timeout', () => {
 });
 
 test.each([
-  ['won epoch 1 with 2 of 3 votes', [`00:01 ${C} voted for ${B} 1`]],
+  ['won epoch 1 with 2 votes, unless there are more than 3 Sentinels', [`00:01 ${C} voted for ${B} 1`]],
   ['in epoch 1 were split', [`00:01 ${C} voted for ${C} 1`]],
   ['in epoch 1 went to', []],
 ])('the third vote decides an election: %s', (text, third) => {
