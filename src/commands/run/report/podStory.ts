@@ -11,7 +11,15 @@ export interface StoryEvent {
   readonly at: number;
   readonly text: string;
   readonly rank: number;
-  readonly step?: 'fault' | 'detection' | 'quorum' | 'election' | 'abort' | 'promotion' | 'clients';
+  readonly step?:
+    | 'fault'
+    | 'change'
+    | 'detection'
+    | 'quorum'
+    | 'election'
+    | 'abort'
+    | 'promotion'
+    | 'clients';
 }
 
 const RANKS: Partial<Record<PodEventName, number>> = {

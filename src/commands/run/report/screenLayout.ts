@@ -2,7 +2,7 @@
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../../util/text/wrap.ts';
 
 /** How important an entry is. `always` entries are shown even if the screen overflows. */
-export const RANK = { always: 0, failure: 1, step: 2, high: 3, medium: 4, low: 5 } as const;
+export const RANK = { always: 0, failure: 1, mainStep: 2, step: 3, high: 4, medium: 5, low: 6 } as const;
 
 /** Lines that are shown or left out together. */
 export interface Entry {

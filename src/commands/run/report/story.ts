@@ -11,7 +11,7 @@ import {
 } from '../../../analysis/explain/eventContext.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { describeAction, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
+import { describeAction, isFault, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
 import { toPluralVerb } from '../../../domain/runResult/actions/timelineEntryText.ts';
 import { parseInstance, parseQuorum } from '../../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
@@ -61,7 +61,8 @@ export function storySection(context: EventContext): Section {
   const lastFault = events.findLast(({ step }) => step === 'fault');
   let highRanks = firstSteps.length;
   const rankOf = (event: StoryEvent): number => {
-    if (firstSteps.includes(event) || event === lastFault) return RANK.step;
+    if (firstSteps.includes(event) || event === lastFault)
+      return event.rank === RANK.high ? RANK.mainStep : RANK.step;
     return event.rank === RANK.high && ++highRanks > MAX_HIGH_RANKS ? RANK.medium : event.rank;
   };
   const entries = events.map((event) => ({
@@ -91,7 +92,7 @@ function actionEvents(context: EventContext, action: RunAction): StoryEvent[] {
     at: action.t,
     text,
     rank,
-    ...(action.t >= 0 && rank === RANK.high && { step: 'fault' }),
+    ...(action.t >= 0 && rank === RANK.high && { step: isFault(action) ? 'fault' : 'change' }),
   }));
 }
 
