@@ -64,10 +64,11 @@ test('explore and rehearse warn too', async () => {
 test('explore judges the variant that it recommends, not the files', async () => {
   const twoSentinels = FORMS.topology(soundLayout({ sentinels: 2 }));
   const judge = async (path, ...more) =>
-    JSON.parse((await runCli(['explore', path, ...more, ...STUDY, '--json'])).out).knownFailures.map(
-      ({ code }) => code,
-    );
-  expect(await judge(twoSentinels, '--vary', 'hz=10')).toEqual(['quorum-needs-all', 'test-fails']);
+    JSON.parse((await runCli(['explore', path, ...more, ...STUDY, '--json'])).out).knownFailures;
+  expect(await judge(twoSentinels, '--vary', 'hz=10')).toMatchObject([
+    { code: 'test-fails', cause: expect.stringContaining('Sentinels') },
+    { code: 'quorum-needs-all' },
+  ]);
   const repaired = FORMS.topology(soundLayout({ quorum: 4 }));
   expect(await judge(repaired, '--vary', 'quorum=2,4', '--require', 'p50 downtime within 20s')).toEqual([]);
 });
