@@ -195,10 +195,8 @@ function quorumSymptom(subject: Subject, view: MasterView, { actions, from }: In
 function whyNoReplicaIsKnown(subject: Subject): NonNullable<Symptom['observed']> {
   const { deployment, group, sentinels } = subject;
   const servers = deployment.redis.filter(({ name }) => group.servers.includes(name));
-  if (servers.some(({ name, config }) => name === group.master && config.replicaof !== null)) {
-    const why = `the Sentinels monitor ${group.master} as the master, but it is a replica`;
-    return { cause: masterIsReplica, why, fix: monitorLineFix(subject) };
-  }
+  if (servers.some(({ name, config }) => name === group.master && config.replicaof !== null))
+    return { cause: masterIsReplica, fix: monitorLineFix(subject) };
   const hosts = servers.flatMap(({ name, config }) =>
     name === group.master ? [] : config.replicaAnnounceIp,
   );

@@ -10,7 +10,7 @@ import {
   isChangeable,
   settingSuggestion,
 } from '../deployment/changes/changes.ts';
-import { EXPECTED_SETTINGS } from '../deployment/changes/settingTable.ts';
+import { expectedSettings } from '../deployment/changes/settingTable.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
@@ -45,7 +45,7 @@ export function applyChanges(
     const next = applySetting(current, requested, isStored === true);
     if (next === undefined) {
       const hint = settingSuggestion(name);
-      addError(problems, at, `unknown setting ${name}`, { found: name, expected: EXPECTED_SETTINGS, hint });
+      addError(problems, at, `unknown setting ${name}`, { found: name, expected: expectedSettings(), hint });
       return current;
     }
     if ('deployment' in next) return next.deployment;

@@ -8,7 +8,7 @@ import type { Range } from '../../../models/random.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
-import { EXPECTED_SETTINGS } from '../deployment/changes/settingTable.ts';
+import { expectedSettings } from '../deployment/changes/settingTable.ts';
 import { DEFAULT_KUBERNETES_TIMING, OLD_ADDRESS_VALUES } from '../deployment/platforms/kubernetes.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import { clientSchema } from './clientSchema.ts';
@@ -63,7 +63,7 @@ export const deploymentSchema = lazy(() =>
     hosts: optionalKey(stringMap(), 'The addresses of config files or host folders, as with `--hosts`.'),
     change: optionalKey(
       z.record(z.string(), z.union([z.string().min(1), z.number(), z.boolean()])),
-      `Settings to override, as with \`--change\`: ${EXPECTED_SETTINGS}.`,
+      `Settings to override, as with \`--change\`: ${expectedSettings()}.`,
     ),
   }),
 );

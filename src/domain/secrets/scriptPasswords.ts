@@ -1,7 +1,8 @@
 /** Finds the passwords that a shell script spells out. It reads the text, so it also covers branches that never run. */
 import { memoizeText } from '../../util/memoize.ts';
+import { findPasswords } from '../../util/text/findPasswords.ts';
 import { likelyPasswordsIn, rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { findPasswords, mayHavePassword } from '../../util/text/passwordSyntax.ts';
+import { mayHavePassword } from '../../util/text/passwordSyntax.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
 import { commandNamesIn, controlVariablesIn } from './scriptControl.ts';
 import { callOf, innerScriptsOf, type OutlinedCommand, outlineOf } from './scriptOutline.ts';

@@ -3,7 +3,8 @@
  * escaper masks them, so a report needs no code of its own for that.
  */
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { findPasswords, isPasswordPosition, mayHavePassword } from './passwordSyntax.ts';
+import { findPasswords } from './findPasswords.ts';
+import { isPasswordPosition, mayHavePassword } from './passwordSyntax.ts';
 import {
   forgetTokens,
   hasKnownTokens,

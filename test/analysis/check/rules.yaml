@@ -518,7 +518,11 @@ rules:
     no: ["r2/redis.conf: + databases 16"]
   replica-monitored:
     yes: ["s1/sentinel.conf: + sentinel monitor spare 10.9.0.13 6379 1"]
-    no: ["s1/sentinel.conf: + sentinel monitor spare 10.9.0.13 6379 1", "r3/redis.conf: - replicaof 10.9.0.11 6379"]
+    no:
+      [
+        "s1/sentinel.conf: + sentinel monitor spare 10.9.0.13 6379 1",
+        "r3/redis.conf: - replicaof 10.9.0.11 6379",
+      ]
   replica-listed-twice:
     yes:
       - "compose.yaml: redis:7.2.5 → valkey/valkey:8.1.1"

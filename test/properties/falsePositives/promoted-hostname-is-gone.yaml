@@ -42,7 +42,7 @@ topology:
         - - s1
         - - s2
   containers:
-    - { nodes: [ a1, a2, a3, s1, s2 ] }
+    - { nodes: [a1, a2, a3, s1, s2] }
 network: { latency: 50us, jitter: 0s, loss: 0 }
 clients:
   - { name: app, discover: sentinel, write: 200ms }

@@ -14,7 +14,15 @@ deployment:
     repl-backlog-size: 3631kb
 clients:
   - { name: app, discover: sentinel, write: 100ms, from: -5s }
-  - { name: neighbour, at: redis-1, followsMaster: true, discover: sentinel, write: 100ms, from: -5s, measuresLossOnly: true }
+  - {
+      name: neighbour,
+      at: redis-1,
+      followsMaster: true,
+      discover: sentinel,
+      write: 100ms,
+      from: -5s,
+      measuresLossOnly: true,
+    }
 duration: 30880161us
 timeline:
   - { at: 1us, kill: "@master" }

@@ -6,7 +6,7 @@ import {
   isChangeable,
   settingSuggestion,
 } from '../../../domain/deployment/changes/changes.ts';
-import { EXPECTED_SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
+import { expectedSettings } from '../../../domain/deployment/changes/settingTable.ts';
 import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../../domain/scenario/preparedRun.ts';
@@ -72,7 +72,7 @@ function applySetting(scenario: Scenario, requested: RequestedSetting, problems:
     const hint = settingSuggestion(name, settingNames(scenario));
     addError(problems, nameAt, `unknown setting ${name}`, {
       found: name,
-      expected: EXPECTED_SETTINGS,
+      expected: expectedSettings(),
       hint,
     });
     return scenario;

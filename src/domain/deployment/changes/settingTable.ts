@@ -56,4 +56,5 @@ export type SettingName = keyof typeof ROWS;
 
 export const SETTINGS: Readonly<Record<string, SettingRow>> = ROWS satisfies RequiredRows;
 
-export const EXPECTED_SETTINGS = `a directive of redis.conf or sentinel.conf, an option of the library that client names, or one of ${Object.keys(SETTINGS).join(', ')}`;
+export const expectedSettings = (): string =>
+  `a directive of redis.conf or sentinel.conf, an option of the library that client names, or one of ${Object.keys(SETTINGS).join(', ')}`;

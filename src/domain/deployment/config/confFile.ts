@@ -14,9 +14,9 @@ import {
   UNSUPPORTED_RULE,
 } from '../../../util/parsing/problems.ts';
 import { type FileReadResult, readVerbatim } from '../../../util/parsing/readFiles.ts';
+import { findPasswordsInConfLine } from '../../../util/text/findPasswords.ts';
 import { formatNumber } from '../../../util/text/format.ts';
 import { rememberPasswords } from '../../../util/text/knownPasswords.ts';
-import { findPasswordsInConfLine } from '../../../util/text/passwordSyntax.ts';
 import { encodeVerbatim, RAW_BYTE } from '../../../util/text/rawBytes.ts';
 import { linesAsRedisReads, warnOfHiddenText } from './confLines.ts';
 

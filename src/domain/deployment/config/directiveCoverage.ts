@@ -127,7 +127,7 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
 });
 
 /** The `sentinel` directives, and those of a server that have another class on a Sentinel. */
-export const SENTINEL_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
+export const SENTINEL_DIRECTIVE_COVERAGE: CoverageTable = /* @__PURE__ */ coverageTable({
   simulated: SIMULATED_BY_SENTINELS satisfies Lists<
     typeof SIMULATED_BY_SENTINELS,
     Exclude<MasterSettingName<string>, `${string}-script`>
