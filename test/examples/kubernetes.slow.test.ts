@@ -23,7 +23,8 @@ test('a pod that appoints itself is reported as split brain, with advice for its
   const { out } = await runCli(['run', `${FOLDER}/self-appointed-master.yaml`]);
   expect(out).toMatch(/Split brain +2 min/);
   expect(out.replace(/\s+/g, ' ')).toContain('Fix: Make the start script wait');
-  expect(out).toContain('old-address silent or unreachable');
+  const verbose = await runCli(['run', `${FOLDER}/self-appointed-master.yaml`, '--verbose']);
+  expect(verbose.out).toContain('old-address silent or unreachable');
 });
 
 test('a master that returns empty is reported to lose the dataset', async () => {
