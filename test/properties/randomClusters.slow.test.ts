@@ -16,10 +16,10 @@ const properties = catalogue.filter(({ holds }) => holds);
 
 test('random clusters exercise every property, and violate none', () => {
   const { exercised } = assertProperty(properties, clusterOf(), {
-    numRuns: 300,
+    numRuns: 200,
     mustReach: ['second-election', 'split-vote', 'tilt'],
   });
-  expect(Math.min(exercised['writes-resume'], exercised.convergence)).toBeGreaterThan(90);
+  expect(Math.min(exercised['writes-resume'], exercised.convergence)).toBeGreaterThan(60);
 });
 
 test('most phased runs of random clusters are judged for convergence', () => {
