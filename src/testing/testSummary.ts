@@ -38,7 +38,7 @@ function clientOn(host: string, run: RunningTest, document: RunDocument): RunCli
   const isServed = toMs(maxOf(connections.map(({ servedAtUs }) => servedAtUs))) >= maxOf(failuresMs);
   if (writes.length === 0 && isServed && !own.some(({ hasTriedToWrite }) => hasTriedToWrite)) return [];
   const lost = run.writes.lostAmong(writes, document);
-  // A fault does not concern a host that had disconnected for good, provided that another has written since.
+  // A fault does not concern a host that had disconnected permanently, provided that another has written since.
   const leftMs = maxOf(own.map(({ record }) => record.closedAt ?? Infinity));
   const lastWriteMs = toMs(
     maxOf([...acknowledged.values()].map((each) => each.at(-1)?.atUs ?? zeroUs)) - zeroUs,

@@ -1,7 +1,7 @@
 /**
  * Changes to a sound deployment, model-labelled from Redis's documented behaviour and public bug reports. Do not derive
  * one from a rule of `check`. A defect is fatal if, with any promotable server as master, one fault or none stops
- * writes until repair, loses earlier data, or leaves a server out of the group for good.
+ * writes until repair, loses earlier data, or leaves a server out of the group permanently.
  */
 import { add, PASSWORD, remove, replace, set, type soundLayout, type targetsOf } from './layout.ts';
 

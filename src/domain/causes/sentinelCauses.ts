@@ -76,7 +76,7 @@ export const staleSentinels: Cause = {
     'Sentinel never forgets a peer. Each one that returns with a new ID and address raises the majority.',
   fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
   cautiousFix:
-    'Only if they are gone for good, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
+    'Only if they are gone permanently, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Keep sentinel.conf across restarts.',
   prevention:
     'Keep sentinel.conf in a volume. Mount a directory instead of the file, and create the file only if it is missing.',
   symptoms: ['peer-replaced', 'too-few-votes'],
@@ -105,7 +105,7 @@ export const staleReplicas: Cause = {
   meaning: 'This does not prevent a failover. Sentinel makes any server that gets such an address a replica.',
   fix: 'Run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
   cautiousFix:
-    'Only if they are gone for good, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
+    'Only if they are gone permanently, run SENTINEL RESET <name> on each Sentinel, 30 s apart, while the master is up. Give the replicas stable addresses.',
   symptoms: ['replica-replaced', 'replica-silent'],
   typicalFacts: ['no-connection', 'entry-gets-nothing'],
   excludedBy: [

@@ -44,7 +44,7 @@ export const ACTION_SUMMARIES: Readonly<Record<ActionName, string>> = {
   'add-node':
     'Start the named nodes, or their pods, for the first time, with empty volumes. The deployment declares them, and they are absent until then.',
   'remove-node':
-    'Shut the targets, or their pods, down for good. No check misses them, but the Sentinels remember them until `SENTINEL RESET`.',
+    'Shut the targets, or their pods, down permanently. No check misses them, but the Sentinels remember them until `SENTINEL RESET`.',
   'rolling-reboot':
     'Reboot the hosts of the targets, or of `all` nodes, one at a time. Docker then starts only the containers with the restart policy `always` or `unless-stopped`.',
 };

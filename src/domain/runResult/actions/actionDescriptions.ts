@@ -271,12 +271,12 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   'remove-node': {
     instruction: ({ target }) => `remove ${formatList(target)}`,
-    onPods: { description: 'its pod is removed for good' },
+    onPods: { description: 'its pod is removed permanently' },
     meanings: [
       {
         effect: 'fault',
         endedBy: 'start',
-        description: 'is removed for good (SIGTERM)',
+        description: 'is removed permanently (SIGTERM)',
         plainText: 'is removed',
         meanwhile: 'was removed',
         brief: 'removed',
