@@ -108,14 +108,8 @@ const IMAGE_EXECUTABLE = /^\/usr\/local\/bin\/(?:docker-entrypoint\.sh|gosu|(?:r
 const MAX_SYMLINKS = 40;
 const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 
-function parentsOf(path: string): string[] {
-  const parents: string[] = [];
-  for (let at = posix.dirname(path); at !== '/'; at = posix.dirname(at)) parents.push(at);
-  return parents;
-}
-
 export function isInside(path: string, folder: string): boolean {
-  return folder === '/' || path === folder || path.startsWith(`${folder}/`);
+  return folder === '/' || path === folder || (path[folder.length] === '/' && path.startsWith(folder));
 }
 
 /** The innermost mount that contains the path. */
@@ -185,8 +179,8 @@ function lowerLayerEntry(files: ContainerFiles, path: string): FileEntry | null 
 function entryAt(files: ContainerFiles, path: string): FileEntry | null {
   const writtenEntry = files.written.get(path);
   if (writtenEntry !== undefined) return writtenEntry.kind === 'gone' ? null : writtenEntry;
-  for (const parent of parentsOf(path)) {
-    const entry = files.written.get(parent);
+  for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+    const entry = files.written.get(path.slice(0, end));
     if (entry?.kind === 'gone' || (entry?.kind === 'folder' && entry.isNew)) return null;
   }
   return lowerLayerEntry(files, path);
@@ -197,13 +191,10 @@ function entryAt(files: ContainerFiles, path: string): FileEntry | null {
  * exist.
  */
 export function realPath(files: ContainerFiles, path: string, keepLast = false): string {
-  let rest = posix
-    .normalize(path)
-    .split('/')
-    .filter((part) => part !== '');
+  let rest = posix.join('/', path).split('/').filter(Boolean);
   let resolved = '/';
   for (let links = 0; rest.length > 0; ) {
-    const next = posix.join(resolved, rest[0]!);
+    const next = `${resolved === '/' ? '' : resolved}/${rest[0]}`;
     rest = rest.slice(1);
     const entry = rest.length === 0 && keepLast ? null : entryAt(files, next);
     if (entry?.kind !== 'link') resolved = next;
