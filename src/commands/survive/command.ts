@@ -1,7 +1,6 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 
 import { adviseOnOperations } from '../../analysis/repair/adviseOnOperations.ts';
-import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -14,10 +13,10 @@ import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
-import { loadNotesOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
-import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import type { OperationResults } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
@@ -27,15 +26,11 @@ import { createPaint } from '../../util/text/terminalColours.ts';
 import { DEFAULT_POD_RUNS, type SurviveRequest } from './arguments.ts';
 import { enumerateFailures, topologiesOf } from './failures.ts';
 import { createSurviveTaskHandler, survivalScenarioOf } from './failureTask.ts';
+import { judgeSurvival } from './judgeSurvival.ts';
 import { surviveJson } from './report/json.ts';
 import { survivePage } from './report/page.ts';
 import { surviveHeadline, surviveText } from './report/text.ts';
-import {
-  type SingleFailureStage,
-  type Survival,
-  survivalVerdictOf,
-  surviveSingleFailures,
-} from './survive.ts';
+import { type Survival, survivalVerdictOf } from './survive.ts';
 
 /** Roughly the part of the estimated work that is left without `--runs`. */
 const ADAPTIVE_SHARE = 0.35;
@@ -68,9 +63,8 @@ export async function runSurvive(
   const isAdaptive = request.hasDefaultRuns === true;
   const runs = isAdaptive && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
   const requested = requestedApplications(request, prepared);
-  const clients = requested.length === 0 ? [{}] : requested.map(({ library }) => ({ library }));
   assertWritableFile(request.html, '--html');
-  const runsPerFailure = clients.length * runs;
+  const runsPerFailure = Math.max(1, requested.length) * runs;
   const failureCounts = await interruptibly(() =>
     topologies.map((topology) => enumerateFailures(topology).length),
   );
@@ -99,41 +93,29 @@ export async function runSurvive(
     done += finishedRuns;
     bar.update(done, 'then possible improvements');
   };
-  const survivals: Survival[] = [];
-  const paint = createPaint(output.colour);
-  let knownFailures = startFailuresOf(scenario.deployment);
-  let operations: OperationResults = { results: [], failovers: [], scriptAssumptions: [] };
   try {
     const options = { seed, runs, isAdaptive, workers, stop: interrupted, progress };
-    const stages: SingleFailureStage[] = [];
-    for (const client of clients)
-      stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
-    if (!interrupted.aborted && knownFailures.length === 0)
-      operations = await interruptibly(() => runOperations(prepared, seed));
-    if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
-      const scriptAssumptions = stages.flatMap((each) => each.scriptAssumptions);
-      const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries: requested };
-      knownFailures = await interruptibly(() => gatherEvidence('survive', facts));
-      const [first] = knownFailures;
-      if (first && isOperationFailure(first)) {
-        const advice = await interruptibly(() => adviseOnOperations(prepared, operations, seed));
-        knownFailures[0] = { ...first, ...operationAdviceTexts(advice) };
-      }
+    const { stages, operations, ...judged } = await judgeSurvival(prepared, requested, options);
+    const knownFailures = [...judged.knownFailures];
+    const [first] = knownFailures;
+    if (first && isOperationFailure(first)) {
+      const advice = await interruptibly(() => adviseOnOperations(prepared, operations, seed));
+      knownFailures[0] = { ...first, ...operationAdviceTexts(advice) };
     }
+    const survivals: Survival[] = [];
     if (!interrupted.aborted) {
-      bar.printAbove([...surviveHeadline(stages, knownFailures, paint).lines, 'Double failures follow.', '']);
+      const { lines } = surviveHeadline(stages, knownFailures, createPaint(output.colour));
+      bar.printAbove([...lines, 'Double failures follow.', '']);
       for (const stage of stages) survivals.push(await stage.finish());
     }
+    if (!interrupted.aborted) return { scenario, survivals, knownFailures, operations };
   } finally {
     bar.clear();
     workers.close();
   }
-  if (interrupted.aborted) {
-    const hint = runs > 1 ? ` --runs ${runs > 5 && !isAdaptive ? 5 : 1} is faster.` : '';
-    printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
-    return null;
-  }
-  return { scenario, survivals, knownFailures, operations };
+  const hint = runs > 1 ? ` --runs ${runs > 5 && !isAdaptive ? 5 : 1} is faster.` : '';
+  printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
+  return null;
 }
 
 /** Gives the result in the requested formats, and returns the exit status. */

@@ -1,0 +1,40 @@
+/** The part of `survive` that decides its verdict. Double failures and improvements do not change it. */
+
+import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { Application } from '../../experiment/runner/applications.ts';
+import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import { interruptibly } from '../../util/interruptibly.ts';
+import type { SurviveOptions } from './failureRunner.ts';
+import { type SingleFailureStage, survivalVerdictOf, surviveSingleFailures } from './survive.ts';
+
+interface JudgedSurvival {
+  readonly stages: readonly SingleFailureStage[];
+  readonly knownFailures: readonly KnownFailure[];
+  readonly operations: OperationResults;
+}
+
+/** The result is incomplete once `options.stop` is aborted. */
+export async function judgeSurvival(
+  prepared: PreparedRun,
+  namedLibraries: readonly Application[],
+  options: SurviveOptions,
+): Promise<JudgedSurvival> {
+  const { seed, stop } = options;
+  const clients = namedLibraries.length === 0 ? [{}] : namedLibraries.map(({ library }) => ({ library }));
+  const stages: SingleFailureStage[] = [];
+  for (const client of clients)
+    stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
+  const startFailures = startFailuresOf(prepared.scenario.deployment);
+  const operations: OperationResults =
+    stop.aborted || startFailures.length > 0
+      ? { results: [], failovers: [], scriptAssumptions: [] }
+      : await interruptibly(() => runOperations(prepared, seed));
+  if (stop.aborted || survivalVerdictOf(stages, []) !== 'PASS')
+    return { stages, operations, knownFailures: startFailures };
+  const scriptAssumptions = stages.flatMap((each) => each.scriptAssumptions);
+  const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries };
+  return { stages, operations, knownFailures: await interruptibly(() => gatherEvidence('survive', facts)) };
+}
