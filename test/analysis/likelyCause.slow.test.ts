@@ -4,8 +4,8 @@ import { revertRepairs } from '../../src/input/lint/repairs/reverts.ts';
 import { FORMS } from '../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../mutations/layout.ts';
 import { DEFECTS } from '../mutations/mutations.ts';
-import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { runWithoutReplay } from '../support/stages.ts';
 
 function withDefects(...names) {
   const layout = soundLayout();
@@ -13,7 +13,7 @@ function withDefects(...names) {
   return FORMS.Compose(layout);
 }
 
-const textOf = async (...args) => (await runCli(args)).out.replace(/\s+/g, ' ');
+const textOf = async (...args) => (await runWithoutReplay(args)).out.replace(/\s+/g, ' ');
 
 test.each([
   ['no masterauth on the first master', "Set masterauth to the servers' password on redis-0", []],
@@ -54,7 +54,7 @@ test.each([
 });
 
 test('test names only the defect that blocks every failover as the cause', async () => {
-  const text = await textOf('test', withDefects('replicas without replicaof'), '--out', writeFiles({}));
+  const text = await textOf('test', withDefects('replicas without replicaof'), '--runs', '12');
   expect(text).toMatch(/Cause redis-0 has no replica to promote \S+ Fix/);
 });
 

@@ -26,6 +26,7 @@ test('the commands accept the input, apart from what is invalid on purpose', () 
     ['check invalid --verbose', 2],
     ['worker unknown://user:PASSWORD-queue@', 2],
   ]);
+  expect(calls.find(({ line }) => line.includes('--fix')).stdout).toContain('+ masterauth ');
   expect(files.map(({ file }) => file)).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^found\/(worst|counterexample)-/),

@@ -16,12 +16,12 @@ const NO_FAULTS = Object.fromEntries(PRESETS[DEFAULT_PRESET].map(({ name }) => [
 const compose = (password) => `services:
   master:
     image: redis:7.0
-    command: redis-server /etc/master.conf
+    command: redis-server /etc/master.conf --appendonly yes --replica-announce-ip master
     volumes: ["./master.conf:/etc/master.conf"]
     healthcheck: { test: [CMD, redis-cli, -a, "\${REDIS_PASSWORD}", ping] }
   replica:
     image: redis:7.0
-    command: redis-server --replicaof master 6379 --requirepass \${REDIS_PASSWORD} --masterauth \${REDIS_PASSWORD}
+    command: redis-server --appendonly yes --replicaof master 6379 --requirepass \${REDIS_PASSWORD} --masterauth \${REDIS_PASSWORD}
   sentinel:
     image: redis:7.0
     command: redis-sentinel /data/sentinel.conf
@@ -95,6 +95,8 @@ sentinel monitor mymaster master 6379 1
 sentinel auth-pass mymaster ${password}
 sentinel sentinel-pass ${password}-peer
 sentinel down-after-milliseconds mymaster 1000
+sentinel failover-timeout mymaster 10000
+sentinel announce-hostnames yes
 `,
     [`${name}/RUNBOOK.md`]: `# Runbook\n\n## ${name.replaceAll('\n', ' ')}\n\n\`\`\`sh\n${commands(password)}\`\`\`\n`,
     'invalid/redis.conf': `requirepass ${password}-a ${password}-b\nmasterauth "${password}-c\nrequirepas ${password}-d\nuser app on >${password}-e nonsense\n`,
@@ -117,7 +119,7 @@ export const CALLS = {
     'inline.yaml --trace messages',
   ],
   check: [
-    'NAME --verbose --fix --save saved',
+    'NAME --verbose --fix --errors-only --save saved',
     ...['json', 'sarif', 'junit', 'github'].map((format) => `NAME --format ${format}`),
     'invalid --verbose',
   ],

@@ -182,8 +182,10 @@ test.each(['check --save', 'explore --vary quorum=1 --runs 1 --workers 1 --out']
 );
 
 test('--fix changes nothing if one file is read-only', () => {
-  const folder = writeDeployment(temporaryFolder(), { replicas: 2, sentinels: 3, announcesNames: true });
-  const files = ['a1', 'a2', 'a3'].map((name) => join(folder, name, 'node.conf'));
+  // The servers cannot start, so the repair of the Sentinels needs no simulation.
+  const folder = writeDeployment(temporaryFolder(), { replicas: 2, sentinels: 3, lines: ['hz often'] });
+  const files = ['s1', 's2', 's3'].map((name) => join(folder, name, 'node.conf'));
+  for (const file of files) writeFileSync(file, 'sentinel monitor m a1 6379 2\n');
   const texts = () => files.map((file) => readFileSync(file, 'utf8'));
   const before = texts();
   chmodSync(files[1], 0o444);
@@ -191,6 +193,6 @@ test('--fix changes nothing if one file is read-only', () => {
   const prefix =
     process.getuid() === 0 ? 'setpriv --bounding-set=-dac_override --inh-caps=-dac_override' : '';
   const { status, stderr } = shell(folder, `${prefix} "$0" "$CLI" check . --fix --yes`);
-  expect(stderr).toMatch(/cannot write .*a2\/node\.conf/);
+  expect(stderr).toMatch(/cannot write .*s2\/node\.conf/);
   expect([status, texts()]).toEqual([2, before]);
 });

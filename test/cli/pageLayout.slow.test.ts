@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { studyPage } from '../../src/commands/explore/yearly/report/studyPage.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { showExample, showLesson } from '../support/labPage.ts';
@@ -11,20 +12,20 @@ import { DESKTOP, layoutProblems, PHONE } from '../support/pageLayout.ts';
 import { findChromium } from '../support/programs.ts';
 import { shareOf } from '../support/share.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { savedOutput } from './savedOutput.ts';
 
 const chromiumPath = findChromium();
 const LESSONS = readdirSync('examples/lessons').filter((name) => name.endsWith('.md'));
 const EXERCISES = LESSONS.filter((name) => name.includes('repair'));
 
 /** Runs a command that ends with the option for its HTML file, and returns the URL of that file. */
-async function pageWrittenBy(command: string, more = []): Promise<string> {
+async function pageWrittenBy(command: string): Promise<string> {
   const folder = temporaryFolder();
   const file = join(folder, 'page.html');
   const args = [
     ...command.split(' '),
     file,
-    ...more,
-    ...(command.startsWith('explore') ? ['--out', folder] : []),
+    ...(command.startsWith('explore') ? ['--out', folder, ...onlyFaultsArgs('crash', 'stall')] : []),
   ];
   // A report on a failing deployment exits with 1, so only the file counts.
   const { err } = await runCli(args);
@@ -110,22 +111,30 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
     });
   });
 
+  async function expectClearReport() {
+    await page.evaluate("for (const each of document.querySelectorAll('details')) each.open = true");
+    // A wide table may scroll sideways within its own frame.
+    expect(await problemsAtBothWidths('table, :has(> table)')).toEqual([]);
+  }
+
+  test('the report of a study with all faults', async () => {
+    const answer = JSON.parse(savedOutput('explore-json').out);
+    await page.setContent(
+      studyPage(answer, new Map(answer.variants.map(({ worst }) => [worst.file, '#lab=1']))),
+    );
+    await expectClearReport();
+  });
+
   const GRID =
     '--vary down-after-milliseconds=1s,2s,5s --vary failover-timeout=10s,60s --vary min-replicas-to-write=0,1';
-  const STUDIES = ['--vary down-after-milliseconds=2s,5s', GRID];
 
   test.each([
-    ...shareOf(STUDIES, 2).map((variants) => `explore examples/redis-ha --runs 1 ${variants} --html`),
+    ...shareOf([`explore examples/redis-ha --runs 1 ${GRID} --html`], 2),
     'survive examples/redis-ha --runs 1 --html',
     'rehearse examples/redis-ha/RUNBOOK.md --html',
     'rehearse examples/redis-ha/test_redis_failover.sh --html',
   ])('the report of %s', async (command) => {
-    // The grid is about many variants. The other study has all faults.
-    await page.goto(
-      await pageWrittenBy(command, command.includes(GRID) ? onlyFaultsArgs('crash', 'stall') : []),
-    );
-    await page.evaluate("for (const each of document.querySelectorAll('details')) each.open = true");
-    // A wide table may scroll sideways within its own frame.
-    expect(await problemsAtBothWidths('table, :has(> table)')).toEqual([]);
+    await page.goto(await pageWrittenBy(command));
+    await expectClearReport();
   });
 });

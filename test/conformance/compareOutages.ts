@@ -62,7 +62,9 @@ export function compareOutages(
       client: name,
       recorded: known.map(({ recorded }) => recorded.get(name)!),
       simulated: indexes.map((index) => pairs[index % pairs.length]!.runAt(index).get(name)!),
-      outside: known.filter(isOutside).map(({ recorded }) => recorded.get(name)!),
+      get outside() {
+        return known.filter(isOutside).map(({ recorded }) => recorded.get(name)!);
+      },
     };
   });
 }

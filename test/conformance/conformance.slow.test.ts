@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
 import { fisherExact } from '../../src/commands/compare/exactTests.ts';
+import { memoizeText } from '../../src/util/memoize.ts';
 import { shareOf } from '../support/share.ts';
 import { compareOutages, mediansAgree } from './compareOutages.ts';
 import { compareScenario, recordedSequences, SCENARIOS, type ScenarioComparison } from './compareScenario.ts';
@@ -16,8 +17,6 @@ import {
   type UncoveredKind,
 } from './uncovered.ts';
 
-const cache = new Map<string, ScenarioComparison>();
-
 /** The scenarios that always get all seeds. Only these show which recorded results no seed covers. */
 const FULLY_COMPARED = shareOf(SCENARIOS, 12);
 const FIRST_SEEDS = 20;
@@ -28,10 +27,7 @@ function compareInTwoStages(name: string): ScenarioComparison {
   return first && agreeingShare(first.measures) >= MIN_AGREEING_SHARE ? first : compareScenario(name, SEEDS);
 }
 
-function comparisonOf(name: string): ScenarioComparison {
-  if (!cache.has(name)) cache.set(name, compareInTwoStages(name));
-  return cache.get(name);
-}
+const comparisonOf = memoizeText(compareInTwoStages);
 
 describe.each(SCENARIOS)('conformance with the recordings of %s', (name) => {
   test('at least 97 % of the measures agree', () => {
@@ -76,17 +72,18 @@ describe.each<SentinelRole>(['leader', 'voter'])('order of failover events on a 
 
 const outagesOf = (name: string, seeds: number) =>
   compareOutages(scenarioOf(name), readRuns(name), seeds, comparisonOf(name).simulatedOutages);
+const allOutagesOf = memoizeText((name: string) => outagesOf(name, SEEDS));
 
 test.each(LIBRARY_SCENARIOS)('%s: the medians of the outages agree', (name) => {
   const first = FULLY_COMPARED.includes(name) ? null : outagesOf(name, FIRST_SEEDS);
-  const compared = first?.every(mediansAgree) ? first : outagesOf(name, SEEDS);
+  const compared = first?.every(mediansAgree) ? first : allOutagesOf(name);
   expect(compared.filter((outage) => !mediansAgree(outage)).map(({ client }) => client)).toEqual([]);
 });
 
 test.each(LIBRARY_SCENARIOS.filter((name) => FULLY_COMPARED.includes(name)))(
   '%s: docs/contributing/conformance.md lists exactly the outages outside the simulated range',
   (name) => {
-    const uncovered = outagesOf(name, SEEDS).flatMap(({ client, outside }) =>
+    const uncovered = allOutagesOf(name).flatMap(({ client, outside }) =>
       outside.map(({ waitMs }) =>
         formatUncoveredRow(name, 'outage', `${client}: ${formatUncoveredTime(waitMs)}`),
       ),

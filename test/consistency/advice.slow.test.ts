@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { InputError } from '../../src/util/parsing/diagnostic.ts';
+import { savedOutput } from '../cli/savedOutput.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { shareOf } from '../support/share.ts';
@@ -44,14 +45,8 @@ const bySettings = new Map(
 const [mainExample, ...kinds] = new Set([...EXAMPLES, ...bySettings.values()]);
 const TARGETS = [mainExample, ...shareOf(kinds, kinds.length)];
 
-/** cli/savedOutputs.slow.test.ts keeps these equal to what the commands print for examples/redis-ha. */
-const SAVED = { test: 'test', survive: 'survive-json' };
-
-function savedOutput(name: string) {
-  const text = readFileSync(`test/cli/savedOutputs/${name}.txt`, 'utf8');
-  const [, out, err, status] = /\n(.*)--- stderr\n(.*)--- exit (\d+)/s.exec(text);
-  return { out, err, status: Number(status) };
-}
+/** The saved outputs of examples/redis-ha. */
+const SAVED = { test: 'test', survive: 'survive-json', explore: 'explore-json' };
 
 function studyPushes({ advice, variants }) {
   const recommended = variants.find(({ isRecommended }) => isRecommended);

@@ -7,7 +7,7 @@ import { EVIDENCE } from '../../src/analysis/verdict/evidence.ts';
 import { testLayout } from '../../src/commands/lab/layout/testLayout.ts';
 import { defineCluster, prepare, simulate } from '../../src/index.ts';
 import { runCli } from '../support/cli.ts';
-import { judgeTest } from '../support/judging.ts';
+import { judgeSurvive, judgeTest } from '../support/judging.ts';
 import { deployments, jsonOf, law, soundDeployments, thresholds, WARNINGS, writeDeployment } from './laws.ts';
 
 /** It fails no check, with any application. */
@@ -22,13 +22,13 @@ function judgeInLab(path) {
 
 /** Ways to ask, each with its caller in the table. */
 const ENTRY_POINTS = [
-  ['test', (path) => judgeTest(prepare(path))],
+  ['test', (path) => judgeTest(prepare(path), { runs: 12 })],
   ['run', (path) => jsonOf(['run', path])],
   ['run', (path) => jsonOf(['run', path, '--runs', 2])],
   ['run', (path) => jsonOf(['run', path, '--fault', FAULT, '--require', EASY_THRESHOLD])],
   // With a given fault, `test` has the scope of `run`.
   ['run', (path) => judgeTest(prepare(path, { fault: [FAULT] }), { runs: 1 })],
-  ['survive', (path) => jsonOf(['survive', path, '--runs', 1])],
+  ['survive', (path) => judgeSurvive(prepare(path))],
   ['lab', judgeInLab],
   ['propertiesOf', (path) => propertiesOf(path)[0]],
   ['simulate', (path) => simulate(path, 1)],
@@ -86,16 +86,7 @@ law(
       ({ check, verdict }) => !check.requirement && verdict === 'falsified',
     );
     expect(judgeInLab(path).verdict === 'FAIL', 'lab').toBe(isBroken);
-    // It refuses a deployment in which no write succeeds.
-    const { status } = await runCli([
-      'survive',
-      path,
-      '--runs',
-      '1',
-      '--json',
-      ...(isBroken ? ['--fail-on', 'warning'] : []),
-    ]);
-    expect(status !== 0, 'survive').toBe(isBroken);
+    expect((await judgeSurvive(prepare(path))).verdict, 'survive').not.toBe(isBroken ? 'PASS' : 'FAIL');
 
     const { verdict } = await jsonOf(['run', path]);
     expect(simulate(path, 1).verdict, 'simulate').toBe(verdict);

@@ -7,6 +7,7 @@ import { set, soundLayout } from '../mutations/layout.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
+import { judgeSurvive } from '../support/judging.ts';
 import { soundProject } from '../support/soundProject.ts';
 import { runInFormats } from '../support/stages.ts';
 
@@ -73,14 +74,13 @@ test('explore judges the variant that it recommends, not the files', async () =>
   expect(await judge(repaired, '--vary', 'quorum=2,4', '--require', 'p50 downtime within 20s')).toEqual([]);
 });
 
-test.each([['run'], ['survive', '--runs', '1']])(
-  '%s fails if a replica stays on the old master',
-  async (command, ...flags) => {
-    const layout = soundLayout();
-    set(layout.servers[2], 'requirepass', 'another-password');
-    expect((await runCli([command, FORMS.Compose(layout), ...flags])).out).toMatch(/^FAIL/);
-  },
-);
+test('run and survive fail if a replica stays on the old master', async () => {
+  const layout = soundLayout();
+  set(layout.servers[2], 'requirepass', 'another-password');
+  const path = FORMS.Compose(layout);
+  expect((await runCli(['run', path])).out).toMatch(/^FAIL/);
+  expect((await judgeSurvive(prepare(path))).verdict).toBe('FAIL');
+});
 
 test('a rolling update is complete at the partition of its StatefulSet', () => {
   const manifest = readFileSync('examples/kubernetes/redis.yaml', 'utf8').replace(

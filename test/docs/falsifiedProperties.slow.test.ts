@@ -19,7 +19,10 @@ function runTests(code, titlePart) {
   };
   const located = code
     .replace(/'(docker-compose.yml|redis)'/, "'examples/ci'")
-    .replace(/(?<!start\()\{ seed: /g, `{ out: ${JSON.stringify(temporaryFolder())}, seed: `);
+    .replace(
+      /(?<!start\()\{ seed: /g,
+      `{ endOnFailure: true, out: ${JSON.stringify(temporaryFolder())}, seed: `,
+    );
   new Function('require', transformSync(located, { loader: 'ts', format: 'cjs' }).code)(
     (name) => modules[name],
   );

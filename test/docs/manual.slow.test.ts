@@ -7,10 +7,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
-import { runCli } from '../support/cli.ts';
 import { expectGoldenFile } from '../support/golden.ts';
-import { installedProject, USER_ENV } from '../support/installedPackage.ts';
+import { installedProject, runInProcess, USER_ENV } from '../support/installedPackage.ts';
 
 const CODE_BLOCK = /(?:Save\sthis\sas\s`([^`]+)`:\n\n)?^```(\w+)\n(.*?)^```$/gms;
 
@@ -23,13 +21,6 @@ function run(command, project, expectedStatus = 0) {
   });
   expect(status, `${command}\n${stdout}${stderr}`).toBe(expectedStatus);
   return stdout.trimEnd();
-}
-
-/** The installed command would spend most of a long call warming up. */
-async function runInProcess(command, project, expectedStatus = 0) {
-  const { status, out, err } = await runCli(splitCommandLine(command).words.slice(2), { cwd: project });
-  expect(status, `${command}\n${out}${err}`).toBe(expectedStatus);
-  return out.trimEnd();
 }
 
 /** Returns a console block with the current output. A block that ends with "…" shows only the first lines. */

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { judgeSurvive } from '../support/judging.ts';
 import { runWithoutFix } from '../support/stages.ts';
 
 const FOLDER = 'examples/recommended';
@@ -10,8 +12,12 @@ test('check has no findings, and none is suppressed', () => {
   expect(checkDeployment(loadLintContext(FOLDER, {}))).toEqual({ findings: [], allowed: 0 });
 });
 
-test.each(['run', 'test', 'survive'])('%s passes', async (command) => {
+test.each(['run', 'test'])('%s passes', async (command) => {
   const { status, out } = await runWithoutFix([command, FOLDER]);
   expect(out).toMatch(/^PASS /);
   expect(status).toBe(0);
+});
+
+test('survive passes', async () => {
+  expect(await judgeSurvive(prepare(FOLDER), 20)).toEqual({ verdict: 'PASS', knownFailures: [] });
 });

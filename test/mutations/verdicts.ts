@@ -11,6 +11,7 @@ import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { searchTest } from '../support/judging.ts';
+import { runWithoutReplay } from '../support/stages.ts';
 
 /** The default plan of `test`, up to its first failure. */
 export async function verdictOfTest(path: string, flags: string[] = []) {
@@ -49,14 +50,14 @@ const squeezed = (text: string) => text.replace(/[\s.]/g, '').toLowerCase();
 /** The lines and fixes that `test`, `run` and `explain` give for the cause, and the errors and warnings of `check`. */
 export async function adviceOf(path: string) {
   const read = async (pattern: RegExp, ...args: string[]) => {
-    const text = pattern.exec((await runCli(args)).out)?.[0].replace(/\n */g, '') ?? '';
+    const text = pattern.exec((await runWithoutReplay(args)).out)?.[0].replace(/\n */g, '') ?? '';
     return {
       places: [...text.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
       text: squeezed(text),
     };
   };
   return {
-    test: await read(/^Cause .*?^Fix .*?\n(?! )/ms, 'test', path, '--workers', '1', '--out', writeFiles({})),
+    test: await read(/^Cause .*?^Fix .*?\n(?! )/ms, 'test', path),
     run: await read(/\bFix\s+\(.*?\n(?=\n| +Caution)/s, 'run', path),
     explain: await read(/(?:Cause:|Likely\s+cause).*?\n\n/ms, 'explain', path),
     findings: findingsOf(path)

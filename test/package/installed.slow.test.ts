@@ -6,9 +6,8 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
-import { installedProject, npmInstall, USER_ENV } from '../support/installedPackage.ts';
+import { installedProject, npmInstall, runInProcess, USER_ENV } from '../support/installedPackage.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const TSC = resolve('node_modules/typescript/bin/tsc');
@@ -84,9 +83,9 @@ test('the package, an exported lab and a report with the lab have the third-part
   const project = await installedProject();
   const example = 'node_modules/sentinelsim/examples/redis-ha';
   run(project, `npx --no-install sentinelsim lab ${example} --export lab.html`);
-  run(
+  await runInProcess(
+    `sentinelsim explore ${example} --vary quorum=2 --runs 1 ${onlyFaultsArgs('crash').join(' ')} --html report.html`,
     project,
-    `npx --no-install sentinelsim explore ${example} --vary quorum=2 --runs 1 ${onlyFaultsArgs('crash').join(' ')} --html report.html`,
   );
   for (const file of ['node_modules/sentinelsim/dist/THIRD-PARTY-NOTICES.txt', 'lab.html', 'report.html']) {
     const text = readFileSync(join(project, file), 'utf8');
@@ -101,13 +100,20 @@ test('the workflow of examples/ci passes, and the replay of a counterexample fai
   const project = await installedProject();
   cpSync('examples/ci', project, { recursive: true });
   const { jobs } = parse(readFileSync(join(project, '.github/workflows/failover.yml'), 'utf8'));
-  const commands = Object.keys(jobs).flatMap((name) => jobs[name].steps.flatMap((step) => step.run ?? []));
-  for (const command of commands.filter((each) => each !== 'npm install'))
-    run(project, command.replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532'));
+  const { scripts } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
+  for (const step of Object.values(jobs).flatMap(({ steps }) => steps)) {
+    if (step.run === undefined || step.run === 'npm install') continue;
+    const command = step.run
+      .replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532')
+      .replace(/^npm run (\S+) -- /, (_, name) => `${scripts[name]} `);
+    await (/\bsentinelsim /.test(command) ? runInProcess(command, project) : run(project, command));
+  }
   expect(readFileSync(join(project, 'several.xml'), 'utf8')).toContain('<testcase');
   expect(readFileSync(join(project, 'failover.xml'), 'utf8')).toContain('<testcase');
-  const failing = 'test . --property no-lost-write --faults failover --runs 20';
-  const { status, out } = await runCli(failing.split(' '), { cwd: project });
-  expect(status).toBe(1);
+  const out = await runInProcess(
+    'sentinelsim test . --property no-lost-write --faults failover --runs 20',
+    project,
+    1,
+  );
   run(project, `npx --no-install ${/^Replay +(.*)/m.exec(out)[1]}`, 1);
 });

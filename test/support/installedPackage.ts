@@ -3,7 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { inject } from 'vitest';
+import { expect, inject } from 'vitest';
+import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
+import { runCli } from './cli.ts';
 import { temporaryFolder } from './temporaryFolder.ts';
 
 /** The environment without what npm and vitest add, which would lead a nested call back to the checkout. */
@@ -69,4 +71,12 @@ export async function installedProject(): Promise<string> {
   writeFileSync(join(project, 'package.json'), '{}');
   symlinkSync(join(folder, 'node_modules'), join(project, 'node_modules'));
   return project;
+}
+
+/** Runs a line that calls sentinelsim. The installed command would spend most of a long call warming up. */
+export async function runInProcess(command, project, expectedStatus = 0) {
+  const { words } = splitCommandLine(command);
+  const { status, out, err } = await runCli(words.slice(words.indexOf('sentinelsim') + 1), { cwd: project });
+  expect(status, `${command}\n${out}${err}`).toBe(expectedStatus);
+  return out.trimEnd();
 }

@@ -2,6 +2,7 @@
 import { prepareDespiteFailedStarts } from '../../src/analysis/check/failedStarts.ts';
 import { reportSurvive, runSurvive } from '../../src/commands/survive/command.ts';
 import { reportTest, runTest } from '../../src/commands/test/command.ts';
+import { explainWithProgress } from '../../src/commands/test/report/progress.ts';
 import { parseArguments } from '../../src/main.ts';
 import { runCli, withOutput } from './cli.ts';
 import { judgeTest } from './judging.ts';
@@ -15,15 +16,24 @@ const withHost = (work, options) =>
     options,
   );
 
-/** `test` judges and prints, but does not shrink, try other seeds, seek a fix or save a run. Other commands run whole. */
-export function runWithoutFix(args, options = {}) {
-  if (args[0] !== 'test') return runCli(args, options);
-  const request = parseArguments(args);
-  return withHost(async (host) => {
-    const judged = await judgeTest(prepareDespiteFailedStarts(request.target, request), request);
-    return reportTest({ ...judged, saved: [], warnings: [] }, request, host);
-  }, options);
-}
+/** `explain` is what `test` does between judging and printing. Other commands run whole. */
+const withExplanation =
+  (explain) =>
+  (args, options = {}) => {
+    if (args[0] !== 'test') return runCli(args, options);
+    const request = parseArguments(args);
+    return withHost(async (host) => {
+      const base = prepareDespiteFailedStarts(request.target, request);
+      const test = await explain(base, await judgeTest(base, request), request, host);
+      return reportTest({ ...test, warnings: [] }, request, host);
+    }, options);
+  };
+
+/** `test` seeks the cause and the fix, but does not shrink, try other seeds or save a run. */
+export const runWithoutReplay = withExplanation((...args) => explainWithProgress(...args, null));
+
+/** `test` only judges and prints. */
+export const runWithoutFix = withExplanation((_, judged) => ({ ...judged, saved: [] }));
 
 /** One output for each list of flags in `formats`. A command with separate stages simulates only once. */
 export async function runInFormats(args, formats, options = {}) {

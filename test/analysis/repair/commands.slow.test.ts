@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { FORMS } from '../../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../../mutations/layout.ts';
 import { DEFECTS } from '../../mutations/mutations.ts';
-import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { runWithoutReplay } from '../../support/stages.ts';
 import { commandProject, passingProject } from './projects.ts';
 
 function copyOf(example, added = {}) {
@@ -14,8 +14,8 @@ function copyOf(example, added = {}) {
   return path;
 }
 
-const textOf = async (args) => (await runCli(args)).out.replace(/\s+/g, ' ');
-const runTest = (path, ...flags) => textOf(['test', path, '--runs', '12', '--out', writeFiles({}), ...flags]);
+const textOf = async (args) => (await runWithoutReplay(args)).out.replace(/\s+/g, ' ');
+const runTest = (path, ...flags) => textOf(['test', path, '--runs', '12', ...flags]);
 const fix = (path, ...flags) => textOf(['check', path, '--fix', '--yes', ...flags]);
 
 test('test names a setting that has no repair of its own, with its line', async () => {

@@ -7,15 +7,14 @@ import { problemWithoutFaults } from '../../../src/analysis/verdict/brokenCluste
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { temporaryFolder } from '../../support/temporaryFolder.ts';
+import { runWithoutReplay } from '../../support/stages.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 
 const PODS = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
 const podsWith = (...edits) =>
   writeFiles({ 'redis.yaml': edits.reduce((text, [from, to]) => text.replace(from, to), PODS) });
 
-const tested = (folder, ...args) =>
-  runCli(['test', folder, '--workers', '1', '--runs', '4', '--out', temporaryFolder(), ...args]);
+const tested = (folder, ...args) => runWithoutReplay(['test', folder, '--runs', '4', ...args]);
 const adviceOn = async (folder, ...args) => JSON.parse((await tested(folder, '--json', ...args)).out).advice;
 
 const textOn = async (folder, ...args) => (await tested(folder, ...args)).out.replace(/\s+/g, ' ');

@@ -142,7 +142,7 @@ describe('trade-offs', () => {
 describe('--fix', () => {
   test('shows the diff and writes nothing without confirmation', async () => {
     const folder = folderWith(SLOW);
-    const { out } = await check(folder, '--fix');
+    const { out } = await check(join(folder, 's1/sentinel.conf'), '--fix');
     expect(out).toContain('+ sentinel down-after-milliseconds m 5000');
     expect(readFileSync(join(folder, 's1/sentinel.conf'), 'utf8')).toContain('m 30000');
   });

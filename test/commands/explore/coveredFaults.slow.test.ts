@@ -1,14 +1,13 @@
 /** Which faults and which targets the verdict of a study covers. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { studyOf } from '../../../src/commands/explore/defineStudy.ts';
 import { runCli } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const cwd = mkdtempSync(join(tmpdir(), 'covered-'));
-afterAll(() => rmSync(cwd, { recursive: true }));
+const cwd = temporaryFolder();
 
 const topology = (downAfterMs) => `
 topology:

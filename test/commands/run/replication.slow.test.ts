@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { defineCluster } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
+import { runWithoutReplay } from '../../support/stages.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 async function report(command, changes, ...args) {
-  const { status, out } = await runCli([
+  const { status, out } = await runWithoutReplay([
     command,
     'example:basic',
     ...changes.flatMap((each) => ['--change', each]),
@@ -14,7 +15,7 @@ async function report(command, changes, ...args) {
   ]);
   return `${status} ${out.replaceAll(/\s+/g, ' ')}`;
 }
-const fewRuns = () => ['--runs', '3', '--workers', '1', '--out', temporaryFolder()];
+const FEW_RUNS = ['--runs', '3'];
 
 async function runScenario(change, fault, expectation, duration = undefined) {
   const file = join(temporaryFolder(), 'scenario.yaml');
@@ -71,7 +72,7 @@ test('the lost load is given in bytes and seconds', async () => {
 
 test('a resync that starts over fails the test, with its cause and a tried fix', async () => {
   const changes = ['maxmemory=0', 'data=300mb', 'load=50mb/s'];
-  expect(await report('test', changes, ...fewRuns())).toMatch(
+  expect(await report('test', changes, ...FEW_RUNS)).toMatch(
     /^1 FAIL.*starts over for ever.*exceeded client-output-buffer-limit.*Set client-output-buffer-limit replica/,
   );
 });
@@ -81,13 +82,13 @@ test.each(['test', 'run'])('%s waits for a server that needs minutes to load', a
     await report(
       command,
       ['maxmemory=0', 'data=12gb'],
-      ...(command === 'test' ? [...fewRuns(), '--verbose'] : []),
+      ...(command === 'test' ? [...FEW_RUNS, '--verbose'] : []),
     ),
   ).toMatch(/^0 .*data 12 GB.*no other load.*loaded at/);
 });
 
 test('a PASS says that the cluster had no initial data or other load', async () => {
-  expect(await report('test', [], ...fewRuns())).toMatch(/^0 PASS.*no initial data or other load/);
+  expect(await report('test', [], ...FEW_RUNS)).toMatch(/^0 PASS.*no initial data or other load/);
 });
 
 test('look shows the replication IDs and the backlog of a promoted replica', () => {

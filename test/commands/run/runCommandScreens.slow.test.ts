@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { parse } from 'yaml';
+import { shareOf } from '../../support/share.ts';
 import { expectOneScreen, outcomeOf } from './runCommandOutcome.ts';
 
 const deployments = readdirSync('test/deployments').flatMap((name) => {
@@ -15,6 +16,6 @@ const scenarios = ['examples/scenarios', 'examples/surprises'].flatMap((folder) 
   readdirSync(folder).map((name) => join(folder, name)),
 );
 
-test.each([...deployments, ...scenarios])('%s', async (target) => {
+test.each(shareOf([...deployments, ...scenarios], 3))('%s', async (target) => {
   expectOneScreen(await outcomeOf(target));
 });

@@ -1,30 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { createSurviveTaskHandler } from '../../../src/commands/survive/failureTask.ts';
 import { surviveJson } from '../../../src/commands/survive/report/json.ts';
 import { survivePage } from '../../../src/commands/survive/report/page.ts';
 import { surviveText } from '../../../src/commands/survive/report/text.ts';
 import { type Survival, surviveSingleFailures } from '../../../src/commands/survive/survive.ts';
-import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
+import { surviveOptions } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const NO_WORKER = new URL('./no-such-worker.js', import.meta.url);
-
 async function survivalOf(path: string, options = {}): Promise<Survival> {
-  const stop = new AbortController().signal;
-  const workers = new Workers(createSurviveTaskHandler(), { name: 'survive', data: null }, NO_WORKER);
-  const [first] = await surviveSingleFailures(prepare(path), {
-    seed: 1,
-    runs: 1,
-    workers,
-    stop,
-    progress: () => {},
-    ...options,
-  });
+  const [first] = await surviveSingleFailures(prepare(path), { ...surviveOptions(), ...options });
   return first.finish();
 }
 

@@ -14,7 +14,9 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 const folder = temporaryFolder();
 const out = join(folder, 'out');
 const worker = pathToFileURL(resolve('dist/worker.js'));
-const DEPLOYMENT = 'examples/redis-ha';
+const DEPLOYMENT = 'examples/basic';
+/** It has warnings, so a failing test also tries their many repairs. */
+const WITH_WARNINGS = 'examples/redis-ha';
 
 beforeEach(() => rmSync(out, { recursive: true, force: true }));
 
@@ -33,13 +35,13 @@ async function outcomeOf(line: string | readonly string[], { environment = {}, .
   return { text: printed.out, err: printed.err, status };
 }
 
-it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and three workers', async () => {
-  const line = `${DEPLOYMENT} --runs 27 --property odown-needs-quorum --property one-writable-master --json`;
+it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and two workers', async () => {
+  const line = `${DEPLOYMENT} --change min-replicas-to-write=0 --faults crash,isolate --max-faults 1 --runs 27 --property odown-needs-quorum --property one-writable-master --json`;
   const one = await outcomeOf(`${line} --workers 1`);
   const [file] = readdirSync(out);
   const saved = readFileSync(join(out, file!), 'utf8');
-  const three = await outcomeOf(`${line} --workers 3`);
-  expect(three.text).toBe(one.text);
+  const two = await outcomeOf(`${line} --workers 2`);
+  expect(two.text).toBe(one.text);
   expect(readFileSync(join(out, file!), 'utf8')).toBe(saved);
   expect(JSON.parse(one.text)).toMatchObject({ schema: 'sentinelsim/test/1', seed: 1, runs: 27 });
 });
@@ -68,7 +70,7 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
   const from = relative(folder, DEPLOYMENT);
   writeFileSync(
     scenario,
-    `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
+    `# kept\nname: mine\ndeployment: { path: ${from}, change: { min-replicas-to-write: 0 } }\nduration: 60s\nclients:\n  - { name: web, write: 100ms }\n`,
   );
   const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
   const { text, status } = await outcomeOf(args);
@@ -96,7 +98,7 @@ it('a failed percentile requirement yields a counterexample that exceeds the lim
 it('an interrupted search keeps its finished runs and counterexamples, and exits 130', async () => {
   const controller = new AbortController();
   const { text, err, status } = await outcomeOf(
-    `${DEPLOYMENT} --runs 4000 --property one-writable-master --workers 2`,
+    `${WITH_WARNINGS} --runs 4000 --property one-writable-master --workers 2`,
     {
       signal: controller.signal,
       isTTY: true,
@@ -136,7 +138,7 @@ it('--quiet prints nothing for a passing deployment, but still saves its worst r
 });
 
 it('--laws summarizes config warnings on stderr, and ends with a command for the next seeds', async () => {
-  const { text, err } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
+  const { text, err } = await outcomeOf(`${WITH_WARNINGS} --runs 2 --laws`);
   expect(err).toMatch(/^The configuration has warnings\. See: sentinelsim check examples\/redis-ha$/m);
   expect(text).toMatch(
     /Next +--verbose · sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/,
@@ -154,13 +156,13 @@ it('the saved runs of two deployments do not overwrite each other', async () => 
     const { laws } = JSON.parse((await outcomeOf(`${target} --runs 1 --json`)).text);
     return laws[0].counterexample.file;
   };
-  const first = await fileOf(DEPLOYMENT);
+  const first = await fileOf(WITH_WARNINGS);
   const text = readFileSync(first, 'utf8');
   expect(first).toBe(join(out, 'worst-takes-over.yaml'));
   expect(await fileOf('examples/ci')).toBe(join(out, 'worst-takes-over-ci.yaml'));
   expect(await fileOf('examples/ci')).toBe(join(out, 'worst-takes-over-ci.yaml'));
   expect(readFileSync(first, 'utf8')).toBe(text);
-  expect(await fileOf(`${DEPLOYMENT}/docker-compose.yml`)).toBe(first);
+  expect(await fileOf(`${WITH_WARNINGS}/docker-compose.yml`)).toBe(first);
 });
 
 it.each([

@@ -9,6 +9,7 @@ import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { judgeTest } from '../../support/judging.ts';
 import { runShareOfTests } from '../../support/share.ts';
+import { runWithoutReplay } from '../../support/stages.ts';
 import {
   CERTIFICATES,
   inPod,
@@ -23,7 +24,7 @@ import {
 runShareOfTests(12);
 
 async function tested(path, runs = 12) {
-  const { status, out, err } = await runCli(['test', path, '--runs', String(runs), '--out', writeFiles({})]);
+  const { status, out, err } = await runWithoutReplay(['test', path, '--runs', String(runs)]);
   return { status, report: out.replace(/\s+/g, ' ') || err };
 }
 
