@@ -16,6 +16,7 @@ import {
   networksOf,
   nodesOnSameMachine,
 } from '../../domain/deployment/addressResolution.ts';
+import { TRADE_OFFS } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
 import type { SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import {
@@ -25,7 +26,7 @@ import {
   type RedisDraft,
 } from '../../domain/deployment/deploymentDraft.ts';
 import { maxAgreeingSentinels } from '../../domain/deployment/reachableQuorum.ts';
-import { formatList } from '../../util/text/format.ts';
+import { capitalize, formatList } from '../../util/text/format.ts';
 import { faultRelyingOnReplicas, faultRelyingOnSentinels } from './findingFault.ts';
 import {
   directivePosition,
@@ -59,7 +60,7 @@ export const ACCESS_RESTRICTIONS: readonly AccessRestriction[] = [
   {
     text: 'only local connections (protected mode without a password)',
     directive: 'protected-mode',
-    fix: 'Set requirepass, masterauth and sentinel auth-pass everywhere, or set protected-mode no.',
+    fix: `${capitalize(TRADE_OFFS['protected-mode'].safety.alternative)}. Or set protected-mode no.`,
     applies: (config) => isProtected(config, config),
   },
 ];

@@ -11,7 +11,7 @@ interface TradeOff {
   readonly safety?: { readonly weakenedBy: 'raise' | 'lower'; readonly alternative: string };
 }
 
-const TRADE_OFFS = {
+export const TRADE_OFFS = {
   'min-replicas-to-write': {
     reduces: 'lost writes',
     increases: 'write downtime',
@@ -45,7 +45,10 @@ const TRADE_OFFS = {
   'protected-mode': {
     reduces: 'unauthorized access',
     increases: 'refused connections',
-    safety: { weakenedBy: 'lower', alternative: 'set a password on every node' },
+    safety: {
+      weakenedBy: 'lower',
+      alternative: 'set a password on every node, with requirepass, masterauth and sentinel auth-pass',
+    },
   },
   save: { reduces: 'lost writes', increases: 'fork pauses and restart time', feature: 'RDB snapshots' },
   'repl-backlog-size': { reduces: 'full resyncs', increases: 'memory use' },
