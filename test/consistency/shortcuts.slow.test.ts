@@ -66,10 +66,14 @@ test.each(['basic', 'recommended'])(
   },
 );
 
-test('an explicit --runs applies to every failure', async () => {
-  const { out } = await runCli(['survive', 'test/deployments/one-sentinel', '--runs', '4', '--json']);
-  const [{ doubleRuns, two }] = JSON.parse(out).masters;
-  expect(doubleRuns).toBe(4 * two.all);
+test('an explicit --runs applies to every failure, and the default only to some', async () => {
+  const runsPerFailure = async (...flags) => {
+    const { out } = await runCli(['survive', 'test/deployments/one-sentinel', '--json', ...flags]);
+    const [{ doubleRuns, two }] = JSON.parse(out).masters;
+    return doubleRuns / two.all;
+  };
+  expect(await runsPerFailure('--runs', '4')).toBe(4);
+  expect(await runsPerFailure()).toBeLessThan(20);
 });
 
 test('in a terminal, survive first shows the verdict that it ends with', async () => {

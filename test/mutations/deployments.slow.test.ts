@@ -49,12 +49,9 @@ test.for(shareOf(defects, 22))('fatal: %s, as %s', async ([name, form, path]) =>
   expect(errorOfProperties(path, check)).toMatch(/^[\w-]+: (?!INCONCLUSIVE)/);
 });
 
-/** Whole commands take seconds for each defect, so merges take turns within a sample that every release runs. */
-const sampleOf = (step: number) =>
-  defects.filter((_, index) => process.env.SHARE === 'all' || index % step === 0);
 const isSimulated = ([name, form]) => DEFECTS[name].refusals?.[form] === undefined;
 
-test.for(shareOf(sampleOf(41).filter(isSimulated), 5))(
+test.for(shareOf(defects.filter(isSimulated), 120))(
   'test, check, run and explain name the same line and fix: %s, as %s',
   async ([, , path], { skip }) => {
     const { findings, ...reports } = await adviceOf(path);
@@ -75,7 +72,7 @@ test.for(shareOf(sampleOf(41).filter(isSimulated), 5))(
 // The runs that explain a result simulate all of down-after, so a day takes too long for a test.
 const suitsSurvive = ([name, form]) => isSimulated([name, form]) && !name.startsWith('down-after of a day');
 
-test.for(shareOf(sampleOf(37).filter(suitsSurvive), 5))(
+test.for(shareOf(defects.filter(suitsSurvive), 120))(
   'survive and explore do not pass: %s, as %s',
   async ([, , path]) => {
     expect(await otherVerdictsOf(path)).not.toContain('PASS');

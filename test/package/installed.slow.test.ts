@@ -83,9 +83,9 @@ test('the package, an exported lab and a report with the lab have the third-part
   const project = await installedProject();
   const example = 'node_modules/sentinelsim/examples/redis-ha';
   run(project, `npx --no-install sentinelsim lab ${example} --export lab.html`);
-  await runInProcess(
-    `sentinelsim explore ${example} --vary quorum=2 --runs 1 ${onlyFaultsArgs('crash').join(' ')} --html report.html`,
+  run(
     project,
+    `npx --no-install sentinelsim explore ${example} --vary quorum=2 --runs 1 ${onlyFaultsArgs('crash').join(' ')} --html report.html`,
   );
   for (const file of ['node_modules/sentinelsim/dist/THIRD-PARTY-NOTICES.txt', 'lab.html', 'report.html']) {
     const text = readFileSync(join(project, file), 'utf8');
@@ -100,13 +100,10 @@ test('the workflow of examples/ci passes, and the replay of a counterexample fai
   const project = await installedProject();
   cpSync('examples/ci', project, { recursive: true });
   const { jobs } = parse(readFileSync(join(project, '.github/workflows/failover.yml'), 'utf8'));
-  const { scripts } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
   for (const step of Object.values(jobs).flatMap(({ steps }) => steps)) {
     if (step.run === undefined || step.run === 'npm install') continue;
-    const command = step.run
-      .replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532')
-      .replace(/^npm run (\S+) -- /, (_, name) => `${scripts[name]} `);
-    await (/\bsentinelsim /.test(command) ? runInProcess(command, project) : run(project, command));
+    const command = step.run.replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532');
+    await (command.includes(' sentinelsim ') ? runInProcess(command, project) : run(project, command));
   }
   expect(readFileSync(join(project, 'several.xml'), 'utf8')).toContain('<testcase');
   expect(readFileSync(join(project, 'failover.xml'), 'utf8')).toContain('<testcase');

@@ -1,3 +1,5 @@
+import { NO_WORKER } from './cli.ts';
+
 /** A host for a command or one of its stages. It collects the output in `printed`, and has no worker processes. */
 export function commandHost({ signal = new AbortController().signal, isTTY = false, onOut, onError } = {}) {
   const printed = { out: '', err: '' };
@@ -11,5 +13,5 @@ export function commandHost({ signal = new AbortController().signal, isTTY = fal
     },
   });
   const output = { out: stream('out', onOut), err: stream('err', onError), colour: false };
-  return { printed, output, worker: new URL('file:///no-worker'), interrupted: signal };
+  return { printed, output, worker: NO_WORKER, interrupted: signal };
 }

@@ -1,5 +1,7 @@
 /** Like `runCli`, but with only the stages of a command that a test asserts on. */
 import { prepareDespiteFailedStarts } from '../../src/analysis/check/failedStarts.ts';
+import { maxFailingEventsOf } from '../../src/analysis/search/eventLimits.ts';
+import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { reportSurvive, runSurvive } from '../../src/commands/survive/command.ts';
 import { reportTest, runTest } from '../../src/commands/test/command.ts';
 import { explainWithProgress } from '../../src/commands/test/report/progress.ts';
@@ -24,7 +26,9 @@ const withExplanation =
     const request = parseArguments(args);
     return withHost(async (host) => {
       const base = prepareDespiteFailedStarts(request.target, request);
-      const test = await explain(base, await judgeTest(base, request), request, host);
+      const plan = buildSearchPlan(request, base);
+      const judged = await judgeTest(base, request, { plan, maxFailingEvents: maxFailingEventsOf(plan) });
+      const test = await explain(base, judged, request, host);
       return reportTest({ ...test, warnings: [] }, request, host);
     }, options);
   };

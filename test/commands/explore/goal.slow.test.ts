@@ -4,7 +4,7 @@ import { describeGoal } from '../../../src/commands/explore/goal/describeGoal.ts
 import { repetitionsAfter } from '../../../src/commands/explore/goal/nearThresholds.ts';
 import { searchGoal } from '../../../src/commands/explore/goal/searchGoal.ts';
 import { prepare } from '../../../src/index.ts';
-import { runCli } from '../../support/cli.ts';
+import { NO_WORKER, runCli } from '../../support/cli.ts';
 import { searchTest } from '../../support/judging.ts';
 import { runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -105,12 +105,7 @@ test('an interruption keeps the best settings so far', async () => {
   const result = await searchGoal(prepare('example:basic'), [], {
     seed: 1,
     setupOf: (seed) =>
-      testSetupOf(
-        { ...DEFAULT_TEST, require, seed, workers: 1 },
-        new URL('file:///no-worker'),
-        () => {},
-        stop.signal,
-      ),
+      testSetupOf({ ...DEFAULT_TEST, require, seed, workers: 1 }, NO_WORKER, () => {}, stop.signal),
     isOver: () => stop.signal.aborted,
     onCandidate: () => stop.abort(),
   });

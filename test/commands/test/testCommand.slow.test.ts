@@ -14,7 +14,7 @@ import { temporaryFolder } from '../../support/temporaryFolder.ts';
 const folder = temporaryFolder();
 const out = join(folder, 'out');
 const worker = pathToFileURL(resolve('dist/worker.js'));
-const DEPLOYMENT = 'examples/basic';
+const DEPLOYMENT = 'example:basic';
 /** It has warnings, so a failing test also tries their many repairs. */
 const WITH_WARNINGS = 'examples/redis-ha';
 
@@ -67,10 +67,10 @@ it('1 master, 2 replicas, 3 sentinels: saves a counterexample, and the replay co
 
 it('a counterexample of a scenario file keeps its content, and fails again with --faults none', async () => {
   const scenario = join(folder, 'mine.yaml');
-  const from = relative(folder, DEPLOYMENT);
+  const from = relative(folder, WITH_WARNINGS);
   writeFileSync(
     scenario,
-    `# kept\nname: mine\ndeployment: { path: ${from}, change: { min-replicas-to-write: 0 } }\nduration: 60s\nclients:\n  - { name: web, write: 100ms }\n`,
+    `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
   );
   const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
   const { text, status } = await outcomeOf(args);
@@ -87,7 +87,7 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
 });
 
 it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
-  const args = ['example:basic', '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
+  const args = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
   const { text, status } = await outcomeOf(args);
   expect(status).toBe(1);
   expect(text).toMatch(/p90 is \S+ s, threshold 2 s/);
@@ -124,7 +124,7 @@ it('a search interrupted before it starts reports that nothing was run', async (
 });
 
 it('the progress bar appears only on a terminal, and never with --quiet', async () => {
-  const line = 'example:basic --runs 40 --property sdown-within --workers 1';
+  const line = `${DEPLOYMENT} --runs 40 --property sdown-within --workers 1`;
   expect((await outcomeOf(line, { isTTY: true })).err).toMatch(/█.* of 40 runs, \d+ s left/);
   expect((await outcomeOf(line)).err).not.toContain('runs');
   const quiet = await outcomeOf(`${line} --quiet`, { isTTY: true });
@@ -132,7 +132,7 @@ it('the progress bar appears only on a terminal, and never with --quiet', async 
 });
 
 it('--quiet prints nothing for a passing deployment, but still saves its worst runs', async () => {
-  const { text, status } = await outcomeOf('example:basic --runs 5 --quiet');
+  const { text, status } = await outcomeOf(`${DEPLOYMENT} --runs 5 --quiet`);
   expect({ text, status }).toEqual({ text: '', status: 0 });
   expect(readdirSync(out)).toContain('worst-takes-over.yaml');
 });
