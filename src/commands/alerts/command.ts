@@ -4,26 +4,16 @@
 
 import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
 import type { CommandHost } from '../../cli/command.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
-import type { Footer } from '../../cli/footer.ts';
+import { EXIT_INTERRUPTED } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
-import {
-  printDiagnostics,
-  printText,
-  printToStderr,
-  printWarnings,
-  startProgress,
-} from '../../cli/printing.ts';
-import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
+import { printDiagnostics, printToStderr, printWarnings, startProgress } from '../../cli/printing.ts';
+import { MAX_WARNING_LINES } from '../../cli/reportLength.ts';
 import { fitBlocks } from '../../cli/screen.ts';
-import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { FAULT_BY_WORD } from '../../domain/scenario/faultTable.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
-import { type KnownFailure, verdictFields } from '../../domain/verdict/verdict.ts';
-import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { openFileWriter } from '../../util/files/fileWriter.ts';
@@ -33,11 +23,9 @@ import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { pluralize } from '../../util/text/format.ts';
-import { createPaint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../util/text/wrapAnywhere.ts';
 import { warnOfAbsentSeries } from './absentSeries.ts';
-import { summarizeAlertTimes } from './alertTimes.ts';
 import { type AlertJob, type AlertRun, type AlertRunResult, createAlertWorker } from './alertWorker.ts';
 import type { AlertsRequest } from './arguments.ts';
 import { metricsText } from './exposition.ts';
@@ -47,13 +35,11 @@ import { loadAlertInputs } from './inputFiles.ts';
 import { ALERT_TAIL_MS, withExporters } from './monitoredRun.ts';
 import { resolvePrometheusSetup } from './prometheus/targets.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
-import type { AlertView } from './report/alertScreen.ts';
-import { faultAlertsText } from './report/faultAlertsText.ts';
-import { alertNames, scenarioAlertsText } from './report/scenarioAlertsText.ts';
+import { type AlertsResult, reportAlerts } from './report/reportAlerts.ts';
+import { alertNames } from './report/scenarioAlertsText.ts';
 import type { RuleSet } from './rules/rule.ts';
 import { sampleFaults } from './sampleFaults.ts';
-import { hasSidecarExporter } from './sidecarExporters.ts';
-import { alertingVerdictOf, assessAlerts, type FaultResults } from './verdicts.ts';
+import type { FaultResults } from './verdicts.ts';
 
 /** Base duration of each fault. The longest `for` clause of the rules is added to it. */
 const BASE_FAULT_SEC = 180;
@@ -156,79 +142,17 @@ function briefWarningLines(warnings: Problems): string[] {
   );
 }
 
-function exporterItems({ scenario: { deployment } }: PreparedRun): string[] {
-  if (deployment.kubernetes === undefined) return [];
-  const isSidecar = deployment.redis.some(({ name }) => hasSidecarExporter(deployment, name));
-  return [isSidecar ? 'exporters in the pods (from your files)' : 'exporters outside the pods'];
-}
-
-function footerOf(
-  request: AlertsRequest,
-  target: string,
-  prepared: PreparedRun,
-  byFault: FaultResults,
-): Footer {
-  const { runs, seed, verbose } = request;
-  const { isDeployment } = prepared;
-  const fewest = Math.min(runs, ...byFault.map(([, { length }]) => length));
-  const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
-  return {
-    assumptions: assumptionsOfRun(prepared),
-    alsoAssumes: [
-      `${fewest < runs ? `${fewest} or ` : ''}${pluralize(runs, 'run')}${isDeployment ? ' per fault' : ''}, ${seeds}`,
-      ...exporterItems(prepared),
-    ],
-    next: [
-      ...(verbose ? [] : [isDeployment ? '--verbose (faults per alert)' : '--verbose (complete lists)']),
-      suggestedCommand(isDeployment ? 'survive' : 'run', { ...request, target }),
-    ],
-  };
-}
-
-/** The text to print and the exit status. */
-type Report = readonly [text: string, status: number];
-
-function scenarioReport(
-  { json, runs }: AlertsRequest,
-  results: readonly AlertRunResult[],
-  view: AlertView,
-): Report {
-  const { ruleSet } = view;
-  const alerts = summarizeAlertTimes(
-    results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]),
-  );
-  const silent = alertNames(ruleSet).filter((name) => alerts.every(({ alert }) => alert !== name));
-  const { unjudged } = ruleSet;
-  const text = json ? JSON.stringify({ alerts, silent, unjudged }) : scenarioAlertsText(alerts, runs, view);
-  return [text, EXIT_OK];
-}
-
-function faultsReport(
-  { json }: AlertsRequest,
-  results: FaultResults,
-  view: AlertView,
-  knownFailures: readonly KnownFailure[],
-): Report {
-  const { ruleSet } = view;
-  const verdicts = assessAlerts(results, ruleSet);
-  const verdict = alertingVerdictOf(verdicts, knownFailures);
-  const { useful, ...rest } = verdicts;
-  const text = json
-    ? JSON.stringify({
-        ...verdictFields(verdict, knownFailures),
-        ...rest,
-        useful: Object.fromEntries(useful),
-        unjudged: ruleSet.unjudged,
-      })
-    : faultAlertsText(verdicts, view, knownFailures);
-  return [text, verdict === 'FAIL' ? EXIT_FAILED : EXIT_OK];
-}
-
 /** Runs the command and returns the exit status. */
-export async function alertsCommand(
+export async function alertsCommand(request: AlertsRequest, host: CommandHost): Promise<number> {
+  const result = await runAlerts(request, host);
+  return result === null ? EXIT_INTERRUPTED : reportAlerts(result, request, host);
+}
+
+/** Null if it was interrupted. */
+export async function runAlerts(
   request: AlertsRequest,
   { worker, output, interrupted }: CommandHost,
-): Promise<number> {
+): Promise<AlertsResult | null> {
   const { runs, seed, metrics } = request;
   const warnings: Problems = [];
   const { ruleSet, config, others } = loadAlertInputs(request.files, warnings);
@@ -238,8 +162,7 @@ export async function alertsCommand(
   const installation = resolvePrometheusSetup(config, prepared, warnings);
   warnOfAbsentSeries(ruleSet, installation, scenario.deployment, warnings);
   const hasAlerts = alertNames(ruleSet).length > 0;
-  const isVerbose = request.verbose === true;
-  const isComplete = isVerbose || request.json === true || !hasAlerts;
+  const isComplete = request.verbose || request.json || !hasAlerts;
   if (isComplete) printDiagnostics(output, warnings);
   const warningLines = isComplete ? [] : printWarnings(output, briefWarningLines(warnings));
   if (!hasAlerts) {
@@ -284,18 +207,9 @@ export async function alertsCommand(
   }
   if (interrupted.aborted) {
     printToStderr(output, `Interrupted after ${results.length} of ${bound}${maxRuns} runs.`);
-    return EXIT_INTERRUPTED;
+    return null;
   }
-  const view: AlertView = {
-    ...{ ruleSet, setup: installation, isVerbose },
-    footer: footerOf(request, target, prepared, byFault),
-    maxLines: linesLeftAfter(warningLines),
-    paint: createPaint(output.colour),
-  };
   const scriptAssumptions = results.flatMap((each) => each.scriptAssumptions);
-  const [text, status] = isDeployment
-    ? faultsReport(request, byFault, view, gatherEvidence('alerts', { prepared, seed, scriptAssumptions }))
-    : scenarioReport(request, results, view);
-  printText(output, text);
-  return status;
+  const knownFailures = isDeployment ? gatherEvidence('alerts', { prepared, seed, scriptAssumptions }) : [];
+  return { target, prepared, ruleSet, setup: installation, results, byFault, knownFailures, warningLines };
 }

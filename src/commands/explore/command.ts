@@ -5,7 +5,6 @@
 
 import { buildIdOf } from '../../cli/buildId.ts';
 import type { CommandHost } from '../../cli/command.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import { requireArgs } from '../../cli/options/questionOptions.ts';
@@ -13,18 +12,14 @@ import {
   createWarnOnce,
   type Output,
   printConfigWarnings,
-  printCsv,
-  printText,
   printToStderr,
   printWarnings,
   startProgress,
 } from '../../cli/printing.ts';
-import { linesLeftAfter, MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
+import { MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
-import { writeReportPage } from '../../cli/writeReportPage.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
@@ -36,15 +31,13 @@ import { maskPasswords } from '../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { DEFAULT_OUT, type ExploreRequest } from './arguments.ts';
-import { faultStudyCommand } from './faults/command.ts';
+import { exploreFaults } from './faults/command.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
-import { faultStudyMarkdown, faultStudyText } from './faults/report/text.ts';
 import { findGoalSettings, goalTargetOf } from './goal/command.ts';
 import { yearRequestOf } from './goal/goalYear.ts';
-import { goalMarkdown, goalReportText } from './goal/report.ts';
+import { type ExploreResult, reportExplore } from './report.ts';
 import { shardCommand } from './shard/command.ts';
 import { CLIENT, parseDimension } from './shared/dimensions.ts';
-import type { GoalAnswer } from './shared/goalAnswer.ts';
 import type { RequestedFaults } from './shared/readFaults.ts';
 import type { Study } from './shared/studyDefinition.ts';
 import { readFaultFile, readStudyFile, type StudyRequest } from './shared/studyFile.ts';
@@ -54,9 +47,7 @@ import { unitWarningsOf } from './shared/unitWarnings.ts';
 import { openExecutor } from './studyExecutor.ts';
 import { explore, maxRunsOf } from './yearly/explore.ts';
 import { planStudy, type StudyRunOptions } from './yearly/planStudy.ts';
-import { studyCsv } from './yearly/report/csv.ts';
-import { studyMarkdown } from './yearly/report/markdown.ts';
-import { interimTableLines, studyText } from './yearly/report/text.ts';
+import { interimTableLines } from './yearly/report/text.ts';
 
 /** Adds the load options of the command line to those that a study file gives for a deployment. */
 function withLoadOptions(
@@ -218,70 +209,16 @@ function printDeploymentWarnings(
   return printed;
 }
 
-function formatGoal(
-  goal: GoalAnswer,
-  { md, verbose }: ExploreRequest,
-  { colour }: Output,
-  maxLines: number,
-): string {
-  return md ? goalMarkdown(goal) : goalReportText(goal, createPaint(colour), verbose ? Infinity : maxLines);
-}
-
-function formatAnswer(answer: Answer, request: ExploreRequest, output: Output, maxLines: number): string {
-  const { json, csv, md, verbose } = request;
-  const { colour } = output;
-  if (json) return JSON.stringify(answer);
-  if (csv) return studyCsv(answer);
-  if (answer.goalSearch) return formatGoal(answer.goalSearch, request, output, maxLines);
-  if (answer.timelines)
-    return md
-      ? faultStudyMarkdown(answer.timelines)
-      : faultStudyText(answer.timelines, createPaint(colour), verbose ? Infinity : maxLines);
-  return md
-    ? studyMarkdown(answer)
-    : studyText(answer, createPaint(colour), { isVerbose: verbose === true, maxLines });
-}
-
-/**
- * Writes the HTML report. Its worst runs link to the lab at `labUrl`, or else to a lab embedded in the
- * report.
- */
-async function writeHtmlReport(
-  file: string,
-  answer: Answer,
-  request: ExploreRequest,
-  labFolder: URL,
-): Promise<void> {
-  const labUrl = request.labSite;
-  const { studyPage } = await import('./yearly/report/studyPage.ts');
-  const { hostedLabLinks, embeddedLabLinks } = await import('../lab/report/labLinks.ts');
-  const inputs = (await import('./yearly/labInputs.ts')).worstRunInputs(answer);
-  const { links, lab } =
-    labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
-  writeReportPage(file, studyPage(answer, links, lab), request);
-}
-
-/** Returns the exit status. */
-function printGoal(
-  goalSearch: GoalAnswer,
-  goalTarget: PreparedRun,
-  request: ExploreRequest,
-  { output, interrupted }: CommandHost,
-): number {
-  const notes = request.quiet ? [] : loadNotesOf(goalTarget.scenario.deployment);
-  const warnings = printConfigWarnings(output, notes, goalTarget.path, request.verbose, request);
-  (request.json || request.csv ? printToStderr : printText)(
-    output,
-    formatGoal(goalSearch, request, output, linesLeftAfter(warnings)),
-  );
-  return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(goalSearch.verdict, {});
-}
-
 /**
  * Runs the command and returns the exit status. `interrupted` stops the study early and prints the partial
  * result.
  */
 export async function exploreCommand(request: ExploreRequest, host: CommandHost): Promise<number> {
+  return reportExplore(await runExplore(request, host), request, host);
+}
+
+/** With a goal or a timeline, the requested format decides whether a year is simulated too. */
+export async function runExplore(request: ExploreRequest, host: CommandHost): Promise<ExploreResult> {
   const { worker, output, interrupted } = host;
   const { seed, runs, fault = [] } = request;
   const timeMs = request.time ?? request.for ?? null;
@@ -300,11 +237,11 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
   const goalTarget = await interruptibly(() => goalTargetOf(question, request));
   const goalSearch = goalTarget && (await findGoalSettings(goalTarget, question, request, host));
   if (goalSearch && (interrupted.aborted || !(request.html || needsYear({ ...request, out: DEFAULT_OUT })))) {
-    return printGoal(goalSearch, goalTarget, request, host);
+    return { kind: 'goal', answer: goalSearch, target: goalTarget };
   }
   if (!goalSearch && isFaultStudy(question, fault)) {
     const plan = () => planFaultStudy(question, { ...extent, fault, runs: request.hasOwnRuns ? runs : null });
-    return faultStudyCommand(await interruptibly(plan), request, host);
+    return exploreFaults(await interruptibly(plan), request, host);
   }
   assertWritableFolder(request.out, '--out');
   const isAnnounced = announceManyVariants(question, extent, output);
@@ -317,41 +254,14 @@ export async function exploreCommand(request: ExploreRequest, host: CommandHost)
         })
       : planStudy(question, { ...extent, hasOwnRuns: request.hasOwnRuns === true }),
   );
-  if (study.timelines && !needsYear(request)) return faultStudyCommand(study.timelines, request, host);
+  if (study.timelines && !needsYear(request)) return exploreFaults(study.timelines, request, host);
   if (!isAnnounced) announceLongStudy(study, request, output);
   const warningLines = request.quiet ? [] : printDeploymentWarnings(study, question, request, output);
   if (request.shard !== undefined && request.shard.of > 1)
-    return shardCommand(study, request.shard, request, worker, output, interrupted);
+    return {
+      kind: 'shard',
+      status: await shardCommand(study, request.shard, request, worker, output, interrupted),
+    };
   const answer = await runStudy(study, request, worker, output, interrupted);
-  return reportAnswer(answer, warningLines, request, host);
-}
-
-/** Prints the answer of a study, writes its page, opens its worst runs, and returns the exit status. */
-async function reportAnswer(
-  answer: Answer,
-  warningLines: readonly string[],
-  request: ExploreRequest,
-  { labFolder, output, interrupted }: CommandHost,
-): Promise<number> {
-  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, labFolder);
-  const print = request.csv && !request.json ? printCsv : printText;
-  print(
-    output,
-    formatAnswer(
-      answer,
-      request,
-      output,
-      linesLeftAfter(warningLines) - (request.from === undefined ? 0 : 1),
-    ),
-  );
-  if (interrupted.aborted) return EXIT_INTERRUPTED;
-  if (request.lab) {
-    const { worstRunInputs } = await import('./yearly/labInputs.ts');
-    const { openInLab } = await import('../lab/report/serveLab.ts');
-    await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
-  }
-  const deciding = answer.goalSearch ?? answer.timelines;
-  if (deciding) return exitStatusOf(deciding.verdict, {});
-  const hasResult = answer.verdict === 'WARN' || (answer.recommended !== null && answer.verdict !== 'FAIL');
-  return hasResult ? EXIT_OK : EXIT_FAILED;
+  return { kind: 'year', answer, warningLines };
 }

@@ -4,9 +4,11 @@ import type { CommandHost } from '../../cli/command.ts';
 import { printText } from '../../cli/printing.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { RehearseRequest } from './arguments.ts';
+import type { RehearsalReport } from './rehearse.ts';
 import { rehearseInThread } from './rehearseInThread.ts';
 import { rehearsalHtml } from './report/rehearsalHtml.ts';
 import { rehearsalJson } from './report/rehearsalJson.ts';
@@ -15,33 +17,41 @@ import { isUnjudged, rehearsalVerdictOf } from './report/rehearsalSummary.ts';
 import { rehearsalText } from './report/rehearsalText.ts';
 
 /** Runs the command and returns the exit status. */
-export async function rehearseCommand(request: RehearseRequest, { output }: CommandHost): Promise<number> {
-  const {
-    target: file,
-    given,
-    deployment = request.file?.[0] ?? null,
-    seed,
-    json,
-    md,
-    quiet,
-    verbose,
-  } = request;
-  const { file: files = [], profile = [], set = [], hosts, change = [] } = request;
-  const options = {
-    file: request.deployment === undefined ? files.slice(1) : files,
+export async function rehearseCommand(request: RehearseRequest, host: CommandHost): Promise<number> {
+  return reportRehearsal(await runRehearsal(request), request, host);
+}
+
+/** Without a deployment argument, the first `--file` is the deployment. */
+function loadOptionsOf({
+  deployment,
+  file = [],
+  profile = [],
+  set = [],
+  hosts,
+  change = [],
+}: RehearseRequest): LoadOptions {
+  return {
+    file: deployment === undefined ? file.slice(1) : file,
     profile,
     set,
     change,
-    ...(hosts === undefined ? {} : { hosts }),
+    ...(hosts && { hosts }),
   };
+}
+
+export function runRehearsal(request: RehearseRequest): Promise<RehearsalReport> {
+  const { target: file, given, deployment = request.file?.[0] ?? null, seed } = request;
   assertWritableFile(request.html, '--html');
-  const rehearsal = await rehearseInThread({
-    file,
-    deployment,
-    loadOptions: options,
-    seed,
-    scriptArgs: given,
-  });
+  return rehearseInThread({ file, deployment, loadOptions: loadOptionsOf(request), seed, scriptArgs: given });
+}
+
+/** Gives the result in the requested formats, and returns the exit status. */
+export function reportRehearsal(
+  rehearsal: RehearsalReport,
+  request: RehearseRequest,
+  { output }: CommandHost,
+): number {
+  const { json, md, quiet, verbose } = request;
   if (request.html !== undefined) writeReportPage(request.html, rehearsalHtml(rehearsal), request);
   if (json) printText(output, rehearsalJson(rehearsal));
   else if (md) printText(output, rehearsalMarkdown(rehearsal));
@@ -49,7 +59,7 @@ export async function rehearseCommand(request: RehearseRequest, { output }: Comm
     // A step can fail because of the configuration, and only `check` names that cause.
     const command = rehearsal.startsAsWritten && rehearsalVerdictOf(rehearsal) !== 'FAIL' ? 'shell' : 'check';
     const nextCommand = suggestedCommand(command, {
-      ...options,
+      ...loadOptionsOf(request),
       file: rehearsal.files,
       target: rehearsal.path,
     });

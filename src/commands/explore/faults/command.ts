@@ -14,6 +14,7 @@ import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExploreRequest } from '../arguments.ts';
+import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import { withValue } from './faultStudy.ts';
 import { faultStudyPage } from './report/page.ts';
@@ -39,18 +40,24 @@ function checkFlags(request: ExploreRequest, { range }: FaultStudy): void {
     reportIgnoredFlags([`--vary ${range.name}`], 'in the simulation');
 }
 
-export async function faultStudyCommand(
+export interface FaultStudyResult {
+  readonly kind: 'faults';
+  readonly answer: FaultAnswer;
+  readonly warningLines: readonly string[];
+}
+
+export async function exploreFaults(
   study: FaultStudy,
   request: ExploreRequest,
   { worker, output, interrupted }: CommandHost,
-): Promise<number> {
+): Promise<FaultStudyResult> {
   checkFlags(request, study);
   const { configurations, range, timeMs } = study;
   const { workers, verbose } = request;
   const first = configurations[0]!;
   const typical = typicalRunOf(study, first);
   const notes = request.quiet ? [] : loadNotesOf(typical.scenario.deployment);
-  const warnings = printConfigWarnings(output, notes, first.source.path, verbose, first.source.reading);
+  const warningLines = printConfigWarnings(output, notes, first.source.path, verbose, first.source.reading);
   const [few, many] = [
     seedCountOf(study, typical, 'search'),
     seedCountOf(study, typical, range ? 'confirm' : 'judge'),
@@ -64,11 +71,23 @@ export async function faultStudyCommand(
   let done = 0;
   const host = { worker, workers, stop: interrupted, onRun: () => progress.update(++done) };
   const answer = await runFaultStudy(study, host).finally(progress.clear);
+  return { kind: 'faults', answer, warningLines };
+}
+
+/** Returns the exit status. */
+export function reportFaultStudy(
+  { answer, warningLines }: FaultStudyResult,
+  request: ExploreRequest,
+  { output, interrupted }: CommandHost,
+): number {
   if (request.html !== undefined) writeReportPage(request.html, faultStudyPage(answer), request);
   if (request.json) printText(output, JSON.stringify(answer));
   else if (request.csv) printCsv(output, faultStudyCsv(answer));
   else if (request.md) printText(output, faultStudyMarkdown(answer));
   else
-    printText(output, faultStudyText(answer, createPaint(output.colour), linesLeftAfter(warnings, verbose)));
+    printText(
+      output,
+      faultStudyText(answer, createPaint(output.colour), linesLeftAfter(warningLines, request.verbose)),
+    );
   return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(answer.verdict, {});
 }
