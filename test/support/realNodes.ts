@@ -22,11 +22,16 @@ export interface NodeOptions {
 
 const children: ChildProcess[] = [];
 
+const givenPorts = new Set<number>();
+
+/** Never the same port twice, because its server may not listen yet. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   await new Promise((done) => server.close(done));
+  if (givenPorts.has(port)) return freePort();
+  givenPorts.add(port);
   return port;
 }
 

@@ -17,8 +17,11 @@ const childrenOf = (pid: number) => readFileSync(childrenFile(pid), 'utf8').spli
 
 /** A process that has exited may remain as a zombie, with an empty command line. */
 function isRunning(pid: string): boolean {
-  const file = `/proc/${pid}/cmdline`;
-  return existsSync(file) && readFileSync(file, 'utf8') !== '';
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8') !== '';
+  } catch {
+    return false;
+  }
 }
 
 /** Polls until the condition is true. Only the test timeout limits the wait. */

@@ -3,8 +3,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { parseQueueAddress } from '../../../../src/commands/explore/queue/address.ts';
 import { connectToQueue } from '../../../../src/commands/explore/queue/connection.ts';
 import { createQueueExecutor } from '../../../../src/commands/explore/queue/queueExecutor.ts';
+import { freePort } from '../../../support/realNodes.ts';
 import { build, ignoreLog, startWorker, stop } from './builtWorker.ts';
-import { freePort, hasRedis, killAll, startServer } from './realRedis.ts';
+import { hasRedis, killAll, startServer } from './realRedis.ts';
 
 const localAddress = (port: number) => parseQueueAddress(`redis://127.0.0.1:${port}`)!;
 

@@ -2,9 +2,9 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { hasProgram } from '../../../support/programs.ts';
+import { freePort } from '../../../support/realNodes.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 
 const PROGRAMS = ['redis-server', 'redis-sentinel'];
@@ -27,14 +27,6 @@ export async function killAll(): Promise<void> {
   const exits = running.map((child) => new Promise((resolve) => child.once('exit', resolve)));
   for (const child of running) child.kill('SIGKILL');
   await Promise.all(exits);
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
 }
 
 export interface Server {

@@ -5,12 +5,12 @@
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runRedisCli } from '../../../../src/commands/rehearse/console/redisCli.ts';
 import type { Simulation } from '../../../../src/simulation/run/simulation.ts';
 import { hasProgram } from '../../../support/programs.ts';
+import { freePort } from '../../../support/realNodes.ts';
 
 export interface CliOutput {
   readonly stdout: string;
@@ -28,13 +28,8 @@ export function hasRedis(): boolean {
   return hasProgram('redis-server', 'v=7.0.15');
 }
 
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await new Promise((resolve) => server.once('listening', resolve));
-  const { port } = server.address() as { port: number };
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
+/** On a busy machine, any command can be slow. */
+const NO_SLOW_LOG = ['--slowlog-log-slower-than', '-1'];
 
 /** Starts a real master, a synced replica and a Sentinel that knows both, on the loopback interface. */
 export async function startCluster(folder: string): Promise<RealCluster> {
@@ -42,7 +37,16 @@ export async function startCluster(folder: string): Promise<RealCluster> {
   const started: ChildProcess[] = [];
   const start = (program: string, ...args: string[]) =>
     started.push(spawn(program, args, { cwd: folder, stdio: 'ignore' }));
-  start('redis-server', '--port', `${master}`, '--save', '900 1', '--repl-diskless-sync-delay', '0');
+  start(
+    'redis-server',
+    '--port',
+    `${master}`,
+    '--save',
+    '900 1',
+    '--repl-diskless-sync-delay',
+    '0',
+    ...NO_SLOW_LOG,
+  );
   await waitUntil(() => runRealCli(master, ['PING']).exitCode === 0);
   start(
     'redis-server',
