@@ -1,4 +1,6 @@
 /** What a reader must find on a default screen. */
+
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { notCheckedOf } from '../../src/domain/verdict/notChecked.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
@@ -6,7 +8,7 @@ import { FORMS } from '../mutations/forms.ts';
 import { add, remove, soundLayout, targetsOf } from '../mutations/layout.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
-import { runWithoutFix } from '../support/stages.ts';
+import { expectScreen } from './savedOutput.ts';
 
 async function screenOf(command, path, ...flags) {
   const own = command === 'test' ? ['--runs', '12', '--workers', '1', '--out', writeFiles({})] : [];
@@ -21,24 +23,18 @@ function folderWith(plant, size) {
   return FORMS['config folder'](layout);
 }
 
-test('a passing test has at most 16 lines and 140 words, and names the folder that it writes', async () => {
-  const args = ['test', 'example:basic', '--require', 'downtime within 30s', '--workers', '1'];
-  const { out, err } = await runCli(args, { cwd: writeFiles({}) });
-  const screen = (err + out).trimEnd();
+test('a passing test has at most 16 lines and 140 words', () => {
+  // test/docs/manual.slow.test.ts keeps this screen current.
+  const [, screen] = /^\$ npx sentinelsim test [^\n]*\n(PASS .*?\nNext [^\n]*)/ms.exec(
+    readFileSync('README.md', 'utf8'),
+  );
   expect(screen.split('\n').length, screen).toBeLessThanOrEqual(16);
   expect(screen.split(/\s+/).length, screen).toBeLessThanOrEqual(140);
-  expect(screen).toMatch(/^PASS .*\n\n✓ Write downtime +\d+\.\d s in the worst run \(limit 30 s\)/);
-  expect(screen).toMatch(
-    /Quorum.*Leader election.*min-replicas-to-write.*Failover time.*Replication.*found\//s,
-  );
 });
 
 test('a failing test says what fails, why, the fix and the replay, with one row for what passes', async () => {
-  const screen = await screenOf('test', 'example:basic', '--change', 'quorum=3');
-  expect(screen).toMatch(
-    /^FAIL .* ✗ Quorum .* failing runs.* Cause Quorum 3 .* Fix Set the quorum to 2.* Replay /,
-  );
-  expect(screen.match(/✓/g)).toHaveLength(1);
+  const args = ['test', 'example:basic', '--change', 'quorum=3', '--runs', '12'];
+  expectScreen('test-quorum', args, await runCli(args, { cwd: writeFiles({}) }));
 });
 
 test('run and test show the downtime of each client', async () => {
@@ -73,12 +69,6 @@ test('all four commands give one line and one fix', async () => {
     expect(screen).toContain('sentinel-0.conf:3');
     expect(screen).toContain("Give every Sentinel the servers' password with auth-pass");
   }
-});
-
-test('a cluster that never recovers says so in its row', async () => {
-  const path = folderWith(({ master }) => remove(master, 'masterauth'));
-  const { out } = await runWithoutFix(['test', path, '--runs', '12']);
-  expect(out).toMatch(/✗ Recovery +the cluster does not recover/);
 });
 
 test('check shows each error with its fix, and first the one that blocks every failover', async () => {

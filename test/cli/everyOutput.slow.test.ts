@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 
 const outputsOf = () => [
-  ...calls.map(({ line, stdout, stderr }) => [line, stdout + stderr]),
+  ...calls.map(({ line, out, err }) => [line, out + err]),
   ...files.map(({ file, text }) => [file, `${file}\n${text}`]),
 ];
 
@@ -26,7 +26,7 @@ test('the commands accept the input, apart from what is invalid on purpose', () 
     ['check invalid --verbose', 2],
     ['worker unknown://user:PASSWORD-queue@', 2],
   ]);
-  expect(calls.find(({ line }) => line.includes('--fix')).stdout).toContain('+ masterauth ');
+  expect(calls.find(({ line }) => line.includes('--fix')).out).toContain('+ masterauth ');
   expect(files.map(({ file }) => file)).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^found\/(worst|counterexample)-/),
@@ -48,14 +48,12 @@ test('no output has a password or its digest', () => {
 
 test('no name acts on a terminal or a CI runner, or begins a line of its own', () => {
   const isActive = (text) => ACTIVE_TEXT.test(text) || /^\s*\\u003a:error::b/m.test(text);
-  const active = calls.filter(({ line, stdout, stderr }) =>
-    isActive(line.includes('--csv') ? stderr : stdout + stderr),
-  );
+  const active = calls.filter(({ line, out, err }) => isActive(line.includes('--csv') ? err : out + err));
   expect(active.map(({ line }) => line)).toEqual([]);
 });
 
 test('JSON and XML parse, and have the name as it was given', () => {
-  const stdoutOf = (pattern) => calls.filter(({ line }) => pattern.test(line)).map(({ stdout }) => stdout);
+  const stdoutOf = (pattern) => calls.filter(({ line }) => pattern.test(line)).map(({ out }) => out);
   for (const text of stdoutOf(/--json|--format (json|sarif)/)) JSON.parse(text);
   expect(JSON.parse(stdoutOf(/--format json/)[0]).target).toBe(NAME);
   expect(JSON.parse(stdoutOf(/--runs 2 --json/)[0]).runs[1].scenario).toBe(NAME);

@@ -8,7 +8,7 @@ const OUTPUT_OPTION = /^--(?:csv|md|html|junit|export|metrics|save|trace|fix|for
 
 test('the search for passwords covers every command, and each of its formats', () => {
   const uncovered = defineCommands(COMMANDS).program.commands.flatMap((command) => {
-    const words = CALLS[command.name()]?.join(' ').split(' ');
+    const words = CALLS[command.name()]?.flat().join(' ').split(' ');
     if (words === undefined) return [command.name()];
     return command.options
       .filter(({ long }) => OUTPUT_OPTION.test(long) && !words.includes(long))

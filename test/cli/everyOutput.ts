@@ -8,6 +8,7 @@ import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { hasProgram } from '../support/programs.ts';
 import { startNode, stopAllNodes } from '../support/realNodes.ts';
+import { runInFormats } from '../support/stages.ts';
 
 const CLI = resolve('dist/cli.js');
 
@@ -109,7 +110,10 @@ sentinel announce-hostnames yes
   };
 }
 
-/** The calls of each command, in the order in which they run. `NAME`, `PASSWORD` and `SENTINEL` are replaced. */
+/**
+ * The calls of each command, in the order in which they run. A list is a call and the formats of its result.
+ * `NAME`, `PASSWORD` and `SENTINEL` are replaced.
+ */
 export const CALLS = {
   run: [
     'NAME --verbose --client ioredis_{_password:_PASSWORD-option_}',
@@ -128,13 +132,15 @@ export const CALLS = {
     'NAME --baseline example:basic --runs 1 --workers 1 --md',
     'referring.yaml --faults none --runs 1 --workers 1 --json',
   ],
-  survive: ['NAME --runs 1 --verbose --html survive.html'],
+  survive: [['NAME --runs 1', '--verbose --html survive.html', '--json']],
   explore: [
-    'NAME --vary masterauth=PASSWORD-one,PASSWORD-two --faults faults.yaml --runs 1 --workers 1 --verbose --html study.html',
-    ...['--csv', '--md', '--json --html linked.html --lab-site http://localhost/lab.html'].map(
-      (format) =>
-        `NAME --vary masterauth=PASSWORD-one,PASSWORD-two --faults faults.yaml --runs 1 --workers 1 ${format}`,
-    ),
+    [
+      'NAME --vary masterauth=PASSWORD-one,PASSWORD-two --faults faults.yaml --runs 1 --workers 1',
+      '--verbose --html study.html',
+      '--csv',
+      '--md',
+      '--json --html linked.html --lab-site http://localhost/lab.html',
+    ],
     'NAME --faults faults.yaml --shard 1/20 --runs 1 --workers 1',
   ],
   worker: ['unknown://user:PASSWORD-queue@'],
@@ -142,8 +148,8 @@ export const CALLS = {
   lab: ['referring.yaml --export lab.html', 'run.json --export stored.html'],
   import: ['NAME.log --verbose --out imported.json'],
   compare: ['run.json referring.yaml --runs 2 --all'],
-  alerts: ['rules.yml referring.yaml --runs 1 --verbose --metrics metrics.txt'],
-  rehearse: ['NAME/RUNBOOK.md --verbose --html runbook.html', 'NAME/RUNBOOK.md --md'],
+  alerts: [['rules.yml referring.yaml --runs 1 --metrics metrics.txt', '--verbose', '--json']],
+  rehearse: [['NAME/RUNBOOK.md', '--verbose --html runbook.html', '--md', '--json']],
   shell: ['NAME', 'inline.yaml'],
   serve: ['referring.yaml', 'NAME --json'],
   snapshot: ['--verbose', '--json'].map(
@@ -171,14 +177,11 @@ export function unpacked(page) {
 const NEEDS_PROCESS = ['serve', 'shell', 'snapshot', 'worker'];
 
 export async function call(folder, args, input) {
-  if (!NEEDS_PROCESS.includes(args[0])) {
-    const { status, out, err } = await runCli(args, { cwd: folder });
-    return { status, stdout: out, stderr: err };
-  }
+  if (!NEEDS_PROCESS.includes(args[0])) return runCli(args, { cwd: folder });
   const options = { cwd: folder, maxBuffer: 1 << 28, env: { NO_COLOR: '1' } };
   return new Promise((done) => {
-    const child = execFile(process.execPath, [CLI, ...args], options, (error, stdout, stderr) =>
-      done({ status: error === null ? 0 : (error.code ?? Number.POSITIVE_INFINITY), stdout, stderr }),
+    const child = execFile(process.execPath, [CLI, ...args], options, (error, out, err) =>
+      done({ status: error === null ? 0 : (error.code ?? Number.POSITIVE_INFINITY), out, err }),
     );
     if (args[0] === 'serve') child.stdout.once('data', () => child.kill('SIGTERM'));
     if (args[0] === 'shell') child.stdin.write(input);
@@ -200,10 +203,19 @@ export async function everyOutput(name, password) {
   const calls = [];
   for (const [command, lines] of Object.entries(CALLS)) {
     if (command === 'snapshot' && sentinel === null) continue;
-    for (const [index, line] of lines.entries()) {
-      const input = `${commands(password)}save session-${index}.yaml\n`;
-      const result = await call(folder, [command, ...line.split(' ').map(fill)], input);
-      calls.push({ line: `${command} ${line}`, ...result });
+    for (const [index, entry] of lines.entries()) {
+      const [line, ...formats] = [entry].flat();
+      const args = [command, ...line.split(' ').map(fill)];
+      const results =
+        formats.length === 0
+          ? [await call(folder, args, `${commands(password)}save session-${index}.yaml\n`)]
+          : await runInFormats(
+              args,
+              formats.map((flags) => flags.split(' ')),
+              { cwd: folder },
+            );
+      for (const [at, result] of results.entries())
+        calls.push({ line: [command, line, formats[at] ?? []].flat().join(' '), ...result });
     }
   }
   await stopAllNodes();

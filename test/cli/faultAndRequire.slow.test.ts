@@ -1,14 +1,14 @@
 /** `--fault` and `--require` mean the same in `run`, `test`, `explore` and `explain`. */
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
 import { runCli } from '../support/cli.ts';
 import { runWithoutFix } from '../support/stages.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
 
-const cwd = mkdtempSync(join(tmpdir(), 'fault-and-require-'));
+const cwd = temporaryFolder();
 const cli = (line) => runCli(splitCommandLine(line).words, { cwd });
 const judged = (line) => runWithoutFix(splitCommandLine(line).words, { cwd });
 const CRASH = 'example:basic --fault "crash @master"';

@@ -3,9 +3,9 @@ import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
-import { expectGoldenFile } from '../support/golden.ts';
 import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { expectScreen } from './savedOutput.ts';
 
 const EXAMPLE = 'examples/redis-ha';
 const SCENARIO = 'examples/scenarios/master-kill.yaml';
@@ -41,14 +41,6 @@ const CALLS = [
   ['worker-help', 'worker --help'],
 ];
 
-/** Without timings, and without the last digits of fractions, which differ between releases of Node. */
-function portable(text) {
-  return text
-    .replace(/\d+\.\d{10,}/g, (number) => String(Number(Number(number).toPrecision(10))))
-    .replace(/\s+([\d,]+ s simulated) in .*? real time/g, ' $1')
-    .replace(/[\d,.]+ runs\/s per core.*/g, '<speed>');
-}
-
 let folder = '';
 
 beforeAll(async () => {
@@ -63,9 +55,6 @@ beforeAll(async () => {
 test.each(CALLS)('the output of %s equals the saved one', async (name, line) => {
   const formats = name in WITH_JSON ? [[], ['--json']] : [[]];
   const outputs = await runInFormats(line.split(' '), formats, { cwd: folder, input: SHELL_INPUT });
-  for (const [index, { status, out, err }] of outputs.entries()) {
-    const text = `$ sentinelsim ${[line, ...formats[index]].join(' ')}\n${out}--- stderr\n${err}--- exit ${status}\n`;
-    const saved = new URL(`./savedOutputs/${name}${index === 0 ? '' : '-json'}.txt`, import.meta.url);
-    expectGoldenFile(saved, portable(text));
-  }
+  for (const [index, output] of outputs.entries())
+    expectScreen(index === 0 ? name : `${name}-json`, [line, ...formats[index]], output);
 });

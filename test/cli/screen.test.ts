@@ -18,8 +18,8 @@ test.each(REPORTS)('%s has a verdict of at most two lines, and fits the screen',
   const lines = readFileSync(`${SAVED}/${name}`, 'utf8').trimEnd().split('\n').slice(1);
   // The steps of explain follow its title without a blank line.
   expect([1, 2]).toContain(lines.findIndex((line) => /^$|^ +-?\d+\.\d{3} s {2}/.test(line)));
-  // check shows every error, however many there are.
-  if (name !== 'check-invalid.txt')
+  // check shows every error and every edit, however many there are.
+  if (!name.startsWith('check-'))
     expect(lines.filter((line) => !line.startsWith('--- ')).length).toBeLessThanOrEqual(30);
 });
 

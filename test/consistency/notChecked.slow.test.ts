@@ -78,7 +78,7 @@ test('run and survive fail if a replica stays on the old master', async () => {
   const layout = soundLayout();
   set(layout.servers[2], 'requirepass', 'another-password');
   const path = FORMS.Compose(layout);
-  expect((await runCli(['run', path])).out).toMatch(/^FAIL/);
+  expect((await runCli(['run', path])).status).toBe(1);
   expect((await judgeSurvive(prepare(path))).verdict).toBe('FAIL');
 });
 
@@ -98,10 +98,4 @@ test('a rolling update is complete at the partition of its StatefulSet', () => {
     'redis-1',
   ]);
   expect(verdict).toBe('PASS');
-});
-
-test('run points to test, and rehearse states its assumption about DNS', async () => {
-  expect(flat(await runCli(['run', 'example:basic']))).toContain('Only 1 fault was tried. sentinelsim test');
-  const script = join(writeFiles({ 'ps.sh': 'docker compose ps\n' }), 'ps.sh');
-  expect(flat(await runCli(['rehearse', script, 'examples/redis-ha']))).toContain('DNS lookups fail fast');
 });

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withConsequencesUnderCauses } from '../../src/analysis/check/consequences.ts';
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
@@ -13,6 +13,7 @@ import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { knownFailuresOf } from '../support/judging.ts';
 import { soundProject } from '../support/soundProject.ts';
+import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const flat = (text) => text.replace(/\s+/g, ' ');
@@ -104,7 +105,10 @@ test('the removal of a safety setting comes with alternatives, its measured cost
     timeline: [{ at: '0s', failover: true }],
   });
   const args = ['--faults', 'none', '--runs', '1', '--require', 'downtime within 5s'];
-  const { advice } = JSON.parse((await tested(file, ...args, '--json')).out);
+  const [json, screen] = await runInFormats(['test', file, ...args], [['--json'], []], {
+    cwd: dirname(file),
+  });
+  const { advice } = JSON.parse(json.out);
   expect(advice.repairs).toMatchObject([
     {
       fix: 'Remove min-replicas-to-write from every server',
@@ -113,7 +117,7 @@ test('the removal of a safety setting comes with alternatives, its measured cost
   ]);
   const { before, after } = advice.costs.find(({ figure }) => figure === 'lostWrites');
   expect(after).toBeGreaterThan(5 * before);
-  expect(flat((await tested(file, ...args)).out)).toMatch(
+  expect(flat(screen.out)).toMatch(
     new RegExp(
       `subscribe.* as a trade-off: Remove .* lost writes from ${before} to ${after}.* allow=no-write-fence`,
     ),

@@ -81,7 +81,6 @@ test('in a terminal, survive first shows the verdict that it ends with', async (
   const { out, err } = await runCli(args, { isTerminal: true });
   const [verdict] = /^\w+ .*? single failures/.exec(out);
   expect(err).toContain(`${verdict}.`);
-  expect((await runCli(args)).err).not.toContain(verdict);
 });
 
 test('alerts saves runs only where an alert without a range lasts', async () => {

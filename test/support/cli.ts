@@ -5,21 +5,9 @@ import { Readable } from 'node:stream';
 import { runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
+import { commandHost } from './commandHost.ts';
 
 const CLI = resolve('dist/cli.js');
-export const NO_WORKER = new URL('no-worker.js', import.meta.url);
-
-function collector() {
-  const stream = {
-    text: '',
-    once() {},
-    write(text: string) {
-      stream.text += text;
-      return true;
-    },
-  };
-  return stream;
-}
 
 let previousCall: Promise<unknown> = Promise.resolve();
 
@@ -27,26 +15,18 @@ let previousCall: Promise<unknown> = Promise.resolve();
  * Runs `work` in this process, where V8 has optimised the simulator already: a new process needs seconds for
  * that. Calls run one after another, because they share the working directory.
  */
-export function withOutput<Status>(
-  work: (host: Parameters<typeof runCommandLine>[1]) => Promise<Status>,
-  { cwd = '.', input = '', isTerminal = false } = {},
+export function withHost<Status>(
+  work: (host: ReturnType<typeof commandHost>) => Promise<Status>,
+  { cwd = '.', isTerminal = false } = {},
 ) {
   const call = previousCall.then(async () => {
-    const [out, err] = [collector(), Object.assign(collector(), isTerminal && { isTTY: true })];
+    const host = commandHost({ isTTY: isTerminal });
     const originalFolder = process.cwd();
     // A password that an earlier call has seen must not hide one that this call fails to mask.
     forgetPasswords();
     process.chdir(cwd);
     try {
-      const status = await work({
-        out,
-        err,
-        input: () => Readable.from([input]) as NodeJS.ReadStream,
-        environment: {},
-        worker: NO_WORKER,
-        onInterrupt() {},
-      });
-      return { status, out: out.text, err: err.text };
+      return { status: await work(host), ...host.printed };
     } finally {
       process.chdir(originalFolder);
       onIgnoredFlags(null);
@@ -57,8 +37,24 @@ export function withOutput<Status>(
   return call;
 }
 
-export const runCli = (args: readonly string[], options = {}) =>
-  withOutput((host) => runCommandLine(args, host), options);
+export const runCli = (args: readonly string[], { input = '', ...options } = {}) =>
+  withHost(
+    ({ output, worker }) =>
+      runCommandLine(args, {
+        ...output,
+        input: () => Readable.from([input]) as NodeJS.ReadStream,
+        environment: {},
+        worker,
+        onInterrupt() {},
+      }),
+    options,
+  );
+
+/** The JSON output of a command, with its exit status. */
+export function parseOutput({ status, out, err }: { status: number; out: string; err: string }) {
+  if (status > 1) throw new Error(`exit status ${status}\n${err}`);
+  return { status, ...JSON.parse(out) };
+}
 
 /** Runs the built command line in a new process, with only the given environment. */
 export function runBuiltCli(

@@ -28,3 +28,9 @@ export function diagnosticsOf(read: () => unknown): readonly Diagnostic[] {
   }
   throw new Error('the input was accepted');
 }
+
+/** The folder has a fixed name, which screens show and from which Compose takes the project's name. */
+export function namedProject(files: Readonly<Record<string, string>>): string {
+  const entries = Object.entries(files).map(([path, text]) => [join('shop', path), text]);
+  return join(writeFiles(Object.fromEntries(entries)), 'shop');
+}

@@ -1,5 +1,8 @@
-/** Verdicts as data, without the cost of a cause, a fix or a report. */
+/** Results as data, without the cost of the later stages. */
 
+import { fixDeployment } from '../../src/analysis/repair/fixDeployment.ts';
+import { deploymentSource, Revision } from '../../src/analysis/repair/revision.ts';
+import { Trials } from '../../src/analysis/repair/trials.ts';
 import { gatherEvidence } from '../../src/analysis/verdict/evidence.ts';
 import { testDeployment } from '../../src/analysis/verdict/testDeployment.ts';
 import { DEFAULT_TEST, testSetupOf } from '../../src/cli/testSetup.ts';
@@ -7,16 +10,30 @@ import { createSurviveTaskHandler } from '../../src/commands/survive/failureTask
 import { judgeSurvival } from '../../src/commands/survive/judgeSurvival.ts';
 import { survivalVerdictOf } from '../../src/commands/survive/survive.ts';
 import { Workers } from '../../src/experiment/pool/workers.ts';
-import { NO_WORKER } from './cli.ts';
+import { NO_WORKER } from './commandHost.ts';
 
 /** What stands against a PASS in the files alone. */
 export const knownFailuresOf = (prepared) => gatherEvidence('alerts', { prepared });
 
+const setupOf = (settings = {}) =>
+  testSetupOf(
+    { ...DEFAULT_TEST, workers: 1, ...settings },
+    NO_WORKER,
+    () => {},
+    new AbortController().signal,
+  );
+
 /** `settings` are the options of `test`, and `options` those of its search. */
-export function searchTest(prepared, settings = {}, options = {}) {
-  const { signal } = new AbortController();
-  const setup = testSetupOf({ ...DEFAULT_TEST, workers: 1, ...settings }, NO_WORKER, () => {}, signal);
-  return testDeployment(prepared, setup, options);
+export const searchTest = (prepared, settings = {}, options = {}) =>
+  testDeployment(prepared, setupOf(settings), options);
+
+/** What `check --fix` would write, without the simulations of its findings and of its summary. */
+export async function chooseFixes(path, options = {}) {
+  const source = deploymentSource(path, {});
+  const base = new Revision(source, source.loadContext());
+  const trials = new Trials(setupOf(), base);
+  const outcome = await fixDeployment(base, options, trials);
+  return { ...outcome, judge: () => trials.judged(outcome.revision) };
 }
 
 export const judgeTest = async (...args) => (await searchTest(...args)).judge();

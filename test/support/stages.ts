@@ -1,21 +1,34 @@
 /** Like `runCli`, but with only the stages of a command that a test asserts on. */
 import { prepareDespiteFailedStarts } from '../../src/analysis/check/failedStarts.ts';
 import { maxFailingEventsOf } from '../../src/analysis/search/eventLimits.ts';
+import { resolveTargets } from '../../src/cli/resolveTargets.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
+import { runAlerts } from '../../src/commands/alerts/command.ts';
+import { reportAlerts } from '../../src/commands/alerts/report/reportAlerts.ts';
+import { runExplore } from '../../src/commands/explore/command.ts';
+import { reportExplore } from '../../src/commands/explore/report.ts';
+import { reportRehearsal, runRehearsal } from '../../src/commands/rehearse/command.ts';
 import { reportSurvive, runSurvive } from '../../src/commands/survive/command.ts';
 import { reportTest, runTest } from '../../src/commands/test/command.ts';
 import { explainWithProgress } from '../../src/commands/test/report/progress.ts';
-import { parseArguments } from '../../src/main.ts';
-import { runCli, withOutput } from './cli.ts';
+import { COMMANDS, parseArguments } from '../../src/main.ts';
+import { parseOutput, runCli, withHost } from './cli.ts';
+import { commandHost } from './commandHost.ts';
 import { judgeTest } from './judging.ts';
 
-const STAGES = { test: [runTest, reportTest], survive: [runSurvive, reportSurvive] };
+const STAGES = {
+  test: [runTest, reportTest],
+  survive: [runSurvive, reportSurvive],
+  explore: [runExplore, reportExplore],
+  alerts: [runAlerts, reportAlerts],
+  rehearse: [runRehearsal, reportRehearsal],
+};
 
-const withHost = (work, options) =>
-  withOutput(
-    ({ out, err, worker }) =>
-      work({ output: { out, err, colour: false }, worker, interrupted: new AbortController().signal }),
-    options,
+const requestOf = (args, { output }) =>
+  resolveTargets(
+    COMMANDS.find(({ name }) => name === args[0]),
+    parseArguments(args),
+    output,
   );
 
 /** `explain` is what `test` does between judging and printing. Other commands run whole. */
@@ -23,8 +36,8 @@ const withExplanation =
   (explain) =>
   (args, options = {}) => {
     if (args[0] !== 'test') return runCli(args, options);
-    const request = parseArguments(args);
     return withHost(async (host) => {
+      const request = await requestOf(args, host);
       const base = prepareDespiteFailedStarts(request.target, request);
       const plan = buildSearchPlan(request, base);
       const judged = await judgeTest(base, request, { plan, maxFailingEvents: maxFailingEventsOf(plan) });
@@ -36,17 +49,27 @@ const withExplanation =
 /** `test` seeks the cause and the fix, but does not shrink, try other seeds or save a run. */
 export const runWithoutReplay = withExplanation((...args) => explainWithProgress(...args, null));
 
+/** The same as data. */
+export const testResultOf = async (...args) =>
+  parseOutput(await runWithoutReplay(['test', ...args, '--json']));
+
 /** `test` only judges and prints. */
 export const runWithoutFix = withExplanation((_, judged) => ({ ...judged, saved: [] }));
 
-/** One output for each list of flags in `formats`. A command with separate stages simulates only once. */
+/** One output for each list of flags in `formats`. A command with separate stages simulates once, with the first. */
 export async function runInFormats(args, formats, options = {}) {
   const calls = formats.map((flags) => [...args, ...flags]);
   if (!(args[0] in STAGES)) return Promise.all(calls.map((each) => runCli(each, options)));
   const [run, report] = STAGES[args[0]];
-  const { status: result, err } = await withHost((host) => run(parseArguments(args), host), options);
-  const outputs = calls.map((each) =>
-    withHost((host) => report(result, parseArguments(each), host), options),
-  );
-  return (await Promise.all(outputs)).map((each) => ({ ...each, err: err + each.err }));
+  const outputs = [];
+  // One call, because a report masks the passwords that the run has read.
+  await withHost(async (host) => {
+    const result = await run(await requestOf(calls[0], host), host);
+    for (const each of calls) {
+      const { printed, ...ownHost } = commandHost();
+      const status = await report(result, await requestOf(each, ownHost), ownHost);
+      outputs.push({ status, out: printed.out, err: host.printed.err + printed.err });
+    }
+  }, options);
+  return outputs;
 }

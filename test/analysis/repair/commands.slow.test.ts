@@ -1,10 +1,13 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { expectScreen } from '../../cli/savedOutput.ts';
 import { FORMS } from '../../mutations/forms.ts';
 import { soundLayout, targetsOf } from '../../mutations/layout.ts';
 import { DEFECTS } from '../../mutations/mutations.ts';
+import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-import { runWithoutReplay } from '../../support/stages.ts';
+import { chooseFixes } from '../../support/judging.ts';
+import { runWithoutReplay, testResultOf } from '../../support/stages.ts';
 import { commandProject, passingProject } from './projects.ts';
 
 function copyOf(example, added = {}) {
@@ -14,58 +17,52 @@ function copyOf(example, added = {}) {
   return path;
 }
 
-const textOf = async (args) => (await runWithoutReplay(args)).out.replace(/\s+/g, ' ');
-const runTest = (path, ...flags) => textOf(['test', path, '--runs', '12', ...flags]);
+const textOf = async (args) => (await runCli(args)).out.replace(/\s+/g, ' ');
+const adviceOn = async (path, ...flags) => (await testResultOf(path, '--runs', '12', ...flags)).advice;
 const fix = (path, ...flags) => textOf(['check', path, '--fix', '--yes', ...flags]);
+const writtenText = ({ files }) => [...files.values()].join('\n');
 
 test('test names a setting that has no repair of its own, with its line', async () => {
   const path = copyOf('basic', { 'redis-1.conf': 'hz 20\nrename-command SLAVEOF ""' });
   const line = readFileSync(`${path}/redis-1.conf`, 'utf8').trimEnd().split('\n').length;
-  expect(JSON.parse(await runTest(path, '--json')).advice).toMatchObject({
+  expect(await adviceOn(path)).toMatchObject({
     repairs: [{ fix: expect.stringMatching(/^Remove rename-command SLAVEOF from redis-1$/i), line }],
     failedChecksAfter: [],
   });
 });
 
 test('test finds a fix for a threshold', async () => {
-  const text = await runTest(
-    'example:basic',
-    '--change',
-    'down-after-milliseconds=30s',
-    '--require',
-    'downtime within 25s',
-  );
-  expect(text).toMatch(
-    /Fix Set sentinel down-after-milliseconds \S+ 5000 on every Sentinel\..* Tried: no check fails/,
-  );
+  const flags = ['--change', 'down-after-milliseconds=30s', '--require', 'downtime within 25s'];
+  expect(await adviceOn('example:basic', ...flags)).toMatchObject({
+    repairs: [{ fix: 'Set sentinel down-after-milliseconds mymaster 5000 on every Sentinel' }],
+    failedChecksAfter: [],
+  });
 });
 
-test('test says that it found no fix', async () => {
-  expect(await runTest('example:basic', '--require', 'downtime within 1s')).toMatch(
-    /Fix None was found in \d+ trial runs/,
-  );
+test('test finds no fix for a threshold that nothing meets', async () => {
+  const { repairs, untried, searchRuns } = await adviceOn('example:basic', '--require', 'downtime within 1s');
+  expect([repairs, untried]).toEqual([[], null]);
+  expect(searchRuns).toBeGreaterThan(0);
 });
 
 test('plain --fix leaves the AOF alone, and says how to get it', async () => {
-  const path = passingProject({ options: '', replicas: 1 });
-  expect(await fix(path)).toContain('Add --unsafe-fixes for more');
-  expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
+  const cwd = passingProject({ options: '', replicas: 1 });
+  const args = ['check', '.', '--fix', '--yes'];
+  expectScreen('check-fix', args, await runCli(args, { cwd }));
+  expect(readFileSync(`${cwd}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
 });
 
 test('--unsafe-fixes repairs examples/redis-ha', async () => {
-  expect(await fix(copyOf('redis-ha'), '--unsafe-fixes')).toMatch(
-    /Before FAIL.* After PASS.*docker compose -f \S+ down/,
-  );
+  const { judge } = await chooseFixes(copyOf('redis-ha'), { unsafeFixes: true });
+  expect((await judge()).verdict).toBe('PASS');
 });
 
 test('--unsafe-fixes repairs a project with one read-only Sentinel and no AOF, once', async () => {
-  const path = commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' });
-  expect(await fix(path, '--unsafe-fixes')).toMatch(
-    /After PASS.*CONFIG SET appendonly yes.*docker compose -f \S+ cp db:.* down/,
-  );
-  expect(await fix(path, '--unsafe-fixes')).toMatch(
-    /No finding has an automatic fix|No fix is left to write/,
-  );
+  const cwd = commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' });
+  const args = ['check', '.', '--unsafe-fixes', '--yes'];
+  expectScreen('check-unsafe-fixes', args, await runCli(args, { cwd }));
+  const { revision, judge } = await chooseFixes(cwd, { unsafeFixes: true });
+  expect([revision.repairs, (await judge()).verdict]).toEqual([[], 'PASS']);
 });
 
 test('a fix that would stop writes is left out', async () => {
@@ -74,23 +71,30 @@ test('a fix that would stop writes is left out', async () => {
     `${path}/compose.yaml`,
     'x-sentinelsim:\n  hosts: { a: [db, db-1, sentinel-1], b: [db-2, sentinel-2], c: [sentinel-3] }\n',
   );
-  expect(await fix(path)).toContain('Left out Set min-replicas-to-write 1');
-  expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toContain('min-replicas');
+  const { withheld, revision } = await chooseFixes(path);
+  expect(withheld.map(({ repair }) => repair.move)).toContainEqual(
+    expect.objectContaining({ setting: 'min-replicas-to-write', direction: 'raise' }),
+  );
+  expect(writtenText(revision)).not.toContain('min-replicas');
 });
 
 test('min-replicas-to-write stays on if a config volume allows another replica', async () => {
   const { size, plant } = DEFECTS['min-replicas-to-write 1 with one replica'];
   const layout = soundLayout(size);
   plant(targetsOf(layout, 0));
-  const text = await fix(FORMS.Compose(layout), '--unsafe-fixes', '--errors-only');
-  expect(text).toMatch(/Fixes .*Add 1 replica.*After PASS/);
-  expect(text).not.toMatch(/Fixes .*min-replicas-to-write to 0/);
+  const { revision, judge } = await chooseFixes(FORMS.Compose(layout), {
+    unsafeFixes: true,
+    errorsOnly: true,
+  });
+  const { redis } = revision.prepared().scenario.deployment;
+  expect(redis.map(({ config }) => config.minReplicasToWrite)).toEqual([1, 1, 1]);
+  expect((await judge()).verdict).toBe('PASS');
 });
 
 test('the command that test suggests writes the repair that test has tried, and no other', async () => {
   const path = passingProject({ options: '', replicas: 1 });
   const before = readFileSync(`${path}/compose.yaml`, 'utf8');
-  const { repairs, fixFlags } = JSON.parse(await runTest(path, '--json')).advice;
+  const { repairs, fixFlags } = await adviceOn(path);
   expect(repairs).toMatchObject([{ fix: 'Set appendonly yes on every server' }]);
   await fix(path, ...fixFlags);
   expect(readFileSync(`${path}/compose.yaml`, 'utf8')).toBe(
@@ -99,11 +103,10 @@ test('the command that test suggests writes the repair that test has tried, and 
 });
 
 test('a cause describes the files as written', async () => {
-  const text = await runTest(passingProject({ sentinels: 1, quorum: 1 }));
-  expect(text).toMatch(
-    /Cause Only \S+ monitors .* Fix Run three .* The tested edit: Add 2 Sentinels\. Set the quorum to 2/,
-  );
-  expect(text).not.toContain('1 of 3');
+  const args = ['test', '.', '--runs', '12'];
+  const output = await runWithoutReplay(args, { cwd: passingProject({ sentinels: 1, quorum: 1 }) });
+  expectScreen('test-one-sentinel', args, output);
+  expect(output.out).not.toContain('1 of 3');
 });
 
 test('the same mistake is repaired on every node', async () => {
@@ -114,7 +117,9 @@ test('the same mistake is repaired on every node', async () => {
     `${path}/compose.yaml`,
     text.replace(/s\.conf(?=")/g, () => `s.conf --sentinel announce-port ${port++}`),
   );
-  expect(await runTest(path)).toContain('Remove sentinel announce-port from every Sentinel');
+  expect((await adviceOn(path)).repairs).toMatchObject([
+    { fix: 'Remove sentinel announce-port from every Sentinel' },
+  ]);
 });
 
 test('if the result cannot start, --yes writes only what removes a start error', async () => {

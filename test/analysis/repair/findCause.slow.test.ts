@@ -1,23 +1,22 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { problemWithoutFaults } from '../../../src/analysis/verdict/brokenCluster.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { expectScreen } from '../../cli/savedOutput.ts';
 import { runCli } from '../../support/cli.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
-import { runWithoutReplay } from '../../support/stages.ts';
+import { namedProject, writeFiles } from '../../support/inputFiles.ts';
+import { runWithoutReplay, testResultOf } from '../../support/stages.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 
 const PODS = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
 const podsWith = (...edits) =>
-  writeFiles({ 'redis.yaml': edits.reduce((text, [from, to]) => text.replace(from, to), PODS) });
+  namedProject({ 'redis.yaml': edits.reduce((text, [from, to]) => text.replace(from, to), PODS) });
 
-const tested = (folder, ...args) => runWithoutReplay(['test', folder, '--runs', '4', ...args]);
-const adviceOn = async (folder, ...args) => JSON.parse((await tested(folder, '--json', ...args)).out).advice;
-
-const textOn = async (folder, ...args) => (await tested(folder, ...args)).out.replace(/\s+/g, ' ');
+const adviceOn = async (folder, ...args) => (await testResultOf(folder, '--runs', '4', ...args)).advice;
 
 const beforeReadiness = (lines) => ['          readinessProbe:', `          ${lines}\n$&`];
 
@@ -26,11 +25,10 @@ test('names both limits if neither cures the run alone, and does not ask whether
     ['storage: 1Gi', 'storage: 20Mi'],
     beforeReadiness('resources: { limits: { memory: 30Mi } }'),
   );
-  const text = await textOn(folder, '--change', 'data=30mb');
-  expect(text).toMatch(
-    /Cause redis-0 fills its volume.*pass with unlimited disk space and without a memory limit/,
-  );
-  expect(text).not.toMatch(/is a cache|Remove min-replicas-to-write/);
+  const args = ['test', '.', '--runs', '4', '--change', 'data=30mb'];
+  const output = await runWithoutReplay(args, { cwd: folder });
+  expectScreen('test-two-limits', args, output);
+  expect(output.out).not.toMatch(/is\sa\scache|Remove\smin-replicas-to-write/);
 });
 
 test('finds a probe for which check has no rule, with its line', async () => {
@@ -45,7 +43,11 @@ test('finds a permission that the replicas lack', async () => {
   const user = ' --requirepass pw --user copy on ">pw" +ping +replconf --masteruser copy --masterauth pw';
   const conf = `${SENTINEL_CONF}sentinel auth-pass main pw\n`;
   const folder = commandProject({ options: ` --appendonly yes${user}`, files: { 'sentinel.conf': conf } });
-  expect(await textOn(folder)).toMatch(/Cause .*lacks \+psync.*pass without passwords and ACLs/);
+  expect((await adviceOn(folder)).untried).toMatchObject({
+    idealParts: ['logins'],
+    isCauseShown: true,
+    cause: expect.stringContaining('+psync'),
+  });
 });
 
 test('names what blocks the failover, and no fix, if nothing cures the run', async () => {
@@ -54,9 +56,12 @@ duration: 150s
 timeline:
   - { at: 0s, crash: [sentinel-1, sentinel-2, sentinel-3, redis-1] }
 `;
-  const { out } = await tested(`${writeFiles({ 'all.yaml': scenario })}/all.yaml`);
-  expect(out).toMatch(/^Cause +The master is not replaced: .*could not detect/m);
-  expect(out).toMatch(/^Fix +None was found/m);
+  const args = ['test', 'all.yaml', '--runs', '4'];
+  expectScreen(
+    'test-no-fix',
+    args,
+    await runWithoutReplay(args, { cwd: writeFiles({ 'all.yaml': scenario }) }),
+  );
 });
 
 test('blames the library that keeps waiting, and tries its options', async () => {
@@ -94,7 +99,7 @@ test('says that the assumed version decides whether bind turns protected mode of
 
 test.each([
   [
-    /but yes on its peers[^F]*Fix: On a, set appendonly to yes [^.]*CONFIG SET first/,
+    /but yes on its peers \(cluster.yaml:1\) Fix: On a, set appendonly to yes [^.]*CONFIG SET first/,
     [],
     [],
     ['appendonly no', 'save 60 1'],
@@ -117,7 +122,8 @@ test.each([
   ],
 ])('the cause of one run: %s', async (pattern, servers, sentinels, master, fault) => {
   const file = topologyWith(servers, sentinels, master, { clients: [{ name: 'app', write: '100ms' }] });
-  expect((await runCli(['explain', file, '--fault', fault])).out.replace(/\s+/g, ' ')).toMatch(pattern);
+  const { out } = await runCli(['explain', 'cluster.yaml', '--fault', fault], { cwd: dirname(file) });
+  expect(out.replace(/\s+/g, ' ')).toMatch(pattern);
 });
 
 test('knows that writes fail without a fault, although a failover ends that', () => {

@@ -1,6 +1,6 @@
 /** Small deployments, with their settings in different places. */
 
-import { writeFiles } from '../../support/inputFiles.ts';
+import { namedProject } from '../../support/inputFiles.ts';
 
 const service = (name, lines) => [`  ${name}:`, ...lines.map((line) => `    ${line}`)];
 
@@ -36,7 +36,7 @@ export function commandProject({
       ]),
     ),
   ];
-  return writeFiles({ 'compose.yaml': `${lines.join('\n')}\n`, 'sentinel.conf': SENTINEL_CONF, ...files });
+  return namedProject({ 'compose.yaml': `${lines.join('\n')}\n`, 'sentinel.conf': SENTINEL_CONF, ...files });
 }
 
 /** It passes `test`, so a search has only the defect to repair that a test adds. */

@@ -8,6 +8,8 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { commandHost } from '../../support/commandHost.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { runInFormats } from '../../support/stages.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const RULES = `groups:
@@ -115,7 +117,7 @@ describe('sentinelsim alerts', () => {
   });
 
   describe.each([
-    ['a deployment', 'examples/redis-ha'],
+    ['a deployment', 'example:redis-ha'],
     ['a scenario', 'crash.yaml'],
   ])('with many long alert names and warnings, for %s', (_, target) => {
     const stem = 'RedisInstanceIsUnreachableFromThePrimaryDatacentreOfTheCheckoutTeam';
@@ -129,19 +131,18 @@ describe('sentinelsim alerts', () => {
       'crash.yaml': SCENARIO.replace('VERB', 'kill: r1'),
     };
 
-    it('fits one screen and cuts no name', async () => {
-      const { out, err } = await alerts(['many.yml', target, '--runs', '1'], files);
+    it('fits one screen, cuts no name, and names every alert with --verbose', async () => {
+      const args = ['alerts', 'many.yml', target, '--runs', '1'];
+      const [{ out, err }, verbose] = await runInFormats(args, [[], ['--verbose']], {
+        cwd: writeFiles(files),
+      });
+      expect(new Set(verbose.out.match(/RedisInstance\w*End/g)).size).toBe(120);
       const lines = (err + out).trimEnd().split('\n');
       expect(lines.length).toBeLessThanOrEqual(30);
       expect(lines.filter((line) => line.length > 100 && !line.includes('sentinelsim '))).toEqual([]);
       expect(out).toContain(stem);
       expect(out.match(/RedisInstance\w*/g)!.filter((name) => !name.endsWith('End'))).toEqual([]);
       expect(out).toMatch(/\nAssumes .*\nNext /s);
-    });
-
-    it('names every alert with --verbose', async () => {
-      const { out } = await alerts(['many.yml', target, '--runs', '1', '--verbose'], files);
-      expect(new Set(out.match(/RedisInstance\w*End/g)).size).toBe(120);
     });
   });
 

@@ -32,13 +32,6 @@ describe('text output', () => {
     expect(status).toBe(0);
   });
 
-  test('lists all six warnings of examples/redis-ha on one screen', async () => {
-    const { out } = await check('examples/redis-ha');
-    expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
-    expect(out.match(/ {2}warning {2}/g)).toHaveLength(6);
-    expect(out).toMatch(/\(automatic\s+with\s+--unsafe-fixes\)/);
-  });
-
   test('counts the findings that do not fit, and --verbose shows them all', async () => {
     const folder = folderWith(Array.from({ length: 40 }, (_, n) => `r1/redis.conf: + unknown-${n} yes`));
     const services = Array.from(

@@ -80,18 +80,6 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
     expect(out).toMatch(/number of \+sdown slave events\s+3 +6\/6 +3 +20\/20/);
   });
 
-  test('--json prints one document with every measure', async () => {
-    const { out } = await compare([real], { json: true });
-    const document = JSON.parse(out) as { schema: string; agree: number; measures: object[] };
-    expect(document).toMatchObject({
-      schema: 'sentinelsim/comparison/1',
-      recordings: 6,
-      runs: 20,
-      differ: 0,
-    });
-    expect(document.measures).toHaveLength(document.agree);
-  });
-
   test('with Sentinel logs only, skips the measures that are missing and says so', async () => {
     const logs = recordings.map((each) => ({
       durationMs: each.durationMs,

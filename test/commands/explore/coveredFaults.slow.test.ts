@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { studyOf } from '../../../src/commands/explore/defineStudy.ts';
-import { runCli } from '../../support/cli.ts';
+import { parseOutput, runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const cwd = temporaryFolder();
@@ -30,15 +30,15 @@ for (const [name, text] of Object.entries({
 }))
   writeFileSync(join(cwd, `${name}.yaml`), text);
 
-async function explore(...args) {
-  const { status, out, err } = await runCli(['explore', ...args, '--workers', '1', '--json'], { cwd });
-  expect(status, err).toBeLessThan(2);
-  return { status, ...JSON.parse(out) };
+const report = (...args) => runCli(['explore', ...args, '--workers', '1'], { cwd });
+const explore = async (...args) => parseOutput(await report(...args, '--json'));
+/** JSON would add a year to the timelines. */
+async function verdictOfTimelines(...args) {
+  const { status, out } = await report(...args);
+  return [status, out.split(' ')[0]];
 }
 const overYear = (...args) =>
   explore(...args, '--faults', 'rates.yaml', '--change', 'data=1mb', '--runs', '1');
-
-const report = (...args) => runCli(['explore', ...args, '--workers', '1'], { cwd });
 
 test('scenarios run their own timelines, the worse one leads, and the JSON keeps its year', async () => {
   const { schema, verdict, sentences, variants, timelines } = await explore(
@@ -61,14 +61,8 @@ test('scenarios run their own timelines, the worse one leads, and the JSON keeps
 
 test('a comparison is judged by the later target', async () => {
   const goal = ['--require', 'downtime within 2s', '--runs', '2'];
-  expect(await report('gentle.yaml', 'rough.yaml', ...goal)).toMatchObject({
-    out: expect.stringMatching(/^FAIL/),
-    status: 1,
-  });
-  expect(await report('rough.yaml', 'gentle.yaml', ...goal)).toMatchObject({
-    out: expect.stringMatching(/^PASS/),
-    status: 0,
-  });
+  expect(await verdictOfTimelines('gentle.yaml', 'rough.yaml', ...goal)).toEqual([1, 'FAIL']);
+  expect(await verdictOfTimelines('rough.yaml', 'gentle.yaml', ...goal)).toEqual([0, 'PASS']);
   const yearly = await overYear('fast.yaml', 'slow.yaml', '--require', 'p50 failover within 8s');
   expect(yearly).toMatchObject({ verdict: 'FAIL', status: 1 });
   expect(yearly.sentences[0]).toMatch(

@@ -4,7 +4,8 @@ import { describeGoal } from '../../../src/commands/explore/goal/describeGoal.ts
 import { repetitionsAfter } from '../../../src/commands/explore/goal/nearThresholds.ts';
 import { searchGoal } from '../../../src/commands/explore/goal/searchGoal.ts';
 import { prepare } from '../../../src/index.ts';
-import { NO_WORKER, runCli } from '../../support/cli.ts';
+import { runCli } from '../../support/cli.ts';
+import { NO_WORKER } from '../../support/commandHost.ts';
 import { searchTest } from '../../support/judging.ts';
 import { runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

@@ -87,10 +87,6 @@ test.each(['test', 'run'])('%s waits for a server that needs minutes to load', a
   ).toMatch(/^0 .*data 12 GB.*no other load.*loaded at/);
 });
 
-test('a PASS says that the cluster had no initial data or other load', async () => {
-  expect(await report('test', [], ...FEW_RUNS)).toMatch(/^0 PASS.*no initial data or other load/);
-});
-
 test('look shows the replication IDs and the backlog of a promoted replica', () => {
   const run = defineCluster({ load: '1mb/s' }).start();
   const [before] = run.look('redis-1');

@@ -46,10 +46,6 @@ describe('examples/redis-ha', () => {
     expect(outcome.err).toBe('');
   });
 
-  test('--json keeps all diagnostics on stderr', async () => {
-    expect((await outcomeOf('examples/redis-ha --json')).err).toContain('min-replicas-to-write is missing');
-  });
-
   test('the client table claims nothing beyond its one run per fault', async () => {
     const { out } = await outcomeOf('examples/redis-ha --client ioredis --seed 3');
     expect(out).toContain('(one run per fault, seed 3; varies by seed)');

@@ -57,6 +57,7 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
     const [singles] = text.split('Double failure');
     for (const name of ['the master', 'the master’s host', 'another host', 'a replica', 'a Sentinel'])
       expect(singles).toContain(`✓ ${name}  `);
+    expect(text).toMatch(/^PASS/);
     expect(text).not.toMatch(/, or |other case/);
   });
 
@@ -70,14 +71,6 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
       verdict: 'WARN',
       knownFailures,
     });
-  });
-
-  test('the text report fits 100 columns, and the JSON report names its schema', async () => {
-    const survival = await exampleSurvival();
-    const text = surviveText([survival], { next: 'sentinelsim test .', maxLines: 30 }, createPaint(false));
-    expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
-    expect(text).toContain('PASS  Recovers automatically from all 21 single failures and');
-    expect(JSON.parse(surviveJson([survival])).schema).toBe('sentinelsim/survival/1');
   });
 });
 

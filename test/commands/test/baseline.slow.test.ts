@@ -7,7 +7,8 @@ import { DEFAULT_TEST } from '../../../src/cli/testSetup.ts';
 import { acceptanceOf } from '../../../src/commands/test/baseline/acceptance.ts';
 import { repeaterOf } from '../../../src/commands/test/baseline/repeatRun.ts';
 import { prepare } from '../../../src/index.ts';
-import { runCli } from '../../support/cli.ts';
+import { expectScreen } from '../../cli/savedOutput.ts';
+import { parseOutput, runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { soundProject } from '../../support/soundProject.ts';
@@ -17,6 +18,10 @@ const basicWith = (...edits: [string, string][]) =>
   editedExample('basic', (text) => edits.reduce((each, [from, to]) => each.replaceAll(from, to), text));
 const compared = (target: string, baseline: string, ...args: string[]) =>
   runCli(['test', target, '--baseline', baseline, '--runs', '12', '--out', temporaryFolder(), ...args]);
+async function comparisonOf(...args) {
+  const { status, verdict, baseline } = parseOutput(await compared(...args, '--json'));
+  return { status, verdict, ...baseline };
+}
 const QUORUM_3: [string, string] = ['6379 2', '6379 3'];
 const SLOWER: [string, string] = ['mymaster 5000', 'mymaster 9000'];
 
@@ -24,11 +29,11 @@ test('leads with the worse figure and its edit, and accepts that change alone', 
   const change = basicWith(['mymaster 20000', 'mymaster 19000'], SLOWER);
   const gate = (baseline, ...args) =>
     compared(change, baseline, '--runs', '1', '--fail-on', 'warning', ...args);
-  const { status, out } = await gate('example:basic');
-  expect(status).toBe(1);
-  expect(out).toMatch(/^FAIL {2}Worse than the baseline\. Write downtime: /);
-  expect(out).toMatch(/Cause .*5000 → 9000\s+\(\S+sentinel-1\.conf:3\s+and\s+2\s+more\)/);
-  const [line, id] = /# sentinelsim: accept (\w+)/.exec(out);
+  const args = ['test', '.', '--baseline', 'example:basic', '--runs', '1'];
+  const output = await runCli(args, { cwd: change });
+  expect(output.status).toBe(1);
+  expectScreen('test-baseline', args, output);
+  const [line, id] = /# sentinelsim: accept (\w+)/.exec(output.out);
   appendFileSync(join(change, 'redis-2.conf'), `${line}\n`);
   expect(await gate('example:basic')).toMatchObject({
     status: 0,
@@ -64,41 +69,40 @@ test.each([
   ['worse', SLOWER],
   ['newly-fails', ['appendonly yes', 'appendonly yes\nreplica-priority 0'] as [string, string]],
 ])('a shared failure does not hide that the same check is %s under another fault', async (wanted, edit) => {
-  const { status, out } = await compared(basicWith(QUORUM_3, edit), basicWith(QUORUM_3), '--json');
+  const { status, differences } = await comparisonOf(basicWith(QUORUM_3, edit), basicWith(QUORUM_3));
   expect(status).toBe(1);
-  expect(JSON.parse(out).baseline.differences).toContainEqual(
-    expect.objectContaining({ label: 'Write downtime', status: wanted }),
-  );
+  expect(differences).toContainEqual(expect.objectContaining({ label: 'Write downtime', status: wanted }));
 });
 
 test('a failure that spreads to a second replica is new', async () => {
   const withoutAof = (address: RegExp) =>
     editedExample('basic', (text) => (address.test(text) ? text.replace('appendonly yes', '') : text));
-  const { status, out } = await compared(
+  const { status, differences } = await comparisonOf(
     withoutAof(/^bind 10.0.0.[23]$/m),
     withoutAof(/^bind 10.0.0.2$/m),
     '--runs',
     '16',
   );
-  expect([status, out]).toEqual([1, expect.stringMatching(/^FAIL[^✗]*redis-3/)]);
+  expect(status).toBe(1);
+  expect(differences[0]).toMatchObject({ status: 'newly-fails', text: expect.stringContaining('redis-3') });
 });
 
 test('a rare failure that becomes certain is new', async () => {
-  const { status, out } = await compared(
+  const { status, differences } = await comparisonOf(
     basicWith(['mymaster 5000', 'mymaster 1500']),
     basicWith(['mymaster 5000', 'mymaster 2800']),
-    ...['--require', 'no failover when pause @master for 3s', '--runs', '30', '--json'],
+    ...['--require', 'no failover when pause @master for 3s', '--runs', '30'],
   );
   expect(status).toBe(1);
-  expect(JSON.parse(out).baseline.differences[0]).toMatchObject({
+  expect(differences[0]).toMatchObject({
     label: expect.stringMatching(/^no failover/),
     status: 'newly-fails',
   });
 });
 
 test('a repair passes', async () => {
-  const { status, out } = await compared('example:basic', basicWith(QUORUM_3));
-  expect([status, out]).toEqual([0, expect.stringContaining('fixed')]);
+  const { status, differences } = await comparisonOf('example:basic', basicWith(QUORUM_3));
+  expect([status, differences[0].status]).toEqual([0, 'fixed']);
 });
 
 test('a --file that only the target has is part of the change, and its passwords stay hidden', async () => {
@@ -165,19 +169,20 @@ describe('a git revision', () => {
     repositoryOf(folder);
     edit(join(folder, 'compose.yaml'), /REDIS_SENTINELS: .*/g, 'REDIS_URL: redis://redis-0:6379');
     edit(join(folder, 'compose.yaml'), 'shop:1', 'shop:2');
-    const { status, out } = await compared(folder, 'main', '--runs', '1');
-    expect([status, out]).toEqual([1, expect.stringMatching(/^FAIL.*web.*image: shop:1 → shop:2/s)]);
+    const { status, differences, changedLines } = await comparisonOf(folder, 'main', '--runs', '1');
+    expect(status).toBe(1);
+    expect(differences[0]).toMatchObject({ label: 'client-not-following', status: 'newly-fails' });
+    expect(changedLines.map(({ text }) => text).join()).toContain('image: shop:1 → shop:2');
   });
 
   test('a first deployment is tested alone', async () => {
     const folder = writeFiles({ 'notes.txt': '' });
     repositoryOf(folder);
     cpSync(basicWith(QUORUM_3), folder, { recursive: true });
-    const { status, out } = await compared(folder, 'main', '--json');
-    expect([status, JSON.parse(out).baseline.notCompared]).toEqual([
-      1,
-      expect.stringContaining('tested alone'),
-    ]);
+    expect(await comparisonOf(folder, 'main')).toMatchObject({
+      status: 1,
+      notCompared: expect.stringContaining('tested alone'),
+    });
   });
 });
 

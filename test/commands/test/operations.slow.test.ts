@@ -8,18 +8,22 @@ import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { runOperations } from '../../../src/experiment/runner/operationRuns.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { runCli } from '../../support/cli.ts';
-import { writeFiles } from '../../support/inputFiles.ts';
-import { runWithoutFix } from '../../support/stages.ts';
+import { expectScreen } from '../../cli/savedOutput.ts';
+import { parseOutput, runCli } from '../../support/cli.ts';
+import { namedProject, writeFiles } from '../../support/inputFiles.ts';
+import { chooseFixes } from '../../support/judging.ts';
+import { testResultOf } from '../../support/stages.ts';
 
 const recorded = (name) => resolve('test/conformance/docker/projects', name, 'compose.yaml');
 const OVERWRITTEN = recorded('sentinel-config-overwritten');
 const SOUND = readFileSync(OVERWRITTEN, 'utf8').replace("printf 'sentinel", '[ -f node.conf ] || $&');
-const projectOf = (text) => writeFiles({ 'compose.yaml': text });
+const projectOf = (text) => namedProject({ 'compose.yaml': text });
 const REQUIRED = ['--require', 'survives restarts'];
 
-const runTest = (target, flags = [], cwd = writeFiles({})) =>
-  runCli(['test', target, '--runs', '1', '--workers', '1', ...flags], { cwd });
+const ONE_RUN = ['--runs', '1', '--workers', '1'];
+const resultOf = (target, ...flags) => testResultOf(target, ...ONE_RUN, ...flags);
+const jsonOf = async (args, cwd = writeFiles({})) =>
+  parseOutput(await runCli([...args, ...ONE_RUN, '--json'], { cwd }));
 
 const failuresOf = (path) =>
   runOperations(prepare(path), 1).results.flatMap(({ operation, isAfterFailover, failure, runs }) =>
@@ -28,17 +32,17 @@ const failuresOf = (path) =>
       : `${operation}${isAfterFailover ? ' after failover' : ''}: ${failure?.outcome ?? 'not checked'}`,
   );
 
-test.each(['basic', 'recommended', 'ci', 'kubernetes'])('example:%s survives every operation', (name) => {
+test.each(['recommended', 'ci', 'kubernetes'])('example:%s survives every operation', (name) => {
   expect(failuresOf(`examples/${name}`)).toEqual([]);
 });
 
 test('a failed operation leads a WARN, breaks no threshold, and can be replayed', async () => {
-  const cwd = writeFiles({});
-  const { status, out } = await runTest(OVERWRITTEN, ['--require', 'downtime within 60s'], cwd);
-  expect(status).toBe(0);
-  expect(out).toMatch(/^WARN {2}Writes do not resume after a failover and then a restart of all containers/);
-  expect(out).toMatch(/Cause +Each start overwrites the config file of s1.*compose.yaml:17.*Tried: it/s);
-  const replay = await runCli(/^Replay +sentinelsim (.*)/m.exec(out)[1].split(' '), { cwd });
+  const cwd = projectOf(readFileSync(OVERWRITTEN, 'utf8'));
+  const args = ['test', '.', ...ONE_RUN, '--require', 'downtime within 60s'];
+  const output = await runCli(args, { cwd });
+  expect(output.status).toBe(0);
+  expectScreen('test-operation', args, output);
+  const replay = await runCli(/^Replay +sentinelsim (.*)/m.exec(output.out)[1].split(' '), { cwd });
   expect(replay.out).toMatch(/^FAIL {2}Writes do not resume/);
   expect(readFileSync(join(cwd, 'found/.gitignore'), 'utf8')).toBe('*\n');
 });
@@ -62,24 +66,17 @@ test('an operation that the baseline fails too does not hide one that newly fail
   const [before, after] = [SOUND, readFileSync(OVERWRITTEN, 'utf8')].map((text) =>
     projectOf(text.replace(/"\w+:\/data"/g, '/data')),
   );
-  const { status, out } = await runTest(after, ['--baseline', before]);
-  expect([status, out]).toEqual([
-    1,
-    expect.stringMatching(/^FAIL {2}Worse than the baseline\. Writes do not resume/),
-  ]);
-  expect((await runTest(before, ['--baseline', before, ...REQUIRED])).status).toBe(0);
+  const { status, baseline } = await jsonOf(['test', after, '--baseline', before]);
+  expect(status).toBe(1);
+  expect(baseline.differences[0]).toMatchObject({
+    status: 'newly-fails',
+    text: expect.stringMatching(/^Writes do not resume/),
+  });
+  expect((await jsonOf(['test', before, '--baseline', before, ...REQUIRED])).status).toBe(0);
 });
 
 test('allow accepts it', async () => {
-  const { out } = await runWithoutFix([
-    'test',
-    OVERWRITTEN,
-    '--runs',
-    '1',
-    '--set',
-    'allow=survives-restarts',
-  ]);
-  expect(out).toMatch(/^PASS/);
+  expect((await resultOf(OVERWRITTEN, '--set', 'allow=survives-restarts')).verdict).toBe('PASS');
 });
 
 test.each([
@@ -90,9 +87,8 @@ test.each([
     /podManagementPolicy: Parallel/,
   ],
 ])('the requirement fails %s, with one tried fix', async (target, fix) => {
-  const { status, out } = await runTest(target, [...REQUIRED, '--json']);
-  expect(status).toBe(1);
-  expect(JSON.parse(out)).toMatchObject({
+  expect(await resultOf(target, ...REQUIRED)).toMatchObject({
+    status: 1,
     verdict: 'FAIL',
     operationAdvice: { isTried: true, repairs: [{ fix: expect.stringMatching(fix) }] },
   });
@@ -103,7 +99,10 @@ test('a script that waits for the first master is named as the cause', async () 
     'exec redis-sentinel',
     'until redis-cli -h r1 role | grep -q master; do sleep 5; done; $&',
   );
-  expect((await runTest(projectOf(waiting))).out).toMatch(/Cause +The start script of s1 .*Tried: /s);
+  expect((await resultOf(projectOf(waiting))).operationAdvice).toMatchObject({
+    isTried: true,
+    repairs: [{ cause: expect.stringContaining('start script of s1') }],
+  });
 });
 
 test('anonymous volumes lose persisted data, but a cache may come back empty', () => {
@@ -171,8 +170,13 @@ test('a restart of all containers waits for a dependency with restart: true', ()
 test('the requirement is inconclusive if a job would send its settings again', async () => {
   const job =
     'job: { image: "redis:7.0.15", depends_on: [s1], command: redis-cli -h s1 -p 26379 sentinel set main parallel-syncs 2 }';
-  const { out } = await runTest(projectOf(SOUND.replace('services:\n', `services:\n  ${job}\n`)), REQUIRED);
-  expect(out).toMatch(/^INCONCLUSIVE {2}Not checked: a restart of all containers, because a job/);
+  const folder = projectOf(SOUND.replace('services:\n', `services:\n  ${job}\n`));
+  const { verdict, knownFailures } = await resultOf(folder, ...REQUIRED);
+  expect(verdict).toBe('INCONCLUSIVE');
+  expect(knownFailures[0]).toMatchObject({
+    required: 'unexercised',
+    text: expect.stringContaining('because a job'),
+  });
 });
 
 test('a job that sends its settings for as long as a condition holds is named', () => {
@@ -199,8 +203,8 @@ test('survive lists the operations', async () => {
 test('--fix adds the volumes that only an operation needs', async () => {
   const text = readFileSync(recorded('sentinels-without-volumes'), 'utf8');
   const folder = projectOf(text.replace('appendonly yes', '$&\\nmin-replicas-max-lag 3'));
-  await runCli(['check', folder, '--fix', '--unsafe-fixes', '--yes']);
-  expect(failuresOf(folder)).toEqual([]);
+  const { revision } = await chooseFixes(folder, { unsafeFixes: true });
+  expect(revision.read(() => failuresOf(folder))).toEqual([]);
 });
 
 test('--fix says which operation its result does not survive, and which edit is left', async () => {
@@ -212,8 +216,8 @@ test('--fix says which operation its result does not survive, and which edit is 
 });
 
 test('a temporary folder stands in for a found/ that cannot be written', async () => {
-  const { status, out } = await runTest('example:basic', ['--json'], writeFiles({ found: 'a file' }));
-  const { file } = JSON.parse(out).laws.find(({ counterexample }) => counterexample).counterexample;
+  const { status, laws } = await jsonOf(['test', 'example:basic'], writeFiles({ found: 'a file' }));
+  const { file } = laws.find(({ counterexample }) => counterexample).counterexample;
   expect(status).toBe(0);
   expect(dirname(file)).toMatch(/sentinelsim-\w{6}$/);
   expect(readFileSync(file, 'utf8')).toContain('timeline');

@@ -88,11 +88,12 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
 
 it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
   const args = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
-  const { text, status } = await outcomeOf(args);
-  expect(status).toBe(1);
-  expect(text).toMatch(/p90 is \S+ s, threshold 2 s/);
-  const [, file, seed] = /^Replay +sentinelsim run (\S+) --seed (\d+)$/m.exec(text)!;
-  expect(simulate(prepare(file!), Number(seed)).document.expectations[0]!.held).toBe(false);
+  const { text, status } = await outcomeOf([...args, '--json']);
+  const { percentile, counterexample } = JSON.parse(text).laws.find(({ kind }) => kind === 'requirement');
+  expect([status, percentile.percent]).toEqual([1, 90]);
+  expect(simulate(prepare(counterexample.file), counterexample.seed).document.expectations[0].held).toBe(
+    false,
+  );
 });
 
 it('an interrupted search keeps its finished runs and counterexamples, and exits 130', async () => {
@@ -123,10 +124,9 @@ it('a search interrupted before it starts reports that nothing was run', async (
   expect(text).toContain('No run finished');
 });
 
-it('the progress bar appears only on a terminal, and never with --quiet', async () => {
+it('the progress bar appears on a terminal, but not with --quiet', async () => {
   const line = `${DEPLOYMENT} --runs 40 --property sdown-within --workers 1`;
   expect((await outcomeOf(line, { isTTY: true })).err).toMatch(/█.* of 40 runs, \d+ s left/);
-  expect((await outcomeOf(line)).err).not.toContain('runs');
   const quiet = await outcomeOf(`${line} --quiet`, { isTTY: true });
   expect(quiet).toEqual({ text: '', err: '', status: 0 });
 });

@@ -85,10 +85,10 @@ describe.each([
       ['rehearse', join(target, 'RUNBOOK.md'), target, '--verbose', '--html', 'runbook.html'],
       ['shell', target],
     ]) {
-      const { status, stdout, stderr } = await call(cwd, args, `${commands}save session.yaml\n`);
-      expect.soft(status, stderr).toBeLessThan(2);
-      expect.soft(leaksIn(stdout + stderr), args[0]).toEqual([]);
-      printed.push(stdout);
+      const { status, out, err } = await call(cwd, args, `${commands}save session.yaml\n`);
+      expect.soft(status, err).toBeLessThan(2);
+      expect.soft(leaksIn(out + err), args[0]).toEqual([]);
+      printed.push(out);
     }
     const [json] = printed;
     for (const file of readdirSync(cwd, { recursive: true }).map((name) => join(cwd, name))) {

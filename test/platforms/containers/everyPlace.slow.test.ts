@@ -5,8 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { openHost } from '../../../src/commands/rehearse/host/openHost.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { scriptQuote } from '../../../src/util/text/shellCommand.ts';
-import { freePort, hasRedis } from '../../commands/rehearse/console/realRedisHarness.ts';
+import { hasRedis } from '../../commands/rehearse/console/realRedisHarness.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { freePort } from '../../support/realNodes.ts';
 import { composeProject, manifests } from '../runtime/clusters.ts';
 import { CLI_SNIPPETS, SHELL_SNIPPETS } from './snippets.ts';
 
