@@ -19,7 +19,7 @@ export function expectScreen(name: string, args: readonly string[], { status, ou
   );
 }
 
-/** savedOutputs.slow.test.ts keeps these equal to what the commands print, so other tests need not simulate again. */
+/** `expectScreen` keeps these equal to what the commands print, so other tests need not simulate again. */
 export function savedOutput(name: string) {
   const text = readFileSync(fileOf(name), 'utf8');
   const [, out, err, status] = /\n(.*)--- stderr\n(.*)--- exit (\d+)/s.exec(text);

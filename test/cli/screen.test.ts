@@ -19,7 +19,7 @@ test.each(REPORTS)('%s has a verdict of at most two lines, and fits the screen',
   // The steps of explain follow its title without a blank line.
   expect([1, 2]).toContain(lines.findIndex((line) => /^$|^ +-?\d+\.\d{3} s {2}/.test(line)));
   // check shows every error and every edit, however many there are.
-  if (!name.startsWith('check-'))
+  if (!['check-invalid.txt', 'check-fix.txt', 'check-unsafe-fixes.txt'].includes(name))
     expect(lines.filter((line) => !line.startsWith('--- ')).length).toBeLessThanOrEqual(30);
 });
 

@@ -10,7 +10,7 @@ import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
-import { searchTest } from '../support/judging.ts';
+import { judgeSurvive, searchTest } from '../support/judging.ts';
 import { runWithoutReplay } from '../support/stages.ts';
 
 /** The default plan of `test`, up to its first failure. */
@@ -91,12 +91,18 @@ export async function otherVerdictsOf(path: string): Promise<string[]> {
     '--workers',
     '1',
   ];
-  const results = [
-    await runCli(['survive', path, '--runs', '1', '--json']),
-    await runCli(['explore', path, ...study, ...onlyFaultsArgs('crash'), '--out', writeFiles({}), '--json']),
-  ];
-  // Both refuse a deployment in which no write succeeds.
-  return results.map(({ status, out, err }) =>
+  const { status, out, err } = await runCli([
+    'explore',
+    path,
+    ...study,
+    ...onlyFaultsArgs('crash'),
+    '--out',
+    writeFiles({}),
+    '--json',
+  ]);
+  // A study refuses a deployment in which no write succeeds.
+  return [
+    (await judgeSurvive(prepare(path))).verdict,
     status === 2 && /write/.test(err) ? 'refused' : JSON.parse(out).verdict,
-  );
+  ];
 }

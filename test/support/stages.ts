@@ -6,7 +6,7 @@ import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import { runAlerts } from '../../src/commands/alerts/command.ts';
 import { reportAlerts } from '../../src/commands/alerts/report/reportAlerts.ts';
 import { runExplore } from '../../src/commands/explore/command.ts';
-import { reportExplore } from '../../src/commands/explore/report.ts';
+import { reportExplore } from '../../src/commands/explore/report/reportExplore.ts';
 import { reportRehearsal, runRehearsal } from '../../src/commands/rehearse/command.ts';
 import { reportSurvive, runSurvive } from '../../src/commands/survive/command.ts';
 import { reportTest, runTest } from '../../src/commands/test/command.ts';
@@ -56,7 +56,10 @@ export const testResultOf = async (...args) =>
 /** `test` only judges and prints. */
 export const runWithoutFix = withExplanation((_, judged) => ({ ...judged, saved: [] }));
 
-/** One output for each list of flags in `formats`. A command with separate stages simulates once, with the first. */
+/**
+ * One output for each list of flags in `formats`. A command with separate stages simulates once, with the first list.
+ * So that list decides how its warnings are printed, and whether `explore` adds a year to a goal or a timeline.
+ */
 export async function runInFormats(args, formats, options = {}) {
   const calls = formats.map((flags) => [...args, ...flags]);
   if (!(args[0] in STAGES)) return Promise.all(calls.map((each) => runCli(each, options)));

@@ -35,7 +35,7 @@ import { exploreFaults } from './faults/command.ts';
 import { isFaultStudy, planFaultStudy } from './faults/faultStudy.ts';
 import { findGoalSettings, goalTargetOf } from './goal/command.ts';
 import { yearRequestOf } from './goal/goalYear.ts';
-import { type ExploreResult, reportExplore } from './report.ts';
+import { type ExploreResult, reportExplore } from './report/reportExplore.ts';
 import { shardCommand } from './shard/command.ts';
 import { CLIENT, parseDimension } from './shared/dimensions.ts';
 import type { RequestedFaults } from './shared/readFaults.ts';

@@ -7,7 +7,7 @@ import { DEFECTS } from '../../mutations/mutations.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { chooseFixes } from '../../support/judging.ts';
-import { runWithoutReplay, testResultOf } from '../../support/stages.ts';
+import { testResultOf } from '../../support/stages.ts';
 import { commandProject, passingProject } from './projects.ts';
 
 function copyOf(example, added = {}) {
@@ -104,7 +104,7 @@ test('the command that test suggests writes the repair that test has tried, and 
 
 test('a cause describes the files as written', async () => {
   const args = ['test', '.', '--runs', '12'];
-  const output = await runWithoutReplay(args, { cwd: passingProject({ sentinels: 1, quorum: 1 }) });
+  const output = await runCli(args, { cwd: passingProject({ sentinels: 1, quorum: 1 }) });
   expectScreen('test-one-sentinel', args, output);
   expect(output.out).not.toContain('1 of 3');
 });

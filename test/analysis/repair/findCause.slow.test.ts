@@ -9,7 +9,7 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { runCli } from '../../support/cli.ts';
 import { namedProject, writeFiles } from '../../support/inputFiles.ts';
-import { runWithoutReplay, testResultOf } from '../../support/stages.ts';
+import { testResultOf } from '../../support/stages.ts';
 import { commandProject, SENTINEL_CONF } from './projects.ts';
 
 const PODS = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
@@ -26,7 +26,7 @@ test('names both limits if neither cures the run alone, and does not ask whether
     beforeReadiness('resources: { limits: { memory: 30Mi } }'),
   );
   const args = ['test', '.', '--runs', '4', '--change', 'data=30mb'];
-  const output = await runWithoutReplay(args, { cwd: folder });
+  const output = await runCli(args, { cwd: folder });
   expectScreen('test-two-limits', args, output);
   expect(output.out).not.toMatch(/is\sa\scache|Remove\smin-replicas-to-write/);
 });
@@ -57,11 +57,7 @@ timeline:
   - { at: 0s, crash: [sentinel-1, sentinel-2, sentinel-3, redis-1] }
 `;
   const args = ['test', 'all.yaml', '--runs', '4'];
-  expectScreen(
-    'test-no-fix',
-    args,
-    await runWithoutReplay(args, { cwd: writeFiles({ 'all.yaml': scenario }) }),
-  );
+  expectScreen('test-no-fix', args, await runCli(args, { cwd: writeFiles({ 'all.yaml': scenario }) }));
 });
 
 test('blames the library that keeps waiting, and tries its options', async () => {

@@ -7,6 +7,7 @@ import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { lazy } from '../../../src/util/memoize.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { runInFormats } from '../../support/stages.ts';
@@ -36,6 +37,12 @@ async function alerts(args: readonly string[], files: Record<string, string> = {
   const request = parseArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
   return { status: await alertsCommand(request, host), ...host.printed };
 }
+
+const onExample = lazy(() =>
+  runInFormats(['alerts', 'rules.yml', 'example:redis-ha', '--runs', '1'], [[], ['--json']], {
+    cwd: writeFiles({ 'rules.yml': RULES }),
+  }),
+);
 
 function runScenario(action: string) {
   const files = { 'play.yaml': SCENARIO.replace('VERB', action) };
@@ -77,7 +84,7 @@ describe('sentinelsim alerts', () => {
   });
 
   it('exits with 1 if a fault raises no alert, unless --except lists it', async () => {
-    const { status, out } = await alerts(['rules.yml', 'examples/redis-ha', '--runs', '1']);
+    const [{ status, out }] = await onExample();
     expect(status).toBe(1);
     expect(out).toMatch(
       /^FAIL {2}4 of 11 faults can occur without an evaluated alert firing \(1 rule skipped\)\.\n +Undetected: split, disk, memory and slow\.\n\nFault .*\nsplit /,
@@ -108,7 +115,7 @@ describe('sentinelsim alerts', () => {
   });
 
   it('measures the write downtime of the failover test, and partitions a whole host', async () => {
-    const { out } = await alerts(['rules.yml', 'examples/redis-ha', '--runs', '1', '--json']);
+    const [, { out }] = await onExample();
     const verdictOf = (name: string) => JSON.parse(out).faults.find(({ fault }) => fault.name === name);
     const { document } = simulate(prepare('examples/redis-ha'), 1);
     // Prometheus starts earlier, which shifts the fault against the timers of the Sentinels.

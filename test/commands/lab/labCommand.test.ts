@@ -9,6 +9,7 @@ import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { serveLab } from '../../../src/commands/lab/report/serveLab.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { commandHost } from '../../support/commandHost.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function createLabFolder(): URL {
@@ -41,13 +42,7 @@ async function startServer(serve: Serve): Promise<{ address: string; end(): Prom
   const printed = new Promise<string>((resolve) => {
     onPrint = resolve;
   });
-  const write = (text: string) => {
-    onPrint(text);
-    return true;
-  };
-  const stream = { write, once: () => {} };
-  const silent = { write: () => true, once: () => {} };
-  const status = serve({ out: stream, err: silent, colour: false }, controller.signal);
+  const status = serve(commandHost({ onOut: onPrint }).output, controller.signal);
   const [address] = /^http:\/\/127\.0\.0\.1:\d+\//.exec(await printed)!;
   const end = () => {
     controller.abort();

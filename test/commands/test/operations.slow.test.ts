@@ -171,8 +171,8 @@ test('the requirement is inconclusive if a job would send its settings again', a
   const job =
     'job: { image: "redis:7.0.15", depends_on: [s1], command: redis-cli -h s1 -p 26379 sentinel set main parallel-syncs 2 }';
   const folder = projectOf(SOUND.replace('services:\n', `services:\n  ${job}\n`));
-  const { verdict, knownFailures } = await resultOf(folder, ...REQUIRED);
-  expect(verdict).toBe('INCONCLUSIVE');
+  const { status, verdict, knownFailures } = await resultOf(folder, ...REQUIRED);
+  expect([status, verdict]).toEqual([1, 'INCONCLUSIVE']);
   expect(knownFailures[0]).toMatchObject({
     required: 'unexercised',
     text: expect.stringContaining('because a job'),

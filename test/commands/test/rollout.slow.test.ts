@@ -3,6 +3,8 @@ import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
+import { rolloutPlanOf } from '../../../src/commands/test/baseline/rollout/rolloutPlan.ts';
+import { simulateRollout } from '../../../src/commands/test/baseline/rollout/simulateRollout.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare, simulate } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
@@ -10,8 +12,23 @@ import { copyOf, type Edit, withNodes } from '../../support/editedExamples.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 /** `shared` applies to both versions. */
+const versionsOf = (example: string, change: Edit[], shared: Edit[] = []) =>
+  [shared, [...shared, ...change]].map((edits) => prepare(copyOf(example, edits)));
+
+/** The result before it is put into words. */
+function failureOf(...args) {
+  const [old, next] = versionsOf(...args);
+  const { failed, causes, fix } = simulateRollout(old, rolloutPlanOf(old, next), { seed: 1 });
+  return {
+    outcome: failed.failure.outcome,
+    isDueToChange: failed.isDueToChange,
+    causes: causes.map(({ code }) => code),
+    hasFix: fix !== null,
+  };
+}
+
 function rolloutOf(example: string, change: Edit[], shared: Edit[] = [], folder: string | null = null) {
-  const [old, next] = [shared, [...shared, ...change]].map((edits) => prepare(copyOf(example, edits)));
+  const [old, next] = versionsOf(example, change, shared);
   const rollout = checkRollout(old, next, { seed: 1 }, folder);
   const [difference] = rollout.differences;
   const sentences = rollout.differences.flatMap(({ text, advice = [] }) => [
@@ -63,11 +80,7 @@ describe('with Compose', () => {
     ['another folder without a script', [[/(redis-server \S+)/g, '$1 --dir /tmp']], [UNSCRIPTED]],
     ['an AOF in a mounted file', [['appendonly no', 'appendonly yes']], [UNSCRIPTED, WITHOUT_AOF]],
   ])('%s loses the data', (_, change, shared) => {
-    const { difference } = rolloutOf('ci', change, shared);
-    expect(difference).toMatchObject({
-      status: 'newly-fails',
-      text: expect.stringMatching(/^Persisted data/),
-    });
+    expect(failureOf('ci', change, shared)).toMatchObject({ outcome: 'data-lost', isDueToChange: true });
   });
 
   test('needs none for the same files, wherever they are', () => {
@@ -207,8 +220,10 @@ describe('with Compose', () => {
 
 describe('on hosts', () => {
   test('a newly enabled AOF erases the data when the master restarts', () => {
-    const { text } = rolloutOf('basic', [['appendonly no', 'appendonly yes']], [WITHOUT_AOF]);
-    expect(text).toMatch(/^Persisted data is lost/);
+    expect(failureOf('basic', [['appendonly no', 'appendonly yes']], [WITHOUT_AOF])).toMatchObject({
+      outcome: 'data-lost',
+      causes: ['newAof'],
+    });
   });
 
   test('a new password stops writes far longer than a failover, as the replay shows', () => {
@@ -231,9 +246,10 @@ describe('on hosts', () => {
   });
 
   test('a renamed master is monitored at its first address', () => {
-    expect(rolloutOf('basic', [['mymaster', 'orders']]).text).toMatch(
-      /Cause: The new monitor line.*Fix: .*MONITOR/,
-    );
+    expect(failureOf('basic', [['mymaster', 'orders']])).toMatchObject({
+      causes: ['monitoredReplica'],
+      hasFix: true,
+    });
   });
 
   test('a timer passes, and restarts only the Sentinels', () => {
@@ -258,9 +274,10 @@ describe('with pods', () => {
   test('scaling up passes, and scaling down leaves dead voters', () => {
     const up: Edit = ['replicas: 3', 'replicas: 5'];
     expect(rolloutOf('kubernetes', [up])).toMatchObject({ status: 'passed', downtimeMs: 0 });
-    expect(rolloutOf('kubernetes', [['replicas: 5', 'replicas: 3']], [up]).text).toMatch(
-      /Fix: .*SENTINEL RESET/,
-    );
+    expect(failureOf('kubernetes', [['replicas: 5', 'replicas: 3']], [up])).toMatchObject({
+      causes: ['staleVoters'],
+      hasFix: true,
+    });
   });
 
   test('an upgrade passes', () => {

@@ -2,13 +2,16 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { parse } from 'yaml';
 import type { TestRequest } from '../../../src/commands/test/arguments.ts';
 import { testCommand } from '../../../src/commands/test/command.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { parseOutput } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { soundProject } from '../../support/soundProject.ts';
+import { runWithoutFix } from '../../support/stages.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
@@ -73,17 +76,14 @@ it('a counterexample of a scenario file keeps its content, and fails again with 
     `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
   );
   const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
-  const { text, status } = await outcomeOf(args);
-  expect(status).toBe(1);
-  const file = join(out, 'counterexample-one-writable-master.yaml');
-  expect(readFileSync(file, 'utf8')).toContain('# kept');
-  expect(readFileSync(file, 'utf8')).toContain('name: web');
-  const [, seed] = /--faults none --runs 1 --seed (\d+)$/m.exec(text)!;
-  const rerun = await outcomeOf(
-    `${file} --property one-writable-master --faults none --runs 1 --seed ${seed}`,
-  );
-  expect(rerun.status).toBe(1);
-  expect(rerun.text).toContain('both accept writes');
+  const { text, status } = await outcomeOf([...args, '--json']);
+  const { file, replay } = JSON.parse(text).laws[0].counterexample;
+  const saved = readFileSync(file, 'utf8');
+  expect([status, file]).toEqual([1, join(out, 'counterexample-one-writable-master.yaml')]);
+  expect(saved).toContain('# kept');
+  expect(parse(saved).clients[0].name).toBe('web');
+  const rerun = parseOutput(await runWithoutFix([...replay.split(' ').slice(1), '--json']));
+  expect(rerun).toMatchObject({ status: 1, runs: 1, laws: [{ verdict: 'falsified', violations: 1 }] });
 });
 
 it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
@@ -131,9 +131,12 @@ it('the progress bar appears on a terminal, but not with --quiet', async () => {
   expect(quiet).toEqual({ text: '', err: '', status: 0 });
 });
 
+it('a passing test adds nothing to its screen on stderr', async () => {
+  expect(await outcomeOf(`${DEPLOYMENT} --runs 1`)).toMatchObject({ err: '', status: 0 });
+});
+
 it('--quiet prints nothing for a passing deployment, but still saves its worst runs', async () => {
-  const { text, status } = await outcomeOf(`${DEPLOYMENT} --runs 5 --quiet`);
-  expect({ text, status }).toEqual({ text: '', status: 0 });
+  expect(await outcomeOf(`${DEPLOYMENT} --runs 5 --quiet`)).toEqual({ text: '', err: '', status: 0 });
   expect(readdirSync(out)).toContain('worst-takes-over.yaml');
 });
 

@@ -1,22 +1,28 @@
 /** Gives the result of `explore` in the requested formats. */
 
-import type { CommandHost } from '../../cli/command.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
-import { type Output, printConfigWarnings, printCsv, printText, printToStderr } from '../../cli/printing.ts';
-import { linesLeftAfter } from '../../cli/reportLength.ts';
-import { writeReportPage } from '../../cli/writeReportPage.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
-import { createPaint } from '../../util/text/terminalColours.ts';
-import type { ExploreRequest } from './arguments.ts';
-import { type FaultStudyResult, reportFaultStudy } from './faults/command.ts';
-import { faultStudyMarkdown, faultStudyText } from './faults/report/text.ts';
-import { goalMarkdown, goalReportText } from './goal/report.ts';
-import type { GoalAnswer } from './shared/goalAnswer.ts';
-import type { Answer } from './shared/studyResult.ts';
-import { studyCsv } from './yearly/report/csv.ts';
-import { studyMarkdown } from './yearly/report/markdown.ts';
-import { studyText } from './yearly/report/text.ts';
+import type { CommandHost } from '../../../cli/command.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
+import {
+  type Output,
+  printConfigWarnings,
+  printCsv,
+  printText,
+  printToStderr,
+} from '../../../cli/printing.ts';
+import { linesLeftAfter } from '../../../cli/reportLength.ts';
+import { writeReportPage } from '../../../cli/writeReportPage.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import type { ExploreRequest } from '../arguments.ts';
+import { type FaultStudyResult, reportFaultStudy } from '../faults/command.ts';
+import { faultStudyMarkdown, faultStudyText } from '../faults/report/text.ts';
+import { goalMarkdown, goalReportText } from '../goal/report.ts';
+import type { GoalAnswer } from '../shared/goalAnswer.ts';
+import type { Answer } from '../shared/studyResult.ts';
+import { studyCsv } from '../yearly/report/csv.ts';
+import { studyMarkdown } from '../yearly/report/markdown.ts';
+import { studyText } from '../yearly/report/text.ts';
 
 export type ExploreResult =
   | FaultStudyResult
@@ -59,9 +65,9 @@ async function writeHtmlReport(
   labFolder: URL,
 ): Promise<void> {
   const labUrl = request.labSite;
-  const { studyPage } = await import('./yearly/report/studyPage.ts');
-  const { hostedLabLinks, embeddedLabLinks } = await import('../lab/report/labLinks.ts');
-  const inputs = (await import('./yearly/labInputs.ts')).worstRunInputs(answer);
+  const { studyPage } = await import('../yearly/report/studyPage.ts');
+  const { hostedLabLinks, embeddedLabLinks } = await import('../../lab/report/labLinks.ts');
+  const inputs = (await import('../yearly/labInputs.ts')).worstRunInputs(answer);
   const { links, lab } =
     labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
   writeReportPage(file, studyPage(answer, links, lab), request);
@@ -103,8 +109,8 @@ async function reportAnswer(
   );
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
-    const { worstRunInputs } = await import('./yearly/labInputs.ts');
-    const { openInLab } = await import('../lab/report/serveLab.ts');
+    const { worstRunInputs } = await import('../yearly/labInputs.ts');
+    const { openInLab } = await import('../../lab/report/serveLab.ts');
     await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
   }
   const deciding = answer.goalSearch ?? answer.timelines;
