@@ -1,6 +1,6 @@
 /** Checks out the merge base of a git revision in a temporary folder. The repository itself is left unchanged. */
 
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import {
   copyFileSync,
   existsSync,
@@ -29,17 +29,23 @@ export interface Checkout {
   remove(): void;
 }
 
-/** Null if git fails, or is not installed. */
-function git(folder: string, args: readonly string[], variables: Record<string, string> = {}): string | null {
+function runGit(
+  folder: string,
+  args: readonly string[],
+  variables: Record<string, string> = {},
+): SpawnSyncReturns<string> {
   const env = { ...process.env, ...variables };
   // A hook of a linked worktree gets GIT_DIR alone, with which git takes any folder for the top.
   if (env.GIT_WORK_TREE === undefined) delete env.GIT_DIR;
-  const { status, stdout } = spawnSync('git', args, {
-    cwd: folder,
-    env,
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-  });
+  return spawnSync('git', args, { cwd: folder, env, encoding: 'utf8', maxBuffer: Infinity });
+}
+
+const reasonOf = ({ error, stderr }: SpawnSyncReturns<string>): string =>
+  error?.message ?? stderr.trim().split('\n', 3).join(' ');
+
+/** Null if git fails, or is not installed. */
+function git(folder: string, args: readonly string[]): string | null {
+  const { status, stdout } = runGit(folder, args);
   return status === 0 ? stdout.replace(/\n$/, '') : null;
 }
 
@@ -62,8 +68,12 @@ function addIgnoredFiles(top: string, root: string): void {
 
 /** The repositories that may have the revision. The superproject pins a submodule, unless the user works on a branch in that. */
 function repositoriesOf(folder: string): string[] {
-  const top = git(folder, ['rev-parse', '--show-toplevel']);
-  if (!top) return [];
+  const result = runGit(folder, ['rev-parse', '--show-toplevel']);
+  if (result.status !== 0)
+    throw new UsageError(
+      `error: --baseline names no file or folder, and no git revision can be read: ${reasonOf(result)}\nFix: Check the baseline out in a folder, and pass that to --baseline.`,
+    );
+  const top = result.stdout.replace(/\n$/, '');
   const parent = git(top, ['rev-parse', '--show-superproject-working-tree']);
   if (!parent) return [top];
   const isOwn =
@@ -71,16 +81,17 @@ function repositoriesOf(folder: string): string[] {
   return isOwn ? [top, ...repositoriesOf(parent)] : [...repositoriesOf(parent), top];
 }
 
-/** Includes the submodules. Returns the folders of the repositories that could not be checked out. */
-function checkOut(top: string, commit: string, root: string, indexFile: string): string[] {
-  const index = { GIT_INDEX_FILE: indexFile };
+/** Includes the submodules. Returns the folders of the repositories that could not be checked out, with git's reasons. */
+function checkOut(top: string, commit: string, root: string, indexFile: string): [string, string][] {
   mkdirSync(root, { recursive: true });
   rmSync(indexFile, { force: true });
-  if (
-    git(top, ['read-tree', '--no-recurse-submodules', commit], index) === null ||
-    git(top, ['checkout-index', '--all', '--ignore-skip-worktree-bits', `--prefix=${root}/`], index) === null
-  )
-    return [root];
+  for (const args of [
+    ['read-tree', '--no-recurse-submodules', commit],
+    ['checkout-index', '--all', `--prefix=${root}/`],
+  ]) {
+    const result = runGit(top, ['-c', 'core.sparseCheckout=false', ...args], { GIT_INDEX_FILE: indexFile });
+    if (result.status !== 0) return [[root, reasonOf(result)]];
+  }
   const entries = git(top, ['ls-tree', '-rz', commit]) ?? '';
   const missing = entries.split('\0').flatMap((entry) => {
     const [, pinned, name] = /^160000 commit (\w+)\t(.*)/s.exec(entry) ?? [];
@@ -99,7 +110,7 @@ function renamesSince(top: string, commit: string): Map<string, string> {
   );
 }
 
-/** Null if `folder` is in no repository, or that has no such revision. */
+/** Null if the repository of `folder` has no such revision. */
 export function checkOutMergeBase(folder: string, revision: string): Checkout | null {
   const commitIn = (repository: string): string | null =>
     git(repository, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]);
@@ -111,11 +122,11 @@ export function checkOutMergeBase(folder: string, revision: string): Checkout | 
   const remove = (): void => rmSync(temporary, { recursive: true, force: true });
   // Compose names a project after its folder.
   const root = join(temporary, 'tree', basename(top));
-  const missing = checkOut(top, mergeBase ?? commit, root, join(temporary, 'index'));
-  if (missing.includes(root)) {
+  const missing = new Map(checkOut(top, mergeBase ?? commit, root, join(temporary, 'index')));
+  if (missing.has(root)) {
     remove();
     throw new UsageError(
-      `error: git cannot check out ${revision}\nFix: Check it out in a folder, and pass that to --baseline.`,
+      `error: git cannot check out ${revision}: ${missing.get(root)}\nFix: Check it out in a folder, and pass that to --baseline.`,
     );
   }
   const renames = renamesSince(top, mergeBase ?? commit);
@@ -137,7 +148,7 @@ export function checkOutMergeBase(folder: string, revision: string): Checkout | 
     top,
     isMergeBase: mergeBase !== null,
     pathOf,
-    isInMissingSubmodule: (path) => missing.some((each) => pathOf(path).startsWith(each + sep)),
+    isInMissingSubmodule: (path) => [...missing.keys()].some((each) => pathOf(path).startsWith(each + sep)),
     isIgnored: (path) =>
       existsSync(path) && git(top, ['check-ignore', '--quiet', '--', inTree(path)]) !== null,
     remove,
