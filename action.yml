@@ -61,7 +61,10 @@ runs:
         prepare "$top"
         old=
         [ "$BASELINE" != true ] || old=$(cd "$top" && bash "$ACTION/scripts/action/baselineCommit.sh") || {
-          echo '::error::The base of this change cannot be fetched. Give actions/checkout fetch-depth: 0, or let it keep its credentials.'
+          case $? in
+            3) echo '::error::The checkout lacks the commits of this pull request, so nothing can be compared. Run on pull_request, with the default ref of actions/checkout.' ;;
+            *) echo '::error::The base of this change cannot be fetched. Give actions/checkout fetch-depth: 0, or let it keep its credentials.' ;;
+          esac
           exit 2
         }
         [ "$BASELINE" != true ] || FAIL_ON=${FAIL_ON:-never}

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Prints the commit with which the GitHub action compares the checkout in the current folder, after fetching it.
 # Prints nothing for an event that has none, and fails if it cannot fetch one that exists.
+# Exits with 3 if the checkout lacks the pull request, as it does by default under pull_request_target.
 set -euo pipefail
 
 event() {
@@ -8,6 +9,7 @@ event() {
     node -p "const e = JSON.parse(fs.readFileSync(process.env.GITHUB_EVENT_PATH, 'utf8')); ($1) ?? ''"
 }
 is_shallow() { [ "$(git rev-parse --is-shallow-repository)" = true ]; }
+has_commit() { git merge-base --is-ancestor "$1" HEAD 2>/dev/null; }
 fetch() { git fetch --quiet --no-tags "$@" >&2; }
 
 # Prints a commit that is known to be an ancestor, so a shallow clone needs no history.
@@ -28,7 +30,13 @@ base=$(event 'e.pull_request?.base.sha')
 # The object of a commit names its parents in a shallow clone too.
 read -r first second _ <<<"$(git cat-file commit HEAD | sed -n '/^$/q; s/^parent //p' | tr '\n' ' ')"
 if [ -n "$base" ]; then
-  if [ -n "$second" ] && [ "$second" = "$(event 'e.pull_request.head.sha')" ]; then ancestor "$first"; else merge_base_with "$base"; fi
+  head=$(event 'e.pull_request.head.sha')
+  if [ -n "$second" ] && [ "$second" = "$head" ]; then
+    ancestor "$first"
+  else
+    merge_base_with "$base"
+    has_commit "$head" || has_commit "$(event 'e.pull_request.merge_commit_sha')" || exit 3
+  fi
 elif [ -n "$(event 'e.merge_group?.base_sha')" ]; then
   ancestor "$(event 'e.merge_group.base_sha')"
 elif [[ $(event 'e.forced ? null : e.before') =~ [^0] ]]; then
