@@ -11,7 +11,7 @@ export interface Replacement {
   readonly editsSavedConfig?: true | undefined;
   /** Set if only mounted files were edited, so that the container is restarted instead. */
   readonly keepsContainer?: true | undefined;
-  /** The folders of the container that are anonymous volumes of its image. */
+  /** The anonymous volumes of the container, which get what the former one had mounted there. */
   readonly keptFolders?: readonly string[] | undefined;
   /** The edited files and the new mounts, by their paths in the container. */
   readonly newPaths?: readonly string[] | undefined;

@@ -124,12 +124,13 @@ function setupOf(
   const base = buildImage(imageFromName(image.name)).layer;
   const isAdded = ([path, entry]: readonly [string, FileEntry]) =>
     JSON.stringify(entry) !== JSON.stringify(base.get(path));
-  // Docker copies an inline file into the container.
+  // Docker copies an inline file into the container. `firstStart` has a script's edits of it, except in a volume.
   const inline = files.mounts.filter(({ content }) => content !== null).map(({ target }) => target);
+  const readUnedited = entryReader({ ...files, written: new Map() }, script);
   const readImage = entryReader({ ...files, mounts: [], written: new Map() }, script);
   const added = [
     ...[...files.image].filter(isAdded).flatMap(([path]) => readImage(path)),
-    ...inline.flatMap(read),
+    ...inline.flatMap((path) => (mountOf({ ...files, mounts }, path) ? read(path) : readUnedited(path))),
   ];
   const simulated = new Set([...draft.aliases.keys(), ...draft.wiring.shared.keys()]);
   for (const each of [...draft.redis, ...draft.sentinels]) simulated.add(each.node.name);

@@ -13,7 +13,7 @@ export const FIELD_COVERAGE = coverageTable({
     'it applies only when the workload is deleted or resized':
       'persistentVolumeClaimRetentionPolicy whenDeleted resizePolicy',
     'the cluster is assumed to provide storage, images and room for the pods':
-      'storageClassName volumeAttributesClassName imagePullSecrets priority preemptionPolicy overhead',
+      'storageClassName volumeAttributesClassName imagePullSecrets',
     'it only ranks nodes, or says which of them count for a spread': `weight preferredDuringSchedulingIgnoredDuringExecution
       nodeAffinityPolicy nodeTaintsPolicy SpreadConstraint.matchLabelKeys`,
     'Redis needs no terminal, privilege or access to the Kubernetes API': `stdin stdinOnce tty hostIPC hostUsers
@@ -34,6 +34,8 @@ export const FIELD_COVERAGE = coverageTable({
       PodSpec.nodeSelector Affinity.nodeAffinity Affinity.podAntiAffinity SpreadConstraint.topologyKey Resources.requests ContainerPort.hostPort`,
     'no pod starts unless the cluster has that object':
       'PodSpec.serviceAccountName serviceAccount priorityClassName runtimeClassName',
+    'a pod is refused unless its priority class or runtime class has the same value':
+      'priority preemptionPolicy overhead',
     'pods may not be created or replaced':
       'paused finalizers evictionResponders ephemeralContainers activeDeadlineSeconds',
     'a pod does not start on a node that lacks the image': 'imagePullPolicy',

@@ -191,6 +191,8 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
   namespaces: ({ value, object }) => scalarsBelow(value).every(({ text }) => text !== object.namespace),
   serviceAccountName: unlessDefined('ServiceAccount', /^default$/),
   serviceAccount: unlessDefined('ServiceAccount', /^default$/),
+  priority: unless(/^0$/),
+  preemptionPolicy: unless(/^PreemptLowerPriority$/),
   priorityClassName: unlessDefined('PriorityClass', /^system-(?:cluster|node)-critical$/),
   imagePullPolicy: ifMentions(/^Never$/),
   // A missing request is set to the limit.

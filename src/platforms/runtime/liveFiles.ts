@@ -61,7 +61,7 @@ function nodeFilesFor(container: ContainerDefinition, start: StartConfig | null)
   return {
     configPath: start?.configPath ?? null,
     rdb: place(start?.rdbPath),
-    aof: place(start?.aofPath),
+    aof: place(start?.aofPaths[0]),
     synced: null,
     text: null,
     rewritten: null,
@@ -203,6 +203,22 @@ export class LiveFiles {
     this.#stores.clear(store, isKept);
   }
 
+  /** Gives the next version of a container a folder that the former one has in another store. */
+  handOver(folder: string, former: ContainerDefinition, next: ContainerDefinition): void {
+    const [from, to] = [locate(former, folder), locate(next, folder)];
+    if (isSame(from, to)) return;
+    this.#stores.write(to, { kind: 'gone' });
+    this.#stores.write(to, DATA_FOLDER);
+    for (const [path, entry] of this.#stores.entriesOf(former))
+      if (pathWithin(folder, path) && locate(next, path).store === to.store)
+        this.#stores.write(locate(next, path), entry);
+    for (const { node, kind, rest } of this.#dataFilesIn(from))
+      runtimeStateOf(this.#world).nodes.set(node.name, {
+        ...this.#filesOf(node),
+        [kind]: locate(next, posix.join(folder, rest)),
+      });
+  }
+
   /** Puts back the files of the first start that are missing, or that are among the half-written `paths`. */
   restoreFirst(
     container: ContainerDefinition,
@@ -293,6 +309,7 @@ export class LiveFiles {
     }
     const disk = this.#diskOf(node);
     disk.config = config as RedisDisk['config'];
-    for (const kind of DATA_FILES) if (!isSame(before[kind], after[kind])) disk[kind] = null;
+    if (!isSame(before.rdb, after.rdb)) disk.rdb = null;
+    if (!start.aofPaths.some((path) => isSame(before.aof, locate(node.container, path)))) disk.aof = null;
   }
 }

@@ -27,7 +27,8 @@ export type StartConfig = {
   /** Absolute paths in the container. A Sentinel has no data files. */
   readonly configPath: string | null;
   readonly rdbPath: string | null;
-  readonly aofPath: string | null;
+  /** It writes the first. Since 7.0 that is a folder, into which it moves the single file of an earlier version. */
+  readonly aofPaths: readonly string[];
   readonly isDaemon: boolean;
   /** The reasons why the process would exit at once, in its own words. */
   readonly refusals: readonly string[];
@@ -75,7 +76,7 @@ function parseStartConfig(call: ServerCall, view: FileView, version: ServerVersi
   };
   if (kind === 'sentinel') {
     const { config } = readSentinelLines(lines, problems, version);
-    return { ...common, kind, config, rdbPath: null, aofPath: null, refusals: refusalsOf(problems) };
+    return { ...common, kind, config, rdbPath: null, aofPaths: [], refusals: refusalsOf(problems) };
   }
   const config = defaultRedisConfig();
   applyRedisLines(config, lines, problems, version);
@@ -85,12 +86,13 @@ function parseStartConfig(call: ServerCall, view: FileView, version: ServerVersi
     appenddirname = 'appendonlydir',
     appendfilename = 'appendonly.aof',
   } = config.unmodelled;
+  const aofNames = isVersionAtLeast(version, '7.0') ? [appenddirname, appendfilename] : [appendfilename];
   return {
     ...common,
     kind,
     config,
     rdbPath: absolute(dir, dbfilename),
-    aofPath: absolute(dir, isVersionAtLeast(version, '7.0') ? appenddirname : appendfilename),
+    aofPaths: aofNames.map((name) => absolute(dir, name)),
     refusals: refusalsOf(problems),
   };
 }
@@ -112,6 +114,6 @@ export function readStartConfig(
     ...start,
     configPath: real(start.configPath),
     rdbPath: real(start.rdbPath),
-    aofPath: real(start.aofPath),
+    aofPaths: start.aofPaths.map((path) => real(path)!),
   };
 }

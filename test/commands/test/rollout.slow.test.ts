@@ -99,6 +99,43 @@ describe('with Compose', () => {
     });
   });
 
+  const UNMOUNTED: Edit = [/, "redis-\d:\/data"/g, ''];
+  const inline = (command, target = '/etc/s.conf'): Edit[] => [
+    // These Sentinels forget a failover with their containers, so the servers must too.
+    UNSCRIPTED,
+    [/sh -c "\[ -f sentinel.*/g, `${command} ${target}"\n  configs: [{ source: s, target: ${target} }]`],
+    [
+      '\nvolumes: {',
+      '\nconfigs: { s: { content: "sentinel monitor mymaster 172.29.0.11 6379 2\\nsentinel down-after-milliseconds mymaster 3000\\n" } }\nvolumes: {',
+    ],
+  ];
+  const UPDATE: Edit = ['redis:7.0', 'redis:7.0.15'];
+  test.each([
+    ['a removed mount at a volume of the image', [UNMOUNTED], []],
+    ['a volume of the image that becomes a mount', [[':ro"]', ':ro", /data]']], [UNMOUNTED]],
+    ['an upgrade with the AOF of 6.2', [['redis:6.2', 'redis:7.0']], [['redis:7.0', 'redis:6.2']]],
+    [
+      'an inline config that a script extends',
+      [UPDATE],
+      inline('sh -c "echo user ops off >>/etc/s.conf; exec redis-sentinel'),
+    ],
+    ['an inline config in a volume', [UPDATE], inline('sh -c "echo a; exec redis-sentinel', '/data/s.conf')],
+  ])('the files are found again: %s', (_, change, shared) => {
+    const { status, text } = rolloutOf('ci', change, shared);
+    expect(status, text).toBe('passed');
+    expect(text).not.toContain('No server keeps');
+  });
+
+  test.each(['"redis-sentinel', 'sh -c "echo a; exec redis-sentinel'])(
+    'an edited inline config waits for a start: %s',
+    (command) => {
+      const { differences, text } = rolloutOf('ci', [[' 3000', ' 2000']], inline(command));
+      expect(differences).toEqual([]);
+      expect(text).toMatch(/Nothing re-creates sentinel-1/);
+      expect(text).not.toContain('own copy');
+    },
+  );
+
   test('anonymous volumes stay', () => {
     const anonymous: Edit = [/, "redis-\d:\/data"/g, ''];
     expect(rolloutOf('ci', [withOption('--hz 12')], [anonymous]).status).toBe('passed');

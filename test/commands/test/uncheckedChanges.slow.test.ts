@@ -1,8 +1,9 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { lineAt } from '../../../src/commands/test/baseline/changedLines.ts';
+import { changedLinesOf, lineAt } from '../../../src/commands/test/baseline/changedLines.ts';
+import { checkOutMergeBase } from '../../../src/commands/test/baseline/gitRevision.ts';
 import { changeOf } from '../../../src/commands/test/baseline/judgeChange.ts';
 import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
@@ -31,6 +32,7 @@ const directive = (line) => ['appendonly yes', `appendonly yes\n${line}`];
 const key = (line) => ['x-redis: &redis', `x-redis: &redis\n  ${line}`];
 const service = (line) => ['services:', `services:\n  ${line}`];
 const podField = (line) => ['      containers:', `      ${line}\n      containers:`];
+const networkKey = (line) => ['    ipam:', `    ${line}\n    ipam:`];
 const USER = directive('user shop on >s3cret ~* +@all');
 
 test.each([
@@ -42,6 +44,46 @@ test.each([
   ['basic', [['-@all +get', '+get -@all']], [USER, ['+@all', '-@all +get']], /^the ACL user shop/],
   ['basic', [['nopass', 'nopass >a']], [USER, ['>s3cret', 'nopass']], /^the ACL user shop/],
   ['basic', [['KEA', 'Ex']], [directive('notify-keyspace-events KEA')], /former events/],
+  ...['hash-max-ziplist-entries 16', 'zset-max-listpack-value 0', 'list-max-listpack-size 2'].map((line) => [
+    'basic',
+    [directive(line)],
+    [],
+    /outgrow/,
+  ]),
+  [
+    'basic',
+    [['allchannels', 'resetchannels']],
+    [USER, directive('acl-pubsub-default allchannels')],
+    /shop loses the channels.*@ acl-pubsub/,
+  ],
+  ['ci', [['redis:6.2', 'redis:7.0']], [USER, ['redis:7.0', 'redis:6.2']], /shop loses the channels/],
+  ['basic', [['perm 770', 'perm 700']], [directive('unixsocketperm 770')], /lose its access/],
+  [
+    'basic',
+    [['supervised systemd', '']],
+    [['sentinel monitor', 'supervised systemd\nsentinel monitor']],
+    /service manager/,
+  ],
+  ['ci', [networkKey('labels: { a: "" }')], [], /^network.labels.*stops all/],
+  ['ci', [networkKey('driver: bridge')], [], /^network.driver.*stops all/],
+  ['ci', [['redis-1: {}', 'redis-1: { labels: [a=b] }']], [], /delete the volume/],
+  ['kubernetes', [['maxUnavailable: 1', 'maxUnavailable: 34%']], [], /disruption budget/],
+  ['kubernetes', [[/apiVersion: policy.*?---\n/gs, '']], [], /disruption budget/],
+  [
+    'kubernetes',
+    [['replicas: 3', 'replicas: 5']],
+    [['maxUnavailable: 1', 'minAvailable: 2']],
+    /disruption budget/,
+  ],
+  ['kubernetes', [['accessModes:', 'storageClassName: ""\n        accessModes:']], [], /refuses/],
+  ['kubernetes', [['replicas: 3', 'replicas: 3\n  revisionHistoryLimit: 3']], [], /refuses/],
+  [
+    'kubernetes',
+    [['[{ name: hub }]', '[]']],
+    [podField('imagePullSecrets: [{ name: hub }]')],
+    /pull its image/,
+  ],
+  ['kubernetes', [podField('priority: 5')], [], /priority class/],
   ['ci', [key('user: "1234"')], [], /former user @ user/],
   ['ci', [['1g', '128m']], [key('mem_limit: 1g')], /memory limit.*@ mem_limit/],
   ['ci', [['10.0.0.1', '10.0.0.2']], [key('dns: [10.0.0.1]')], /^dns.*@ dns: .10.0.0.2/],
@@ -100,6 +142,33 @@ test.each([
       service('web: { image: "shop:1" }'),
     ],
   ],
+  [
+    'basic',
+    [
+      directive(
+        'hash-max-listpack-value 1kb\nlist-compress-depth 1\nstream-node-max-entries 0\nsupervised auto',
+      ),
+    ],
+    [],
+  ],
+  ['ci', [directive('hash-max-listpack-entries 16'), ['[a=b]', '{ a: b }']], [networkKey('labels: [a=b]')]],
+  [
+    'ci',
+    [
+      ['redis:6.2', 'redis:7.0'],
+      ['~* +@all', '~* &* +@all'],
+    ],
+    [USER, directive('user reader on >a ~* +get'), ['redis:7.0', 'redis:6.2']],
+  ],
+  [
+    'kubernetes',
+    [
+      ['replicas: 3', 'replicas: 5\n  revisionHistoryLimit: 10'],
+      ['maxUnavailable: 1', 'minAvailable: 3'],
+    ],
+    [],
+  ],
+  ['kubernetes', [['minAvailable: 3', 'minAvailable: 2']], [['maxUnavailable: 1', 'minAvailable: 3']]],
   ['recommended', [['set -eu', 'set -eu\necho starting']], [[/\$\{REDIS_PASSWORD.*/g, 's3cret']]],
   [
     'kubernetes',
@@ -146,6 +215,7 @@ test('a new user that the saved configs lack is a warning', () => {
 
 test.each([
   ['replica: { persistence: { size: 16Gi } }', /refuses.*16Gi/],
+  ['replica: { pdb: { create: false } }', /disruption budget/],
   ['global: { storageClass: fast }', /refuses/],
   ['replica: { persistence: { subPath: a } }', /former folder/],
   ['auth: { existingSecret: other }', /Secret/],
@@ -242,6 +312,13 @@ test('Compose re-creates a service with the one whose network it shares', () => 
   expect(Object.keys(replacements)).toEqual(['redis-1', 'redis-2', 'redis-3', 'sentinel-1']);
 });
 
+test('Compose restarts a service that links to a re-created one', () => {
+  const { replacements } = rolloutPlanOf(
+    ...versionsOf('ci', [key('labels: { a: b }')], [['depends_on:', 'links:']]),
+  );
+  expect(replacements['sentinel-1']).toEqual({ keepsContainer: true });
+});
+
 test('Compose re-creates nothing for more containers, or for another notation', () => {
   const scaled = service(
     'extra: { image: "redis:7.0", command: redis-server --replicaof 172.29.0.11 6379, environment: [B=b, A=1], deploy: { replicas: 2 } }',
@@ -262,6 +339,16 @@ test('a master that is added or removed with its servers is not checked', () => 
   ]);
   for (const pair of [versions, versions.toReversed()])
     expect(rolloutTextOf(pair)).toMatch(/^Rollout not checked: a monitored master/);
+});
+
+test('images are paired within one service', () => {
+  const folders = [
+    'mail:\n    image: mail:1\n  web:\n    image: shop:1',
+    'web:\n    image: shop:2\n  queue:\n    image: queue:1',
+  ].map((text) => copyOf('ci', [service(text)]));
+  const files = folders.map((folder) => join(folder, 'docker-compose.yml')).reverse();
+  const changes = changedLinesOf(...folders.map((folder) => prepare(folder).scenario.deployment), [files]);
+  expect(changes.map(({ text }) => text)).toEqual(['image: shop:1 → shop:2', 'new or edited lines']);
 });
 
 describe('the baseline in git', () => {
@@ -299,6 +386,43 @@ describe('the baseline in git', () => {
     git(top, 'mv', 'deploy', 'infra');
     for (const target of ['infra', '.'])
       expect(await compare(top, target)).toEqual({ isSame: false, losesData: true });
+  });
+
+  test('has the files that a sparse checkout leaves out', () => {
+    const top = repositoryOf('basic');
+    git(top, 'sparse-checkout', 'init', '--cone', '--sparse-index');
+    const { root, remove } = checkOutMergeBase(top, 'main');
+    expect(readFileSync(join(root, 'deploy/redis-1.conf'), 'utf8')).toContain('appendonly');
+    remove();
+  });
+
+  test('gives the reason why git fails', () => {
+    const top = repositoryOf('basic');
+    const id = String(git(top, 'rev-parse', 'main:deploy/redis-1.conf')).trim();
+    rmSync(join(top, '.git/objects', id.slice(0, 2), id.slice(2)));
+    expect(() => checkOutMergeBase(top, 'main')).toThrow(id);
+  });
+
+  test('the action refuses a checkout that lacks the pull request', () => {
+    const top = repositoryOf('basic');
+    const [base, head] = ['topic', 'moved'].map((branch) => {
+      const sha = String(git(top, 'rev-parse', 'HEAD')).trim();
+      git(top, 'checkout', '-qb', branch, 'main');
+      git(top, 'commit', '--allow-empty', '-qm', branch);
+      return { sha };
+    });
+    const event = join(
+      writeFiles({ 'event.json': JSON.stringify({ pull_request: { base, head } }) }),
+      'event.json',
+    );
+    const statusOn = (branch) => {
+      git(top, 'checkout', '-q', branch);
+      return spawnSync('bash', [resolve('scripts/action/baselineCommit.sh')], {
+        cwd: top,
+        env: { ...process.env, GITHUB_EVENT_PATH: event },
+      }).status;
+    };
+    expect(['main', 'moved', 'topic'].map(statusOn)).toEqual([3, 3, 0]);
   });
 
   test('has the commit of a submodule that the superproject pinned', async () => {

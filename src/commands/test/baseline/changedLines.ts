@@ -6,10 +6,13 @@ import { linesText } from '../../../cli/positionText.ts';
 import { type NodeSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
+import { textAt } from '../../../input/kubernetes/fields.ts';
 import { memoize } from '../../../util/memoize.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
+import { readGoYaml } from '../../../util/parsing/yamlTree.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { leavesOf } from './rollout/changes/treeEdits.ts';
 
 export interface ChangedLines {
   readonly text: string;
@@ -101,14 +104,30 @@ export function lineAt({ file, line }: Position): string {
 const versionAt = (at: Position): readonly string[] =>
   VERSION_LINE.exec(lineAt(at))?.slice(1).filter(Boolean) ?? [];
 
-/** Pairs each new image or version with a removed line of the same key. */
+/** The paths of the YAML values on a line, which are several in an anchor. Any other file is one owner. */
+function ownersAt({ file, line }: Position): string[] {
+  const opened = readText(file);
+  if (!/\.ya?ml$/.test(file) || 'error' in opened) return [''];
+  const leaves = readGoYaml(opened.text, file, [])
+    .flatMap((root) => leavesOf(root, `${textAt(root, 'kind')} ${textAt(root, 'metadata', 'name')}`))
+    .filter(([, { at }]) => at.line <= line);
+  const start = leaves.reduce((last, [, { at }]) => Math.max(last, at.line), 0);
+  return leaves.flatMap(([id, { at }]) => (at.line === start ? id : []));
+}
+
+/** Pairs each new image or version with a removed line of the same key, in the same service or container. */
 function newVersionsOf(added: readonly Position[], removed: readonly Position[]): ChangedLines[] {
-  const olds = removed.map(versionAt);
+  const olds = removed
+    .filter((at) => versionAt(at).length > 0)
+    .map((at) => ({ version: versionAt(at), owners: ownersAt(at) }));
   const changes = added.flatMap((at) => {
     const [key, value] = versionAt(at);
-    const index = olds.findIndex(([each]) => each === key);
-    if (key === undefined || index < 0) return [];
-    return { text: `${key}: ${olds.splice(index, 1)[0]![1]} → ${value}`, at };
+    const own = key === undefined ? [] : ownersAt(at);
+    const index = olds.findIndex(
+      ({ version, owners }) => version[0] === key && owners.some((id) => own.includes(id)),
+    );
+    if (index < 0) return [];
+    return { text: `${key}: ${olds.splice(index, 1)[0]!.version[1]} → ${value}`, at };
   });
   return [...groupBy(changes, ({ text }) => text)].map(([text, alike]) => ({
     text,

@@ -115,7 +115,7 @@ function effectNotesOf(
   const why =
     platform === 'pods'
       ? 'the pod template is unchanged'
-      : 'docker compose up -d ignores edits of mounted files';
+      : 'docker compose up -d ignores edits of mounted files and of inline configs (which need stop and start)';
   const bySettings = groupBy([...unapplied], ([, settings]) =>
     formatList([...new Set(settings.map((name) => name.split(' ', 2).join(' ')))]),
   );

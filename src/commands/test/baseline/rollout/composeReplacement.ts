@@ -66,7 +66,7 @@ function textOf(file: string): string | null {
 }
 
 /** Compose hashes a service as it has parsed it, and without the number of its containers. */
-function hashedValueOf(key: string, value: unknown): unknown {
+export function hashedValueOf(key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const entries = Object.entries(value);
   if (/^(?:environment|labels|sysctls)$/.test(key))
@@ -77,14 +77,20 @@ function hashedValueOf(key: string, value: unknown): unknown {
     .map(([name, each]) => [name, hashedValueOf(name, each)]);
 }
 
-function serviceJsonOf({ yaml, environment, mounts }: ComposeService): string {
+/** The text of an inline config or secret is no part of it. */
+function serviceJsonOf({ yaml, environment, mounts, volumes }: ComposeService): string {
   const keys = [...yaml.entries]
     .filter(([key]) => !IGNORED_KEY.test(key))
     .sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify([
     keys.map(([key, { value }]) => [key, hashedValueOf(key, toPlain(value))]),
     [...environment].sort(),
-    mounts.map(({ target, readOnly, isInMemory, content }) => [target, readOnly, isInMemory, content]),
+    mounts.map(({ target, readOnly, isInMemory, source }) => [
+      target,
+      readOnly,
+      isInMemory,
+      !source && !volumes.has(target),
+    ]),
   ]);
 }
 
@@ -111,15 +117,35 @@ function definitionOf({ origin: { instance, image, container, server } }: Compos
   ]);
 }
 
-const ownVolumesOf = ({ origin: { image, server } }: ComposeNode): string[] =>
-  imageVolumesOf(image, server.files.mounts);
+/** Those of the image, and those of the service. */
+function anonymousVolumesOf({
+  origin: {
+    image,
+    instance: { service },
+  },
+}: ComposeNode): string[] {
+  const own = service.mounts.filter(
+    ({ source, content, isInMemory, target }) =>
+      source === null && content === null && !isInMemory && !service.volumes.has(target),
+  );
+  return [...imageVolumesOf(image, service.mounts), ...own.map(({ target }) => target)];
+}
 
-/** The names of a file or folder that outlives the container. `up -d` keeps the anonymous volumes of a service. */
+/** In place of an anonymous volume, `up -d` mounts whatever the former container had at that path. */
+const inheritedFoldersOf = (old: ComposeNode, next: ComposeNode): string[] =>
+  anonymousVolumesOf(next).filter(
+    (folder) =>
+      anonymousVolumesOf(old).includes(folder) ||
+      old.origin.server.files.mounts.some(({ target, isInMemory }) => target === folder && !isInMemory),
+  );
+
+/** The names of a file or folder that outlives the container. */
 export function storageNamesOf(node: ComposeNode, path: string, isRenamed = false): string[] {
   const { origin, folder, project } = node;
   const anonymous = [`anonymous ${isRenamed ? project.name : ''} ${origin.instance.service.name} ${path}`];
   const mount = mountOf(origin.server.files, path);
-  if (mount === undefined) return ownVolumesOf(node).some((each) => isInside(path, each)) ? anonymous : [];
+  if (mount === undefined)
+    return anonymousVolumesOf(node).some((each) => isInside(path, each)) ? anonymous : [];
   if (mount.isInMemory || mount.content !== null) return [];
   const rest = posix.relative(mount.target, path);
   // The two versions are in different folders, which relative sources and the names of volumes depend on.
@@ -136,8 +162,22 @@ export function storageNamesOf(node: ComposeNode, path: string, isRenamed = fals
   ];
 }
 
-const isSameStorage = (old: ComposeNode, before: string, next: ComposeNode, after: string): boolean =>
-  storageNamesOf(old, before).some((name) => storageNamesOf(next, after).includes(name));
+function isSameStorage(old: ComposeNode, before: string, next: ComposeNode, after: string): boolean {
+  const isIn = (folder: string): boolean =>
+    isInside(after, folder) &&
+    [old, next].every(({ origin }) =>
+      isInside(folder, mountOf(origin.server.files, after)?.target ?? folder),
+    );
+  const owner = inheritedFoldersOf(old, next).some(isIn) ? old : next;
+  return storageNamesOf(old, before).some((name) => storageNamesOf(owner, after).includes(name));
+}
+
+export const findsItsData = (old: ComposeNode, next: ComposeNode): boolean =>
+  isSameStorage(old, dataFileOf(old, old.node)!, next, dataFileOf(next, old.node)!);
+
+/** `up` and `start` copy these into each container that they start, and `restart` does not. */
+export const inlineFilesOf = ({ origin: { server } }: ComposeNode): string[] =>
+  server.files.mounts.flatMap(({ content, target }) => (content === null ? [] : target));
 
 /** The targets of the mounts that lead elsewhere than before, or to nothing that lasts. */
 const newMountsOf = (old: ComposeNode, next: ComposeNode): string[] =>
@@ -158,7 +198,9 @@ function mountedFilesOf({ origin: { server } }: ComposeNode): string[] {
 
 function mountedTextOf({ origin: { server } }: ComposeNode, path: string): string | null {
   const mount = mountOf(server.files, path);
-  return mount?.source ? textOf(resolve(mount.source, posix.relative(mount.target, path))) : null;
+  return mount?.source
+    ? textOf(resolve(mount.source, posix.relative(mount.target, path)))
+    : (mount?.content ?? null);
 }
 
 /** The file in its data folder that a server with the persistence of `writer` loads. */
@@ -177,7 +219,7 @@ export function dataFileOf({ node, origin }: ComposeNode, writer: ComposeNode['n
   return posix.join(dataPathOf(origin, node.config), dataFileNameOf(node, writer));
 }
 
-/** `edited` are the paths of the mounted files that differ. */
+/** `edited` are the paths of the mounted files that differ, and of the inline files that are copied again. */
 export function replacementOf(
   old: ComposeNode,
   next: ComposeNode,
@@ -188,10 +230,11 @@ export function replacementOf(
     if (before === null || after === null || !isRecreated) return before !== after;
     return !isSameStorage(old, before, next, after);
   };
-  const newPaths = [...(isRecreated ? newMountsOf(old, next) : []), ...edited];
-  const keptFolders = ownVolumesOf(next).filter((folder) => ownVolumesOf(old).includes(folder));
+  const newPaths = [...new Set([...(isRecreated ? newMountsOf(old, next) : []), ...edited])];
+  const keptFolders = inheritedFoldersOf(old, next);
   const losesConfig =
     next.node.lifecycle?.losesConfig === 'to-job' ||
+    inlineFilesOf(next).some((path) => path === configPathOf(next.origin) && edited.includes(path)) ||
     moves(configPathOf(old.origin), configPathOf(next.origin));
   return {
     ...(!isRecreated && { keepsContainer: true }),
@@ -202,17 +245,18 @@ export function replacementOf(
   };
 }
 
-/** `storedPaths` are further mounted files that a start script may read. Null if no file of the node has changed. */
+/** `storedPaths` are further mounted files that a start script may read. Null if the node can keep running. */
 export function composeReplacementOf(
   old: ComposeNode,
   next: ComposeNode,
   storedPaths: readonly string[],
-  isRecreated: boolean,
+  { isRecreated, isRestarted }: { readonly isRecreated: boolean; readonly isRestarted: boolean },
 ): Replacement | null {
   const isEdited = (path: string): boolean => mountedTextOf(old, path) !== mountedTextOf(next, path);
   const read = [...mountedFilesOf(old), ...mountedFilesOf(next)];
-  if (!isRecreated && !read.some(isEdited)) return null;
-  return replacementOf(old, next, isRecreated, [...new Set([...read, ...storedPaths])].filter(isEdited));
+  const copied = isRestarted || inlineFilesOf(next).some(isEdited) ? inlineFilesOf(next) : [];
+  if (!isRecreated && !read.some(isEdited) && copied.length === 0) return null;
+  return replacementOf(old, next, isRecreated, [...[...read, ...storedPaths].filter(isEdited), ...copied]);
 }
 
 /** The services whose network, processes or volumes a service shares. */

@@ -11,6 +11,7 @@ import {
   composeNodesOf,
   dataFileNameOf,
   dataFileOf,
+  findsItsData,
   isRenamedProject,
   storageNamesOf,
 } from './composeReplacement.ts';
@@ -38,6 +39,9 @@ function isLeftBehind(
   readers: readonly RedisNode[],
 ): boolean {
   const isRenamed = isRenamedProject(old, next);
+  const [former, container] = [old, next].map((version) => composeNodesOf(version).get(writer.name));
+  if (!isRenamed && former && container?.node.kind === 'redis' && findsItsData(former, container))
+    return false;
   const before = placesOf(old, writer, writer, isRenamed);
   const after = readers.flatMap((node) => placesOf(next, node, writer, isRenamed));
   // The working folder of a host is unknown, so a relative path may be the same as an absolute one.

@@ -15,16 +15,17 @@ import {
 import { isSetUpByJob } from '../../../../experiment/runner/operationRuns.ts';
 import { restartDependencies } from '../../../../input/compose/parser/healthCheck.ts';
 import { isForSwarm } from '../../../../input/compose/parser/swarm.ts';
-import { field } from '../../../../input/kubernetes/fields.ts';
+import { field, scalarsAt } from '../../../../input/kubernetes/fields.ts';
 import { findManifests, isKustomization } from '../../../../input/kubernetes/manifestFiles.ts';
 import { parseManifests } from '../../../../input/kubernetes/objects.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
-import { toPlain } from '../../../../util/parsing/yamlTree.ts';
+import { toPlain, type YamlMapping } from '../../../../util/parsing/yamlTree.ts';
 import { filesOf } from '../changedLines.ts';
 import { changesChartPods } from './changes/chartChanges.ts';
 import {
   composeNodesOf,
   composeReplacementOf,
+  inlineFilesOf,
   isRenamedProject,
   recreatedServicesOf,
   replacementOf,
@@ -68,6 +69,16 @@ function storedPathsOf({ containerSetup }: Deployment, node: string): string[] {
   );
 }
 
+/** A link counts as `depends_on` with `restart: true`, unless `depends_on` names the service itself. */
+function restartingServicesOf(service: YamlMapping): string[] {
+  const linked = scalarsAt(service, 'links').map(({ text }) => text.split(':')[0]!);
+  const listed = scalarsAt(service, 'depends_on').map(({ text }) => text);
+  return [
+    ...restartDependencies(service),
+    ...linked.filter((name) => !listed.includes(name) && !field(service, 'depends_on', name)),
+  ];
+}
+
 function composePlanOf(old: Version, next: Version, changed: readonly string[]): Update | RolloutObstacle {
   const [before, after] = [composeNodesOf(old), composeNodesOf(next)];
   if (isRenamedProject(old, next))
@@ -75,17 +86,15 @@ function composePlanOf(old: Version, next: Version, changed: readonly string[]):
   const { deployment } = next.scenario;
   const recreated = recreatedServicesOf(old, next);
   const restarted = [...after].flatMap(([name, { origin }]) =>
-    restartDependencies(origin.instance.service.yaml).some((each) => recreated.has(each)) ? name : [],
+    restartingServicesOf(origin.instance.service.yaml).some((each) => recreated.has(each)) ? name : [],
   );
   const entries = nodesOf(deployment).flatMap(({ name }): [string, Replacement][] => {
     const own =
       before.has(name) && after.has(name)
-        ? composeReplacementOf(
-            before.get(name)!,
-            after.get(name)!,
-            storedPathsOf(deployment, name),
-            recreated.has(after.get(name)!.origin.instance.service.name),
-          )
+        ? composeReplacementOf(before.get(name)!, after.get(name)!, storedPathsOf(deployment, name), {
+            isRecreated: recreated.has(after.get(name)!.origin.instance.service.name),
+            isRestarted: restarted.includes(name),
+          })
         : null;
     // A topology has no Compose file, and a job can write the config of a container that stays as it is.
     return own !== null || changed.includes(name) || restarted.includes(name)
@@ -104,9 +113,11 @@ function composePlanOf(old: Version, next: Version, changed: readonly string[]):
   return {
     replacements: Object.fromEntries(entries),
     withoutChange: Object.fromEntries(
-      entries.flatMap(([name, { keepsContainer }]) => {
+      entries.flatMap(([name, { keepsContainer, newPaths }]) => {
         const node = before.get(name);
-        return node === undefined ? [] : [[name, replacementOf(node, node, !keepsContainer)]];
+        if (node === undefined) return [];
+        const copied = inlineFilesOf(node).filter((path) => newPaths?.includes(path));
+        return [[name, replacementOf(node, node, !keepsContainer, copied)]];
       }),
     ),
     waiting: entries.flatMap(([name, { keepsContainer }]) =>

@@ -11,7 +11,7 @@ import { installerChanges, valueChanges } from './changes/chartChanges.ts';
 import type { Comparison, UncheckedChange } from './changes/comparison.ts';
 import { composeChanges } from './changes/composeChanges.ts';
 import { hostFileChanges } from './changes/fileChanges.ts';
-import { manifestChanges } from './changes/manifestChanges.ts';
+import { budgetChanges, manifestChanges } from './changes/manifestChanges.ts';
 import { nodeChanges, OPAQUE_FILE_DIRECTIVE } from './changes/nodeChanges.ts';
 import type { Version } from './versions.ts';
 
@@ -72,6 +72,7 @@ export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFac
     containers: () => composeChanges(comparison),
     pods: () => [
       ...manifestChanges(comparison),
+      ...budgetChanges(comparison),
       ...valueChanges(comparison),
       ...installerChanges(facts.files ?? []),
     ],

@@ -9,7 +9,7 @@ import { isTrueAt, textAt } from '../../../../../input/kubernetes/fields.ts';
 import { readText } from '../../../../../util/parsing/readFiles.ts';
 import { readGoYaml, toPlain, type YamlNode } from '../../../../../util/parsing/yamlTree.ts';
 import { type Comparison, changeOf, REASONS, type UncheckedChange } from './comparison.ts';
-import { isSameQuantity, narrowsPlacement } from './manifestChanges.ts';
+import { isSameQuantity, narrowsPlacement, whyReliedOn } from './manifestChanges.ts';
 import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
 
 /** The chart puts these in `volumeClaimTemplates`. */
@@ -20,6 +20,7 @@ const CLAIM_VALUE =
 const RULES: readonly (readonly [RegExp, string])[] = [
   [/^(?:replica\.podManagementPolicy|(?:replica|sentinel)\.persistence\.enabled)$/, REASONS.immutable],
   [SELECTED_LABEL, REASONS.immutable],
+  [/^replica\.revisionHistoryLimit$/, REASONS.history],
   [/^namespaceOverride$/, REASONS.installation],
   [/^(?:replica|sentinel)\.persistence\.(?:path|subPath)/, 'the present files stay in the former folder'],
   [/^(?:replica|sentinel)\..*\.runAsUser$/, REASONS.owner],
@@ -27,7 +28,8 @@ const RULES: readonly (readonly [RegExp, string])[] = [
   [/^(?:tls\.|clusterDomain|sentinel\.service\.clusterIP)/, REASONS.unknown],
 ];
 const STATELESS_VALUE = /^(?:extraDeploy|networkPolicy\.|\w+\.extraEnvVars$)/;
-const DEFAULT_VALUE = /=false$|podManagementPolicy=OrderedReady$|persistence\.path=\/data$/;
+const DEFAULT_VALUE =
+  /=false$|revisionHistoryLimit=10$|podManagementPolicy=OrderedReady$|persistence\.path=\/data$/;
 const OUTSIDE_POD_TEMPLATE =
   /^(?:master|primary|extraDeploy|networkPolicy|rbac|pdb|metrics\.(?:\w+Monitor|prometheusRule|service)|sentinel\.service|replica\.(?:pdb|replicaCount|updateStrategy|minReadySeconds))\b/;
 
@@ -67,6 +69,8 @@ function whyValue(edit: TreeEdit, { old, uncheckedItems }: Comparison): string |
       : null;
   const rule = RULES.find(([pattern]) => pattern.test(path));
   if (rule) return rule[1];
+  const reliedOn = whyReliedOn(edit, old.draft.chartValues);
+  if (reliedOn && /^(?:sentinel|global|image)\./.test(path)) return reliedOn;
   if (path.startsWith('replica.') && narrowsPlacement(edit)) return REASONS.placement;
   const leadsThere = (key: string): boolean => `${path}.`.startsWith(`${key}.`);
   const [key = path] = [...VALUE_COVERAGE.keys()].filter(leadsThere).sort((a, b) => b.length - a.length);

@@ -34,6 +34,8 @@ export const REASONS = {
   placement: 'a pod may find no node that can attach its volume',
   secret: 'the files do not show whether the Secret holds the same',
   installation: 'that installs a second cluster, with empty volumes',
+  route: 'applications outside the cluster may lose their route',
+  history: 'Kubernetes 1.31, for one, refuses to update it',
   immutable: 'Kubernetes refuses to update an immutable field',
 } as const;
 

@@ -8,8 +8,10 @@ import type { ComposeService } from '../../../../../input/compose/composeProject
 import type { NodeOrigin } from '../../../../../input/compose/containerNodes.ts';
 import { mayChangeRedis } from '../../../../../input/compose/jobCommands.ts';
 import { serviceArgs } from '../../../../../input/compose/serviceArgs.ts';
-import { field } from '../../../../../input/kubernetes/fields.ts';
+import { type Field, field } from '../../../../../input/kubernetes/fields.ts';
 import { isInside } from '../../../../../platforms/containers/containerFiles.ts';
+import { toPlain } from '../../../../../util/parsing/yamlTree.ts';
+import { hashedValueOf } from '../composeReplacement.ts';
 import {
   type Comparison,
   changeOf,
@@ -23,8 +25,9 @@ import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
 /** A value that suits a new cluster suits a rollout too. Memory limits and the places of files are compared for each node. */
 const STATELESS_KEY =
   /^(?:mem\w+|cpus|pids_limit|(?:deploy\.resources|ulimits|mount)\..*|cap_\w+|group_add|ipc|security_opt|sysctls|logging|runtime|isolation|stop_signal|volumes_from|volume\.name)$/;
+/** Any other default changes the hash of a network when it is spelt out, `driver: bridge` too. */
 const DEFAULT_VALUE =
-  /^(?:volume\.driver=local|network\.(?:driver=bridge|ipam=default|enable_ipv4=true|(?:enable_ipv6|internal|external)=false)|deploy\.mode=replicated)$/;
+  /^(?:volume\.driver=local|network\.(?:attachable|internal|external)=false|deploy\.mode=replicated)$/;
 const JOB_KEY = /^(?:command|entrypoint|user|working_dir|volumes_from|volumes\.(?:target|read_only))$/;
 
 /** The keys of an edit as `COMPOSE_COVERAGE` spells them. */
@@ -61,7 +64,10 @@ function keyChange(
   if (uncheckedItems.has(key) && key !== 'user') return changeOf(key, why ?? REASONS.unknown, at);
   if (/^(?:command|entrypoint)$/.test(key) && uncheckedItems.has(SCRIPT_ITEM))
     return changeOf(key, REASONS.script, at);
-  if (/^network\.(?!labels)/.test(key)) return changeOf(key, 'the network must be created again', at);
+  if (key.startsWith('network.'))
+    return changeOf(key, 'Compose stops all its containers to create the network again', at);
+  if (key === 'volume.labels')
+    return changeOf(key, 'Compose offers to delete the volume, which up -y accepts', at);
   if (key.startsWith('volume.driver'))
     return changeOf(key, 'that takes a new volume, without the present data', at);
   return why === null || STATELESS_KEY.test(key) ? [] : changeOf(key, REASONS.unknown, at);
@@ -72,6 +78,9 @@ function userOf({ server, instance, image }: NodeOrigin): string {
   return server.isRoot ? 'root' : user.replace(/^(?:|0|root|redis|valkey)$/, '999');
 }
 
+const labelsOf = (definition: Field): string =>
+  String(hashedValueOf('labels', Object(definition && toPlain(definition)).labels));
+
 function nodeServiceChanges(old: NodeOrigin, next: NodeOrigin, comparison: Comparison): UncheckedChange[] {
   const [before, after] = [old.instance.service, next.instance.service];
   const placeOf = (key: string): TreeEdit['at'] =>
@@ -79,9 +88,12 @@ function nodeServiceChanges(old: NodeOrigin, next: NodeOrigin, comparison: Compa
   const definitions = (kind: string, namesOf: (service: ComposeService) => string[]): UncheckedChange[] =>
     namesOf(after)
       .filter((name) => namesOf(before).includes(name))
-      .flatMap((name) =>
-        treeEditsOf(field(before.definitions, `${kind}s`, name), field(after.definitions, `${kind}s`, name)),
-      )
+      .flatMap((name) => {
+        const [was, is] = [before, after].map((service) => field(service.definitions, `${kind}s`, name));
+        return treeEditsOf(was, is).filter(
+          ({ keys }) => keys[0] !== 'labels' || labelsOf(was) !== labelsOf(is),
+        );
+      })
       .flatMap((edit) => keyChange([kind, ...edit.keys], edit, comparison));
   // Root can use any file, and an entry point that starts as root hands the files over.
   const keepsAccess = userOf(old) === userOf(next) || next.server.isRoot || Boolean(next.server.owned);

@@ -2,10 +2,18 @@
 
 import { posix } from 'node:path';
 import { SCRIPT_ITEM, whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
+import type { DisruptionBudget } from '../../../../../domain/deployment/platforms/kubernetes.ts';
 import { podsOf } from '../../../../../domain/deployment/platforms/pods.ts';
 import { API_FIELDS } from '../../../../../input/kubernetes/apiFields.ts';
 import { coverageKeyOf, FIELD_COVERAGE } from '../../../../../input/kubernetes/fieldCoverage.ts';
-import { field, isTrueAt, listAt, scalarsBelow, textAt } from '../../../../../input/kubernetes/fields.ts';
+import {
+  type Field,
+  field,
+  isTrueAt,
+  listAt,
+  scalarsBelow,
+  textAt,
+} from '../../../../../input/kubernetes/fields.ts';
 import type { KubernetesObject } from '../../../../../input/kubernetes/objects.ts';
 import { sourcesBelow } from '../../../../../input/kubernetes/otherObjects.ts';
 import { parseMilliQuantity } from '../../../../../input/kubernetes/resources.ts';
@@ -20,12 +28,12 @@ import {
 import { type TreeEdit, treeEditsOf } from './treeEdits.ts';
 
 const IMMUTABLE =
-  /^(?:StatefulSet spec\.(?:selector|serviceName|podManagementPolicy|volumeClaimTemplates)|Deployment spec\.selector|Service spec\.clusterIP|Secret type|PersistentVolumeClaim spec\.(?!volumeAttributes)\w+)\b/;
+  /^(?:StatefulSet spec\.(?:selector|serviceName|podManagementPolicy|volumeClaimTemplates)|Deployment spec\.selector|Service spec\.clusterIPs?|Secret type|PersistentVolumeClaim spec\.(?!volumeAttributes)\w+)\b/;
 const DEFAULT_VALUE =
-  /(?:podManagementPolicy=OrderedReady|volumeMode=Filesystem|^type=Opaque|ordinals\.start=0|Templates\.(?:apiVersion|kind|status\.\w+)=.*)$/;
+  /(?:podManagementPolicy=OrderedReady|volumeMode=Filesystem|^type=Opaque|revisionHistoryLimit=10|ordinals\.start=0|Templates\.(?:apiVersion|kind|status\.\w+)=.*)$/;
 /** A value that suits a new cluster suits a rollout too. The limits of a server are compared for each node. */
 const STATELESS_FIELD =
-  /^(?:annotations|labels|finalizers|limits|requests|resources|emptyDir|max(?:Unavailable|Surge)|\w+Affinity|nodeSelector|topologyKey|minDomains|serviceAccount\w*|priorityClassName|schedulerName|os|\w+Policy|runAsNonRoot|capabilities|\w+Profile|defaultMode|options|protocol|whenScaled|httpGet|hostPath|stopSignal)$/;
+  /^(?:annotations|labels|finalizers|limits|requests|resources|emptyDir|max(?:Unavailable|Surge)|\w+Affinity|nodeSelector|topologyKey|minDomains|serviceAccount\w*|priority\w*|schedulerName|os|\w+Policy|runAsNonRoot|capabilities|\w+Profile|defaultMode|options|protocol|whenScaled|httpGet|hostPath|stopSignal)$/;
 
 export const isSameQuantity = ({ before = '', after = '' }: TreeEdit): boolean =>
   parseMilliQuantity(before) !== null && parseMilliQuantity(before) === parseMilliQuantity(after);
@@ -37,6 +45,16 @@ export const narrowsPlacement = ({ path, before, after }: TreeEdit): boolean =>
     : /\.(?:nodeSelector|nodeName|nodeAffinityPreset|\w+Affinity\.required)/.test(path) &&
       after !== 'linux' &&
       (after !== undefined || path.endsWith('.values'));
+
+/** For manifests and Helm values alike: fields that a new cluster can do without, but a running one may rely on. */
+export function whyReliedOn({ path, keys, before }: TreeEdit, oldRoot: Field): string | null {
+  // An empty list admits every address.
+  if (path.endsWith('.loadBalancerSourceRanges') && (before || listAt(oldRoot, ...keys).length === 0))
+    return REASONS.route;
+  if (before === undefined) return null;
+  if (/\.(?:nodePorts?|externalIPs|loadBalancer(?:IP|Class)|hostIP)\b/.test(path)) return REASONS.route;
+  return /\.(?:imageP|p)ullSecrets\b/.test(path) ? 'a new pod may be unable to pull its image' : null;
+}
 
 function whyField(kind: string, { keys }: TreeEdit, { uncheckedItems }: Comparison): string | null {
   let type = kind;
@@ -80,6 +98,7 @@ function whyPodField(
     return isCommand && (writesClaim || uncheckedItems.has(name)) ? REASONS.job : null;
   }
   if (path.endsWith('.runAsUser')) return REASONS.owner;
+  if (kind === 'StatefulSet' && path === 'spec.revisionHistoryLimit') return REASONS.history;
   if (narrowsPlacement(edit)) return REASONS.placement;
   if (/\.secret\w*\.(?:name|secretName|key)$/.test(path) && before && after) {
     const isKnown = (side: Side, value: string): boolean =>
@@ -164,7 +183,7 @@ function editChange(
   const immutable = IMMUTABLE.exec(`${kind} ${path}`)?.[0].split(/[ .]/).at(-1);
   if (immutable || (isTrueAt(root, 'immutable') && (isData || path === 'immutable')))
     return report(REASONS.immutable, immutable);
-  if (role === 'workload') return report(whyPodField(object, edit, comparison));
+  if (role === 'workload') return report(whyReliedOn(edit, root) ?? whyPodField(object, edit, comparison));
   if (role === 'unchecked' || !API_FIELDS.has(kind)) {
     const isDescriptive = /(?:^|\.)metadata\.|^status\.|refreshInterval$/.test(path) && kind !== 'Namespace';
     return isDescriptive ? [] : report(role === 'used' ? REASONS.secret : REASONS.job);
@@ -173,9 +192,29 @@ function editChange(
     return report(REASONS.contents);
   if (isData && comparison.uncheckedItems.has(SCRIPT_ITEM) && !/\.(?:conf|acl)$/.test(path))
     return report(REASONS.script);
-  if (path === 'spec.type' && before !== undefined && before !== 'ClusterIP')
-    return report('applications outside the cluster may lose their route');
-  return report(whyField(kind, edit, comparison));
+  if (path === 'spec.type' && before !== undefined && before !== 'ClusterIP') return report(REASONS.route);
+  return report(whyReliedOn(edit, root) ?? whyField(kind, edit, comparison));
+}
+
+/** No run drains two hosts at once. A budget may admit a first eviction, and more if the cluster grows. */
+export function budgetChanges({ old, next }: Comparison): UncheckedChange[] {
+  const evictionsOf = ({ pods, minAvailable }: DisruptionBudget): number => pods.length - minAvailable;
+  const isAsStrict = (after: DisruptionBudget, before: DisruptionBudget): boolean =>
+    evictionsOf(after) <= Math.max(1, evictionsOf(before)) ||
+    (after.minAvailable >= before.minAvailable && after.minAvailable > evictionsOf(after));
+  const { budgets, workloads } = next.deployment.kubernetes!;
+  return workloads
+    .flatMap(({ pods }) => pods)
+    .flatMap(({ name }) => {
+      const before = old.deployment.kubernetes?.budgets.find(({ pods }) => pods.includes(name));
+      const after = budgets.find(({ pods }) => pods.includes(name));
+      if (!before?.minAvailable || (after?.minAvailable && isAsStrict(after, before))) return [];
+      return changeOf(
+        `the disruption budget ${before.name}`,
+        'more pods can be evicted at once',
+        (after ?? before).at,
+      );
+    });
 }
 
 export function manifestChanges(comparison: Comparison): UncheckedChange[] {

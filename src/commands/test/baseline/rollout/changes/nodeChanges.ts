@@ -1,7 +1,9 @@
 /** Judges the changes of directives, ACL users and size limits, on any platform. */
 
 import { posix } from 'node:path';
+import type { User } from '../../../../../../models/acl/user.ts';
 import { lookUp } from '../../../../../../models/lookUp.ts';
+import { defaultRedisConfig } from '../../../../../../models/redis/config/config.ts';
 import {
   SENTINEL_DIRECTIVE_COVERAGE,
   SERVER_DIRECTIVE_COVERAGE,
@@ -14,8 +16,14 @@ import { platformOf } from '../../../../../domain/scenario/operations.ts';
 import { type Comparison, changeOf, REASONS, type Side, type UncheckedChange } from './comparison.ts';
 
 type Node = RedisNode | SentinelNode;
-type Rule = (before: string, after: string, node: RedisNode, comparison: Comparison) => string | null;
+type Rule<Subject = RedisNode> = (
+  before: string,
+  after: string,
+  node: Subject,
+  comparison: Comparison,
+) => string | null;
 
+const PUBSUB_GRANT = /^\+(?:@(?:all|pubsub|fast|slow)|s?publish|[ps]?subscribe)$/i;
 const LOWER_LIMIT = 'the present data or load may exceed the lower limit';
 
 /** Zero is no limit. */
@@ -33,16 +41,67 @@ const eventClassesOf = (flags: string): string[] =>
 
 const harmless: Rule = () => null;
 
+/** A server encodes the data anew as it loads or changes it. A default that is not known counts as NaN. */
+const encodingRule =
+  (isAsCompact: (before: number, after: number) => boolean, byDefault = Number.NaN): Rule =>
+  (before, after, { config, memoryLimit }) =>
+    (config.maxmemoryBytes === 0 && !memoryLimit) ||
+    isAsCompact(Number(before || byDefault), Number(after || byDefault))
+      ? null
+      : 'the same data may then outgrow the memory limit';
+
+const isRaised = (before: number, after: number): boolean => after >= before;
+
+const ruleFor = <Subject = RedisNode>(names: string, rule: Rule<Subject>): Record<string, Rule<Subject>> =>
+  Object.fromEntries(names.split(/\s+/).map((name) => [name, rule]));
+
+/** Those of `RULES` that hold for a Sentinel too. */
+const PROCESS_RULES: Readonly<Record<string, Rule<unknown>>> = {
+  maxclients: unlessRaised,
+  ...ruleFor('ignore-warnings tls-key-file-pass tls-client-key-file-pass', (before) =>
+    before ? 'the server may not start without the former value' : null,
+  ),
+  unixsocket: (before) => (before ? 'an application may use the former socket' : null),
+  unixsocketperm: (before, after) =>
+    Number.parseInt(before, 8) & ~Number.parseInt(after, 8) ? 'an application may lose its access' : null,
+  supervised: (before, after, _, { next }) =>
+    platformOf(next.deployment) === 'hosts' && before !== 'no' && !/auto|systemd/.test(after)
+      ? 'the service manager may wait in vain for the server to report'
+      : null,
+};
+
 /** For the directives that are not simulated, and whose values are harmless in a new cluster. */
 const RULES: Readonly<Record<string, Rule>> = {
   databases: (before, after) =>
     unlessRaised(before, after) && 'a server exits if its files have keys in a database that is gone',
-  maxmemory: unlessRaised,
-  maxclients: unlessRaised,
-  'maxmemory-clients': unlessRaised,
-  'proto-max-bulk-len': unlessRaised,
-  'client-query-buffer-limit': unlessRaised,
-  'client-output-buffer-limit': unlessRaised,
+  ...ruleFor(
+    `maxmemory maxmemory-clients proto-max-bulk-len client-query-buffer-limit
+    client-output-buffer-limit busy-reply-threshold`,
+    unlessRaised,
+  ),
+  ...ruleFor(
+    `hash-max-listpack-entries hash-max-listpack-value zset-max-listpack-entries zset-max-listpack-value
+    set-max-intset-entries hll-sparse-max-bytes`,
+    encodingRule(isRaised),
+  ),
+  'set-max-listpack-entries': encodingRule(isRaised, 128),
+  'set-max-listpack-value': encodingRule(isRaised, 64),
+  ...ruleFor(
+    'stream-node-max-bytes stream-node-max-entries',
+    encodingRule((before, after) => isRaised(before || Infinity, after || Infinity)),
+  ),
+  // A negative size stands for 4 kB or more, and a depth of zero for no compression.
+  'list-max-listpack-size': encodingRule((before, after) => after < 0 || (before >= 0 && after >= before)),
+  'list-compress-depth': encodingRule((before, after) => isRaised(after || Infinity, before || Infinity)),
+  ...ruleFor(
+    `array-slice-size array-sparse-kmax array-sparse-kmin hash-max-template-entries hash-min-template-entries
+    hash-rdb-load-max-template-entries hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold`,
+    encodingRule(() => false),
+  ),
+  ...ruleFor('stream-idmp-duration stream-idmp-maxsize', (before, after) =>
+    unlessRaised(before || '100', after || '100'),
+  ),
+  ...PROCESS_RULES,
   'maxmemory-policy': (before, after, { config }) =>
     config.maxmemoryBytes === 0 || before.split('-')[0] === after.split('-')[0]
       ? null
@@ -63,13 +122,10 @@ const RULES: Readonly<Record<string, Rule>> = {
     config.appendonly && next.deployment.containerSetup
       ? 'a server does not load an AOF of another name'
       : null,
-  appenddirname: harmless,
-  dbfilename: harmless,
-  activedefrag: harmless,
-  'aof-load-truncated': harmless,
-  'locale-collate': harmless,
-  'proc-title-template': harmless,
-  'tcp-backlog': harmless,
+  // The rollout shows whether a server finds its files.
+  ...ruleFor('appenddirname dbfilename', harmless),
+  // These leave nothing in the files, so a value that suits a new cluster suits a rollout too.
+  ...ruleFor('activedefrag aof-load-truncated locale-collate proc-title-template tcp-backlog', harmless),
 };
 
 export const OPAQUE_FILE_DIRECTIVE = /^(?:tls-.*-(?:file|dir)|loadmodule|.*-script)$/;
@@ -113,6 +169,24 @@ function whyUser(name: string, old: Node, node: Node): string | null {
     : 'an application may still need the former login or permissions';
 }
 
+/** A user without a rule on channels gets those of `acl-pubsub-default`, whose default changed in 7.0. */
+function channelChanges(old: Node, node: Node): UncheckedChange[] {
+  const usesAllChannels = ({ isOn, permissions }: User): boolean =>
+    isOn &&
+    permissions.some(
+      ({ channels, commands }) => channels.includes('*') && commands.some((rule) => PUBSUB_GRANT.test(rule)),
+    );
+  return old.config.users.filter(usesAllChannels).flatMap(({ name }) => {
+    const user = node.config.users.find((each) => each.name === name);
+    if (!user || usesAllChannels(user) || whyUser(name, old, node)) return [];
+    const at = node.lines?.get('acl-pubsub-default') ?? node.lines?.get(`user ${name}`) ?? node.at;
+    return {
+      text: `the ACL user ${name} loses the channels that acl-pubsub-default gave it, and needs &*`,
+      at: [at],
+    };
+  });
+}
+
 /** A save can double the memory in use, and needs room for a second file. */
 const HEADROOM = 2;
 const LIMITS = [
@@ -133,7 +207,8 @@ function limitChanges(old: RedisNode, node: RedisNode): UncheckedChange[] {
 }
 
 /** The config of a Sentinel lacks the directives that are not simulated, so its lines are compared. */
-function sentinelChanges(name: string, { old, next, uncheckedItems }: Comparison): UncheckedChange[] {
+function sentinelChanges(name: string, comparison: Comparison): UncheckedChange[] {
+  const { old, next, uncheckedItems } = comparison;
   const [before, after] = [old, next].map(
     ({ draft }: Side) => draft.sentinels.find(({ node }) => node.name === name)?.places,
   );
@@ -141,13 +216,15 @@ function sentinelChanges(name: string, { old, next, uncheckedItems }: Comparison
     const [was, is] = [before, after].map((lines) =>
       lines
         ?.get(key)
-        ?.words.map(({ text }) => text)
+        ?.words.slice(1)
+        .map(({ text }) => text)
         .join(' '),
     );
     const directive = words[Number(/^sentinel$/i.test(words[0]!.text))]!.text.toLowerCase();
     if (was === is || SENTINEL_DIRECTIVE_COVERAGE.get(directive)?.class === 'irrelevant') return [];
-    if (directive === 'maxclients')
-      return changeOf(directive, unlessRaised(was ?? '10000', is ?? '10000'), at);
+    const rule = lookUp(PROCESS_RULES, directive);
+    const byDefault = directiveValueIn(defaultRedisConfig(), directive);
+    if (rule) return changeOf(directive, rule(was ?? byDefault, is ?? byDefault, null, comparison), at);
     return uncheckedItems.has(directive) || OPAQUE_FILE_DIRECTIVE.test(directive)
       ? changeOf(directive, REASONS.unknown, at)
       : [];
@@ -192,6 +269,10 @@ export function nodeChanges(
         : null;
       return changeOf(directive === 'user' ? `the ACL user ${user}` : directive, own ?? reason, at);
     });
-    return [...settings, ...(servers ? limitChanges(...servers) : sentinelChanges(node.name, comparison))];
+    return [
+      ...settings,
+      ...channelChanges(old, node),
+      ...(servers ? limitChanges(...servers) : sentinelChanges(node.name, comparison)),
+    ];
   });
 }

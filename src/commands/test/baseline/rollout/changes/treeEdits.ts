@@ -24,12 +24,22 @@ type Leaf = readonly [id: string, Place & { readonly text: string }];
 
 const ITEM_KEYS = ['mountPath', 'target', 'name', 'key'];
 const ORDERED_LIST = /^(?:command|args|entrypoint|test)$/;
+/** Elsewhere, an empty string is the same as no value. */
+const MAY_BE_EMPTY =
+  /(?:^|\.)(?:storageClassName$|(?:labels|matchLabels|annotations|nodeSelector|selector)\.)/;
 
-function leavesOf(given: Field, id = '', keys: Place['keys'] = [], items: Place['items'] = []): Leaf[] {
+export function leavesOf(
+  given: Field,
+  id = '',
+  keys: Place['keys'] = [],
+  items: Place['items'] = [],
+): Leaf[] {
   const node = field(given);
   if (node === undefined) return [];
   if (node.kind === 'scalar')
-    return node.text === '' ? [] : [[id, { keys, items, at: node.at, text: node.text }]];
+    return node.text === '' && !MAY_BE_EMPTY.test(keys.join('.'))
+      ? []
+      : [[id, { keys, items, at: node.at, text: node.text }]];
   if (node.kind === 'mapping')
     return entriesOf(node).flatMap(([key, { value }]) =>
       leavesOf(value, `${id}\n${key}`, [...keys, key], items),
