@@ -185,6 +185,7 @@ export function deploymentPropertiesOf(
       })),
       operations: operations(),
       unboundedFigures: [...singleFaults.unboundedFigures],
+      badEnds: allRuns.flatMap((runs) => runs.badEnds),
       unmeasuredMasters: allRuns.flatMap((runs) => [...runs.unmeasuredMasters]),
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),
     });

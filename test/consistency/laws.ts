@@ -9,12 +9,21 @@ import { add, set, soundLayout, targetsOf } from '../mutations/layout.ts';
 import { DEFECTS, HARMLESS_CHANGES } from '../mutations/mutations.ts';
 import { runCli } from '../support/cli.ts';
 
-/** Each case is a test of its own, so that a batch counts its failures. A case costs too much to be shrunk. */
-export function law(title, cases, numRuns, check) {
+/**
+ * Each case is a test of its own, so that a batch counts its failures. A case costs too much to be shrunk.
+ * A law with `fc.pre` sets `drawsPerCase`, so that a case does not skip ahead to the draw of the next one.
+ */
+export function law(title, cases, numRuns, check, drawsPerCase = 1) {
   const numbers = [...Array(Number(process.env.LAW_RUNS ?? numRuns)).keys()];
   test.for(numbers)(`${title}, case %i`, (number) => {
     const { seed } = fc.readConfigureGlobal();
-    const options = { seed, path: String(number), numRuns: 1, unbiased: true, endOnFailure: true };
+    const options = {
+      seed,
+      path: String(number * drawsPerCase),
+      numRuns: 1,
+      unbiased: true,
+      endOnFailure: true,
+    };
     return fc.assert(fc.asyncProperty(cases, check), options);
   });
 }

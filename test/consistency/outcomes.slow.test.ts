@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { withConsequencesUnderCauses } from '../../src/analysis/check/consequences.ts';
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { brokenClusterText } from '../../src/analysis/verdict/faultSummary.ts';
+import { brokenClusterText } from '../../src/analysis/verdict/brokenCluster.ts';
 import { outcomeOfFinding } from '../../src/input/lint/findingOutcome.ts';
 import { replicaUnusable } from '../../src/input/lint/rules/replicaUnusable.ts';
 import { waitTooHigh } from '../../src/input/lint/rules/waitTooHigh.ts';

@@ -5,6 +5,7 @@ import type { LintRule } from '../../input/lint/rule.ts';
 import { clientNotFollowing } from '../../input/lint/rules/clientNotFollowing.ts';
 import { graceTooShort } from '../../input/lint/rules/graceTooShort.ts';
 import { scaledByHand } from '../../input/lint/rules/scaledByHand.ts';
+import { failoverTestFails } from './failoverTestFails.ts';
 import { proxyStopsWrites } from './proxyStopsWrites.ts';
 import { resyncLoop } from './resyncLoop.ts';
 import { slowerThanPromised } from './slowerThanPromised.ts';
@@ -15,6 +16,9 @@ const RANKED_BEFORE = new Map<LintRule, LintRule>([
   [graceTooShort, resyncLoop],
 ]);
 
-export const LINT_RULES: readonly LintRule[] = FILE_RULES.flatMap((rule) =>
+/** The rules that name a defect. */
+export const DEFECT_RULES: readonly LintRule[] = FILE_RULES.flatMap((rule) =>
   [RANKED_BEFORE.get(rule) ?? [], rule].flat(),
 );
+
+export const LINT_RULES: readonly LintRule[] = [...DEFECT_RULES, failoverTestFails];

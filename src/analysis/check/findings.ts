@@ -1,21 +1,31 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
 import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
+import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
+import { FILE_RULES } from '../../input/lint/allRules.ts';
 import type { FindingFault } from '../../input/lint/findingFault.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Hit, Severity } from '../../input/lint/rule.ts';
-import { type LintFinding, type LintResult, runRules } from '../../input/lint/runRules.ts';
+import {
+  breaksLinks,
+  findAll,
+  type LintFinding,
+  type LintResult,
+  losesData,
+  runRules,
+} from '../../input/lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
-import { LINT_RULES } from './checkRules.ts';
+import { DEFECT_RULES, LINT_RULES } from './checkRules.ts';
 import { withConsequencesUnderCauses } from './consequences.ts';
+import { failoverTestFails } from './failoverTestFails.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
 import { costRankOf, withSeverities, withWarningsByHarm } from './severity.ts';
 import { simulateCost } from './simulateCost.ts';
@@ -59,7 +69,7 @@ function lint(context: LintContext, isWorthProving: (fault: FindingFault, hit: H
   const { snapshot } = context.draft;
   const { findings, allowed } = runRules(
     context,
-    snapshot === undefined ? LINT_RULES : rulesForSnapshot(snapshot),
+    snapshot === undefined ? DEFECT_RULES : rulesForSnapshot(snapshot),
     (fault, hit) => isWorthProving(fault, hit) && simulateCost(context, fault, true) !== null,
   );
   const marked = withSeverities(findings, context).map((finding) => withAssumedMark(finding, context));
@@ -89,7 +99,17 @@ export function lintDeployment(context: LintContext): LintResult {
 
 /** Simulates nothing, so it includes the findings that a run might refute. */
 export const unprovenFindingsOf = (context: LintContext): readonly LintFinding[] =>
-  runRules(context, LINT_RULES, () => true).findings;
+  runRules(context, DEFECT_RULES, () => true).findings;
+
+/** True if an error stops the cluster itself. One that the user allows counts only if it prevents every failover. */
+function explainsFailedTest(context: LintContext, { findings, allowed }: LintResult): boolean {
+  const errorsOf = (all: readonly LintFinding[]) =>
+    all.filter((each) => each.severity === 'error' && !losesData(each) && each.rule.id !== APPLICATION_RULE);
+  if (errorsOf(findings).some((each) => breaksLinks(each) || costRankOf(each, findings, context) < 2))
+    return true;
+  const all = allowed === 0 ? [] : withSeverities(findAll(context, FILE_RULES), context);
+  return errorsOf(all).some((each) => costRankOf(each, all, context) === 0);
+}
 
 /**
  * Returns the findings with their simulated cost: downtime or lost writes. Only findings for which
@@ -100,7 +120,11 @@ export function checkDeployment(
   isReported: (finding: LintFinding) => boolean = () => true,
 ): LintResult {
   validateExtension(context);
-  const { findings, allowed } = lint(context, () => true);
+  const defects = lint(context, () => true);
+  const needsTest = !context.draft.snapshot && !explainsFailedTest(context, defects);
+  const tested = runRules(context, needsTest ? [failoverTestFails] : []);
+  const findings = [...tested.findings, ...defects.findings];
+  const allowed = tested.allowed + defects.allowed;
   const costed = findings.map((finding) => (isReported(finding) ? withCost(finding, context) : finding));
   // What the replies of a snapshot show has happened, so it stays in front.
   return { findings: context.draft.snapshot ? costed : withWarningsByHarm(costed), allowed };

@@ -74,6 +74,7 @@ export function loadLintContext(path: string, options: LoadOptions): LintContext
   return {
     ...context,
     problems: [...context.problems, ...warnings],
+    prepareTarget: () => unlessInputError(() => prepare(path, { ...options, fault: [] })),
     workloadPlaces: new Map([
       ...(context.workloadPlaces ?? []),
       ...workloadPlacesOf(child(child(source.root, 'deployment'), 'change')),

@@ -28,6 +28,7 @@ import {
 import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize } from '../../util/memoize.ts';
+import { type BadEnd, badEndsOf, cutOffReplicasOf } from './badEnds.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 
 export interface RunChecks extends Pick<SearchPlan, 'questions' | 'properties' | 'requirements'> {
@@ -42,6 +43,8 @@ export interface JudgedRun {
   readonly verdicts: readonly PropertyVerdict[];
   /** Computed lazily, so it keeps the simulation in memory. That of a case is valid until the next case. */
   readonly document: RunDocument;
+  /** Valid as long as `document` is. */
+  readonly badEnds: () => BadEnd[];
   readonly simulatedMs: number;
   /** The events that were simulated, without a shared start-up. They measure the work on any machine alike. */
   readonly events: number;
@@ -121,6 +124,7 @@ export function judgeRun(
     run,
     verdicts,
     document,
+    badEnds: () => [...badEndsOf(document, scenario), ...cutOffReplicasOf(document, cluster)],
     simulatedMs: cluster.world.nowUs / 1000,
     events: cluster.world.handled - handledBefore,
     isLooping: loopDetectorOf(experiment.simulation)(),

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { situationsOf } from '../../domain/metrics/situations.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { caseAt, variationOf } from '../../experiment/runner/singleFaults.ts';
@@ -99,8 +99,9 @@ const latestRuns = new WeakMap<EvaluablePlan, Pick<JudgedRun, 'run' | 'verdicts'
 
 function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
   try {
+    const judged = judgeRunAt(plan, index);
     const { run, outcome, verdicts, document, simulatedMs, events, scriptAssumptions, hasExpectedOutage } =
-      judgeRunAt(plan, index);
+      judged;
     latestRuns.set(plan, { index, run, verdicts });
     if (isNamedFaultRun(index))
       return {
@@ -113,8 +114,12 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
         reached: situationsOf(document),
       };
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
+    const isOwnTimeline = plan.space.kind === 'around' && hasTimeline(plan.space.base);
     const figures = plan.questions.length > 0 && {
-      figures: subjectFiguresOf(document, run.prepared.scenario, hasExpectedOutage),
+      figures: {
+        ...subjectFiguresOf(document, run.prepared.scenario, hasExpectedOutage),
+        badEnds: isOwnTimeline && !hasExpectedOutage ? judged.badEnds() : [],
+      },
     };
     return {
       index,

@@ -17,6 +17,7 @@ import {
 } from '../../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
+import { type BadEnd, distinctEnds } from './badEnds.ts';
 import { type JudgedRun, judgeCase, judgeRun, type RunChecks, turnsFor } from './judgeRun.ts';
 import { isNamedFaultRun, judgeNamedFault, namedFaultIndexes, namedFaultsAt } from './namedFaultRuns.ts';
 import { neededCases } from './neededCases.ts';
@@ -44,6 +45,7 @@ export class SharedRuns {
   readonly unboundedFigures = new Set<string>();
   readonly unmeasuredMasters = new Set<string>();
   readonly scriptAssumptions = new Set<string>();
+  badEnds: readonly BadEnd[] = [];
   /** Null for the runs of a scenario's own timeline. */
   readonly plan: () => SingleFaultPlan | null;
   readonly #base: PreparedRun;
@@ -132,16 +134,17 @@ export class SharedRuns {
     const key = `${index} ${seed}`;
     if (this.#cache.has(key)) return this.#cache.get(key)!;
     const plan = this.plan();
-    const { run, verdicts, outcome, document, scriptAssumptions }: JudgedRun & CachedRun = isNamedFaultRun(
-      index,
-    )
-      ? judgeNamedFault(this.#base, this.#runChecks, index, FIRST_SEED)
-      : plan
-        ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
-        : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
+    const { run, verdicts, outcome, document, scriptAssumptions, badEnds }: JudgedRun & CachedRun =
+      isNamedFaultRun(index)
+        ? judgeNamedFault(this.#base, this.#runChecks, index, FIRST_SEED)
+        : plan
+          ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
+          : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
     if (outcome)
       for (const figure of unboundedFiguresOf(document, run.prepared.scenario))
         this.unboundedFigures.add(figure);
+    if (plan === null && !isNamedFaultRun(index))
+      this.badEnds = distinctEnds([...this.badEnds, ...badEnds()]);
     for (const { unmeasuredMaster } of verdicts)
       if (unmeasuredMaster) this.unmeasuredMasters.add(unmeasuredMaster);
     for (const text of scriptAssumptions) this.scriptAssumptions.add(text);

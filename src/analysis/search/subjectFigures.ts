@@ -8,6 +8,7 @@ import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { FullResync, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { mastersAtZero, type OutageCause, outageCauseOf } from '../../simulation/run/builtInChecks.ts';
+import { type BadEnd, distinctEnds } from './badEnds.ts';
 import { unboundedFiguresOf } from './unboundedFigures.ts';
 
 /**
@@ -44,6 +45,8 @@ export interface SubjectFigures {
   readonly unmeasuredMaster?: string | undefined;
   /** The number of runs with an outage that its random faults explain. */
   readonly expectedOutages: number;
+  /** Only for a user's timeline. */
+  readonly badEnds?: readonly BadEnd[];
   readonly partialResyncs: number;
   readonly fullResyncs: number;
   readonly mainFullResync: FullResync | undefined;
@@ -138,6 +141,7 @@ export function addFigures(a: SubjectFigures, b: SubjectFigures): SubjectFigures
     unmeasuredMaster: a.unmeasuredMaster ?? b.unmeasuredMaster,
     unbounded: [...new Set([...a.unbounded, ...b.unbounded])],
     expectedOutages: a.expectedOutages + b.expectedOutages,
+    badEnds: distinctEnds([a, b].flatMap(({ badEnds = [] }) => badEnds)),
     partialResyncs: a.partialResyncs + b.partialResyncs,
     fullResyncs: a.fullResyncs + b.fullResyncs,
     mainFullResync: mainFullResyncOf([a, b].flatMap(({ mainFullResync }) => mainFullResync ?? [])),

@@ -3,6 +3,7 @@
 import { notCheckedOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { badEndsOf } from '../search/badEnds.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
 import { unboundedFailures } from '../search/unboundedFigures.ts';
 import { applicationFailures } from './applicationFailures.ts';
@@ -13,7 +14,7 @@ import { lintFailures } from './lintFailures.ts';
 import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
-import { uncoveredFailures } from './uncoveredFailures.ts';
+import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 
 /**
@@ -68,12 +69,14 @@ const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesO
 /** Of two rows that report one thing, the earlier is more exact, and is kept. */
 export const EVIDENCE = {
   uncoveredOutcome: {
-    when: 'A run meets `--require`, but writes do not resume or the data set is lost.',
-    find: ({ run, hasThresholds, prepared }) =>
-      run && hasThresholds ? uncoveredFailures(run.document, prepared.scenario) : [],
+    when: 'A run of your faults meets its checks or `--require`, but [ends in a bad state](#the-state-at-the-end).',
+    find: ({ run, hasThresholds, prepared, badEnds = [] }) =>
+      run && hasThresholds
+        ? uncoveredFailures(badEndsOf(run.document, prepared.scenario))
+        : badEndFailures(badEnds),
     rank: () => 'leading',
     isPerRun: true,
-    skippedBy: [...NO_FAULTS, OWN_CHECKS, [NO_THRESHOLDS[0], 'survive', 'simulate']],
+    skippedBy: [...NO_FAULTS, [OWN_CHECKS[0], 'lab'], [NO_THRESHOLDS[0], 'survive', 'simulate']],
   },
   unmeasuredLoss: {
     when: "A limit on lost writes is met in a run with split brain and no [client](#clients) on the old master's side.",

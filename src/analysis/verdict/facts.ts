@@ -12,6 +12,7 @@ import { lazy } from '../../util/memoize.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
+import type { BadEnd } from '../search/badEnds.ts';
 import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
@@ -26,6 +27,7 @@ export interface KnownFacts {
   readonly requirements?: readonly Requirement[];
   readonly requiresRestarts?: boolean | undefined;
   readonly unboundedFigures?: readonly string[];
+  readonly badEnds?: readonly BadEnd[] | undefined;
   readonly unmeasuredMasters?: readonly string[];
   readonly scriptAssumptions?: readonly string[];
   readonly podRestarts?: readonly PodRestart[];

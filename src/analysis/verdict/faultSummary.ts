@@ -10,7 +10,6 @@ import {
 import { plainFaultText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import { isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
 import { outcomeOfCheck } from '../search/checkAdvice.ts';
@@ -18,7 +17,7 @@ import { isNamedFaultRun } from '../search/namedFaultRuns.ts';
 import type { SearchFinding } from '../search/search.ts';
 import type { SearchPlan } from '../search/searchPlan.ts';
 import type { Counterexample } from '../search/searchTasks.ts';
-import { BROKEN_CLUSTER, problemWithoutFaults } from './brokenCluster.ts';
+import { brokenClusterText } from './brokenCluster.ts';
 import { percentileText } from './measuredValues.ts';
 
 const HOST_STATES: Readonly<Record<string, string>> = { 'power-off': 'is down', isolate: 'is partitioned' };
@@ -110,16 +109,6 @@ export const failedWorstFirst = (findings: readonly SearchFinding[]): SearchFind
   findings
     .filter(({ verdict }) => verdict === 'falsified')
     .sort((a, b) => outcomeRankOf(outcomeOfCheck(a.check)) - outcomeRankOf(outcomeOfCheck(b.check)));
-
-/** For a failed test: what is wrong without any fault, as a clause. Null if nothing is. */
-export function brokenClusterText({ space }: SearchPlan): string | null {
-  if (space.kind === 'clusters') return null;
-  const { scenario } = space.base;
-  const [failedStart] = startFailuresOf(scenario.deployment);
-  if (failedStart !== undefined) return failedStart.text.slice(0, -1);
-  const problem = problemWithoutFaults(scenario);
-  return problem && `${BROKEN_CLUSTER}: ${problem}`;
-}
 
 /** What went wrong and under which fault, without a capital or a full stop. */
 export function failureText(finding: SearchFinding, plan: SearchPlan): string {

@@ -41,14 +41,14 @@ export interface JudgedTest extends DeploymentTest {
   readonly splitVote: SplitVote | null;
 }
 
+const passesBuiltInChecks = ({ summary }: Pick<RecordedSearch, 'summary'>): boolean =>
+  summary.findings.every(({ verdict, check }) => verdict !== 'falsified' || check.requirement !== null);
+
 /** In a cluster that fails a built-in check, the operations would mostly show that defect again. */
 function operationsOf(prepared: PreparedRun, { plan, summary }: RecordedSearch): OperationResults | null {
   const { space, seed, requiresRestarts } = plan;
-  const isSound = summary.findings.every(
-    ({ verdict, check }) => verdict !== 'falsified' || check.requirement !== null,
-  );
   if (summary.interrupted || startFailuresOf(prepared.scenario.deployment).length > 0) return null;
-  if (!requiresRestarts && !(space.kind === 'single' && isSound)) return null;
+  if (!requiresRestarts && !(space.kind === 'single' && passesBuiltInChecks({ summary }))) return null;
   return runOperations(prepared, seed, { failovers: space.kind === 'single' ? failoversIn(space) : [] });
 }
 
@@ -91,6 +91,7 @@ async function judgeTest(
     operations,
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
     unboundedFigures: summary.figures.unbounded,
+    badEnds: passesBuiltInChecks(test) ? summary.figures.badEnds : [],
     unmeasuredMasters: summary.unmeasuredMasters ?? [],
     scriptAssumptions: summary.scriptAssumptions,
     ownLibraries,

@@ -1,18 +1,28 @@
-/** Keeps a run that meets the thresholds of `--require` from passing plainly if it ends without its data or without writes. */
+/** Keeps a run that ends in a bad state from passing plainly, although it meets its checks and thresholds. */
 
-import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
-import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
-import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
-import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
+import { capitalize } from '../../util/text/format.ts';
+import type { BadEnd } from '../search/badEnds.ts';
 
-/** A second master or a lagging replica is left out, because a fault that never ends leaves one in any cluster. */
-export function uncoveredFailures(document: RunDocument, scenario: Scenario): KnownFailure[] {
-  const { outcome } = worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario)) ?? {};
-  if (outcome !== 'writes-stop' && (outcome !== 'data-lost' || allowsDataLoss(scenario.deployment)))
-    return [];
-  const what = outcome === 'writes-stop' ? 'the outage' : 'the loss of data';
-  const text = `No threshold covers ${what} with seed ${document.seed}.`;
-  return [{ source: 'run', code: outcome, outcome, text }];
+const SUBJECTS: Partial<Record<BadOutcome, string>> = {
+  'writes-stop': 'the outage',
+  'data-lost': 'the loss of data',
+};
+
+/** For `run`, whose report describes the state itself. */
+export function uncoveredFailures(ends: readonly BadEnd[]): KnownFailure[] {
+  return ends.slice(0, 1).map(({ outcome, seed }) => {
+    const text = `No threshold covers ${SUBJECTS[outcome] ?? 'the state at the end'} with seed ${seed}.`;
+    return { source: 'run', code: outcome, outcome, text };
+  });
+}
+
+export function badEndFailures(ends: readonly BadEnd[]): KnownFailure[] {
+  return ends.map(({ outcome, text, seed }) => ({
+    source: 'run',
+    code: outcome,
+    outcome,
+    text: `${capitalize(text)} (seed ${seed}).`,
+  }));
 }

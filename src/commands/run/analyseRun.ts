@@ -1,6 +1,7 @@
 /** Runs the analyses whose results the report of one run shows, and decides on its footer. */
 
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
+import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
 import { findWorkingFailover, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
 import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
@@ -13,7 +14,6 @@ import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
 import { replay } from '../../analysis/explain/fixes/replay.ts';
 import { adviseOnRun } from '../../analysis/repair/adviseOnRun.ts';
 import { withReplayedFix } from '../../analysis/repair/replayFileFix.ts';
-import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';

@@ -1,10 +1,10 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
+import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
-import { problemWithoutFaults } from '../../analysis/verdict/brokenCluster.ts';
 import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';

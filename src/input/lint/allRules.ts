@@ -3,6 +3,7 @@
 import type { LintRule } from './rule.ts';
 import { aclTooWide } from './rules/aclTooWide.ts';
 import { addressNotFixed } from './rules/addressNotFixed.ts';
+import { announcedHostnameRejected } from './rules/announcedHostnameRejected.ts';
 import { backlogSmall } from './rules/backlogSmall.ts';
 import { badDirective } from './rules/badDirective.ts';
 import { clientDefaults } from './rules/clientDefaults.ts';
@@ -108,6 +109,7 @@ export const FILE_RULES: readonly LintRule[] = [
   dataFolderShared,
   passwordsDiffer,
   replicaUnusable,
+  announcedHostnameRejected,
   sentinelConfigShared,
   sentinelsAnnounceWrongAddress,
   clientNotFollowing,

@@ -79,6 +79,8 @@ export interface LintContext {
   readonly workloadPlaces?: ReadonlyMap<string, Position>;
   /** The bandwidths that a scenario gives to single links. */
   readonly overridesBytesPerSecond?: readonly number[];
+  /** What `run` loads. Null if it refuses the input. */
+  readonly prepareTarget?: () => PreparedRun | null;
   /** The failover test with a client behind each proxy. Null without proxies, or if the deployment cannot run. */
   readonly prepareProxyTest?: () => PreparedRun | null;
 }

@@ -31,7 +31,7 @@ function writersOf(cluster: Cluster, server: string): ClientPlan[] {
   });
 }
 
-function canReach(cluster: Cluster, client: string, server: string): boolean {
+export function canReach(cluster: Cluster, client: string, server: string): boolean {
   const { network } = cluster.world;
   const delivers = (from: number, to: number): boolean =>
     isOpen(network, from, to) && pathOf(network, from, to).lossPerMillion < TOTAL_LOSS_PER_MILLION;

@@ -8,12 +8,8 @@ import { OUTCOME_TEXTS, type StatedOutcome, worstFirst } from '../../domain/verd
 import { hasExtraMaster, healthProblemsOf } from './clusterHealth.ts';
 import { describeHealthProblem } from './finalState.ts';
 
-/** Undefined if the run has at most lost some writes, or had write downtime that ended. */
-export function worstOutcomeOf(
-  run: RunDocument,
-  deployment: Deployment,
-  datasetKeys = 0,
-): StatedOutcome | undefined {
+/** The worst first. Empty if the run has at most lost some writes, or had write downtime that ended. */
+export function badOutcomesOf(run: RunDocument, deployment: Deployment, datasetKeys = 0): StatedOutcome[] {
   const found: StatedOutcome[] = [];
   const loss = lostDatasetText(run, deployment, datasetKeys);
   if (loss !== null) found.push({ outcome: 'data-lost', text: `${OUTCOME_TEXTS['data-lost']}: ${loss}` });
@@ -26,5 +22,8 @@ export function worstOutcomeOf(
     if (['out-of-sync', 'lagging', 'follows-replica'].includes(problem.code))
       found.push({ outcome: 'never-in-sync', text });
   }
-  return worstFirst(found)[0];
+  return worstFirst(found);
 }
+
+export const worstOutcomeOf = (...args: Parameters<typeof badOutcomesOf>): StatedOutcome | undefined =>
+  badOutcomesOf(...args)[0];

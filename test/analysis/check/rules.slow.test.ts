@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { withLintRulesTable } from '../../../scripts/generate/check/lintRulesTable.ts';
-import { LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
+import { DEFECT_RULES, LINT_RULES } from '../../../src/analysis/check/checkRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { runRules } from '../../../src/input/lint/runRules.ts';
@@ -14,8 +14,8 @@ import { writeFiles } from '../../support/inputFiles.ts';
 import { POD_RULE_TABLE } from './podRuleTable.ts';
 import { RULE_TABLE, withChanges } from './ruleTable.ts';
 
-function rulesFor(changes: readonly string[]): readonly string[] {
-  const { findings } = runRules(loadLintContext(writeFiles(withChanges(changes)), {}), LINT_RULES);
+function rulesFor(changes: readonly string[], rules = DEFECT_RULES): readonly string[] {
+  const { findings } = runRules(loadLintContext(writeFiles(withChanges(changes)), {}), rules);
   return findings.map(({ rule }) => rule.id);
 }
 
@@ -52,7 +52,12 @@ describe.each(Object.entries(RULE_TABLE.rules))('%s', (id, { yes, no, played }) 
   });
 
   test(`does not apply: ${no.join('; ')}`, () => {
-    expect(rulesFor(no)).not.toContain(id);
+    expect(
+      rulesFor(
+        no,
+        LINT_RULES.filter((rule) => rule.id === id),
+      ),
+    ).not.toContain(id);
   });
 });
 

@@ -231,6 +231,14 @@ rules:
     played: "r1 and r2 crash and restart after 30 s"
     yes: ["r3/redis.conf: 10.9.0.11 → 10.9.0.12"]
     no: ["r3/redis.conf: + replica-announce-ip 10.9.0.13"]
+  announced-hostname-rejected:
+    played: "r1 and r2 crash and restart after 30 s"
+    yes: ["r3/redis.conf: + replica-announce-ip r3"]
+    also: ["s3/sentinel.conf: + sentinel announce-ip s3"]
+    no: ["r1/redis.conf: + replica-announce-ip r1"]
+  failover-test-fails:
+    yes: ["r2/redis.conf: + maxclients 1", "r3/redis.conf: + maxclients 1"]
+    no: ["r2/redis.conf: + maxclients 200"]
   sentinel-config-shared:
     played: "s3 and r1 crash and restart after 30 s"
     yes: ["compose.yaml: ./s2:/data → ./s1:/data"]

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import { problemWithoutFaults } from '../../../src/analysis/verdict/brokenCluster.ts';
+import { problemWithoutFaults } from '../../../src/analysis/check/problemWithoutFaults.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { runCli } from '../../support/cli.ts';

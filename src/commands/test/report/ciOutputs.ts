@@ -13,6 +13,7 @@ import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { TestRequest } from '../arguments.ts';
 import type { ExplainedTest } from '../explainTest.ts';
@@ -152,6 +153,17 @@ function testCase(
   return { name, status: 'failed', message: failureMessage(finding), details };
 }
 
+/** A check that has held so far could fail in a run that was left out. */
+function asInterrupted(cases: readonly JunitCase[], runs: number): JunitCase[] {
+  const message = `interrupted after ${pluralize(runs, 'run')}`;
+  return [
+    ...cases.map(
+      (each): JunitCase => (each.status === 'passed' ? { ...each, status: 'skipped', message } : each),
+    ),
+    { name: 'the test runs to its end', status: 'failed', message, details: '' },
+  ];
+}
+
 /** A JUnit report with one test case per check, and one for each reason of a WARN. */
 export function testJunit(
   { summary: search, verdict, saved, knownFailures, advice, operations }: ExplainedTest,
@@ -174,7 +186,8 @@ export function testJunit(
       message: inconclusiveText(search),
       details: '',
     });
-  return junitXml('sentinelsim test', target, [...cases, ...warnings]);
+  const all = [...cases, ...warnings];
+  return junitXml('sentinelsim test', target, search.interrupted ? asInterrupted(all, search.runs) : all);
 }
 
 /** One `::error` line for GitHub Actions per failed check, or one `::warning` for each reason of a WARN. */

@@ -3,14 +3,10 @@
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { brokenClusterText } from '../../../analysis/verdict/brokenCluster.ts';
 import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
 import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
-import {
-  brokenClusterText,
-  failedWorstFirst,
-  failureText,
-  faultSummary,
-} from '../../../analysis/verdict/faultSummary.ts';
+import { failedWorstFirst, failureText, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';

@@ -190,21 +190,23 @@ function splitVoteRow(splitVote: SplitVote): Row {
 }
 
 function replicationRow({ search, deployment }: SubjectFacts, isBrief: boolean): Row {
-  const { partialResyncs, fullResyncs, mainFullResync, lostLoad } = search.figures;
+  const { partialResyncs, fullResyncs, mainFullResync, lostLoad, badEnds = [] } = search.figures;
   const recovery = findingNamed(search, 'comes-back');
   const isStuck = recovery?.verdict === 'falsified';
+  const endsUnsynced =
+    isStuck || badEnds.some(({ outcome }) => ['never-in-sync', 'two-masters'].includes(outcome));
   const hasResynced = partialResyncs + fullResyncs > 0;
   const isAvoidable = mainFullResync !== undefined && /limit|backlog|timeout/.test(mainFullResync.cause);
   const count = hasResynced ? resyncCountText(partialResyncs, fullResyncs) : 'no run had a resync';
   const syncTime = recovery?.worst && `slowest recovery took ${durationCell(recovery.worst.value)}`;
-  const end = isStuck ? 'some runs do not end in sync' : syncTime;
+  const end = endsUnsynced ? 'some runs do not end in sync' : syncTime;
   const showsReason = mainFullResync !== undefined && (isAvoidable || (!isBrief && lostLoad !== null));
   return {
-    mark: isStuck ? '✗' : !hasResynced ? '·' : isAvoidable ? '!' : '✓',
+    mark: isStuck ? '✗' : endsUnsynced || isAvoidable ? '!' : hasResynced ? '✓' : '·',
     label: 'Replication',
     setting: settingText(deployment.redis.map(({ config }) => formatBytes(config.replBacklogSizeBytes))),
     texts: [
-      isBrief && syncTime && !isStuck ? syncTime : count + (end ? `; ${end}` : ''),
+      isBrief && syncTime && !endsUnsynced ? syncTime : count + (end ? `; ${end}` : ''),
       ...(showsReason ? [`a full resync of ${fullResyncText(mainFullResync)}`] : []),
       ...(lostLoad?.bytes ? [`lost load in the worst run: ${lostLoadText(lostLoad)}`] : []),
     ],
