@@ -141,6 +141,14 @@ test('only the table of evidence imports a source of warnings', () => {
   for (const name of [...names, 'notCheckedOf']) expect(importersOf(name), name).toEqual([table]);
 });
 
+test('no command, and nothing else above the analyses, makes a warning of its own', () => {
+  const makers = sources.filter((file) =>
+    /\bsource: '(check|library|snapshot|run|input)'/.test(textOf(file)),
+  );
+  expect(makers).toContain('src/analysis/verdict/evidence.ts');
+  expect(makers.filter((file) => layerOf(file) < LAYERS.indexOf('src/analysis'))).toEqual([]);
+});
+
 test('models/ imports no package', () => {
   const specifiers = sources.filter((file) => file.startsWith('models/')).flatMap(specifiersIn);
   expect(specifiers.filter((specifier) => !specifier.startsWith('.'))).toEqual([]);

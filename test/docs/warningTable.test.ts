@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EVIDENCE, ROWS } from '../../src/analysis/verdict/evidence.ts';
+import { COMMAND_EVIDENCE, EVIDENCE, ROWS } from '../../src/analysis/verdict/evidence.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
 const PAGE = new URL('../../docs/reference/checks.md', import.meta.url);
@@ -12,6 +12,7 @@ test('the manual lists the rows of the table of evidence', () => {
     '| when | left out by |',
     '|---|---|',
     ...ROWS.map(({ when, skippedBy }) => `| ${when} | ${skippedBy.map(skipText).join('; ')} |`),
+    ...Object.values(COMMAND_EVIDENCE).map(({ when }) => `| ${when} | all others |`),
     '',
     ...reasons.map((reason, index) => `${index + 1}. ${reason}`),
   ];

@@ -3,6 +3,7 @@
 import { notCheckedOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { capitalize } from '../../util/text/format.ts';
 import { badEndsOf } from '../search/badEnds.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
 import { unboundedFailures } from '../search/unboundedFigures.ts';
@@ -172,6 +173,33 @@ export const EVIDENCE = {
     skippedBy: [OWN_FINDINGS],
   },
 } satisfies Record<string, Row>;
+
+const shownByRun = (code: string, text: string): KnownFailure => ({ source: 'run', code, text });
+
+/** The rows about one command's own question. Only that command has their facts, so it calls them itself. */
+export const COMMAND_EVIDENCE = {
+  noBaseline: {
+    when: '`test --baseline` has no baseline to compare with, unless this is the first deployment.',
+    warn: (reason: string) => shownByRun('no-baseline', `The change was not compared: ${reason}`),
+  },
+  falseStatement: {
+    when: '`rehearse` finds a checklist item or a claim false.',
+    warn: (statement: string) => shownByRun('false-statement', statement),
+  },
+  failedTest: {
+    when: '`explore` leads with a variant that fails a check of `test`.',
+    warn: (failure: string, code = 'test-fails') => shownByRun(code, `${capitalize(failure)}.`),
+  },
+  unmeasuredThreshold: {
+    when: '`explore` leads with a variant on which `test` cannot measure a threshold.',
+    warn: (threshold: string) =>
+      shownByRun('test-inconclusive', `sentinelsim test cannot measure "${threshold}".`),
+  },
+  timelineNotRun: {
+    when: "`explore` cannot run the scenario's timeline.",
+    warn: (error: string) => shownByRun('timeline-not-run', error),
+  },
+};
 
 export const ROWS: readonly Row[] = Object.values(EVIDENCE);
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);

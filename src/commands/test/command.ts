@@ -37,7 +37,7 @@ import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { pluralize } from '../../util/text/format.ts';
-import { createPaint } from '../../util/text/terminalColours.ts';
+import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
 import type { TestRequest } from './arguments.ts';
 import { baselineCommand } from './baseline/command.ts';
 import { changedRow } from './baseline/report.ts';
@@ -49,7 +49,12 @@ import { describeProperty } from './report/describeProperty.ts';
 import { explainWithProgress } from './report/progress.ts';
 import { inconclusiveText, speedText } from './report/reportLayout.ts';
 import { searchReportText } from './report/testReport.ts';
-import type { TestAlone } from './report/withoutBaseline.ts';
+import {
+  type MissingBaseline,
+  missingBaselineJson,
+  withBaselineNote,
+  withBaselineWarning,
+} from './report/withoutBaseline.ts';
 
 /** Runs the command and returns the exit status. */
 export async function testCommand(request: TestRequest, host: CommandHost): Promise<number> {
@@ -59,18 +64,10 @@ export async function testCommand(request: TestRequest, host: CommandHost): Prom
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
     return EXIT_OK;
   }
-  const testAlone: TestAlone = async (ownHost, warning) => {
-    const test = await runTest(request, ownHost);
-    if (warning === undefined) return reportTest(test, request, ownHost);
-    const verdict = test.verdict === 'PASS' ? 'WARN' : test.verdict;
-    return reportTest(
-      { ...test, verdict, knownFailures: [warning, ...test.knownFailures] },
-      request,
-      ownHost,
-    );
-  };
+  const testAlone = async (missing: MissingBaseline) =>
+    reportTest(withBaselineWarning(await runTest(request, host), missing), request, host, missing);
   if (request.baseline !== undefined) return baselineCommand(request, request.baseline, host, testAlone);
-  if (!request.watch) return testAlone(host);
+  if (!request.watch) return reportTest(await runTest(request, host), request, host);
   let previous: JudgedTest | undefined;
   await watchInputs(host, [request.out, request.junit ?? []].flat(), async () => {
     const tested = await runTest(request, host);
@@ -158,12 +155,13 @@ export async function reportTest(
   test: FinishedTest,
   request: TestRequest,
   { labFolder, output, interrupted }: CommandHost,
+  missing?: MissingBaseline,
 ): Promise<number> {
-  const { plan, summary, verdict, warnings } = test;
+  const { plan, summary, verdict } = test;
   if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, testAnnotations(test));
   if (summary.interrupted) printToStderr(output, `Interrupted after ${pluralize(summary.runs, 'run')}`);
-  printTest(test, request, linesLeftAfter(warnings, request.verbose), output);
+  printTest(test, request, output, missing);
   if (request.lab) {
     const { findingInputs } = await import('./labInputs.ts');
     const { openInLab } = await import('../lab/report/serveLab.ts');
@@ -172,34 +170,48 @@ export async function reportTest(
   return summary.interrupted ? EXIT_INTERRUPTED : exitStatusOf(verdict, request);
 }
 
-function printTest(test: ExplainedTest, request: TestRequest, maxLines: number, output: Output): void {
-  const { plan, summary: result, verdict, saved, knownFailures, advice } = test;
-  const paint = createPaint(output.colour);
+function printTest(
+  test: FinishedTest,
+  request: TestRequest,
+  output: Output,
+  missing?: MissingBaseline,
+): void {
   if (request.json) {
-    printText(output, JSON.stringify(testJson(test, request.target)));
-    printToStderr(output, speedText(result));
-  } else if (request.quiet) {
-    const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : '';
-    const { lines, rest } = headlineOf({ verdict, result: text, knownFailures }, paint);
-    if (verdict === 'INCONCLUSIVE' || verdictFields(verdict, knownFailures).knownFailures.length > 0)
-      printText(output, [...lines, ...knownAdviceLines(test), ...noteLines(rest)].join('\n'));
-    for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
-      printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
-    }
-    if (advice !== undefined) printText(output, adviceLines(advice).join('\n'));
-  } else if (plan.questions.length > 0) {
-    const next =
-      advice?.fixFlags || knownFailures.some(isStartFailure)
-        ? suggestedArgs('check', request, advice?.fixFlags ?? [])
-        : plan.space.kind === 'single'
-          ? suggestedArgs('survive', request, clientArgs(request))
-          : continueCommandArgs(request, result);
-    printText(output, deploymentReportText({ ...test, next, maxLines }, paint));
-  } else {
-    const next = continueCommandArgs(request, result);
-    const context = { ...test, next, maxLines, skipped: skippedProperties(request, plan) };
-    printText(output, searchReportText(context, paint));
+    const baseline = missing && missingBaselineJson(missing);
+    printText(output, JSON.stringify({ ...testJson(test, request.target), baseline }));
+    printToStderr(output, speedText(test.summary));
+    return;
   }
+  const paint = createPaint(output.colour && !request.md);
+  const parts = request.quiet ? quietLines(test, paint) : [reportText(test, request, paint).trimEnd()];
+  const all = missing ? withBaselineNote(parts, missing, request) : parts;
+  if (all.length > 0) printText(output, all.join('\n'));
+}
+
+function quietLines(test: ExplainedTest, paint: Paint): string[] {
+  const { plan, summary, verdict, saved, knownFailures, advice } = test;
+  const result = verdict === 'INCONCLUSIVE' ? inconclusiveText(summary) : '';
+  const { lines, rest } = headlineOf({ verdict, result, knownFailures }, paint);
+  const hasHeadline =
+    verdict === 'INCONCLUSIVE' || verdictFields(verdict, knownFailures).knownFailures.length > 0;
+  const failed = saved.filter(({ finding }) => finding.verdict === 'falsified');
+  return [
+    ...(hasHeadline ? [...lines, ...knownAdviceLines(test), ...noteLines(rest)] : []),
+    ...failed.flatMap((each) => counterexampleLines(each, plan, paint, advice)),
+    ...(advice ? adviceLines(advice) : []),
+  ];
+}
+
+function reportText(test: FinishedTest, request: TestRequest, paint: Paint): string {
+  const { plan, summary, knownFailures, advice } = test;
+  const maxLines = linesLeftAfter(test.warnings, request.verbose);
+  let next = continueCommandArgs(request, summary);
+  if (plan.questions.length === 0)
+    return searchReportText({ ...test, next, maxLines, skipped: skippedProperties(request, plan) }, paint);
+  if (advice?.fixFlags || knownFailures.some(isStartFailure))
+    next = suggestedArgs('check', request, advice?.fixFlags ?? []);
+  else if (plan.space.kind === 'single') next = suggestedArgs('survive', request, clientArgs(request));
+  return deploymentReportText({ ...test, next, maxLines }, paint);
 }
 
 /**

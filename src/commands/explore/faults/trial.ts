@@ -3,7 +3,7 @@
 import { defaultNamedFaultSeeds } from '../../../analysis/search/namedFaultRuns.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
+import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { type DeploymentTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/adviceText.ts';
@@ -13,7 +13,6 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
-import { capitalize } from '../../../util/text/format.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 
@@ -130,9 +129,9 @@ export async function runTrial(
     const libraries = await interruptibly(() =>
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),
     );
-    const text = `${capitalize(failureText(failed, plan))}.`;
+    const warning = COMMAND_EVIDENCE.failedTest.warn(failureText(failed, plan), failed.check.name);
     const advice = await diagnosisTexts(prepared, results[0]!, setupOf(plan.seed));
-    return [{ source: 'run', code: failed.check.name, text, ...advice }, ...others, ...libraries];
+    return [{ ...warning, ...advice }, ...others, ...libraries];
   };
   const isCutShort = !isTimeline && unmetFindings.some(({ tally }) => tally.violations > 0);
   return {

@@ -1,5 +1,6 @@
 /** The verdict of a yearly study: whether some variant meets the requirements, and each compared target does. */
 
+import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
 import {
   type CheckStatus,
   decideVerdict,
@@ -7,7 +8,6 @@ import {
   type KnownFailure,
   type Verdict,
 } from '../../../domain/verdict/verdict.ts';
-import { capitalize } from '../../../util/text/format.ts';
 import { titleOf } from '../shared/settingValues.ts';
 import type { Answer } from '../shared/studyResult.ts';
 import { comparedVariantsOf } from './comparedTargets.ts';
@@ -37,18 +37,13 @@ export function studyVerdictOf(
 export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<KnownFailure[]> {
   const leading = new Set([...comparedVariantsOf(stats), stats.best ?? stats.bestOf(stats.candidates)]);
   const text = stats.study.timelineError;
-  const failures: KnownFailure[] = text ? [{ source: 'run', code: 'timeline-not-run', text }] : [];
+  const failures: KnownFailure[] = text ? [COMMAND_EVIDENCE.timelineNotRun.warn(text)] : [];
   for (const candidate of leading) {
     if (candidate?.test === undefined) continue;
     const { failure, advice, knownFailures } = candidate.test;
     const own = [...(await knownFailures())];
     if (failure !== null && !own.some(isStartFailure))
-      own.unshift({
-        source: 'run',
-        code: 'test-fails',
-        text: `${capitalize(failure)}.`,
-        ...(await advice?.()),
-      });
+      own.unshift({ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) });
     const lead = stats.study.isComparison ? `“${titleOf(candidate.variant, stats.study.varied)}”: ` : '';
     failures.push(...own.map((each) => ({ ...each, text: lead + each.text })));
   }

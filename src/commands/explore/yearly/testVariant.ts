@@ -1,5 +1,6 @@
 /** Runs `test` on a variant of a yearly study, which by itself applies a threshold only to a master crash. */
 
+import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
 import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/adviceText.ts';
@@ -57,8 +58,7 @@ export async function testVariant(
   const [failed] = failedWorstFirst(summary.findings);
   const unmeasured = summary.findings.flatMap(({ check, verdict }): KnownFailure[] => {
     if (failed !== undefined || check.requirement === null || verdict !== 'not tested') return [];
-    const text = `sentinelsim test cannot measure "${check.name}".`;
-    return [{ source: 'run', code: 'test-inconclusive', text }];
+    return [COMMAND_EVIDENCE.unmeasuredThreshold.warn(check.name)];
   });
   const missed = summary.findings.find(
     ({ verdict, check, atPercentile }) =>

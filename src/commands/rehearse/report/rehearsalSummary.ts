@@ -4,9 +4,9 @@
  */
 
 import { basename } from 'node:path';
+import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
 import { assumptionItems } from '../../../cli/footer.ts';
 import { knownFailureTexts } from '../../../cli/screen.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { CheckedStatement } from '../checklist/answerChecklist.ts';
@@ -64,7 +64,7 @@ export function rehearsalVerdictOf(report: RehearsalReport): Verdict {
   }));
   const statements = [...failedChecklistItems(report), ...report.claims];
   return decideVerdict(checks, [
-    ...statements.map(({ text }): KnownFailure => ({ source: 'run', code: 'false-statement', text })),
+    ...statements.map(({ text }) => COMMAND_EVIDENCE.falseStatement.warn(text)),
     ...report.notChecked,
   ]);
 }

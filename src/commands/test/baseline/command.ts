@@ -39,7 +39,7 @@ import type { TestRequest } from '../arguments.ts';
 import { testJson } from '../report/ciOutputs.ts';
 import { explainWithProgress } from '../report/progress.ts';
 import { inconclusiveText } from '../report/reportLayout.ts';
-import { type TestAlone, withoutBaseline } from '../report/withoutBaseline.ts';
+import type { MissingBaseline } from '../report/withoutBaseline.ts';
 import { acceptanceOf } from './acceptance.ts';
 import { isCutShort } from './compareTests.ts';
 import { type Difference, isNew } from './differences.ts';
@@ -114,14 +114,14 @@ export async function baselineCommand(
   request: TestRequest,
   name: string,
   host: CommandHost,
-  testAlone: TestAlone,
+  testAlone: (missing: MissingBaseline) => Promise<number>,
 ): Promise<number> {
   const target = await interruptibly(() => loadTarget(request));
   return withBaseline(request, name, target, (baseline) => {
     if ('old' in baseline) return compare(request, name, target, baseline, host);
     const unpaired = target.files.map((file) => [file, ''] as const);
     const acceptance = baseline.isFirstDeployment ? null : acceptanceOf(unpaired, [], request.accept);
-    return withoutBaseline(request, name, baseline.reason, acceptance, host, testAlone);
+    return testAlone({ path: name, reason: baseline.reason, acceptance });
   });
 }
 

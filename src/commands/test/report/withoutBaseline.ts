@@ -1,61 +1,52 @@
-/** Tests the target alone, if the baseline has no deployment or does not load, and says so in the report. */
+/** What the report of a test adds if the baseline has no deployment or does not load. */
 
-import type { CommandHost } from '../../../cli/command.ts';
-import { printText } from '../../../cli/printing.ts';
+import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
+import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { labelledText } from '../../../cli/screen.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { escapeMarkdown } from '../../../util/text/escapes.ts';
 import type { TestRequest } from '../arguments.ts';
 
-export type TestAlone = (host: CommandHost, warning?: KnownFailure) => Promise<number>;
+export interface MissingBaseline {
+  readonly path: string;
+  /** A clause about the baseline. */
+  readonly reason: string;
+  /** Null for a first deployment, which is no warning. */
+  readonly acceptance: { readonly id: string; readonly isAccepted: boolean } | null;
+}
 
-/** `reason` is a clause about the baseline. `acceptance` is null for a first deployment, which is no warning. */
-export async function withoutBaseline(
-  { json, md }: TestRequest,
-  path: string,
-  reason: string,
-  acceptance: { readonly id: string; readonly isAccepted: boolean } | null,
-  host: CommandHost,
-  testAlone: TestAlone,
-): Promise<number> {
-  const { output } = host;
-  const why = `${path} is no baseline, because ${reason}.`;
-  const warning: KnownFailure | undefined =
-    acceptance?.isAccepted === false
-      ? { source: 'run', code: 'no-baseline', text: `The change was not compared: ${why}` }
-      : undefined;
-  const note = `The target was tested alone. ${why}${warning ? ` To accept that for this version, pass --accept ${acceptance!.id}.` : ''}`;
-  if (!json && !md) {
-    const status = await testAlone(host, warning);
-    printText(output, labelledText('Baseline', note).join('\n'));
-    return status;
-  }
-  let report = '';
-  const write = (text: string): boolean => {
-    report += text;
-    return true;
-  };
-  const status = await testAlone(
-    {
-      ...host,
-      output: { ...output, colour: false, out: Object.create(output.out, { write: { value: write } }) },
-    },
-    warning,
-  );
-  const baseline = {
-    path,
+const reasonText = ({ path, reason }: MissingBaseline): string =>
+  `${path} is no baseline, because ${reason}.`;
+
+function noteOf(missing: MissingBaseline): string {
+  const note = `The target was tested alone. ${reasonText(missing)}`;
+  if (missing.acceptance?.isAccepted !== false) return note;
+  return `${note} To accept that for this version, pass --accept ${missing.acceptance.id}.`;
+}
+
+export function withBaselineWarning<Test extends JudgedTest>(test: Test, missing: MissingBaseline): Test {
+  if (missing.acceptance?.isAccepted !== false) return test;
+  const knownFailures = [COMMAND_EVIDENCE.noBaseline.warn(reasonText(missing)), ...test.knownFailures];
+  return { ...test, verdict: test.verdict === 'PASS' ? 'WARN' : test.verdict, knownFailures };
+}
+
+export function missingBaselineJson(missing: MissingBaseline): object {
+  const changeId = missing.acceptance?.id ?? null;
+  return {
+    path: missing.path,
     runs: 0,
-    notCompared: note,
-    changeId: acceptance?.id ?? null,
+    notCompared: noteOf(missing),
+    changeId,
     differences: [],
     changedLines: [],
   };
+}
+
+export function withBaselineNote(
+  parts: readonly string[],
+  missing: MissingBaseline,
+  { md }: TestRequest,
+): string[] {
+  if (!md) return [...parts, labelledText('Baseline', noteOf(missing)).join('\n')];
   // An indented block keeps any text of the report from being read as Markdown.
-  printText(
-    output,
-    json
-      ? JSON.stringify({ ...JSON.parse(report), baseline })
-      : `${escapeMarkdown(note)}\n\n${report.trimEnd().replace(/^/gm, '    ')}`,
-  );
-  return status;
+  return [`${escapeMarkdown(noteOf(missing))}\n\n${parts.join('\n').trimEnd().replace(/^/gm, '    ')}`];
 }
