@@ -9,8 +9,11 @@ import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
+import { partCauseText } from '../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../simulation/conditions/writeConditions.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
-import { asLowerBound, capitalize, capitalizeWord, formatList, pluralize } from '../util/text/format.ts';
+import { asLowerBound, capitalize, formatList, pluralize } from '../util/text/format.ts';
+import { asSentence } from './causeAndFix.ts';
 import { LABEL_WIDTH } from './footer.ts';
 import { fileText } from './positionText.ts';
 import { labelledText } from './screen.ts';
@@ -69,19 +72,15 @@ function causeText({
   seeksCause,
 }: Diagnosis & Partial<FailureAdvice>): string | undefined {
   const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
-  const asClause = (cause: string) =>
-    cause === downtimeCause?.text
-      ? `the longest part of the downtime (${durationCell(downtimeCause.ms)}) is ${cause}`
-      : cause;
-  const repaired = repairs.flatMap(({ cause, at }) =>
-    cause === null ? [] : asClause(cause) + placeText(at),
-  );
+
+  const repaired = repairs.flatMap(({ cause, at }) => (cause === null ? [] : cause + placeText(at)));
   const isShown = suspect?.evidence !== null;
   // What still fails the test matters more than what was repaired.
   const shown = [...new Set([...(isShown ? remaining : []), ...repaired])].join('; ');
   const suspicion = isShown ? '' : `Likely: ${remaining.join('; ')}`;
   if (shown !== '') return isShown ? shown : `${shown}. Not confirmed by a replay: ${remaining.join('; ')}`;
-  if (downtimeCause !== null && isShown) return asClause(downtimeCause.text);
+  if (downtimeCause !== null && isShown)
+    return `for ${durationCell(downtimeCause.ms)} of the downtime, ${partCauseText(downtimeCause)}`;
   if (!isShown) return `None was confirmed by a replay. ${suspicion}`;
   if (outageCause !== undefined) return outageCause;
   return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
@@ -91,7 +90,8 @@ function fixText(
   { repairs = [], result = null, searchRuns = 0, suspect, downtimeCause }: Diagnosis & Partial<FailureAdvice>,
   placementFix?: string,
 ): string {
-  const remedy = downtimeCause?.remedy ? ` Not tried: ${capitalize(downtimeCause.remedy)}.` : '';
+  const advice = downtimeCause && conditionNamed(downtimeCause.condition).remedy;
+  const remedy = advice ? ` Not tried: ${capitalize(advice)}.` : '';
   const evidence = evidenceText(suspect);
   // Advice on the placement is a guess, so it is left out once replays have shown a cause.
   const texts = [
@@ -134,8 +134,6 @@ function fixText(
 function versionText({ parts: [part], cured, replayed }: NonNullable<FailureAdvice['version']>): string {
   return `${part!.cause}, and ${cured} of ${replayed} failing runs pass ${part!.ideal!.condition}. ${part!.text}.`;
 }
-
-const asSentence = (clause: string): string => capitalizeWord(clause).replace(/\.?$/, '.');
 
 /** The cause and the fix of a failed test that a command reports as a known failure. */
 export async function diagnosisTexts(

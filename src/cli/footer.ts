@@ -228,3 +228,18 @@ export function nextRow(next: readonly string[]): string[] {
   }
   return withLabelColumn('Next', lines, LABEL_WIDTH);
 }
+
+/** A footer with one line of assumptions. `alsoAssumes` begins with the one that is always shown. */
+export function shortFooterLines({ assumptions, alsoAssumes = [], dependence, next }: Footer): string[] {
+  const main = [
+    serverText(assumptions),
+    ...clientItems(assumptions.clients, true),
+    ...workloadItems(assumptions, true),
+  ];
+  const rowOf = (items: readonly string[]): string[] =>
+    labelledRow('Assumes', [...items, ...alsoAssumes.slice(0, 1), 'more with --verbose']);
+  const shown: string[] = [];
+  for (const item of main.map((each) => each.replace('no initial data or other load', 'no data')))
+    if (rowOf([...shown, item]).length === 1) shown.push(item);
+  return [...(dependence ? dependenceRow(dependence) : []), ...rowOf(shown), ...nextRow(next).slice(0, 1)];
+}

@@ -1,5 +1,7 @@
 /** The context that is needed to describe an event of a run, and queries on that context. */
+
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
+import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseVote } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
@@ -140,4 +142,18 @@ export function isFirstReport(context: EventContext, event: RunEvent, windowMs: 
     const subject = parseInstance(other.message);
     return subject.type === type && subject.host === host;
   });
+}
+
+/**
+ * Votes needed to become leader: a majority of the master's Sentinels, and at least the quorum (S-ELECT-2).
+ */
+export function configuredVotesNeeded(
+  context: EventContext,
+  master = context.deployment?.sentinels[0]?.config.masters[0]?.name ?? '',
+): number {
+  const quorum = findMonitoredMaster(context, master)?.quorum ?? 0;
+  return Math.max(
+    majority(countMonitoringSentinels(context, master) || context.nodeLabels.sentinels.length),
+    quorum,
+  );
 }

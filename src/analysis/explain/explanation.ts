@@ -6,6 +6,7 @@
 import type { Question } from '../../domain/causes/questions.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
+import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { Effect, FigureName } from './fixes/figures.ts';
@@ -203,6 +204,8 @@ export interface TriedFix {
   readonly cause?: string;
   /** Where it fails: with a shorter or a longer fault, or with one server down. */
   readonly limit?: string;
+  /** The largest part of the downtime that it leaves, if that is long. */
+  readonly rest?: string;
   /** Set for what an operator can do during this incident. It does not prevent the next one. */
   readonly isImmediate?: true;
 }
@@ -226,6 +229,8 @@ export interface Explanation {
   readonly fixes?: readonly TriedFix[];
   /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
   readonly failedTries?: number;
+  /** Where the write downtime went. Only the command `explain` sets it, for a simulation with an outage. */
+  readonly breakdown?: DowntimeBreakdown;
   /** Only set for real evidence: the one note of `unknown` that is worth answering next. Null if there is none. */
   readonly question?: string | null;
   /** Only set for imported logs. */

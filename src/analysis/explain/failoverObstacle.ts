@@ -201,6 +201,8 @@ function noQuorumSummary(mostAgreed: SentinelObservation, { host, sdowns }: Inci
   if (knowsNoPeersOrReplicas(view))
     return `the Sentinels have not discovered the replicas or each other, which requires replies from ${host}`;
   const agreeing = agreeingCount(mostAgreed);
+  if (agreeing >= view.quorum)
+    return `${host} replied again before a Sentinel had counted the quorum of ${view.quorum}`;
   const markingAt = (t: number) => sdowns.filter(({ from, until }) => from <= t && (until ?? t) >= t).length;
   const marking = Math.max(...sdowns.map(({ from }) => markingAt(from)));
   return marking > agreeing && marking >= view.quorum

@@ -8,7 +8,6 @@ type Category =
   | 'settled:state'
   | 'open:symptom'
   | 'loss'
-  | 'worst-harm'
   | 'minor'
   | 'cannot-start'
   | 'outcome';
@@ -28,7 +27,7 @@ const ORDER: readonly (readonly Category[])[] = [
   ['no-failover'],
   // These follow their possible causes.
   ['outcome'],
-  ['worst-harm'],
+
   ['lost-writes', 'repeated-failovers'],
   ['waited', 'refused-writes'],
   ['failover'],
@@ -50,7 +49,7 @@ const writesOf = ({ numbers }: Step) => numbers.writes ?? 0;
 /** Returns the findings, most important first. Simulated failovers stay in order of time; outages go longest first. */
 export function rankFindings(findings: readonly Finding[], durationMs: number): Finding[] {
   const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
-  const hasWorseHarm = findings.some(({ kind, cause }) => kind === 'lost-writes' || cause !== undefined);
+  const hasWorseHarm = findings.some(({ kind }) => kind === 'lost-writes');
   // A loss matters more than the reason for the failover that led to it.
   const reasonsOfLosses = findings.flatMap(({ harm, diagnosis }) =>
     harm?.lostMs !== undefined && diagnosis?.candidates.length === 1 ? diagnosis.candidates : [],
@@ -65,7 +64,6 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     unknown,
     harm,
     outcome,
-    cause,
     lasting,
   }: Finding) => {
     if (outcome === 'cannot-start') return RANKS.get(outcome)!;
@@ -77,7 +75,7 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
     // A reply that names its cause says more than a symptom in a log that leaves several.
     if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return RANKS.get('open:symptom')!;
     if (kind === 'state' && causes.length === 1 && unknown.length === 0) return RANKS.get('settled:state')!;
-    if (cause !== undefined) return Math.min(RANKS.get(kind)!, RANKS.get('worst-harm')!);
+
     if (kind === 'no-failover' && until !== null && !lasting && hasWorseHarm && !replaced.has(subject))
       return RANKS.get('failover')!;
     // A master that was never replaced explains the other findings, even if it came back.

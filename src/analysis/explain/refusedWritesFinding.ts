@@ -4,12 +4,12 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunClient, RunEvent, RunReceived } from '../../domain/runResult/runDocument.ts';
-import { downtimeCauseOf } from '../../simulation/run/downtimeCause.ts';
 import { formatDowntime, formatMs, pluralize } from '../../util/text/format.ts';
 import { actionStep } from './downDetectionSteps.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { predictNextWrite } from './predictions.ts';
+import { staleClientMs } from './staleClient.ts';
 
 /**
  * The meaning of one kind of refusal, and the events that typically begin and end a period of such refusals.
@@ -196,10 +196,9 @@ function refusedWritesFinding(
   const length = (until ?? evidence.document.durationMs) - from;
   const texts = outageTextsOf(client);
   const how = writes === null ? texts.none : `had ${pluralize(writes, 'failed write')}`;
-  const { deployment } = evidence.context;
-  const cause = deployment && downtimeCauseOf(evidence.document, client, [from, from + length], deployment);
+  const staleMs = staleClientMs(evidence.document, [from, from + length]);
   // The error itself would point at the replicas.
-  const hidden = cause?.code === 'stale-client' && kinds.includes('NOREPLICAS') ? [cause] : [];
+  const hidden = staleMs > length / 2 && kinds.includes('NOREPLICAS') ? [staleMs] : [];
   return {
     kind: 'refused-writes',
     ...(until === null &&
@@ -212,7 +211,7 @@ function refusedWritesFinding(
     steps: sortSteps([
       ...withImportance('medium', causeSteps(evidence, client, kinds, period)),
       ...kinds.map((kind) => kindStep(evidence, client, kind, period, kinds.length === 1)),
-      ...hidden.map(({ ms }) =>
+      ...hidden.map((ms) =>
         step(null, client.name, `stays on the replaced master for ${formatDowntime(ms)}`, {
           because: 'it does not learn of the new master, which accepts writes meanwhile',
           importance: 'high',

@@ -1,7 +1,12 @@
 /** Explains what happened to the servers and their data: a lost data set, OOM kills, two masters and full resyncs. */
 
 import { lostDatasetText } from '../../domain/metrics/lostDataset.ts';
-import { FULL_RESYNC_REASONS, mainFullResyncOf, resyncLoopOf } from '../../domain/metrics/resyncs.ts';
+import {
+  FULL_RESYNC_REASONS,
+  fullResyncReasonOf,
+  mainFullResyncOf,
+  resyncLoopOf,
+} from '../../domain/metrics/resyncs.ts';
 import { eventsWithStartUp, type FullResync, type RunEvent } from '../../domain/runResult/runDocument.ts';
 import { placeSuffix } from '../../domain/verdict/notChecked.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
@@ -143,7 +148,8 @@ const REPEATING_CAUSES: readonly FullResync['cause'][] = [
 function resyncFindings({ document, context, run }: Evidence): Finding[] {
   const lastActionMs = document.actions.at(-1)?.t ?? 0;
   return [...groupBy(document.fullResyncs ?? [], ({ replica }) => replica)].map(([replica, resyncs]) => {
-    const { cause } = mainFullResyncOf(resyncs)!;
+    const main = mainFullResyncOf(resyncs)!;
+    const { cause } = main;
     const done = eventsOf(context, 'full-resync-done').find(
       ({ node, t }) => node === replica && t >= resyncs.at(-1)!.t,
     );
@@ -151,7 +157,10 @@ function resyncFindings({ document, context, run }: Evidence): Finding[] {
     // The master's reason for the first resync does not say why they repeat.
     const hasDiskError = eventsOf(context, 'disk-error').some(({ node }) => node === replica);
     const loopReason = hasDiskError ? 'it cannot write to its disk' : 'none lasts';
-    const reason = isLoop && !REPEATING_CAUSES.includes(cause) ? loopReason : FULL_RESYNC_REASONS[cause];
+    const reason =
+      isLoop && !REPEATING_CAUSES.includes(cause)
+        ? loopReason
+        : fullResyncReasonOf(main, document, context.deployment);
     const count = pluralize(resyncs.length, 'full resync');
     return {
       ...DEFAULTS,

@@ -8,7 +8,8 @@ import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/repair.ts';
 import { defectOf, fixWithoutRemark, type LintFinding, losesData } from '../../input/lint/runRules.ts';
-import type { DowntimeCause } from '../../simulation/run/downtimeCause.ts';
+import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
@@ -17,7 +18,6 @@ import { simulateCost } from '../check/simulateCost.ts';
 import { outcomeOfCheck } from '../search/checkAdvice.ts';
 import { lastingOutageCauseOf } from '../search/counterexampleCauses.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
-import { downtimeCauseOfRun } from '../verdict/downtimeReason.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
 import { type FoundCause, findDecidingVersion } from './findCause.ts';
@@ -49,7 +49,7 @@ export interface FailureAdvice {
   /** The rules with which `check` would advise undoing a repair, and what their outage costs in a run. */
   readonly objections: readonly { readonly rule: string; readonly simulated: string | null }[];
   /** The largest part of the outage, if only thresholds have failed, and one is on the downtime. */
-  readonly downtimeCause: DowntimeCause | null;
+  readonly downtimeCause: DowntimePart | null;
   readonly searchRuns: number;
   /** Null if `check` cannot write the repairs, or would not run this test. */
   readonly fixFlags: readonly string[] | null;
@@ -100,11 +100,11 @@ function findingBehind(
     );
 }
 
-function downtimeCauseIn({ summary }: RecordedSearch): DowntimeCause | null {
+function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
   const failed = summary.findings.filter(({ verdict }) => verdict === 'falsified');
   const run = failed.find(({ check }) => check.requirement?.expectation.kind === 'downtime')?.counterexample;
   return run && failed.every(({ check }) => check.requirement !== null)
-    ? downtimeCauseOfRun(run.prepared, run.seed)
+    ? (largestPartOfRun(run.prepared, run.seed) ?? null)
     : null;
 }
 
@@ -127,10 +127,10 @@ async function decidingVersionOf({ plan, summary }: RecordedSearch, base: Revisi
 const keepsData = ({ move, operations }: Repair): boolean =>
   move?.setting === 'appendonly' || operations.some((each) => each.do === 'keep-data');
 
-function alternativesTo({ move }: Repair, cause: DowntimeCause | null): string[] {
+function alternativesTo({ move }: Repair, cause: DowntimePart | null): string[] {
   const safer = saferAlternativeTo(move);
   if (safer === undefined) return [];
-  return cause === null ? [safer] : [cause.remedy || safer, 'raise the threshold'];
+  return cause === null ? [safer] : [conditionNamed(cause.condition).remedy ?? safer, 'raise the threshold'];
 }
 
 function objectionsTo(revision: Revision): FailureAdvice['objections'] {
@@ -192,7 +192,7 @@ function causeBehind(
   // A safety setting is no cause merely because its removal hides another.
   const hidesCause =
     downtimeCause !== null &&
-    downtimeCause.code !== 'min-replicas' &&
+    !conditionNamed(downtimeCause.condition).settings?.includes('min-replicas-to-write') &&
     saferAlternativeTo(plan.move) !== undefined;
   if (finding === undefined) return followsAnother || hidesCause ? { cause: null, at: plan.at } : plan;
   const isOwnFix = finding.isFixedByRepairs && finding.repairs.some(({ key }) => key === candidate.key);

@@ -1,165 +1,140 @@
-/** The cause of the worst harm of one run, from the replays with which `test` finds a cause, and its fixes. */
+/** The Cause of the gravest harm of one run, and its fixes. */
 
-import { applicationCredentials } from '../../domain/deployment/credentials.ts';
-import { nodeIn } from '../../domain/deployment/deployment.ts';
-import { isNeverServed, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { downtimeCauseOf } from '../../simulation/run/downtimeCause.ts';
-import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
-import { groupBy } from '../../util/sorted.ts';
-import { formatDowntime, formatList } from '../../util/text/format.ts';
-import { effectsText, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/fixes/figures.ts';
-import { FixSearch, type FoundFixes, type RunCause, worstHarmOf } from '../explain/fixes/findFixes.ts';
+import { capitalizeWord } from '../../util/text/format.ts';
+import type { PermanentProblem, TriedFix } from '../explain/explanation.ts';
+import { type FigureName, isSameHarm, LOSS_FIGURES } from '../explain/fixes/figures.ts';
+import { FixSearch } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
+import { notSimulated } from '../explain/fixes/fixText.ts';
+import { type Harm, harmsOf, isSerious } from '../explain/fixes/harms.ts';
 import type { Replay } from '../explain/fixes/replay.ts';
-import { withDeployment } from '../search/replayRun.ts';
-import { candidatesOf } from './findCause.ts';
-import { assumedVersionPartsOf, clientPartsOf } from './idealParts.ts';
-import { defectOfPart } from './remainingCause.ts';
-import { revisionOf } from './replayFileFix.ts';
+import { harmReasonOf, minorityFailoverReason } from './harmReasons.ts';
+import { type RunCause, replayedCause, suspectsOf, versionSuspectsOf } from './runSuspects.ts';
 
-interface Suspect {
-  readonly text: string;
-  readonly fix: string;
-  /** A phrase such as "with unlimited disk space". Undefined if the replay applies the fix itself. */
-  readonly condition: string | undefined;
-  readonly prepared: PreparedRun | null;
+export interface RunAdvice {
+  /** Undefined if the run has done no harm. */
+  readonly harm: Harm | undefined;
+  readonly breakdown: DowntimeBreakdown | null;
+  readonly cause: RunCause | undefined;
+  /** Set if `cause` is the given defect of the files. */
+  readonly isDefect?: true;
+  /** The reason for the next harm that could lead a report. */
+  readonly also: string | undefined;
+  /** The best first. Those against `harm` precede the others. */
+  readonly fixes: readonly TriedFix[];
+  /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
+  readonly failedTries: number;
 }
 
-/** A command that changes a setting, without its values, which can be secrets. Empty for any other action. */
-function settingCommandOf({ verb }: TimelineEntry): string {
-  const words = verb.do === 'command' ? verb.words : [];
-  const command = /^(?:(?:sentinel )?config set|sentinel set \S+|acl (?:set|del)user)/i.exec(
-    words.join(' '),
-  )?.[0];
-  if (command === undefined) return '';
-  const names = words.slice(command.split(' ').length).filter((_, index) => index % 2 === 0);
-  if (/^acl/i.test(command) || names.some((name) => /(?:pass|auth|user)$/i.test(name))) return 'logins';
-  // It takes two values, so a later word may be a secret.
-  const end = names.findIndex((name) => /^rename-command$/i.test(name)) + 1 || undefined;
-  return `${command} ${formatList(names.slice(0, end))}`;
+export interface AdviceInput {
+  /** A finding of `check` that fits the run, with its fix replayed. */
+  readonly defect?: (PermanentProblem & { readonly losesData?: boolean }) | undefined;
+  /** The figures whose thresholds the run misses. */
+  readonly missed?: readonly FigureName[];
 }
 
-const CHANGED_LOGINS = {
-  text: 'a command changes a password or a user, and a Sentinel, replica or client is then refused',
-  fix: 'Change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
-};
-
-/** Ideal logins cure a client's wrong password too, and would blame the files for it. */
-function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Suspect> {
-  const { scenario } = prepared;
-  const names: string[] = [];
-  const clients = scenario.clients.map((client) => {
-    if (!document.clients.some((each) => each.name === client.name && isNeverServed(each))) return client;
-    const master = nodeIn(scenario.deployment, firstMaster(scenario.deployment, client.master));
-    const login = master ? applicationCredentials(master.config) : client;
-    if (login.password !== client.password || login.user !== client.user) names.push(client.name);
-    return { ...client, ...login };
-  });
-  if (names.length > 0)
-    yield {
-      text: `the servers refuse the login of ${formatList(names)}`,
-      fix: `Give ${formatList(names)} the servers' user and password`,
-      condition: undefined,
-      prepared: { ...prepared, scenario: { ...scenario, clients } },
-    };
-}
-
-/** The ideal parts concern the files, so they miss a setting that the timeline changes. */
-function* suspectsOf(original: Replay, reload: Reload): Generator<Suspect> {
-  yield* clientLoginSuspectsOf(original);
-  const { prepared } = original;
-  const { scenario } = prepared;
-  for (const [name, entries] of groupBy(scenario.timeline.filter(settingCommandOf), settingCommandOf)) {
-    const timeline = scenario.timeline.filter((each) => !entries.includes(each));
-    yield {
-      ...(name === 'logins' ? CHANGED_LOGINS : { text: `the change by ${name}`, fix: '' }),
-      condition: 'without that change',
-      prepared: { ...prepared, scenario: { ...scenario, timeline } },
-    };
-  }
-  const revision = revisionOf(prepared, reload);
-  if (revision === null) return;
-  // The last set has the generic client. The options of a library are tried as fixes.
-  for (const part of [...clientPartsOf(scenario).slice(-1), ...candidatesOf(revision)].flat()) {
-    const { cause, at, fix } = defectOfPart(part, revision);
-    yield {
-      text: at.file === '' ? cause : `${cause} (${lineText(at)})`,
-      fix: fix.replace(/\.$/, ''),
-      condition: part.ideal?.condition,
-      prepared: revision.withRemedies([part]).prepared(),
-    };
-  }
-}
-
-function replayedCause(
-  search: FixSearch,
-  suspects: Iterable<Suspect>,
-  aim: FigureName,
-): RunCause | undefined {
-  for (const { text, fix, condition, prepared } of suspects) {
-    const effects = prepared && search.cure(prepared, aim);
-    if (effects === null) continue;
-    return condition === undefined
-      ? { aim, text, fix: `${fix}. Replayed: ${effectsText(effects)}` }
-      : {
-          aim,
-          text: `${text}. Replayed ${condition}: ${effectsText(effects)}`,
-          ...(fix && { fix: `${fix} (not simulated)` }),
-        };
-  }
-  return undefined;
-}
-
-const versionSuspectsOf = (prepared: PreparedRun): Suspect[] =>
-  assumedVersionPartsOf(prepared.scenario.deployment).map(({ cause, ideal, apply }) => ({
-    text: cause,
-    fix: '',
-    condition: ideal?.condition,
-    prepared: withDeployment(prepared, apply(prepared.scenario.deployment)),
-  }));
-
-/** A missing failover has its own reason, and the phases of a failover do not explain an outage without an end. */
-function longestPartOf({ document, prepared }: Replay): string | undefined {
-  const downtime = writeDowntimeOf(document);
-  if (!downtime?.gap) return undefined;
-  const { client, gap, isOpen } = downtime;
-  const { code, text, ms } = downtimeCauseOf(document, client, gap, prepared.scenario.deployment);
-  return code === 'no-failover' || (isOpen && !['min-replicas', 'wait', 'maxmemory', 'disk'].includes(code))
-    ? undefined
-    : `the longest part of the downtime (${formatDowntime(ms)}) is ${text}`;
-}
-
-/** `hasFileCause`: the report already names a defect of the files, with its edit. */
-export function adviseOnRun(original: Replay, reload: Reload, hasFileCause: boolean): FoundFixes {
-  // A setting would change the old version, and so undo the change that is deployed.
-  if (original.prepared.scenario.next !== undefined) return { fixes: [], failedTries: 0 };
-  const search = new FixSearch(original, reload);
-  const harm = worstHarmOf(original);
-  // A replica that never rejoins matters more than the seconds of an ordinary failover.
-  const unsynced =
-    !harm &&
-    !hasFileCause &&
-    sizeOf(figuresOf(original).unsyncedReplicas) > 0 &&
-    replayedCause(search, suspectsOf(original, reload), 'unsyncedReplicas');
-  if (unsynced) return { cause: unsynced, fixes: [], failedTries: 0 };
-  const fixes = search.find(hasFileCause);
-  const aim = harm ?? fixes[0]?.aim;
-  if (hasFileCause || aim === undefined) return { fixes, failedTries: 0 };
-  const [part, version] = [suspectsOf(original, reload), versionSuspectsOf(original.prepared)].map(
-    (suspects) => harm && replayedCause(search, suspects, harm),
+/** The lasting fix, or the action of an operator, that a short report shows. */
+export function bestFixOf(
+  { harm, fixes }: Pick<RunAdvice, 'harm' | 'fixes'>,
+  kind: 'lasting' | 'immediate',
+): TriedFix | undefined {
+  return fixes.find(
+    ({ aim, isImmediate = false }) => isImmediate === (kind === 'immediate') && isSameHarm(aim, harm!.figure),
   );
-  const own = fixes.filter((each) => isSameHarm(each.aim, aim) && !each.isImmediate);
-  const reason =
-    part?.text ?? own.find(({ cause }) => cause)?.cause ?? (aim === 'downtimeMs' && longestPartOf(original));
-  const text = [reason, version?.text].filter(Boolean).join('. ');
-  // The replayed options of a client are better advice than a general one.
-  const fix = own[0]?.client === undefined ? part?.fix : undefined;
+}
+
+/** What the run shows without a search. */
+function observe(run: Replay, missed: readonly FigureName[]): RunAdvice {
+  const [harm, ...others] = harmsOf(run, missed);
+  const reason = harm && harmReasonOf(harm.figure, run);
+  const text = joinSentences([minorityFailoverReason(run), reason]);
+  // The breakdown tells of the downtime.
+  const next = others.find(
+    ({ figure, needsFix }) =>
+      LOSS_FIGURES.includes(figure) ||
+      figure === 'unsyncedReplicas' ||
+      (figure === 'fullResyncs' && needsFix),
+  );
+  const also = next && harmReasonOf(next.figure, run);
   return {
-    fixes,
-    failedTries: fixes.length > 0 || fix ? 0 : search.triedCount,
-    ...(text && { cause: { aim, text, ...(fix && { fix }) } }),
+    harm,
+    breakdown: run.breakdown(),
+    cause: text === '' ? undefined : { text },
+    also: also === undefined || text.includes(also) ? undefined : also,
+    fixes: [],
+    failedTries: 0,
   };
+}
+
+function joinSentences(clauses: readonly (string | undefined)[]): string {
+  const [first = '', ...rest] = new Set(clauses.filter((each) => each !== undefined));
+  return [first, ...rest.map(capitalizeWord)].join('. ');
+}
+
+/** A defect that loses data does not explain an outage. */
+function withDefect(advice: RunAdvice, defect: AdviceInput['defect']): RunAdvice {
+  if (defect === undefined) return advice;
+  const text = `${defect.why} (${lineText(defect.at)})`;
+  if (defect.losesData && advice.harm?.figure === 'downtimeMs' && advice.harm.needsFix)
+    return { ...advice, also: text };
+  return { ...advice, cause: { text, fix: defect.fix.replace(/\.$/, '') }, isDefect: true };
+}
+
+/** A fix that a replay has confirmed replaces an edit that none has. */
+function withFixes(advice: RunAdvice, search: FixSearch): RunAdvice {
+  const { harm, cause, isDefect } = advice;
+  const found = { ...advice, fixes: search.find(harm!.figure) };
+  const best = bestFixOf(found, 'lasting');
+  if (best === undefined) return found;
+  // The reason for a loss tells what happened, and its fix which setting allowed that.
+  const weakness = !isDefect && LOSS_FIGURES.includes(harm!.figure) ? best.cause : undefined;
+  const text = joinSentences([cause?.text, weakness]);
+  return text === '' ? found : { ...found, cause: { text } };
+}
+
+/** A defect for which `check` has no rule comes before the mechanism too. */
+function withReplayedCause(advice: RunAdvice, search: FixSearch, run: Replay, reload: Reload): RunAdvice {
+  const { figure } = advice.harm!;
+  const version = replayedCause(search, versionSuspectsOf(run.prepared), figure);
+  // The replayed options of a client are better advice than a general one.
+  const isClientFixed = bestFixOf(advice, 'lasting')?.client !== undefined;
+  const suspect = isClientFixed ? undefined : replayedCause(search, suspectsOf(run, reload), figure);
+  const text = joinSentences([(suspect ?? advice.cause)?.text, version?.text]);
+  return text === '' ? advice : { ...advice, cause: { text, fix: suspect?.fix } };
+}
+
+/** Without a confirmed fix, the table of conditions may know a remedy that no replay can try. */
+function withRemedy(advice: RunAdvice, triedCount: number): RunAdvice {
+  const { harm, cause, breakdown, fixes } = advice;
+  if (cause?.fix !== undefined || bestFixOf(advice, 'lasting') !== undefined) return advice;
+  const remedy =
+    harm!.figure === 'downtimeMs' && breakdown && conditionNamed(breakdown.parts[0]!.condition).remedy;
+  if (cause && remedy) return { ...advice, cause: { ...cause, fix: notSimulated(remedy) } };
+  return { ...advice, failedTries: fixes.length === 0 ? triedCount : 0 };
+}
+
+/** No ideal part concerns these, and they may have no cure. */
+const LESSER_HARMS: readonly FigureName[] = ['falseFailovers', 'fullResyncs', 'readDowntimeMs'];
+
+export function adviseOnRun(
+  run: Replay,
+  reload: Reload,
+  { defect, missed = [] }: AdviceInput = {},
+): RunAdvice {
+  const observed = withDefect(observe(run, missed), defect);
+  if (!observed.harm?.needsFix) return observed;
+  if (observed.isDefect && (defect!.isFixConfirmed || run.prepared.isDeployment)) return observed;
+  // A setting would change the old version, and so undo the change that is deployed.
+  if (run.prepared.scenario.next !== undefined) return observed;
+
+  const search = new FixSearch(run, reload);
+  const fixed = withFixes(observed, search);
+  if (observed.isDefect || LESSER_HARMS.includes(observed.harm.figure)) return fixed;
+  const explained = isSerious(observed.harm.figure, run)
+    ? withReplayedCause(fixed, search, run, reload)
+    : fixed;
+  return withRemedy(explained, search.triedCount);
 }

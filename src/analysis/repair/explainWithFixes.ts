@@ -7,42 +7,18 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
-import { simulate } from '../../simulation/run/simulate.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { asLowerBound, formatDowntime, formatList } from '../../util/text/format.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
-import { explainRun } from '../explain/explain.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import type { Reload } from '../explain/fixes/fix.ts';
 import { triedFixText } from '../explain/fixes/fixText.ts';
-import { outlookAfterDuration } from '../explain/fixes/outlook.ts';
-import { type Replay, replay } from '../explain/fixes/replay.ts';
+import type { Replay } from '../explain/fixes/replay.ts';
 import { rankFindings } from '../explain/ranking.ts';
-import { likelyCauseOfRun } from '../verdict/likelyCause.ts';
-import { adviseOnRun } from './adviseOnRun.ts';
-import { withReplayedFix } from './replayFileFix.ts';
+import type { LikelyCause } from '../verdict/likelyCause.ts';
+import type { RunAdvice } from './adviseOnRun.ts';
+import type { RunDiagnosis } from './diagnoseRun.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
-
-function likelyCauseFindings(findings: readonly Finding[], original: Replay, reload: Reload): Finding[] {
-  const { prepared, document } = original;
-  const hasBlocker = findings.some(({ lasting }) => lasting !== undefined);
-  const mayHaveFailed =
-    prepared.isDeployment ||
-    findings.some(({ kind }) => ['lost-writes', 'lost-dataset', 'pod'].includes(kind));
-  const cause =
-    hasBlocker || !mayHaveFailed ? null : likelyCauseOfRun(prepared, simulate(prepared, document.seed));
-  if (cause === null) return [];
-  return [
-    {
-      ...CAUSE_DEFAULTS,
-      subject: cause.at.file,
-      title: `${cause.symptom}. Likely cause: ${cause.why} (${lineText(cause.at)})`,
-      toChange: [withReplayedFix(cause, original, reload).fix.replace(/\.$/, '')],
-    },
-  ];
-}
 
 /** A node that never starts has no events, so only the files tell of it. */
 function failedStartFindings({ scenario }: PreparedRun): Finding[] {
@@ -89,47 +65,65 @@ function totalsTexts({ prepared, document }: Replay): string[] {
   ];
 }
 
-export function explainWithFixes(prepared: PreparedRun, seed: number, reload: Reload): Explanation {
-  const original = replay(prepared, seed);
-  const explanation = explainRun(
-    prepared.isDeployment ? prepared : original.withActualDuration,
-    seed,
-    lintContextOf,
-  );
-  const causes = likelyCauseFindings(explanation.findings, original, reload);
-  const findings = [
-    ...explanation.findings.map(({ lasting, ...each }) => ({
-      ...each,
-      ...(lasting && { lasting: withReplayedFix(lasting, original, reload) }),
-    })),
-    ...causes,
-    ...failedStartFindings(prepared),
+function likelyCauseFindings(cause: LikelyCause | null): Finding[] {
+  if (cause === null) return [];
+  const title = `${cause.symptom}. Likely cause: ${cause.why} (${lineText(cause.at)})`;
+  return [{ ...CAUSE_DEFAULTS, subject: cause.at.file, title, toChange: [cause.fix.replace(/\.$/, '')] }];
+}
+
+/** The findings of the run, and the defects of the files with their replayed fixes. */
+export function explainWithDefects({
+  explanation,
+  noFailover,
+  likelyCause,
+  original,
+}: RunDiagnosis): Explanation {
+  const findings = explanation().findings.map((finding) => {
+    const lasting = noFailover.find((each) => each.lasting?.why === finding.lasting?.why)?.lasting;
+    return lasting ? { ...finding, lasting } : finding;
+  });
+  return {
+    ...explanation(),
+    findings: [...findings, ...likelyCauseFindings(likelyCause), ...failedStartFindings(original().prepared)],
+  };
+}
+
+/** Gives the Cause and each fix to the finding that tells of its harm. A defect is a finding already. */
+function withAdvice(
+  { findings, durationMs }: Explanation,
+  { harm, cause, isDefect, fixes }: RunAdvice,
+  original: Replay,
+): Finding[] {
+  const ranked = rankFindings(findings, durationMs);
+  const explained = harm && !isDefect ? ownerOf({ aim: harm.figure }, ranked, original) : undefined;
+  return findings.map((finding) => {
+    const own = finding === explained ? cause : undefined;
+    const tried = fixes.filter((fix) => ownerOf(fix, ranked, original) === finding).map(triedFixText);
+    // The fix of a defect stays first.
+    const toChange =
+      finding.kind === 'cause' ? [finding.toChange, tried] : [own?.fix ?? [], tried, finding.toChange];
+    return { ...finding, ...(own && { cause: own.text }), toChange: toChange.flat() };
+  });
+}
+
+export function resultTexts({ original, outlook }: RunDiagnosis): string[] {
+  return [
+    ...figuresText(figuresOf(original()), original().document),
+    ...totalsTexts(original()),
+    ...(outlook === null ? [] : [outlook]),
   ];
-  // The edit of a defect comes before any other fix.
-  const hasDefect =
-    findings.some((each) => 'lasting' in each && (prepared.isDeployment || each.lasting?.isFixConfirmed)) ||
-    (prepared.isDeployment && causes.length > 0);
-  const { fixes, failedTries, cause } = hasDefect
-    ? { fixes: [], failedTries: 0 }
-    : adviseOnRun(original, reload, causes.length > 0);
-  const ranked = rankFindings(findings, explanation.durationMs);
-  const outlook = outlookAfterDuration(prepared, original.document);
+}
+
+export function explainWithFixes(diagnosis: RunDiagnosis): Explanation {
+  const explanation = explainWithDefects(diagnosis);
+  const advice = diagnosis.advice();
+  const { fixes, failedTries, breakdown } = advice;
   return {
     ...explanation,
-    findings: findings.map((each) => {
-      const own = cause && ownerOf(cause, ranked, original) === each ? cause : undefined;
-      const tried = fixes.filter((fix) => ownerOf(fix, ranked, original) === each).map(triedFixText);
-      // The fix of a defect stays first.
-      const toChange =
-        each.kind === 'cause' ? [...each.toChange, ...tried] : [own?.fix ?? [], tried, each.toChange].flat();
-      return { ...each, ...(own && { cause: own.text }), toChange };
-    }),
-    result: [
-      ...figuresText(figuresOf(original), original.document),
-      ...totalsTexts(original),
-      ...(outlook === null ? [] : [outlook]),
-    ],
+    findings: withAdvice(explanation, advice, diagnosis.original()),
+    result: resultTexts(diagnosis),
     fixes,
     failedTries,
+    ...(breakdown && { breakdown }),
   };
 }

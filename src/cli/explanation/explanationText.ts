@@ -9,8 +9,7 @@ import { decisiveSteps, rankFindings } from '../../analysis/explain/ranking.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
-import { bodyLines, notesOf, titleLines } from './findingText.ts';
-import type { Note } from './fixLines.ts';
+import { bodyLines, type Note, notesOf, titleLines } from './findingText.ts';
 import { type Clock, clockOf } from './logCoverageText.ts';
 
 function nothingFound({ logs, replies }: Explanation): string {
@@ -29,7 +28,7 @@ export function explanationText(explanation: Explanation, paint: Paint): string 
     .map((finding) =>
       [
         ...titleLines(finding, paint),
-        ...bodyLines(finding.steps, notesOf(finding, explanation.fixes), paint, clockOf(explanation)),
+        ...bodyLines(finding.steps, notesOf(finding), paint, clockOf(explanation)),
       ].join('\n'),
     )
     .join('\n\n');
@@ -133,7 +132,7 @@ export function summaryLines(explanation: Explanation, maxLines: number, paint: 
   const blocks = rankFindings(findings, durationMs).map(
     (finding): Block => ({
       finding,
-      notes: notesOf(finding, explanation.fixes),
+      notes: notesOf(finding),
       question: explanation.question,
     }),
   );
@@ -146,15 +145,6 @@ export function summaryLines(explanation: Explanation, maxLines: number, paint: 
         .map((block) => blockLines(block, shown, paint, clockOf(explanation))),
       omittedLines(blocks, shown).map(paint.dim),
     ].flatMap((lines, index) => (index === 0 || lines.length === 0 ? lines : ['', ...lines]));
-  // What replays have shown gets its space first, with the title of its finding.
-  for (const block of blocks) {
-    const count = block.notes.findLastIndex(({ options }) => options) + 1 || (block.finding.cause ? 2 : 0);
-    for (const note of block.notes.slice(0, count)) {
-      const added = [block, note].filter((part) => !shown.has(part));
-      for (const part of added) shown.add(part);
-      if (render().length > maxLines) for (const part of added) shown.delete(part);
-    }
-  }
   for (const [block, part] of partsByPriority(blocks.slice(0, MAX_FINDINGS))) {
     const text = 'finding' in part ? null : textOf(part);
     // A finding never appears without the more important ones, nor a step without its title.

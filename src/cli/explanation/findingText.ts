@@ -1,23 +1,32 @@
 /** Formats one finding of `explain`: its title, steps and notes, 100 columns wide. */
 
-import { type Finding, type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
-import { triedFixText } from '../../analysis/explain/fixes/fixText.ts';
+import { type Finding, type Step, stepSentence } from '../../analysis/explain/explanation.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { headlineOf } from '../screen.ts';
-import { fixNote, type Note, noteLines } from './fixLines.ts';
 import type { Clock } from './logCoverageText.ts';
+
+/** A labelled sentence about a finding. */
+export interface Note {
+  readonly label: 'Cause:' | 'Follows:' | 'Fix:' | 'Outlook:' | 'Unknown:';
+  readonly text: string;
+}
 
 const MIN_TIME_WIDTH = 10;
 const GAP = '  ';
 
 /** Returns the notes of a finding. A configuration problem comes first, because no other fix helps without it. */
-export function notesOf(
-  { kind, lasting, toChange, ahead, follows = [], unknown, causes = [], cause }: Finding,
-  fixes: readonly TriedFix[] = [],
-): Note[] {
+export function notesOf({
+  kind,
+  lasting,
+  toChange,
+  ahead,
+  follows = [],
+  unknown,
+  causes = [],
+}: Finding): Note[] {
   const notes = (label: Note['label'], texts: readonly string[]) => texts.map((text) => ({ label, text }));
   // The fixes of several candidates depend on the answer to the open question. So do those for replies.
   if (causes.length > 1 || kind === 'state')
@@ -26,24 +35,17 @@ export function notesOf(
       ...notes('Unknown:', unknown),
       ...notes('Fix:', toChange.map(capitalizeWord)),
     ];
-  const replayed = notes('Cause:', cause === undefined ? [] : [cause]);
-  const isSameCause =
-    lasting !== undefined &&
-    cause?.startsWith(lasting.why) &&
-    toChange[0]?.startsWith(lasting.fix.split('. ')[0]!);
+
   return [
-    ...(lasting === undefined || isSameCause
+    ...(lasting === undefined
       ? []
       : [
           ...notes('Cause:', [`${lasting.why} (${lineText(lasting.at)})`]),
           ...notes('Fix:', [lasting.fix.replace(/\.$/, '')]),
         ]),
-    ...replayed,
+
     ...notes('Follows:', follows),
-    ...toChange.flatMap((text) => {
-      const tried = fixes.find((each) => triedFixText(each) === text);
-      return tried ? fixNote(tried) : notes('Fix:', [capitalizeWord(text)]);
-    }),
+    ...notes('Fix:', toChange.map(capitalizeWord)),
     ...notes('Outlook:', ahead === null ? [] : [ahead.text]),
     ...notes('Unknown:', unknown),
   ];
@@ -67,10 +69,10 @@ export function bodyLines(
 ): string[] {
   const timeOf = ({ at }: Step) => (at === null ? '' : clock(at));
   const width = steps.reduce((widest, each) => Math.max(widest, timeOf(each).length + 1), MIN_TIME_WIDTH);
-  const row = (label: string, text: string, options: readonly string[] = []) =>
+  const row = (label: string, text: string) =>
     withLabelColumn(
       label.padStart(width),
-      noteLines({ text, options }, PAGE_WIDTH - width - GAP.length),
+      wrapKeepingUnits(text, PAGE_WIDTH - width - GAP.length),
       width + GAP.length,
     );
   return [
@@ -81,6 +83,6 @@ export function bodyLines(
       const lines = row(timeOf(each), `${stepSentence(each)}${reason} ${rule}`);
       return lines.map((line) => line.replace(rule, paint.dim(rule)));
     }),
-    ...notes.flatMap(({ label, text, options }) => row(label, text, options)),
+    ...notes.flatMap(({ label, text }) => row(label, text)),
   ];
 }

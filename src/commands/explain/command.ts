@@ -2,18 +2,19 @@
 
 import { isatty } from 'node:tty';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
+import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
+import { diagnoseRun, type RunDiagnosis } from '../../analysis/repair/diagnoseRun.ts';
 import { explainWithFixes } from '../../analysis/repair/explainWithFixes.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
-import { requireArgs, warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
+import { warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
-import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { withNamedFault, withThresholds } from '../../experiment/requirements/runThresholds.ts';
@@ -24,6 +25,7 @@ import { prepare } from '../../input/load/prepare.ts';
 import { separateReplies } from '../../input/replies/pastedReplies.ts';
 import { explainableRun, runDocumentSchema } from '../../input/runResults/explainableRun.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
+import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { formatList } from '../../util/text/format.ts';
@@ -38,6 +40,7 @@ import { type JudgedThreshold, judgeThresholds } from './judgeThresholds.ts';
 import { type ExplainedInput, explainScreen } from './report/explainScreen.ts';
 import { explanationJson } from './report/explanationJson.ts';
 import { asRuleId, findRules, loadRules, ruleDescription, rulesText } from './report/ruleGlossary.ts';
+import { simulationScreen, verboseSimulationText } from './report/simulationScreen.ts';
 import { thresholdLines } from './report/thresholdLines.ts';
 
 const DEFAULT_SEED = 1;
@@ -105,17 +108,12 @@ function explainSimulation(
   announceLongWork(output, [prepared.scenario], 1);
   const seed = request.seed ?? prepared.scenario.seed ?? DEFAULT_SEED;
   const thresholds = judgeThresholds(plan, require, seed);
-  const explanation = explainWithFixes(
-    prepared,
-    seed,
-    (change) => withThresholds(load(withFurtherChanges(request, change)), require).prepared,
-  );
-  const targetArgs = [target, ...loadOptionsToArgs(request), ...requireArgs(request)];
-  printExplanation(
-    { ...explanation, ...(thresholds.length > 0 && { thresholds }) },
-    { prepared, targetArgs },
-    request,
+  const reload: Reload = (change) =>
+    withThresholds(load(withFurtherChanges(request, change)), require).prepared;
+  const result = simulate(prepared, seed);
+  printText(
     output,
+    simulationText(result, diagnoseRun(prepared, result, reload), thresholds, request, output),
   );
   const [log] = pathKind(target) === 'folder' ? incidentFilesIn(target, 1) : [];
   if (log !== undefined)
@@ -128,6 +126,24 @@ function explainSimulation(
     fault: request.fault,
     hasFailed: thresholds.some(({ status }) => status !== 'passed'),
   };
+}
+
+function simulationText(
+  result: RunResult,
+  diagnosis: RunDiagnosis,
+  thresholds: readonly JudgedThreshold[],
+  { json, verbose }: ExplainRequest,
+  output: Output,
+): string {
+  if (json)
+    return explanationJson({ ...explainWithFixes(diagnosis), ...(thresholds.length > 0 && { thresholds }) });
+  const paint = createPaint(output.colour);
+  const head = thresholdLines(thresholds, paint);
+  const maxLines = Math.max(SCREEN_LINES - head.length, SCREEN_LINES / 2);
+  const body = verbose
+    ? verboseSimulationText(diagnosis, paint)
+    : simulationScreen(result, diagnosis, output, maxLines);
+  return [...head, body].join('\n');
 }
 
 function explainIncident(
@@ -175,23 +191,20 @@ function explainIncident(
 }
 
 function printExplanation(
-  explanation: Explanation & { readonly thresholds?: readonly JudgedThreshold[] },
+  explanation: Explanation,
   input: ExplainedInput,
   { json, verbose }: ExplainRequest,
   output: Output,
   maxLines = SCREEN_LINES,
 ): void {
   const paint = createPaint(output.colour);
-  const head = thresholdLines(explanation.thresholds ?? [], paint);
+
   const options = {
-    maxLines: Math.max(maxLines - head.length, SCREEN_LINES / 2),
+    maxLines: Math.max(maxLines, SCREEN_LINES / 2),
     isVerbose: verbose === true,
     paint,
   };
-  printText(
-    output,
-    json ? explanationJson(explanation) : [...head, explainScreen(explanation, input, options)].join('\n'),
-  );
+  printText(output, json ? explanationJson(explanation) : explainScreen(explanation, input, options));
 }
 
 function lookUpError(message: string, word: string, candidates: readonly string[]): UsageError {

@@ -3,12 +3,12 @@
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun } from '../../analysis/explain/explain.ts';
 import { rankFindings } from '../../analysis/explain/ranking.ts';
-import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { CheckStatus } from '../../domain/verdict/verdict.ts';
 import type { RunWithThresholds } from '../../experiment/requirements/runThresholds.ts';
+import { largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { simulate, withActualDuration } from '../../simulation/run/simulate.ts';
 
@@ -22,7 +22,7 @@ export interface JudgedThreshold {
 
 function reasonsFor(expectation: Expectation, prepared: PreparedRun, seed: number): string[] {
   const client = 'client' in expectation ? expectation.client : null;
-  if (expectation.kind === 'downtime') return downtimeReasonOfRun(prepared, seed, client);
+  if (expectation.kind === 'downtime') return largestPartTexts(prepared, seed, client);
   const kinds = thresholdNamed(expectation.kind)?.causes ?? [];
   const { findings, durationMs } = explainRun(withActualDuration(prepared, seed), seed, lintContextOf);
   return rankFindings(findings, durationMs)

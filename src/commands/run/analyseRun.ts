@@ -1,48 +1,34 @@
 /** Runs the analyses whose results the report of one run shows, and decides on its footer. */
 
-import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
-import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
 import { findWorkingFailover, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
 import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
-import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
-import type { Explanation, NoFailover } from '../../analysis/explain/explanation.ts';
-import type { FoundFixes } from '../../analysis/explain/fixes/findFixes.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
-import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
-import { replay } from '../../analysis/explain/fixes/replay.ts';
-import { adviseOnRun } from '../../analysis/repair/adviseOnRun.ts';
-import { withReplayedFix } from '../../analysis/repair/replayFileFix.ts';
+import { diagnoseRun, hasFailover } from '../../analysis/repair/diagnoseRun.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
-import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import { type Footer, unreadOptionItems } from '../../cli/footer.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import { requireArgs } from '../../cli/options/questionOptions.ts';
+import { type PodRuns, podRunAssumptions, runDependenceOf } from '../../cli/runScreen/cornerTexts.ts';
+import type { ReportContext } from '../../cli/runScreen/reportContext.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
 import { formOf } from '../../domain/clients/optionFixes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { isNeverServed, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
-import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
-import { isAccepted } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
-import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
-import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
-import { lazy } from '../../util/memoize.ts';
 import { capitalize } from '../../util/text/format.ts';
 import type { RunRequest } from './arguments.ts';
 import { replayNotesOf } from './replayNotes.ts';
-import { type PodRuns, podRunAssumptions, runDependenceOf } from './report/cornerTexts.ts';
-import { hasFailed } from './report/masterOutcome.ts';
-import type { ReportContext } from './report/reportContext.ts';
 
 /** More libraries than this would crowd the generic client out of the footer. The table names them all. */
 const MAX_ASSUMED_LIBRARIES = 2;
@@ -55,27 +41,10 @@ export function analyseRun(
   requested: readonly Application[],
   { forecasts, ...evidence }: FurtherEvidence,
   reload: Reload,
-): Omit<ReportContext, 'replay' | 'speed'> {
+): ReportContext {
   const { deployment, clients } = prepared.scenario;
   const { podRestarts, knownFailures } = evidence;
-  const isReplaced = hasFailover(result);
-  const original = lazy(() => replay(prepared, request.seed));
-  const explanation = lazy(() => explainRun(prepared, request.seed, lintContextOf));
-  const endsWithoutWrites = hasTimeline(prepared) && writeDowntimeOf(result.document)?.isOpen === true;
-  const noFailover = (isReplaced && !endsWithoutWrites ? [] : noFailoverReasons(prepared, explanation)).map(
-    ({ lasting, ...reason }) => ({
-      ...reason,
-      lasting: lasting && withReplayedFix(lasting, original(), reload),
-    }),
-  );
-  const hasBlocker = noFailover.some(({ lasting }) => lasting);
-  const likelyCause = hasBlocker ? null : likelyCauseOfRun(prepared, result, podRestarts);
-  const verdict = runVerdictOf(runChecksOf(result.document, result.tests), knownFailures);
-  const needsFixes =
-    (hasTimeline(prepared) ||
-      (result.tests.some(hasFailed) && !hasBlocker && !likelyCause && knownFailures.length === 0)) &&
-    !noFailover.some(({ lasting }) => lasting?.isFixConfirmed) &&
-    (verdict === null || !isAccepted(verdict));
+  const diagnosis = diagnoseRun(prepared, result, reload, podRestarts);
   const own = selectApplications(requested, deployment).filter(({ isOwn }) => isOwn);
   const shown = request.verbose ? [...own, ...otherLibraries(own, deployment)] : own;
   const canCompareLibraries = findWorkingFailover(result) !== undefined;
@@ -89,7 +58,7 @@ export function analyseRun(
         : '--client was not simulated, because no failover restores writes.';
     // An application that connects to one fixed server has a caution of its own.
     const isLibraryUnknown = prepared.isDeployment && shown.length === 0 && !deployment.pinned?.length;
-    return isLibraryUnknown
+    return isLibraryUnknown && request.verbose
       ? 'Some client libraries keep waiting for a paused master. Check yours with --client NAME.'
       : null;
   };
@@ -101,33 +70,18 @@ export function analyseRun(
       (text) => text !== knownFailures[0]?.text,
     ),
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
-    problemWithoutFaults:
-      result.tests.some(hasFailed) ||
-      (request.fault !== undefined &&
-        (!isReplaced || worstOutcomeOf(result.document, deployment) !== undefined))
-        ? problemWithoutFaults(prepared.scenario)
-        : null,
-    noFailover,
-    likelyCause: likelyCause && withReplayedFix(likelyCause, original(), reload),
-    replayNotes: replayNotesOf(prepared, result.document, original),
-    fixes: () =>
-      needsFixes
-        ? {
-            ...(noFailover.length > 0 && !hasBlocker && abortCauseOf(result, explanation)),
-            ...adviseOnRun(original(), reload, likelyCause !== null),
-          }
-        : null,
-    outlook: outlookAfterDuration(prepared, result.document),
+    ...diagnosis,
+    replayNotes: request.verbose ? replayNotesOf(prepared, result.document, diagnosis.original) : [],
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => (request.verbose ? forecastsOf(prepared, result, shown) : forecasts),
     furtherWarnings: () =>
       [
-        ...loginWarnings(prepared, result),
+        ...(request.verbose ? loginWarnings(prepared, result) : []),
         ...libraryLimits(prepared, own),
         // The headline quotes the first known failure.
         knownFailures[0]?.code === UNSIMULATED_SCRIPT ? null : scriptWarning(prepared, result),
         libraryWarning(),
-        isReplaced ? slowDnsWarning(deployment) : null,
+        hasFailover(result) && request.verbose ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
     footer: footerOf(request, prepared, canCompareLibraries ? own : [], evidence),
   };
@@ -186,46 +140,15 @@ function footerOf(
   return {
     assumptions: assumptionsOfRun({ ...prepared, scenario: { ...scenario, clients } }),
     alsoAssumes: [
-      ...(request.client?.length ? [] : unreadOptionItems(prepared.scenario)),
       `seed ${request.seed}`,
+      ...(request.client?.length ? [] : unreadOptionItems(prepared.scenario)),
+
       ...podRunAssumptions(podRuns),
     ],
     dependence: runDependenceOf(scenario.deployment, podRuns),
     next: [
-      ...(request.verbose ? [] : ['--verbose']),
       ...(isExplainable ? [command('explain', ...requireArgs(request), ...seed)] : []),
       ...(isDeployment ? [command('check')] : isExplainable ? [command('lab', ...seed)] : []),
     ],
   };
-}
-
-function noFailoverReasons(prepared: PreparedRun, explanation: () => Explanation): NoFailover[] {
-  if (prepared.scenario.deployment.sentinels.length > 0) return whyNoFailover(explanation());
-  const because = 'there is no Sentinel';
-  return [{ master: '', text: `No failover: ${because}.`, because, lasting: null }];
-}
-
-/** The abort itself, and the replicas that it has rejected. */
-const MAX_ABORT_STEPS = 4;
-
-/** Why the first attempt of the longest outage was given up. A cause that a replay shows takes its place. */
-function abortCauseOf({ document }: RunResult, explanation: () => Explanation): Pick<FoundFixes, 'cause'> {
-  const [from, to] = writeDowntimeOf(document)?.gap ?? [0, 0];
-  const attempt = document.failovers.find(
-    ({ abortedAt }) => abortedAt !== null && abortedAt > from && abortedAt < to,
-  );
-  const texts = (attempt ? explanation().findings : [])
-    .flatMap(({ steps }) => steps)
-    .filter(({ at, because }) => at === attempt!.abortedAt && because !== '')
-    .map(({ node, what, because }) => `${node} ${what}: ${because.split('. ')[0]}`);
-  return texts.length === 0
-    ? {}
-    : { cause: { aim: 'downtimeMs', text: texts.slice(0, MAX_ABORT_STEPS).join('. ') } };
-}
-
-/** Whether every tested master was replaced or, without a failover test, whether any replica was promoted. */
-function hasFailover({ document, tests }: RunResult): boolean {
-  return tests.length > 0
-    ? tests.every(({ heir }) => heir !== null)
-    : document.failovers.some(({ promotedAt }) => promotedAt !== null);
 }

@@ -5,7 +5,6 @@ import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
-import { downtimeReasonOfRun } from '../../analysis/verdict/downtimeReason.ts';
 import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
@@ -26,6 +25,12 @@ import {
   speedText,
 } from '../../cli/printing.ts';
 import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
+import { cornerFields, podFailures, runDependenceOf } from '../../cli/runScreen/cornerTexts.ts';
+import { likelyCauseTexts, testOutcomeOf } from '../../cli/runScreen/masterOutcome.ts';
+import { runScreenText } from '../../cli/runScreen/runScreen.ts';
+import { unmetMark } from '../../cli/runScreen/unmetChecks.ts';
+import { dataLossAdvice, scopeTexts } from '../../cli/runScreen/verdict.ts';
+import { configWarningsOf, isLoadNote, withCautions } from '../../cli/runScreen/warnings.ts';
 import { runSeeds } from '../../cli/runSeeds.ts';
 import { EXIT_CLOSED_PIPE, isStdoutClosed } from '../../cli/standardStreams.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
@@ -45,6 +50,7 @@ import {
 } from '../../experiment/requirements/runThresholds.ts';
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
+import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
@@ -60,14 +66,8 @@ import { analyseRun } from './analyseRun.ts';
 import type { RunRequest } from './arguments.ts';
 import { withNamedProperty } from './namedProperty.ts';
 import { prepareRun } from './prepareRun.ts';
-import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts.ts';
-import { likelyCauseTexts, testOutcomeOf } from './report/masterOutcome.ts';
 import { reportParagraphs } from './report/runReport.ts';
-import { runScreenText } from './report/runScreen.ts';
 import { notableSeeds, type RunSummary, runsSummaryText, worstRunOf } from './report/runsSummary.ts';
-import { unmetMark } from './report/unmetChecks.ts';
-import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
-import { configWarningsOf, isLoadNote, withCautions } from './report/warnings.ts';
 import { createRunTask, judgedRunJson } from './runTask.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
@@ -150,16 +150,17 @@ async function runOnce(
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
   const evidence = furtherEvidenceOf(prepared, result, requested, request);
-  const isReported = !request.quiet || request.json || file !== null;
-  const staleReads = isReported && hasTimeline(prepared) ? staleReadsOf(prepared, document) : null;
+  const isStored = request.json || file !== null;
+  const hasReader = prepared.scenario.clients.some(({ readsUs }) => readsUs !== null);
+  const needsStaleReads = isStored || (!request.quiet && (request.verbose || hasReader));
+  const staleReads = needsStaleReads && hasTimeline(prepared) ? staleReadsOf(prepared, document) : null;
+  const breakdown = isStored && breakdownOf(prepared, document);
   const fields = {
     ...cornerFields(prepared.scenario.deployment, evidence),
     ...(staleReads && { staleReads }),
+    ...(breakdown && { breakdown }),
   };
-  const text =
-    file !== null || request.json
-      ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields)
-      : '';
+  const text = isStored ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields) : '';
   file?.write(`${text}\n`);
   file?.commit();
   const checks = runChecksOf(document, tests);
@@ -274,7 +275,7 @@ function summaryTexts(
     ...(outlook ? [`With seed ${openRun.seed}, ${outlook}.`] : []),
     // The reasons describe a failed master, which a scenario need not have.
     ...(tests.length === 1 && runs.length > 0 && !hasFailures
-      ? downtimeReasonOfRun(prepared, worstRunOf(runs).seed)
+      ? largestPartTexts(prepared, worstRunOf(runs).seed)
       : []),
     ...scopeTexts(verdict, { tests, podRestarts }),
     ...blockers,

@@ -1,6 +1,7 @@
 /** Loads what the options of `run` describe. */
 
 import { requestedApplications } from '../../cli/options/deploymentOptions.ts';
+import { hasFailed } from '../../cli/runScreen/masterOutcome.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import {
@@ -13,7 +14,6 @@ import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { durationText } from '../../util/text/durations.ts';
 import type { RunRequest } from './arguments.ts';
-import { hasFailed } from './report/masterOutcome.ts';
 
 /** The crashes of the built-in failover test, which itself measures only the generic client. */
 const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>

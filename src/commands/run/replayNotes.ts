@@ -5,11 +5,11 @@ import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { stepSentence } from '../../analysis/explain/explanation.ts';
 import type { Replay } from '../../analysis/explain/fixes/replay.ts';
 import { lossParagraphs } from '../../analysis/explain/lostWritesFinding.ts';
+import { type RunNote, warning } from '../../cli/runScreen/runNote.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasExtraMaster } from '../../simulation/run/clusterHealth.ts';
 import { formatRoughTime, pluralize } from '../../util/text/format.ts';
-import { type RunNote, warning } from './report/runNote.ts';
 
 const MAX_LOSS_NOTES = 2;
 

@@ -1,6 +1,8 @@
 /** Counts the resyncs of a run, and says why one was full. */
+
 import { groupBy } from '../../util/sorted.ts';
 import { formatBytes, formatDowntime, pluralize } from '../../util/text/format.ts';
+import type { Deployment } from '../deployment/deployment.ts';
 import type { FullResync, RunDocument, RunEvent } from '../runResult/runDocument.ts';
 
 type Cause = FullResync['cause'];
@@ -54,6 +56,29 @@ export function mainFullResyncOf(resyncs: readonly FullResync[] = []): FullResyn
   return Object.keys(FULL_RESYNC_REASONS).flatMap(
     (name) => resyncs.find(({ cause }) => cause === name) ?? [],
   )[0];
+}
+
+export const AOF_WITHOUT_OFFSET = 'it restarted from its AOF, which keeps no replication offset';
+
+/** The master's reason, or the restart that is behind it. */
+export function fullResyncReasonOf(
+  { t, replica, cause }: FullResync,
+  { events }: Pick<RunDocument, 'events'>,
+  deployment?: Deployment,
+): string {
+  const earlier = events.filter((each) => each.t <= t);
+  const syncedAt = earlier.findLast(
+    ({ node, event }) => node === replica && ['partial-resync', 'full-resync-done'].includes(event),
+  )?.t;
+  const hasRestartedFromAof = (name: string | undefined): boolean =>
+    deployment?.redis.find((each) => each.name === name)?.config.appendonly === true &&
+    earlier.some((each) => each.node === name && each.event === 'ready' && each.t > (syncedAt ?? -Infinity));
+  if (cause !== 'no-history' && cause !== 'id-mismatch') return FULL_RESYNC_REASONS[cause];
+  if (hasRestartedFromAof(replica)) return AOF_WITHOUT_OFFSET;
+  const master = earlier.findLast(({ event }) => event === 'partial-resync-refused')?.node;
+  if (cause === 'id-mismatch' && hasRestartedFromAof(master))
+    return `${master} restarted from its AOF, which keeps no replication ID`;
+  return FULL_RESYNC_REASONS[cause];
 }
 
 export const fullResyncText = ({ replica, cause }: FullResync): string =>

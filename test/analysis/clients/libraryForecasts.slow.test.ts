@@ -1,8 +1,8 @@
 /** Tests the per-library failover forecasts that `sentinelsim run` prints. */
 import { describe, expect, it } from 'vitest';
 import { type Forecast, forecastsOf } from '../../../src/analysis/clients/libraryForecasts.ts';
-import { clientLibrarySection } from '../../../src/commands/run/report/clientLibraryTable.ts';
-import { sectionLines } from '../../../src/commands/run/report/screenLayout.ts';
+import { clientLibrarySection } from '../../../src/cli/runScreen/clientLibraryTable.ts';
+import { sectionLines } from '../../../src/cli/runScreen/screenLayout.ts';
 import { parseApplication, selectApplications } from '../../../src/experiment/runner/applications.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';

@@ -34,7 +34,7 @@ export const LOSS_FIGURES: readonly FigureName[] = [
 ];
 
 export const isSameHarm = (a: FigureName, b: FigureName): boolean =>
-  LOSS_FIGURES.includes(a) === LOSS_FIGURES.includes(b);
+  a === b || (LOSS_FIGURES.includes(a) && LOSS_FIGURES.includes(b));
 
 export interface Figure {
   readonly value: number;

@@ -1,18 +1,14 @@
 /** Replays an incident with each fix that may suit it, and keeps those that clearly help. */
 
-import {
-  briefTradeOff,
-  saferAlternativeTo,
-  withPrecaution,
-} from '../../../domain/deployment/changes/tradeOffs.ts';
+import { briefTradeOff, withPrecaution } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { lostDatasetText } from '../../../domain/metrics/lostDataset.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
-import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
-import { searchChangesSync, type Tried } from '../../../experiment/changeSearch.ts';
+import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
 import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
 import { lazy } from '../../../util/memoize.ts';
+import { formatDowntime } from '../../../util/text/format.ts';
 import type { TriedFix } from '../explanation.ts';
 import {
   clearlyImproves,
@@ -22,60 +18,26 @@ import {
   effectsText,
   FIGURE_NAMES,
   type FigureName,
-  type Figures,
   figuresOf,
-  isSameHarm,
   LOSS_FIGURES,
   sizeOf,
   unitOf,
 } from './figures.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
+import { hasLoss, isSerious, lostMsOf } from './harms.ts';
+import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
+import { rankTrials, selectTrials, type Trial } from './rankTrials.ts';
 import { type Replay, replay } from './replay.ts';
-import {
-  clientFixes,
-  downtimeFixes,
-  lossFixes,
-  resyncFixes,
-  unnecessaryFailoverFixes,
-} from './settingFixes.ts';
-import { outageFixes, plannedFailoverFixes, startOrderFixes } from './timelineFixes.ts';
-import { type Variant, variantsOf, withSharedFaults } from './variants.ts';
+import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from './settingFixes.ts';
+import { outageFixes, plannedFailoverFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
+import { nextMasterRunsOf, type Variant, variantsOf, withSharedFaults } from './variants.ts';
 
-const MAX_FIXES = 3;
 /** A fix is confirmed on so many other seeds that show the same harm, out of the next `SEARCHED_SEEDS`. */
 const CONFIRMING_SEEDS = 2;
 const SEARCHED_SEEDS = 4;
 /** No further fix is tried after so many simulated events, unless fewer than `MIN_TRIED` were. */
 const BUDGET_EVENTS = 1_000_000;
 const MIN_TRIED = 4;
-/** A crash can lose the writes in flight, whatever the settings are. */
-const MINOR_LOSS_WRITES = 3;
-
-export interface RunCause {
-  /** The figure that it explains. */
-  readonly aim: FigureName;
-  readonly text: string;
-  /** Its own advice, which no option applies. */
-  readonly fix?: string;
-}
-
-export interface FoundFixes {
-  readonly cause?: RunCause;
-  /** The best first. */
-  readonly fixes: readonly TriedFix[];
-  /** The number of replayed changes, if none helps although the harm is serious. Otherwise 0. */
-  readonly failedTries: number;
-}
-
-interface Trial {
-  readonly fix: Fix;
-  readonly run: Replay;
-  readonly before: Figures;
-  readonly after: Figures;
-  /** The most important figure that the fix clearly improves. */
-  readonly aim: FigureName;
-  readonly limit?: string | undefined;
-}
 
 function* candidatesOf(run: Replay): Generator<Fix> {
   const figures = figuresOf(run);
@@ -85,8 +47,8 @@ function* candidatesOf(run: Replay): Generator<Fix> {
   for (const fix of unnecessaryFailoverFixes(run)) yield { ...fix, alsoAims: 'falseFailovers' };
   if (hasAnyLoss) yield* lossFixes(run);
   yield* clientFixes(run);
-  if (canEdit) yield* outageFixes(run);
-  yield* downtimeFixes(run);
+  yield* partFixes(run, largePartsOf(run.breakdown()));
+  if (canEdit) yield* [...outageFixes(run), ...repointFixes(run)];
   yield* resyncFixes(run);
 }
 
@@ -104,51 +66,26 @@ export function endsWorse(original: Replay, fixed: Replay): boolean {
   return statesOf(fixed).some((isBad, index) => isBad && !before[index]);
 }
 
-/** True for more than an ordinary failover costs. */
-function isSerious(name: FigureName, run: Replay): boolean {
-  const size = sizeOf(figuresOf(run)[name]);
-  if (unitOf(name) === 'ms') return size > promptFailoverMs(run.prepared.scenario.deployment);
-  return size > (LOSS_FIGURES.includes(name) ? MINOR_LOSS_WRITES : 0);
+/** A loss is graver than a downtime if the lost writes took longer to write. Both are graver than the other figures. */
+function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boolean {
+  if (LOSS_FIGURES.includes(aim)) return false;
+  const [before, after] = [figuresOf(original), figuresOf(fixed)];
+  const addedLossMs = hasLoss(fixed) ? lostMsOf(fixed) - lostMsOf(original) : 0;
+  if (aim === 'downtimeMs')
+    return addedLossMs > 0 && addedLossMs > sizeOf(before.downtimeMs) - sizeOf(after.downtimeMs);
+  return addedLossMs > 0 || differenceIn('downtimeMs', before, after) === 'worse';
 }
 
-const hasLoss = (run: Replay): boolean => LOSS_FIGURES.some((name) => isSerious(name, run));
+const LAYOUT_SETTINGS: readonly string[] = ['replicas', 'sentinels', 'hosts', 'sites'];
 
-export const worstHarmOf = (run: Replay): FigureName | undefined =>
-  ([...LOSS_FIGURES, 'downtimeMs', 'failedSteps'] as const).find((name) => isSerious(name, run));
-
-function compareTrials(a: Trial, b: Trial): number {
-  const [first, second] = [figuresOf(a.run), figuresOf(b.run)];
-  const isMinor = [first, second].every(({ lostWrites }) => sizeOf(lostWrites) <= MINOR_LOSS_WRITES);
-  const difference = FIGURE_NAMES.filter((name) => name !== 'lostWrites' || !isMinor)
-    .map((name) => differenceIn(name, first, second))
-    .find((each) => each !== 'undecided');
-  return difference === undefined ? 0 : difference === 'worse' ? -1 : 1;
-}
-
-/**
- * True if the fix does not aim at the loss, and loses data that the other one keeps. A loss that it merely leaves as it
- * is does not count if only this fix shortens a long outage.
- */
-function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolean {
-  const isNeeded =
-    sizeOf(before.downtimeMs) > promptFailoverMs(run.prepared.scenario.deployment) &&
-    !clearlyImproves(aim, other.before, other.after);
-  return (
-    !LOSS_FIGURES.includes(aim) &&
-    LOSS_FIGURES.some(
-      (name) =>
-        sizeOf(after[name]) > MINOR_LOSS_WRITES &&
-        clearlyImproves(name, after, other.after) &&
-        (!isNeeded || clearlyImproves(name, after, before)),
-    )
-  );
-}
-
-const figureNamesFor = ({ alsoAims }: Fix): FigureName[] => FIGURE_NAMES.concat(alsoAims ?? []);
+const figureNamesFor = ({ alsoAims }: Fix, aim: FigureName): FigureName[] => [
+  ...new Set(FIGURE_NAMES.concat(alsoAims ?? [], aim)),
+];
 
 function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
-  const { text, cause, isImmediate, move, tradeOff, entry, client } = fix;
-  const cost = move ? briefTradeOff(move).slice(0, -1) : tradeOff && `Trade-off: ${tradeOff}`;
+  const { text, cause, isImmediate, moves = [], tradeOff, entry, client } = fix;
+  const rest = aim === 'downtimeMs' && !isImmediate && !client ? remainingPartOf(run) : undefined;
+  const cost = moves.length > 0 ? briefTradeOff(...moves).slice(0, -1) : tradeOff && `Trade-off: ${tradeOff}`;
   return {
     text: withPrecaution(text, fix.change ?? []),
     options: optionsOf(fix),
@@ -156,12 +93,13 @@ function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
     ...(client && { client: client.name }),
     aim,
     // Without data, a full resync costs nothing.
-    effects: effectsOf(before, after, figureNamesFor(fix)).filter(
+    effects: effectsOf(before, after, figureNamesFor(fix, aim)).filter(
       ({ figure }) => figure !== 'fullResyncs' || figure === aim || run.datasetKeys > 0,
     ),
     ...(cost && { tradeOff: cost }),
     ...(cause && { cause }),
     ...(limit && { limit }),
+    ...(rest && { rest: `for ${formatDowntime(rest.ms)} of the rest, ${rest.text}` }),
     ...(isImmediate && { isImmediate }),
   };
 }
@@ -196,21 +134,26 @@ export class FixSearch {
     return run;
   }
 
-  #try(fix: Fix): Trial | null {
-    const original = this.#original;
-    const prepared = applyFix(original.prepared, fix, this.#reload);
+  #replayWith(fix: Fix): Replay | null {
+    const prepared = applyFix(this.#original.prepared, fix, this.#reload);
     if (prepared === null || exceededLimitOf(prepared.scenario) !== null) return null;
-    const run = this.#replay(prepared);
     this.triedCount++;
+    return this.#replay(prepared);
+  }
+
+  /** Null unless the fix clearly helps. */
+  #judge(fix: Fix, run: Replay, harm: FigureName): Trial | null {
+    const original = this.#original;
     const [before, after] = [figuresOf(original, fix.client?.name), figuresOf(run, fix.client?.name)];
-    const aim = figureNamesFor(fix).find(
+    const aim = [harm, ...figureNamesFor(fix, harm)].find(
       (name) =>
         clearlyImproves(name, before, after) && (name !== 'fullResyncs' || /^(repl|client)-/.test(fix.group)),
     );
     // A client that cannot write loses no writes.
     if (aim === undefined || endsWorse(original, run) || (after.downtimeMs?.isOpen && aim !== 'lostKeys'))
       return null;
-    const shared = withSharedFaults(prepared, original.prepared.scenario.deployment);
+    if (raisesGraverHarm(aim, original, run)) return null;
+    const shared = withSharedFaults(run.prepared, original.prepared.scenario.deployment);
     if (shared !== null && !clearlyImproves(aim, before, figuresOf(this.#replay(shared)))) return null;
     return { fix, run, before, after, aim };
   }
@@ -270,62 +213,36 @@ export class FixSearch {
     return comparison.result === 'better';
   }
 
-  /** `hasRestartFix`: an edit of the files already keeps the data. */
-  find(hasRestartFix: boolean): TriedFix[] {
-    const { ranked } = searchChangesSync<Fix, Trial | undefined>(
-      {
-        candidates: () => [...candidatesOf(this.#original)].map((fix) => [fix]),
-        judge: ([fix]) => this.#try(fix!),
-        compare: (a: Tried<Fix, Trial | undefined>, b) => compareTrials(a.outcome!, b.outcome!),
-        isOver: () => this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED,
-      },
-      { changes: [], outcome: undefined },
-    );
-    const trials = ranked.map(({ outcome }) => outcome!);
-    const weakensSafety = ({ fix }: Trial) => saferAlternativeTo(fix.move) !== undefined;
-    const kept: Trial[] = [];
-    const ordered = [
-      ...trials.filter((each) => !weakensSafety(each)),
-      ...trials.filter((each) => weakensSafety(each) && !hasLoss(each.run)),
-    ];
-    for (const [index, trial] of ordered.entries()) {
-      const isRedundant = kept.some(
-        (each) =>
-          each.fix.group === trial.fix.group ||
-          losesMoreThan(trial, each) ||
-          (weakensSafety(trial) &&
-            !(Number(trial.fix.change?.[0]?.value) > 0) &&
-            each.aim === trial.aim &&
-            each.fix.change !== undefined),
-      );
-      // The last place is kept for a figure that no other fix improves.
-      const isWanted = ({ aim }: Trial) =>
-        !kept.some((each) => clearlyImproves(aim, each.before, each.after));
-      const mustYield =
-        kept.length === MAX_FIXES - 1 && !isWanted(trial) && ordered.slice(index).some(isWanted);
-      if (kept.length < MAX_FIXES && !isRedundant && !mustYield && this.#isConfirmed(trial)) kept.push(trial);
+  /** A new layout could merely move the nodes out of the way of this one fault. */
+  #holdsForNextMaster({ fix, run }: Trial): boolean {
+    if (!fix.change?.some(({ name }) => LAYOUT_SETTINGS.includes(name))) return true;
+    const { prepared, document } = this.#original;
+    return nextMasterRunsOf(run.prepared, prepared.scenario, document)
+      .filter(({ scenario }) => exceededLimitOf(scenario) === null)
+      .every((each) => !figuresOf(replay(each, this.#seed)).downtimeMs?.isOpen);
+  }
+
+  #tryCandidates(harm: FigureName): Trial[] {
+    const trials: Trial[] = [];
+    const candidates = [...candidatesOf(this.#original)];
+    // The loop also visits the candidates that it adds.
+    for (const fix of candidates) {
+      if (this.#events > BUDGET_EVENTS && this.triedCount >= MIN_TRIED) break;
+      const run = this.#replayWith(fix);
+      if (run === null) continue;
+      const trial = this.#judge(fix, run, harm);
+      if (trial !== null) trials.push(trial);
+      if (harm === 'downtimeMs') candidates.push(...extendedFixes(fix, run));
     }
-    const harm = worstHarmOf(this.#original);
-    // WAIT changes every write of the application, so a setting that removes most of the loss comes first.
-    const isSecondChoice = (trial: Trial): boolean =>
-      weakensSafety(trial) ||
-      (trial.fix.group === 'wait' &&
-        kept.some(
-          ({ fix, aim, before, after }) =>
-            fix.move && aim === trial.aim && 5 * sizeOf(after[aim]) <= sizeOf(before[aim]),
-        ));
-    const rankOf = (trial: Trial): number =>
-      [
-        isSecondChoice(trial),
-        trial.limit,
-        harm && !isSameHarm(trial.aim, harm),
-        trial.fix.isImmediate,
-      ].findLastIndex(Boolean);
-    // A fix that repeats that edit is tried all the same, because it rules out those that lose more.
-    return kept
-      .filter(({ fix }) => !(hasRestartFix && fix.group === 'appendonly' && fix.change?.length === 1))
-      .map((trial) => ({ ...trial, limit: this.#limitOf(trial) }))
-      .sort((a, b) => rankOf(a) - rankOf(b) || compareTrials(a, b))
-      .map(triedFixOf);
+    return trials;
+  }
+
+  /** The best first. Those against `harm` precede the others. */
+  find(harm: FigureName): TriedFix[] {
+    const isConfirmed = (trial: Trial): boolean =>
+      this.#isConfirmed(trial) && this.#holdsForNextMaster(trial);
+    const selected = selectTrials(this.#tryCandidates(harm), harm, isConfirmed);
+    const limited = selected.map((trial) => ({ ...trial, limit: this.#limitOf(trial) }));
+    return rankTrials(limited, harm).map(triedFixOf);
   }
 }

@@ -24,6 +24,8 @@ export interface Fix {
   readonly cause?: string;
   /** A further figure by which it is judged. */
   readonly alsoAims?: FigureName;
+  /** The condition for a write whose part of the downtime it is meant to shorten. */
+  readonly condition?: string;
   readonly isImmediate?: true;
   /** Values of `--change`. */
   readonly change?: readonly Change[];
@@ -34,7 +36,7 @@ export interface Fix {
   /** Replaces the client of the same name. Its effect is measured on that client. */
   readonly client?: ClientPlan;
   /** Names the cost that one incident does not show. */
-  readonly move?: SettingMove;
+  readonly moves?: readonly SettingMove[];
   readonly tradeOff?: string;
   /** Set if it changes nothing before the harm begins, so that it cannot avoid a rare race by chance. */
   readonly actsAfterOnset?: true;

@@ -1,5 +1,6 @@
 /** The sentences of a fix. */
 
+import { capitalize } from '../../../util/text/format.ts';
 import type { TriedFix } from '../explanation.ts';
 import { effectsText } from './figures.ts';
 
@@ -8,6 +9,8 @@ export const notSimulated = (advice: string): string =>
   advice.replace(/(\. Trade-off: .*)?$/, (tradeOff) => ` (not simulated)${tradeOff}`);
 
 /** The instruction and its effect, in lower case and without a full stop. */
-export function triedFixText({ text, effects, limit, tradeOff }: TriedFix): string {
-  return [`${text}: ${effectsText(effects)}`, limit && `But ${limit}`, tradeOff].filter(Boolean).join('. ');
+export function triedFixText({ text, effects, limit, rest, tradeOff }: TriedFix): string {
+  return [`${text}: ${effectsText(effects)}`, limit && `But ${limit}`, rest && capitalize(rest), tradeOff]
+    .filter(Boolean)
+    .join('. ');
 }

@@ -5,6 +5,8 @@ import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import { hasDataOrLoad } from '../../../domain/scenario/snapshotCosts.ts';
+import { breakdownOf, type DowntimeBreakdown } from '../../../simulation/conditions/breakdown.ts';
+import { type UnsyncedServer, unsyncedServersOf } from '../../../simulation/conditions/replicaFacts.ts';
 import { findClientLostWrites } from '../../../simulation/run/clientLostWrites.ts';
 import {
   clusterStateOf,
@@ -16,6 +18,7 @@ import {
 import { currentMaster, masterForClient } from '../../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../../simulation/run/timeline.ts';
+import { lazy } from '../../../util/memoize.ts';
 import { SECOND_US } from '../../../util/time.ts';
 import type { MeasuredRun } from './figures.ts';
 
@@ -27,6 +30,10 @@ export interface Replay extends MeasuredRun {
   readonly events: number;
   /** Those of all clients, in order. */
   lostWrites(): LostWrite[];
+  /** Takes a further replay. Default: that of the run's write downtime. */
+  breakdown(client?: string): DowntimeBreakdown | null;
+  /** The running servers that are not in sync with their master at the end. */
+  unsynced(): UnsyncedServer[];
 }
 
 /** Longer than a Sentinel takes to correct a role. */
@@ -91,6 +98,7 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
   runUntilKnown(simulation, maxOutageMs);
   simulation.endAt(simulation.endUs);
   const { said: document, cluster, zeroUs } = simulation;
+  const breakdown = lazy(() => breakdownOf(prepared, document));
   return {
     prepared,
     withActualDuration: simulation.prepared,
@@ -99,6 +107,11 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
     strandedWrites: countStrandedWrites(simulation, document),
     events: cluster.world.handled,
+    breakdown: (client) =>
+      client === undefined || client === breakdown()?.client
+        ? breakdown()
+        : breakdownOf(prepared, document, client),
+    unsynced: () => unsyncedServersOf({ cluster, document, nowMs: document.durationMs }),
     lostWrites: () =>
       prepared.scenario.clients
         .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? [])

@@ -4,22 +4,20 @@ import { majority } from '../../../../models/sentinel/quorum.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
-import { placementOf } from '../../../domain/deployment/placement.ts';
 import { lostLoadOf, resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, promotionsOf, sumByName } from '../../../domain/metrics/runMetrics.ts';
 import { longestOutageMs, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
 import { isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { clientFixesOf } from '../../../domain/scenario/clientFixes.ts';
 import { outputLimitMegabytesOf } from '../../../input/lint/repairs/replicationBuffers.ts';
-import { downtimeCauseOf } from '../../../simulation/run/downtimeCause.ts';
-import { formatExactMs, pluralize, spellCount } from '../../../util/text/format.ts';
+import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
+import { formatExactMs, pluralize } from '../../../util/text/format.ts';
 import { figuresOf, sizeOf } from './figures.ts';
 import type { Fix } from './fix.ts';
 import type { Replay } from './replay.ts';
 
 /** `values` has the setting that names the group first. */
-function setting(text: string, values: Record<string, string | number>, rest: Partial<Fix> = {}): Fix {
+export function setting(text: string, values: Record<string, string | number>, rest: Partial<Fix> = {}): Fix {
   const change = Object.entries(values).map(([name, value]) => ({ name, value: String(value) }));
   return { text, group: change[0]!.name, change, ...rest };
 }
@@ -27,15 +25,16 @@ function setting(text: string, values: Record<string, string | number>, rest: Pa
 const moving =
   (direction: SettingMove['direction']) =>
   (name: SettingMove['setting'], cause?: string): Partial<Fix> => ({
-    move: { setting: name, direction },
+    moves: [{ setting: name, direction }],
     ...(cause && { cause }),
   });
-const [raising, lowering] = [moving('raise'), moving('lower')];
+export const raising = moving('raise');
+export const lowering = moving('lower');
 
-const quorumOf = ({ sentinels }: Deployment): number =>
+export const quorumOf = ({ sentinels }: Deployment): number =>
   Math.max(...sentinels.flatMap(({ config }) => config.masters.map((each) => each.quorum)));
 
-const replicaCountOf = ({ prepared }: Replay): number =>
+export const replicaCountOf = ({ prepared }: Replay): number =>
   prepared.scenario.deployment.redis.filter(({ config }) => config.replicaof !== null).length;
 
 function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
@@ -159,84 +158,6 @@ export function* unnecessaryFailoverFixes({ document, prepared }: Replay): Gener
   );
 }
 
-const MIN_DOWN_AFTER_MS = 2000;
-const MIN_FAILOVER_TIMEOUT_MS = 10_000;
-
-function* sentinelFixes({ prepared, document }: Replay): Generator<Fix> {
-  const { deployment } = prepared.scenario;
-  const { sentinels } = deployment;
-  const isAffected = document.actions.some(
-    (action) => isFault(action) && sentinels.some(({ name }) => action.args.flat().includes(name)),
-  );
-  const quorum = quorumOf(deployment);
-  const needed = majority(sentinels.length);
-  if (quorum > needed)
-    yield setting(
-      `lower the quorum from ${quorum} to ${needed}`,
-      { quorum: needed },
-      lowering('quorum', `fewer Sentinels than the quorum of ${quorum} can agree that the master is down`),
-    );
-  if (!isAffected) return;
-  if (placementOf(deployment).hosts.length < 3)
-    yield setting('spread the nodes over three hosts', { hosts: 3 });
-  const count = sentinels.length < 3 ? 3 : sentinels.length + 1 + (sentinels.length % 2);
-  if (placementOf(deployment).sites.length === 2) {
-    yield setting('spread the nodes over three sites', { sites: 3 });
-    if (sentinels.length % 2 === 0)
-      yield setting(
-        `spread the nodes over three sites, with ${spellCount(count)} Sentinels`,
-        { sentinels: count, sites: 3 },
-        { group: 'sites' },
-      );
-  }
-  if (count <= 7)
-    yield setting(
-      `run ${spellCount(count)} Sentinels on separate hosts, with a quorum of ${majority(count)}`,
-      {
-        sentinels: count,
-        quorum: majority(count),
-      },
-    );
-}
-
-export function* downtimeFixes(run: Replay): Generator<Fix> {
-  const { document, prepared } = run;
-  const { deployment } = prepared.scenario;
-  const downtime = writeDowntimeOf(document);
-  if (downtime?.gap == null || deployment.sentinels.length === 0) return;
-  const { gap, client, ms } = downtime;
-  const { code } = downtimeCauseOf(document, client, gap, deployment);
-  const attempts = document.failovers.filter(({ tryAt }) => tryAt >= gap[0] && tryAt < gap[1]);
-  const downAfterMs = maxMasterSetting(deployment, 'downAfterMs');
-  const lowerMs = Math.max(MIN_DOWN_AFTER_MS, Math.min(5000, 1000 * Math.ceil(downAfterMs / 2000)));
-  if (downAfterMs - lowerMs >= ms / 5 || (attempts.length === 0 && lowerMs < ms && ms < 2 * downAfterMs))
-    yield setting(
-      `lower down-after-milliseconds from ${formatExactMs(downAfterMs)} to ${formatExactMs(lowerMs)}`,
-      { 'down-after-milliseconds': lowerMs },
-      lowering('down-after-milliseconds'),
-    );
-  const timeoutMs = maxMasterSetting(deployment, 'failoverTimeoutMs');
-  const shorterMs = Math.max(MIN_FAILOVER_TIMEOUT_MS, 5000 * Math.floor(timeoutMs / 30_000));
-  if (!downtime.isOpen && ms > timeoutMs && shorterMs < timeoutMs && document.failovers.length > 0)
-    yield setting(
-      `lower failover-timeout from ${formatExactMs(timeoutMs)} to ${formatExactMs(shorterMs)}`,
-      { 'failover-timeout': shorterMs },
-      { ...lowering('failover-timeout'), actsAfterOnset: true },
-    );
-  if (code === 'detection') return;
-  yield* sentinelFixes(run);
-  const lacksReplica = ['min-replicas', 'wait'].includes(code);
-  if (lacksReplica || attempts.some(({ outcome }) => outcome === 'no-good-replica'))
-    yield setting('add a replica on another host', { replicas: replicaCountOf(run) + 1 });
-  const most = Math.max(...deployment.redis.map(({ config }) => config.minReplicasToWrite));
-  if (code === 'min-replicas' && most > 0)
-    yield setting(
-      `lower min-replicas-to-write from ${most} to ${most - 1}`,
-      { 'min-replicas-to-write': most - 1 },
-      lowering('min-replicas-to-write'),
-    );
-}
-
 /** The output limit of a resync loop is found by its own simulation, in `outputLimitFix`. */
 export function* resyncFixes({ prepared: { scenario }, document }: Replay): Generator<Fix> {
   const { fullResyncs = [], actions, load = [] } = document;
@@ -274,7 +195,7 @@ export function* resyncFixes({ prepared: { scenario }, document }: Replay): Gene
 /** A client that is down this much longer than the failover took has its own share in the outage. */
 const MIN_CLIENT_DELAY_MS = 2000;
 
-export function* clientFixes({ prepared: { scenario }, document }: Replay): Generator<Fix> {
+export function* clientFixes({ prepared: { scenario }, document, breakdown }: Replay): Generator<Fix> {
   for (const plan of scenario.clients) {
     const client = document.clients.find(({ name }) => name === plan.name);
     if (client === undefined || client.measuresLossOnly) continue;
@@ -286,14 +207,20 @@ export function* clientFixes({ prepared: { scenario }, document }: Replay): Gene
       const basis = library === undefined ? '' : ` (${libraryLabel(library)}, ${fix.evidence})`;
       yield { text: `let ${name} use ${fix.text}${basis}`, group, client: fix.client };
     }
+    const hasPart = (condition: string): boolean =>
+      isSlow && largePartsOf(breakdown(name)).some((each) => each.condition === condition);
+    if (plan.connect !== null && hasPart('fixed-address'))
+      yield {
+        text: `let ${name} ask the Sentinels for the master (discover: sentinel in a scenario)`,
+        group,
+        client: { ...plan, connect: null, discover: 'sentinel' },
+      };
     if (library !== undefined || plan.discover === null) continue;
     if (isSlow && (timeoutUs ?? 0) > 1000 * MIN_CLIENT_DELAY_MS)
       yield { text: `let ${name} use a 1 s reply timeout`, group, client: { ...plan, timeoutUs: 1_000_000 } };
-    const downtime = writeDowntimeOf(document, name);
+
     const isStale =
-      client.lost?.reasons['old-master-still-writable'] !== undefined ||
-      (downtime?.gap &&
-        downtimeCauseOf(document, client, downtime.gap, scenario.deployment).code === 'stale-client');
+      client.lost?.reasons['old-master-still-writable'] !== undefined || hasPart('stale-client');
     if (isStale && !plan.subscribe)
       yield {
         text: `let ${name} subscribe to +switch-master (subscribe: true in a scenario)`,

@@ -1,12 +1,12 @@
 /** What an operator could have done differently: the changes of the timeline that are worth a replay. */
 
-import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { type Deployment, maxMasterSetting, nodeIn } from '../../../domain/deployment/deployment.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { isFault, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
 import type { RunAction, RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { isEndedByStart } from '../../../domain/scenario/actionTable.ts';
+import { isEndedByStart, isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
@@ -25,28 +25,35 @@ const waitMsOf = (deployment: Deployment): number =>
   maxMasterSetting(deployment, 'downAfterMs') + REACTION_MS;
 
 /** An action of an operator, without its time. */
-interface Remedy {
+interface OperatorAction {
   readonly text: string;
   readonly faultsAt: (atMs: number) => readonly string[];
 }
 
-const onNodes = (verb: string, nodes: readonly string[], text = `${verb} ${formatList(nodes)}`): Remedy => ({
+const onNodes = (
+  verb: string,
+  nodes: readonly string[],
+  text = `${verb} ${formatList(nodes)}`,
+): OperatorAction => ({
   text,
   faultsAt: (atMs) => [`${verb} ${nodes.join(',')} at ${timeOf(atMs)}`],
 });
 
-const command = (node: string, words: string): Remedy => ({
+const command = (node: string, words: string): OperatorAction => ({
   text: `run ${words} on ${node}`,
   faultsAt: (atMs) => [`at: ${timeOf(atMs)}, command: [${node}, ${words.replaceAll(' ', ', ')}]`],
 });
 
-const HEAL: Remedy = { text: 'heal the partition', faultsAt: (atMs) => [`at: ${timeOf(atMs)}, heal: all`] };
+const HEAL: OperatorAction = {
+  text: 'heal the partition',
+  faultsAt: (atMs) => [`at: ${timeOf(atMs)}, heal: all`],
+};
 
-function fixOf(group: string, atMs: number, remedies: readonly Remedy[]): Fix {
+function fixOf(group: string, atMs: number, actions: readonly OperatorAction[]): Fix {
   return {
-    text: `${formatList(remedies.map(({ text }) => text))} at ${formatExactMs(atMs)}`,
+    text: `${formatList(actions.map(({ text }) => text))} at ${formatExactMs(atMs)}`,
     group,
-    fault: remedies.flatMap(({ faultsAt }) => faultsAt(atMs)),
+    fault: actions.flatMap(({ faultsAt }) => faultsAt(atMs)),
     actsAfterOnset: true,
     isImmediate: true,
   };
@@ -67,6 +74,15 @@ function nodesAwaiting(repair: string, actions: readonly RunAction[], atMs: numb
 /** A run result has no view of a removed node. */
 const isMember = ({ final }: RunDocument, name: string): boolean => final.some(({ node }) => node === name);
 
+/** False while the node's host is down. */
+function hasPower({ actions }: RunDocument, name: string, atMs: number): boolean {
+  const last = actions.findLast(
+    (each) =>
+      each.t < atMs && each.args.flat().includes(name) && (isPowerLoss(each.do) || each.do === 'start'),
+  );
+  return last === undefined || last.do === 'start';
+}
+
 function lastMasterAt(document: RunDocument, deployment: Deployment, atMs: number): string | undefined {
   const last = promotionsOf(document).findLast(({ promotedAt }) => promotedAt! < atMs);
   return last?.to ?? masterGroupsOf(deployment)[0]?.master;
@@ -76,7 +92,7 @@ function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<F
   const { deployment } = prepared.scenario;
   const awaiting = (repair: string) =>
     nodesAwaiting(repair, document.actions, atMs).filter(
-      (name) => repair !== 'start' || isMember(document, name),
+      (name) => repair !== 'start' || (isMember(document, name) && hasPower(document, name, atMs)),
     );
   const master = lastMasterAt(document, deployment, atMs);
   const isIn = (nodes: readonly { name: string }[]) => (node: string) =>
@@ -86,7 +102,7 @@ function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<F
     ...(isolated.length > 0 ? [onNodes('rejoin', isolated, `reconnect ${formatList(isolated)}`)] : []),
     ...(awaiting('heal').length > 0 ? [HEAL] : []),
   ];
-  const all: Remedy[] = [];
+  const all: OperatorAction[] = [];
   let count = network.length;
   for (const verb of ['start', 'resume']) {
     const [servers = [], sentinels = []] = [deployment.redis, deployment.sentinels].map((nodes) =>
@@ -94,13 +110,14 @@ function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<F
     );
     if (servers.includes(master!))
       yield fixOf('repair', atMs, [onNodes(verb, [master!], `${verb} ${master}, the last master,`)]);
-    for (const server of servers.filter((each) => each !== master).slice(0, 2))
+    // While the last master can be started, any other server may be stale.
+    for (const server of servers.includes(master!) ? [] : servers.slice(0, 2))
       yield fixOf('repair', atMs, [onNodes(verb, [server])]);
     if (sentinels.length > 0) yield fixOf('repair', atMs, [onNodes(verb, sentinels)]);
     if (servers.length + sentinels.length > 0) all.push(onNodes(verb, [...servers, ...sentinels]));
     count += servers.length + Math.min(1, sentinels.length);
   }
-  for (const remedy of network) yield fixOf('repair', atMs, [remedy]);
+  for (const action of network) yield fixOf('repair', atMs, [action]);
   if (count > 1) yield fixOf('repair', atMs, [...all, ...network]);
 }
 
@@ -162,6 +179,42 @@ function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
   };
 }
 
+/** Time for a restarted node to be repointed, and to resync. */
+const REJOIN_MS = 30_000;
+
+/** Postpones a planned stop that began an outage while an earlier fault or restart had not yet passed. */
+function* laterStopFixes({ document, prepared }: Replay, fromMs: number): Generator<Fix> {
+  const { timeline } = prepared.scenario;
+  const index = timeline.findLastIndex(
+    ({ atUs, verb }) =>
+      ['stop', 'restart', 'recreate'].includes(verb.do) && atUs / 1000 < fromMs + REACTION_MS,
+  );
+  const entry = timeline[index];
+  if (index < 1 || entry === undefined || !('target' in entry.verb) || index < timeline.length - 1) return;
+  const endsMs = timeline
+    .slice(0, index)
+    .map(({ atUs, verb }) => (atUs + (actionDurationUs(verb) ?? 0)) / 1000);
+  const laterMs = roundUp(Math.max(...endsMs) + REJOIN_MS);
+  if (1000 * laterMs <= entry.atUs || laterMs >= document.durationMs) return;
+  yield {
+    text: `${entry.verb.do} ${formatList(entry.verb.target)} at ${formatExactMs(laterMs)} instead of ${formatExactMs(entry.atUs / 1000)}, once the other nodes are back and in sync`,
+    group: 'delay',
+    entry: { index, by: { ...entry, atUs: 1000 * laterMs } },
+  };
+}
+
+/** Repoints a server that the Sentinels have left behind. */
+export function* repointFixes({ document, prepared, unsynced }: Replay): Generator<Fix> {
+  const { deployment } = prepared.scenario;
+  const commands = unsynced()
+    .filter(({ stage }) => stage === 'not-repointed')
+    .map(({ name, master }) =>
+      command(name, `REPLICAOF ${master} ${nodeIn(deployment, master)!.config.port}`),
+    );
+  const lastMs = Math.max(document.actions.at(-1)?.t ?? 0, promotionsOf(document).at(-1)?.promotedAt ?? 0);
+  if (commands.length > 0) yield fixOf('repoint', roundUp(lastMs + REACTION_MS), commands);
+}
+
 /** What ends the longest write outage sooner, once it is clear that Sentinel does not. */
 export function* outageFixes(run: Replay): Generator<Fix> {
   const { document, prepared } = run;
@@ -170,8 +223,9 @@ export function* outageFixes(run: Replay): Generator<Fix> {
   const atMs = [Math.max(0, from), ...onsets]
     .map((t) => roundUp(t + waitMsOf(prepared.scenario.deployment)))
     .findLast((t) => t < to - (to - from) / 5);
-  if (atMs === undefined) return;
   yield* resetFixes(run);
+  yield* laterStopFixes(run, from);
+  if (atMs === undefined) return;
   yield* repairFixes(run, atMs);
   yield* promotionFixes(run, atMs);
 }
@@ -209,7 +263,7 @@ export function* startOrderFixes(run: Replay): Generator<Fix> {
   const earlierMs = 1000 * Math.ceil(start.t / 1000 - 2);
   for (const holder of copies
     .map((copy) => copy.node)
-    .filter((each) => each !== node && down.includes(each))) {
+    .filter((each) => each !== node && down.includes(each) && hasPower(document, each, earlierMs))) {
     const which = holder === master ? 'the last master' : 'which has the writes';
     const fix = fixOf('repair', earlierMs, [onNodes('start', [holder], `start ${holder}, ${which},`)]);
     yield { ...fix, text: `${fix.text}, before ${node}` };

@@ -1,9 +1,18 @@
 /** Variants of an incident, which show whether a change of settings fits more than one run. */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { placementOf } from '../../../domain/deployment/placement.ts';
+import { isFault } from '../../../domain/runResult/actions/classifyActions.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { actionDurationUs, type Target, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import {
+  actionDurationUs,
+  type Scenario,
+  type Target,
+  type TimelineEntry,
+} from '../../../domain/scenario/scenario.ts';
 import { asDerived, defaultDurationUs, runLengthOf } from '../../../domain/scenario/timeSpans.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../../util/time.ts';
 
 export interface Variant {
@@ -88,4 +97,46 @@ export function withSharedFaults(prepared: PreparedRun, old: Deployment): Prepar
     return 'target' in verb ? { ...entry, verb: { ...verb, target: extend(verb.target, hit, hit) } } : entry;
   });
   return isShared ? { ...prepared, scenario: { ...scenario, timeline } } : null;
+}
+
+/** Time for a planned failover to end, and for the old master to rejoin. */
+const HANDOVER_US = 40 * SECOND_US;
+
+/** Whether a fault of the incident takes a server's whole site or host away. */
+function failedDomainOf({ deployment }: Scenario, { actions }: RunDocument): 'sites' | 'hosts' | undefined {
+  const placement = placementOf(deployment);
+  const hits = actions.filter(isFault).map(({ args }) => args.flat());
+  const isHit = ({ nodes }: { readonly nodes: readonly string[] }): boolean =>
+    nodes.length > 1 &&
+    deployment.redis.some(({ name }) => nodes.includes(name)) &&
+    hits.some((hit) => nodes.every((name) => hit.includes(name)));
+  return (['sites', 'hosts'] as const).find((kind) => placement[kind].some(isHit));
+}
+
+/** If the incident is the loss of a host or site: the runs in which each other one of the new layout has the master, and is lost. */
+export function nextMasterRunsOf(
+  fixed: PreparedRun,
+  incident: Scenario,
+  document: RunDocument,
+): PreparedRun[] {
+  const { deployment } = fixed.scenario;
+  const kind = failedDomainOf(incident, document);
+  const [group] = masterGroupsOf(deployment);
+  if (kind === undefined || group === undefined) return [];
+  const commandAt = (atUs: number, node: string, text: string): TimelineEntry => ({
+    atUs,
+    verb: { do: 'command', target: [node], words: text.split(' ') },
+  });
+  return placementOf(deployment)[kind].flatMap(({ nodes }) => {
+    const next = replicasOf(deployment).find(
+      ({ name, config }) => nodes.includes(name) && config.replicaPriority > 0,
+    );
+    if (next === undefined) return [];
+    return withTimeline(fixed, [
+      commandAt(0, next.name, 'CONFIG SET replica-priority 1'),
+      // The Sentinels read the priority from INFO, every 10 s.
+      commandAt(11 * SECOND_US, group.sentinels[0]!, `SENTINEL FAILOVER ${group.name}`),
+      { atUs: HANDOVER_US, verb: { do: 'kill', target: nodes, forUs: null } },
+    ]);
+  });
 }

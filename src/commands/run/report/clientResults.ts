@@ -1,5 +1,7 @@
 /** The section of a run report that shows what each client saw. */
+
 import { lookUp } from '../../../../models/lookUp.ts';
+import { isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { lossTextsOf } from '../../../domain/runResult/outcomeTexts.ts';
 import type { RunClient, RunReceived } from '../../../domain/runResult/runDocument.ts';
 import { formatMs, formatNumber, formatTimeRange, pluralize } from '../../../util/text/format.ts';
@@ -54,14 +56,9 @@ export function lossReasonText(reason: string): string {
   return rule === null ? because : `${because} (${rule})`;
 }
 
-/** True if the client never tried to write. A client whose writes all fail has at least one gap. */
-export function writesNothing({ acked, gaps }: RunClient): boolean {
-  return acked === 0 && gaps.length === 0;
-}
-
 function writerPieces(client: RunClient): string[] {
   const { acked, gaps, sends = 'write' } = client;
-  if (writesNothing(client)) return client.received === undefined ? readerPieces(client) : [];
+  if (!isWriter(client)) return client.received === undefined ? readerPieces(client) : [];
   // Pub/sub messages are not stored, so they cannot count as lost.
   const lost = sends === 'message' ? [] : [lostPiece(client)];
   return [`${pluralize(acked, sends)} acknowledged`, ...gapPieces(gaps), ...lost];

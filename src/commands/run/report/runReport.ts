@@ -3,6 +3,15 @@
 import { createEventContext, type EventContext } from '../../../analysis/explain/eventContext.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { footerLines } from '../../../cli/footer.ts';
+import { fullAdviceParagraphs } from '../../../cli/runScreen/adviceRows.ts';
+import { clientLibrarySection } from '../../../cli/runScreen/clientLibraryTable.ts';
+import { keyFigureLines } from '../../../cli/runScreen/keyFigures.ts';
+import type { ReportContext, ReportOptions } from '../../../cli/runScreen/reportContext.ts';
+import type { RunNote } from '../../../cli/runScreen/runNote.ts';
+import { runNotesOf } from '../../../cli/runScreen/runNotes.ts';
+import { sectionLines } from '../../../cli/runScreen/screenLayout.ts';
+import { runVerdictSection } from '../../../cli/runScreen/verdict.ts';
+import { configWarningsOf, warningsSection } from '../../../cli/runScreen/warnings.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import {
   eventsWithStartUp,
@@ -13,19 +22,10 @@ import type { MasterVerdict, StepVerdict } from '../../../simulation/run/failove
 import { formatMs, formatRoughTime } from '../../../util/text/format.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
-import { clientLibrarySection } from './clientLibraryTable.ts';
 import { clientsText } from './clientResults.ts';
 import { filterByMaster } from './filterByMaster.ts';
 import { headerText } from './header.ts';
-import { keyFigureLines } from './keyFigures.ts';
-import type { ReportContext, ReportOptions } from './reportContext.ts';
-import type { RunNote } from './runNote.ts';
-import { runNotesOf } from './runNotes.ts';
-import { fixesSection } from './runScreen.ts';
-import { sectionLines } from './screenLayout.ts';
 import { timelineText } from './timeline/timelineText.ts';
-import { runVerdictSection } from './verdict.ts';
-import { configWarningsOf, warningsSection } from './warnings.ts';
 
 const LABEL_WIDTH = 10;
 
@@ -43,7 +43,7 @@ export function* reportParagraphs(
 
 function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint): Generator<string[]> {
   const { deployment, tests, noFailover, waits = new Map() } = context;
-  yield sectionLines(runVerdictSection(document, context, paint));
+  yield sectionLines(runVerdictSection(document, context, paint, true));
   const forecasts = context.applications?.() ?? null;
   yield keyFigureLines(document, context, forecasts !== null);
   if (forecasts !== null) yield sectionLines(clientLibrarySection(forecasts, paint, true));
@@ -58,7 +58,7 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
   }
   yield expectationsText(document, paint);
   yield* notesSections(story, context, paint);
-  yield sectionLines(fixesSection(context));
+  if (context.advice !== undefined) yield* fullAdviceParagraphs(context.advice());
   yield closingLines(context, paint);
 }
 
@@ -161,7 +161,7 @@ function notesSections(story: EventContext, context: ReportContext, paint: Paint
   );
 }
 
-function closingLines({ replay, speed, footer }: ReportContext, paint: Paint): string[] {
+function closingLines({ replay, speed = '', footer }: ReportContext, paint: Paint): string[] {
   return [
     `Reproduce with: ${replay}`,
     ...(speed === '' ? [] : [paint.dim(speed)]),

@@ -4,6 +4,20 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { footerLines } from '../../../cli/footer.ts';
+import { podFailureText, podRunAssumptions } from '../../../cli/runScreen/cornerTexts.ts';
+import { figureLines } from '../../../cli/runScreen/keyFigures.ts';
+import { podRestartFigures } from '../../../cli/runScreen/podRestartTexts.ts';
+import type { ReportOptions } from '../../../cli/runScreen/reportContext.ts';
+import {
+  fitSections,
+  fixedSection,
+  moreLineFor,
+  RANK,
+  type Section,
+} from '../../../cli/runScreen/screenLayout.ts';
+import { unmetCheckLines } from '../../../cli/runScreen/unmetChecks.ts';
+import { unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
+import { warningsSection } from '../../../cli/runScreen/warnings.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
@@ -41,14 +55,6 @@ import {
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../../util/text/wrap.ts';
 import { lossReasonText } from './clientResults.ts';
-import { podFailureText, podRunAssumptions } from './cornerTexts.ts';
-import { figureLines } from './keyFigures.ts';
-import { podRestartFigures } from './podRestartTexts.ts';
-import type { ReportOptions } from './reportContext.ts';
-import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
-import { unmetCheckLines } from './unmetChecks.ts';
-import { unexercisedTexts, verdictSection } from './verdict.ts';
-import { warningsSection } from './warnings.ts';
 
 /** The results kept from one run. */
 export interface RunSummary {

@@ -3,13 +3,13 @@
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
-import { downtimeCauseOfRun } from '../../../analysis/verdict/downtimeReason.ts';
 import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
+import { breakdownOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { displayOf } from './checkTable.ts';
@@ -63,9 +63,9 @@ function downtimeDetails({ counterexample }: SearchFinding, hasLimit: boolean): 
   const { prepared, seed } = counterexample;
   const { document } = simulate(prepared, seed);
   const writers = applicationClientsOf(document).filter(isWriter);
-  const cause = hasLimit ? null : downtimeCauseOfRun(prepared, seed);
+  const part = hasLimit ? undefined : breakdownOf(prepared, document)?.parts[0];
   return [
-    ...(cause === null ? [] : [`its longest part is ${cause.text} (${formatDowntime(cause.ms)})`]),
+    ...(part === undefined ? [] : [`for ${formatDowntime(part.ms)} of it, ${partText(part)}`]),
     ...(writers.length > 1 ? [`by client in that run: ${clientDowntimesText(writers, document)}`] : []),
   ];
 }

@@ -5,7 +5,6 @@ import { type SearchFinding, type SearchSummary, verdictOfSearch } from '../../.
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { brokenClusterText } from '../../../analysis/verdict/brokenCluster.ts';
 import type { OwnLibraryResult } from '../../../analysis/verdict/clientFailures.ts';
-import { downtimeReasonOf } from '../../../analysis/verdict/downtimeReason.ts';
 import { failedWorstFirst, failureText, faultSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { headlineOf, labelledText } from '../../../cli/screen.ts';
 import { defaultRunCount } from '../../../cli/testSetup.ts';
@@ -15,6 +14,7 @@ import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { isStartFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
+import { largestPartTexts } from '../../../simulation/conditions/breakdown.ts';
 import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { failedRows, figureRows, passedRow } from './checkRows.ts';
@@ -187,4 +187,13 @@ export function deploymentReportText(context: ReportContext, paint: Paint): stri
         ? ['--require "downtime within 20s" (sets a limit)']
         : [],
   });
+}
+
+/** Empty if no write was delayed, or if a check other than a threshold on the downtime has failed. */
+function downtimeReasonOf({ findings }: SearchSummary): string[] {
+  const hasOtherFailure = findings.some(
+    ({ verdict, check }) => verdict === 'falsified' && check.requirement?.expectation.kind !== 'downtime',
+  );
+  const worst = findings.find(({ check }) => check.name === 'takes-over')?.counterexample;
+  return hasOtherFailure || !worst ? [] : largestPartTexts(worst.prepared, worst.seed);
 }

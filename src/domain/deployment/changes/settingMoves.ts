@@ -23,6 +23,7 @@ const SERVER_LEVELS: Readonly<
   // A lag of 0 turns it off.
   'min-replicas-to-write': (config) => (config.minReplicasMaxLagSec === 0 ? 0 : config.minReplicasToWrite),
   'min-replicas-max-lag': (config) => config.minReplicasMaxLagSec,
+  'repl-diskless-sync-delay': (config) => config.replDisklessSyncDelaySec,
   appendonly: (config) => Number(config.appendonly),
   appendfsync: (config) => ['no', 'everysec', 'always'].indexOf(config.appendfsync),
   save: (config) => Number(config.save.length > 0),

@@ -51,6 +51,10 @@ export const TRADE_OFFS = {
     },
   },
   save: { reduces: 'lost writes', increases: 'fork pauses and restart time', feature: 'RDB snapshots' },
+  'repl-diskless-sync-delay': {
+    reduces: 'forks when several replicas resync',
+    increases: 'time until a replica has resynced',
+  },
   'repl-backlog-size': { reduces: 'full resyncs', increases: 'memory use' },
   'client-output-buffer-limit': { reduces: 'full resyncs', increases: 'memory use' },
   'maxmemory-policy': { reduces: 'refused writes', increases: 'data loss', feature: 'eviction' },

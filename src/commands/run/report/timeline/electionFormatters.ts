@@ -1,13 +1,9 @@
-/** Timeline formatters for failover attempts, votes, replica selection and promotion. */
-
-import { majority } from '../../../../../models/sentinel/quorum.ts';
 import {
   attemptOf,
-  countMonitoringSentinels,
+  configuredVotesNeeded,
   type EventContext,
   eventsOf,
   findEventNear,
-  findMonitoredMaster,
   findRedisNode,
   shortLabel,
   votesFor,
@@ -69,7 +65,7 @@ export function formatVote(context: EventContext, event: RunEvent): FormattedEve
   const attempt = context.document.failovers.find(
     (failover) => failover.leader === candidate && failover.epoch === epoch,
   );
-  const needed = votesNeeded(context, attempt?.master);
+  const needed = configuredVotesNeeded(context, attempt?.master);
   return {
     cell: `vote ${shortLabel(context, candidate)}`.slice(0, 7),
     tone: 'warn',
@@ -78,20 +74,6 @@ export function formatVote(context: EventContext, event: RunEvent): FormattedEve
     text: `epoch ${epoch}: ${pluralize(votes, 'vote')}, ${needed} required`,
     rule: 'S-ELECT-2',
   };
-}
-
-/**
- * Votes needed to become leader: a majority of the master's Sentinels, and at least the quorum (S-ELECT-2).
- */
-export function votesNeeded(
-  context: EventContext,
-  master = context.deployment?.sentinels[0]?.config.masters[0]?.name ?? '',
-): number {
-  const quorum = findMonitoredMaster(context, master)?.quorum ?? 0;
-  return Math.max(
-    majority(countMonitoringSentinels(context, master) || context.nodeLabels.sentinels.length),
-    quorum,
-  );
 }
 
 export function formatElected(context: EventContext, event: RunEvent): FormattedEvent | null {
@@ -112,7 +94,7 @@ export function abortFormatter(cell: string, text: string, rule: string): EventF
     const votes = attempt === undefined ? 0 : votesFor(context, event.node, attempt.epoch);
     const votesText =
       rule === 'S-FSM-3'
-        ? `: ${pluralize(votes, 'vote')}, ${votesNeeded(context, attempt?.master)} required`
+        ? `: ${pluralize(votes, 'vote')}, ${configuredVotesNeeded(context, attempt?.master)} required`
         : '';
     return {
       cell,

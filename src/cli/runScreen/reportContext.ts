@@ -1,14 +1,14 @@
 /** What the reports of a run need besides its run result. */
 
-import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
-import type { NoFailover } from '../../../analysis/explain/explanation.ts';
-import type { FoundFixes } from '../../../analysis/explain/fixes/findFixes.ts';
-import type { LikelyCause } from '../../../analysis/verdict/likelyCause.ts';
-import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
-import type { Footer } from '../../../cli/footer.ts';
-import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import type { StaleReads } from '../../../experiment/runner/staleReads.ts';
-import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+import type { Forecasts } from '../../analysis/clients/libraryForecasts.ts';
+import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
+import type { RunAdvice } from '../../analysis/repair/adviseOnRun.ts';
+import type { LikelyCause } from '../../analysis/verdict/likelyCause.ts';
+import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { StaleReads } from '../../experiment/runner/staleReads.ts';
+import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import type { Footer } from '../footer.ts';
 import type { RunNote } from './runNote.ts';
 
 export interface ReportContext extends VerdictContext {
@@ -20,9 +20,9 @@ export interface ReportContext extends VerdictContext {
   /** The number of keys that the master has before the run. */
   readonly datasetKeys?: number;
   /** The command that reproduces the run. */
-  readonly replay: string;
+  readonly replay?: string;
   /** Such as `60 s simulated in 2.1 ms, 28,000 × real time`. Empty to omit it. */
-  readonly speed: string;
+  readonly speed?: string;
   /** Why no replica was promoted, as determined by `explain`. */
   readonly noFailover: readonly NoFailover[];
   /** A defect that fits the failure, unless `noFailover` proves one. */
@@ -38,7 +38,9 @@ export interface ReportContext extends VerdictContext {
   /** Why writes were lost, and what else takes a replay to find out. They precede the other warnings. */
   readonly replayNotes?: readonly RunNote[];
   /** Replays the run with each fix that may suit it. Also called lazily. */
-  readonly fixes?: () => FoundFixes | null;
+  readonly advice?: () => RunAdvice;
+  /** Set by `explain`, which gives no verdict: the steps of the protocol that it adds. */
+  readonly steps?: readonly Step[];
   /** Set if the stated duration ends the run during a write outage that would end later. */
   readonly outlook?: string | null;
   /** The thresholds that were judged in a run with another fault than the reported one. */

@@ -1,7 +1,6 @@
 /** The key figures of a run: write downtime, lost writes, split brain and replication. */
 
-import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
-import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   countResyncs,
   fullResyncText,
@@ -10,23 +9,17 @@ import {
   lostLoadText,
   mainFullResyncOf,
   resyncCountText,
-} from '../../../domain/metrics/resyncs.ts';
-import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
-import { totalsOf } from '../../../domain/metrics/runTotals.ts';
-import { MIN_SPLIT_BRAIN_MS, splitBrainMs, unmeasuredLossText } from '../../../domain/metrics/splitBrain.ts';
-import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { staleReadsText } from '../../../experiment/runner/staleReads.ts';
-import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { configuredMastersOf } from '../../../simulation/run/masterGroups.ts';
-import {
-  asLowerBound,
-  formatDowntime,
-  formatList,
-  formatNumber,
-  pluralize,
-} from '../../../util/text/format.ts';
-import { writesNothing } from './clientResults.ts';
+} from '../../domain/metrics/resyncs.ts';
+import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { totalsOf } from '../../domain/metrics/runTotals.ts';
+import { MIN_SPLIT_BRAIN_MS, splitBrainMs, unmeasuredLossText } from '../../domain/metrics/splitBrain.ts';
+import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
+import { staleReadsText } from '../../experiment/runner/staleReads.ts';
+import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
+import { asLowerBound, formatDowntime, formatList, formatNumber, pluralize } from '../../util/text/format.ts';
+import { clientDowntimesText } from '../clientDowntimes.ts';
 import { podRestartFigures } from './podRestartTexts.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines } from './screenLayout.ts';
@@ -36,12 +29,12 @@ const LABEL_WIDTH = 17;
 type Figure = readonly [label: string, text: string];
 
 /** `hasLibraries`: a table of client libraries follows, so the figures must say which client they are for. */
-export function keyFigureLines(
+function keyFiguresOf(
   document: RunDocument,
   { tests, podRestarts = [], deployment, staleReads }: ReportContext,
   hasLibraries: boolean,
-): string[] {
-  const writers = document.clients.filter((client) => !writesNothing(client));
+): Figure[] {
+  const writers = document.clients.filter(isWriter);
   const downtime = downtimeText(document) + (hasLibraries ? ' with the generic client' : '');
   const { totalDowntimeMs, outages, finalMasters } = totalsOf(document);
   const total = asLowerBound(formatDowntime(totalDowntimeMs ?? 0), writeDowntimeOf(document)?.isOpen);
@@ -59,7 +52,7 @@ export function keyFigureLines(
     splitMs < MIN_SPLIT_BRAIN_MS
       ? []
       : [['Split brain', `${formatDowntime(splitMs)} with two masters${caveat}`]];
-  const figures: Figure[] = [
+  return [
     ['Write downtime', downtime + (outages! > 1 ? `; ${total} in total, in ${outages} outages` : '')],
     ...lostWritesFigure(writers, tests),
     ...receiversFigure(document),
@@ -69,23 +62,27 @@ export function keyFigureLines(
     ...replicationFigures(document, deployment),
     ...podRestartFigures(podRestarts),
   ];
-  return figureLines(figures);
+}
+
+export const keyFigureLines = (...args: Parameters<typeof keyFiguresOf>): string[] =>
+  figureLines(keyFiguresOf(...args));
+
+/** The figures that the headline lacks, and that matter in this run. */
+export function notableFigureLines(document: RunDocument, context: ReportContext): string[] {
+  const { datasetKeys = 0, staleReads, tests } = context;
+  const hasData = (tests.length === 0 && datasetKeys > 0) || Boolean(document.load?.length);
+  const isNotable: Readonly<Record<string, boolean>> = {
+    'Write downtime': applicationClientsOf(document).filter(isWriter).length !== 1,
+    'Lost writes': false,
+    'Lost load': Boolean(lostLoadOf(document)?.bytes),
+    'Stale reads': Boolean(staleReads?.client),
+    Replication: hasData || (countResyncs(document).full > 0 && !writeDowntimeOf(document)?.gap),
+  };
+  return figureLines(keyFiguresOf(document, context, false).filter(([label]) => isNotable[label] ?? true));
 }
 
 export function figureLines(figures: readonly Figure[]): string[] {
   return figures.flatMap(([label, text]) => hangingLines(`  ${label.padEnd(LABEL_WIDTH)}`, text));
-}
-
-/** Lost writes and write downtime as sentences, for a headline. Empty if no client writes. */
-export function costTexts(document: RunDocument): string[] {
-  const writers = document.clients.filter((client) => !writesNothing(client));
-  if (writers.length === 0) return [];
-  const lost = lostWritesFigure(writers, []).map(
-    ([label, text]) => `${label}: ${text.replace(/:.*| acknowledged/, '')}.`,
-  );
-  // The figures of several clients are too long for it, and follow in their row.
-  const hasSeveral = applicationClientsOf(document).filter(isWriter).length > 1;
-  return hasSeveral ? lost : [...lost, `Write downtime: ${downtimeText(document)}.`];
 }
 
 function downtimeText(document: RunDocument): string {

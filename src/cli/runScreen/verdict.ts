@@ -1,51 +1,33 @@
 /** The first paragraph of a run report: the verdict, what happened, and what qualifies that result. */
 
-import type { NoFailover } from '../../../analysis/explain/explanation.ts';
-import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
-import { overallVerdictOf, type VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
-import { headlineOf, knownFailureTexts } from '../../../cli/screen.ts';
-import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
-import type { ProxyFrontend } from '../../../domain/deployment/platforms/proxy.ts';
-import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
-import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
+import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
+import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
+import type { ProxyFrontend } from '../../domain/deployment/platforms/proxy.ts';
+import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
+import { failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import {
   applicationClientsOf,
   gapsEndingAfter,
   isWriter,
   longestOutageMs,
   writeDowntimeOf,
-} from '../../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { OUTCOME_TEXTS } from '../../../domain/verdict/outcomes.ts';
-import {
-  type CheckStatus,
-  isAccepted,
-  type Verdict,
-  verdictFields,
-} from '../../../domain/verdict/verdict.ts';
-import { downtimeCauseOf } from '../../../simulation/run/downtimeCause.ts';
-import { proxyClientName } from '../../../simulation/run/failoverTest.ts';
-import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
-import { worstOutcomeOf } from '../../../simulation/run/runOutcome.ts';
-import {
-  asLowerBound,
-  capitalize,
-  formatDowntime,
-  formatList,
-  pluralize,
-} from '../../../util/text/format.ts';
-import type { Paint } from '../../../util/text/terminalColours.ts';
+} from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
+import { type CheckStatus, isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
+import { proxyClientName } from '../../simulation/run/failoverTest.ts';
+import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
+import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
+import { asLowerBound, capitalize, formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
+import type { Paint } from '../../util/text/terminalColours.ts';
+import { asSentence } from '../causeAndFix.ts';
+import { headlineOf, knownFailureTexts } from '../screen.ts';
 import { podFailureText } from './cornerTexts.ts';
-import { costTexts } from './keyFigures.ts';
-import {
-  fixText,
-  hasFailed,
-  isFixText,
-  likelyCauseTexts,
-  type MasterOutcome,
-  testOutcomeOf,
-} from './masterOutcome.ts';
+import { harmText } from './harmText.ts';
+import { fixText, hasFailed, isFixText, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { withCautions } from './warnings.ts';
@@ -163,24 +145,6 @@ function leadingTexts(
   ];
 }
 
-/** The fixes of a run may all aim at its lost writes, so a missed limit on the downtime gets its own cause. */
-function missedDowntimeTexts(
-  document: RunDocument,
-  checks: readonly RunCheck[],
-  { deployment, separateThresholds = [] }: ReportContext,
-): string[] {
-  const downtime = writeDowntimeOf(document);
-  const isMissed = checks.some(
-    ({ status, text }) =>
-      status === 'failed' && text.startsWith('downtime') && !separateThresholds.includes(text),
-  );
-  if (!isMissed || !downtime?.gap || downtime.isOpen || deployment === undefined) return [];
-  const { text, ms, remedy } = downtimeCauseOf(document, downtime.client, downtime.gap, deployment);
-  return [
-    `Longest part of the downtime: ${text} (${formatDowntime(ms)}).${remedy && ` To shorten it, ${remedy} (not tried).`}`,
-  ];
-}
-
 /** The paragraphs of a WARN that are not about this run. */
 export function asideTexts(document: RunDocument, context: ReportContext): string[] {
   const { knownFailures = [], cautions = [] } = context;
@@ -192,39 +156,63 @@ export function asideTexts(document: RunDocument, context: ReportContext): strin
   );
 }
 
-/** A longer reason would push the figures out of the two lines of a headline. */
-const MAX_LEADING_REASON = 120;
+/** What the run has cost, and what became of the master. */
+function resultTexts(document: RunDocument, context: ReportContext, outcome: MasterOutcome): string[] {
+  const [test, another] = context.tests;
+  const harm = harmText(document, context);
+  if (harm === null || another !== undefined) return [outcome.text];
+  if (test === undefined) return [asSentence(harm), outcome.text];
+  if (hasFailed(test) || test.tookMs === null) return [outcome.text, asSentence(harm)];
+  return [`Failover in ${formatDowntime(test.tookMs)}: ${harm}.`];
+}
+
+/** The outcome without what the rows Cause and Fix say. */
+function briefOutcomeOf(document: RunDocument, { tests, noFailover, advice }: ReportContext): MasterOutcome {
+  const outcome = outcomeOf(document, tests, noFailover);
+  const { harm, isDefect } = advice?.() ?? {};
+  const isExplained = noFailover.some(({ lasting }) => lasting)
+    ? isDefect
+    : harm?.figure === 'downtimeMs' && harm.needsFix;
+  if (tests.length === 0) {
+    const { text, details } = isExplained ? scenarioOutcome(document, []) : outcome;
+    const [only, another] = promotionsOf(document);
+    if (only === undefined || another !== undefined) return { text, details };
+    const kind = harm?.figure === 'falseFailovers' ? 'False failover' : 'Failover';
+    return { text: `${kind} in ${formatDowntime(failoverTimeMs(only, document))}.`, details };
+  }
+  if (!isExplained || tests.length > 1 || !tests[0]!.isWatched) return outcome;
+  const why = noFailover.find(({ lasting }) => lasting)?.lasting?.why ?? noFailover.at(-1)?.because;
+  return {
+    text: outcome.text.replace(`: ${why}`, ''),
+    details: outcome.details.filter((text) => !isFixText(text)),
+  };
+}
 
 export function runVerdictSection(
   document: RunDocument,
   context: ReportContext,
   paint: Paint,
-  omitted: readonly string[] = [],
+  isVerbose: boolean,
 ): Section {
-  const { tests, noFailover, deployment } = context;
-  const checks = runChecksOf(document, tests);
-  const verdict = overallVerdictOf(checks, context);
-  const outcome = outcomeOf(document, tests, noFailover);
+  const { tests, noFailover, deployment, steps } = context;
+  const checks = steps ? [] : runChecksOf(document, tests);
+  const verdict = steps ? null : overallVerdictOf(checks, context);
+  const outcome = isVerbose ? outcomeOf(document, tests, noFailover) : briefOutcomeOf(document, context);
+  const omitted = isVerbose ? [] : asideTexts(document, context);
   const podFailure = podFailureText(context);
-  const leadsWithCost =
-    promotionsOf(document).length === 0 &&
-    ((lostWritesOf(document.clients) ?? 0) > 0 || outcome.text.length > MAX_LEADING_REASON);
-  const sentences =
-    verdict === null
-      ? costTexts(document).toSpliced(leadsWithCost ? 2 : 0, 0, outcome.text)
-      : [
-          ...expectationsText(document),
-          ...(podFailure === null ? [] : [capitalize(podFailure)]),
-          outcome.text,
-        ];
+  const sentences = [
+    ...(verdict === null ? [] : expectationsText(document)),
+    ...(podFailure === null ? [] : [capitalize(podFailure)]),
+    ...resultTexts(document, context, outcome),
+  ];
   const notes = [
     ...separateRunTexts(checks, context),
     ...(context.exhaustedResources ?? []),
-    ...scopeTexts(verdict, context),
+    ...(steps ? [] : scopeTexts(verdict, context)),
     ...unexercisedTexts(checks),
-    ...missedDowntimeTexts(document, checks, context),
+
     ...outcome.details,
-    ...likelyCauseTexts(context.likelyCause),
+
     ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice(context),
   ];
@@ -290,10 +278,14 @@ function outcomeOf(
 }
 
 /** The reason without the times of the outage, which the story and the verbose report have. */
-function noFailoverText({ master, text, because }: NoFailover, showMaster: boolean): string {
+function noFailoverText(
+  { master, text, because }: NoFailover,
+  showMaster: boolean,
+  isHarmless: boolean,
+): string {
   if (because === '') return text;
   if (text.startsWith(because)) return `No failover. ${text}`;
-  return `No failover${showMaster ? ` of ${master}` : ''}: ${because}.`;
+  return `No failover${showMaster ? ` of ${master}` : ''}${isHarmless ? ' was needed' : ''}: ${because}.`;
 }
 
 function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[]): MasterOutcome {
@@ -301,7 +293,7 @@ function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[
   // Of several attempts for one master, the last one tells how the run ended.
   const reasons = [...new Map(noFailover.map((reason) => [reason.master, reason])).values()];
   const texts = reasons.flatMap((reason) => [
-    noFailoverText(reason, reasons.length > 1),
+    noFailoverText(reason, reasons.length > 1, writeDowntimeOf(document)?.ms === 0 && !reason.lasting),
     ...(reason.lasting ? [fixText(reason.lasting)] : []),
   ]);
   const [first] = promotions;

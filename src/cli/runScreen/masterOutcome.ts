@@ -1,10 +1,10 @@
 /** Describes the result of the built-in failover test for one master. */
 
-import type { NoFailover, PermanentProblem } from '../../../analysis/explain/explanation.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { isDownUntilRestart, type MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { lineText } from '../../../util/parsing/diagnostic.ts';
-import { formatDowntime, formatExactMs, pluralize } from '../../../util/text/format.ts';
+import type { NoFailover, PermanentProblem } from '../../analysis/explain/explanation.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { isDownUntilRestart, type MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
+import { formatDowntime, formatExactMs, pluralize } from '../../util/text/format.ts';
 
 export interface MasterOutcome {
   readonly text: string;
@@ -48,7 +48,7 @@ export function testOutcomeOf(
     failed === 0
       ? `${failover}: ${crashedText(test)} and ${heir} was promoted.`
       : `${failover} from ${master} to ${heir}, but ${failed} of ${steps.length} test steps failed.`;
-  const problems = [...writesText(run, test), ...rejoinText(run, test), ...lossText(run, test)];
+  const problems = [...writesText(run, test), ...rejoinText(run, test), ...lossText(test)];
   return { text: [summary, ...problems].join(' '), details: [] };
 }
 
@@ -113,8 +113,6 @@ function rejoinText(run: RunDocument, test: MasterVerdict): string[] {
   return [`After its restart, ${master} cannot replicate from ${heir}: authentication fails (masterauth).`];
 }
 
-function lossText(run: RunDocument, { client, missing }: MasterVerdict): string[] {
-  const lost = missing + (run.clients.find(({ name }) => name === client)?.lost?.count ?? 0);
-  if (lost === 0) return [];
-  return [`${pluralize(lost, 'acknowledged write')} ${lost === 1 ? 'was' : 'were'} lost.`];
+function lossText({ missing }: MasterVerdict): string[] {
+  return missing === 0 ? [] : [`The new master lacks ${pluralize(missing, 'key')} of the test data.`];
 }

@@ -1,14 +1,14 @@
 /** The warnings of a run report, and which of the deployment's diagnostics go where. */
 
-import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { ASSUMED_AWAY_RULES } from '../../../domain/verdict/notChecked.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { lineText } from '../../../util/parsing/diagnostic.ts';
-import { isAboutReading } from '../../../util/parsing/problems.ts';
-import { capitalizeWord } from '../../../util/text/format.ts';
-import type { Paint } from '../../../util/text/terminalColours.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { ASSUMED_AWAY_RULES } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
+import { isAboutReading } from '../../util/parsing/problems.ts';
+import { capitalizeWord } from '../../util/text/format.ts';
+import type { Paint } from '../../util/text/terminalColours.ts';
 import { isFixText } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -63,7 +63,6 @@ export function withCautions(
 
 /**
  * The lint warnings that the verdict does not already state. With `isVerbose`, all of them with their fixes.
- * `isWanted` selects by rule.
  */
 export function configWarningsOf(
   {
@@ -74,7 +73,6 @@ export function configWarningsOf(
     knownFailures = [],
   }: Pick<ReportContext, 'deployment' | 'tests' | 'noFailover' | 'likelyCause' | 'knownFailures'>,
   isVerbose: boolean,
-  isWanted: (rule: string | undefined) => boolean = () => true,
 ): string[] {
   const isInVerdict = (note: Diagnostic) =>
     isCaution(note, tests) ||
@@ -87,7 +85,7 @@ export function configWarningsOf(
         cause?.at.file === note.at.file && cause.at.line === note.at.line && cause.rule === note.rule,
     );
   return lintWarningsOf(deployment)
-    .filter((note) => isWanted(note.rule) && (isVerbose || !isInVerdict(note)))
+    .filter((note) => isVerbose || !isInVerdict(note))
     .map((note) =>
       [
         sentenceOf(note),
@@ -98,17 +96,12 @@ export function configWarningsOf(
 }
 
 /** A bulleted list, most important first. */
-export function warningsSection(
-  heading: string,
-  texts: readonly string[],
-  paint: Paint,
-  firstRank: number = RANK.high,
-): Section {
+export function warningsSection(heading: string, texts: readonly string[], paint: Paint): Section {
   return {
     heading: [paint.bold(heading)],
     entries: texts.map((text, index) => ({
       lines: hangingLines('  - ', text),
-      rank: [firstRank, Math.max(firstRank, RANK.high)][index] ?? RANK.medium,
+      rank: index === 0 ? RANK.step : RANK.medium,
     })),
     moreLine: moreLineFor('warning'),
   };

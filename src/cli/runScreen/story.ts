@@ -2,44 +2,46 @@
 
 import {
   actionMentions,
+  configuredVotesNeeded,
   demotedAfter,
   type EventContext,
   eventsOf,
   findEventNear,
   isFirstReport,
   votesFor,
-} from '../../../analysis/explain/eventContext.ts';
-import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
-import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { describeAction, isFault, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
-import { toPluralVerb } from '../../../domain/runResult/actions/timelineEntryText.ts';
-import { parseInstance, parseQuorum } from '../../../domain/runResult/eventPayloads.ts';
-import { isForced } from '../../../domain/runResult/failovers.ts';
-import { FAILOVER_OUTCOMES } from '../../../domain/runResult/outcomeTexts.ts';
-import type { RunAction, RunEvent, RunFailover } from '../../../domain/runResult/runDocument.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
+} from '../../analysis/explain/eventContext.ts';
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { describeAction, isFault, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
+import { toPluralVerb } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
+import { isForced } from '../../domain/runResult/failovers.ts';
+import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
+import type { RunAction, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import {
   capitalize,
   formatDowntime,
   formatList,
   formatRoughTime,
   pluralize,
-} from '../../../util/text/format.ts';
+} from '../../util/text/format.ts';
+import { commandText, restartText } from './actionTexts.ts';
 import { podEvents, type StoryEvent } from './podStory.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
-import { commandText, restartText } from './timeline/actionFormatters.ts';
-import { votesNeeded } from './timeline/electionFormatters.ts';
 
 const MAX_NAMES = 3;
 /** Events that follow a restart within this time belong to the restart. */
 const START_UP_MS = 1000;
 /** Refusals and loading times shorter than this are routine. */
 const MIN_NOTABLE_MS = 1500;
-/** Only so many events keep their rank, so that a long timeline leaves room for the warnings. */
-const MAX_HIGH_RANKS = 9;
+
+/** The steps of the first failover may exceed this. */
+const MAX_EVENTS = 8;
 
 export function storySection(context: EventContext): Section {
-  const events = [
+  const all = [
     ...context.document.actions.flatMap((action) => actionEvents(context, action)),
     ...earlyPromotionEvents(context),
     ...sdownEvents(context),
@@ -52,6 +54,7 @@ export function storySection(context: EventContext): Section {
     ...podEvents(context),
     ...clientEvents(context),
   ].sort((a, b) => a.at - b.at);
+  const events = withElectionsMerged(all);
   const timeWidth = Math.max(6, ...events.map(({ at }) => formatRoughTime(at).length));
   // The steps of the first failover are the subject of the report, so only a failure and its fix displace them.
   const firstSteps = firstOfEach(
@@ -59,17 +62,33 @@ export function storySection(context: EventContext): Section {
     ({ step }) => step!,
   );
   const lastFault = events.findLast(({ step }) => step === 'fault');
-  let highRanks = firstSteps.length;
+
   const rankOf = (event: StoryEvent): number => {
     if (firstSteps.includes(event) || event === lastFault)
       return event.rank === RANK.high ? RANK.mainStep : RANK.step;
-    return event.rank === RANK.high && ++highRanks > MAX_HIGH_RANKS ? RANK.medium : event.rank;
+    return event.rank;
   };
+  const limit = Math.max(MAX_EVENTS, events.filter((event) => rankOf(event) <= RANK.step).length);
+  const told = events
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, events.length > limit + 1 ? limit : undefined);
   const entries = events.map((event) => ({
     lines: hangingLines(`  ${formatRoughTime(event.at).padStart(timeWidth)}  `, event.text),
-    rank: rankOf(event),
+    rank: told.includes(event) ? rankOf(event) : RANK.verbose,
   }));
   return { entries, moreLine: moreLineFor('event', timeWidth + 4) };
+}
+
+/** An election that follows the quorum at once shares its line. */
+function withElectionsMerged(events: readonly StoryEvent[]): StoryEvent[] {
+  const merged: StoryEvent[] = [];
+  for (const event of events) {
+    const last = merged.at(-1);
+    if (event.step === 'election' && last?.step === 'quorum' && event.at - last.at < 500)
+      merged[merged.length - 1] = { ...event, text: `${last.text}, and ${event.text}` };
+    else merged.push(event);
+  }
+  return merged;
 }
 
 /** The promotions that actions before time zero caused, which say who the master is at time zero. */
@@ -125,21 +144,21 @@ function sdownEvents(context: EventContext): StoryEvent[] {
     const downAfterMs = sentinel?.config.masters.find(({ name }) => name === master)?.downAfterMs;
     // After SENTINEL SET, the configured value may no longer apply.
     const isKnown = downAfterMs !== undefined && eventsOf(context, '+set').length === 0;
-    const setting = isKnown ? `, down-after-milliseconds ${downAfterMs}` : '';
-    const text = `${event.node} marks ${host || master} as down (SDOWN${setting})`;
+    const setting = isKnown ? ` (down-after-milliseconds ${downAfterMs})` : '';
+    const text = `${event.node} marks ${host || master} as down${setting}`;
     return [{ at: event.t, text, rank: RANK.medium, step: 'detection' }];
   });
 }
 
 function odownEvents(context: EventContext): StoryEvent[] {
   return eventsOf(context, '+odown').flatMap(({ t, message }, index, all) => {
-    const { host, master } = parseInstance(message);
+    const { host } = parseInstance(message);
     const quorum = parseQuorum(message);
     const isRepeated = all
       .slice(0, index)
       .some((each) => t - each.t < 10_000 && parseInstance(each.message).host === host);
     if (quorum === null || isRepeated) return [];
-    const text = `${pluralize(quorum.agree, 'Sentinel finds', 'Sentinels agree')} that ${host || master} is down (ODOWN, quorum ${quorum.needed})`;
+    const text = `${pluralize(quorum.agree, 'Sentinel agrees', 'Sentinels agree')} (quorum ${quorum.needed})`;
     return [{ at: t, text, rank: RANK.low, step: 'quorum' }];
   });
 }
@@ -154,7 +173,7 @@ function clientEvents({ document }: EventContext): StoryEvent[] {
 }
 
 function attemptEvents(context: EventContext, failover: RunFailover): StoryEvent[] {
-  const { leader, epoch, master, to, outcome, electedAt, promotedAt, abortedAt } = failover;
+  const { leader, epoch, master, outcome, electedAt, promotedAt, abortedAt } = failover;
   if (promotedAt === null) {
     if (abortedAt === null) return [];
     const isFirst = context.document.failovers.find((each) => each.outcome === outcome) === failover;
@@ -168,15 +187,11 @@ function attemptEvents(context: EventContext, failover: RunFailover): StoryEvent
       },
     ];
   }
-  const reported = { at: promotedAt, text: `${leader} starts reporting ${to} as master`, rank: RANK.medium };
-  if (isForced(failover) || electedAt === null) return [reported];
-  const [votes, needed] = [votesFor(context, leader, epoch), votesNeeded(context, master)];
+  if (isForced(failover) || electedAt === null) return [];
+  const [votes, needed] = [votesFor(context, leader, epoch), configuredVotesNeeded(context, master)];
   // The number required comes from the configuration, which commands in the timeline can override.
   const count = votes >= needed ? ` (${pluralize(votes, 'vote')}, ${needed} required)` : '';
-  return [
-    { at: electedAt, text: `${leader} is elected leader${count}`, rank: RANK.low, step: 'election' },
-    reported,
-  ];
+  return [{ at: electedAt, text: `${leader} is elected leader${count}`, rank: RANK.low, step: 'election' }];
 }
 
 function handoverEvents(
@@ -197,7 +212,27 @@ function handoverEvents(
 function promotionEvents(context: EventContext): StoryEvent[] {
   return eventsOf(context, 'role-changed')
     .filter(({ message, node, t }) => message === 'master' && !findEventNear(context, 'ready', node, t, 5))
-    .map(({ t, node }) => ({ at: t, text: `${node} is promoted`, rank: RANK.high, step: 'promotion' }));
+    .map(({ t, node }) => ({
+      at: t,
+      text: `${node} is promoted${staysFenced(context, node, t) ? `, but ${REFUSAL_TEXT}` : ''}`,
+      rank: RANK.high,
+      step: 'promotion',
+    }));
+}
+
+const REFUSAL_TEXT = 'refuses writes: too few replicas for min-replicas-to-write';
+
+/** Every new master lacks replicas until the leader has seen its promotion, and repoints them. */
+const REPOINTING_MS = 3000;
+
+function staysFenced({ document }: EventContext, node: string, promotedAt: number): boolean {
+  const last = eventsWithStartUp(document).findLast(
+    (each) =>
+      each.node === node &&
+      each.t <= promotedAt + REPOINTING_MS &&
+      ['writes-refused', 'writes-accepted', 'exited'].includes(each.event),
+  );
+  return last?.event === 'writes-refused' && last.t <= promotedAt + START_UP_MS;
 }
 
 function demotionEvents(context: EventContext): StoryEvent[] {
@@ -241,7 +276,7 @@ const OBSTACLES: readonly { event: string; text: string; endedBy?: readonly stri
   { event: 'loading', text: 'loads its data and replies -LOADING', endedBy: ['loaded'] },
   {
     event: 'writes-refused',
-    text: 'refuses writes: too few replicas for min-replicas-to-write',
+    text: REFUSAL_TEXT,
     endedBy: ['writes-accepted', 'role-changed'],
   },
 ];
@@ -265,6 +300,12 @@ function obstacleEvents(context: EventContext): StoryEvent[] {
       );
       return (end?.t ?? durationMs) - each.t >= MIN_NOTABLE_MS && !isInRestartText(each);
     });
-    return first === undefined ? [] : [{ at: first.t, text: `${first.node} ${text}`, rank: RANK.medium }];
+    if (first === undefined) return [];
+    return {
+      at: first.t,
+      text: `${first.node} ${text}`,
+      rank: RANK.medium,
+      ...(event === 'writes-refused' && { step: 'refusal' as const }),
+    };
   });
 }

@@ -3,25 +3,25 @@
  * not apply.
  */
 
-import { FIT_FOR_DOWN_AFTERS, TILT_PERIOD_MS } from '../../../../models/sentinel/periods.ts';
+import { FIT_FOR_DOWN_AFTERS, TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
 import {
   actionMentions,
   type EventContext,
   eventsOf,
   findMonitoredMaster,
-} from '../../../analysis/explain/eventContext.ts';
-import { findFinalReplicationCycle } from '../../../domain/metrics/replicationCycle.ts';
-import { findSentinelDisagreement } from '../../../domain/metrics/sentinelDisagreement.ts';
-import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
-import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
-import type { RunAction, RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
+} from '../../analysis/explain/eventContext.ts';
+import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
+import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
+import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
+import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import type { RunAction, RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
 import {
   formatDowntime,
   formatExactMs,
   formatList,
   formatRoughTime,
   pluralize,
-} from '../../../util/text/format.ts';
+} from '../../util/text/format.ts';
 import { type RunNote, remark, warning } from './runNote.ts';
 
 function findLastStop(context: EventContext, node: string, before: number): RunAction | undefined {

@@ -4,30 +4,19 @@
  */
 
 import {
-  actionMentions,
   demotedAfter,
   type EventContext,
   eventsOf,
   findRedisNode,
   findReplacingFailover,
   promotedAfter,
-} from '../../../analysis/explain/eventContext.ts';
-import { deniedRightsOf } from '../../../analysis/explain/handoverSteps.ts';
-import { POD_ADDRESS_ADVICE } from '../../../domain/deployment/addressAdvice.ts';
-import { failoverTimeMs } from '../../../domain/metrics/runMetrics.ts';
-import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
-import { parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
-import type { RunClient, RunFailover } from '../../../domain/runResult/runDocument.ts';
-import { addRightsText, missingFailoverRights } from '../../../input/lint/failoverRights.ts';
-import { downtimeCauseOf } from '../../../simulation/run/downtimeCause.ts';
-import {
-  asLowerBound,
-  formatDowntime,
-  formatList,
-  formatTimeRange,
-  pluralize,
-} from '../../../util/text/format.ts';
+} from '../../analysis/explain/eventContext.ts';
+import { deniedRightsOf } from '../../analysis/explain/handoverSteps.ts';
+import { POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
+import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { addRightsText, missingFailoverRights } from '../../input/lint/failoverRights.ts';
+import { formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import {
   failoverWithoutSentinelNote,
   laggingReplicaPromotedNote,
@@ -42,7 +31,7 @@ import {
   tiltDelayNote,
 } from './rareRunNotes.ts';
 import { type RunNote, remark, warning } from './runNote.ts';
-import { LOWER_DOWN_AFTER_TRADE_OFF, MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
+import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
 
 type NoteRule = (context: EventContext) => RunNote | null;
 
@@ -124,32 +113,6 @@ function splitBrainText(context: EventContext, node: string, ms: number): RunNot
   );
 }
 
-function quickRestartNote(context: EventContext): RunNote | null {
-  const { actions, clients, failovers } = context.document;
-  if (failovers.length > 0) return null;
-  const kill = actions.find(
-    (action) => endsProcess(action) && [...context.nodeLabels.masters].some((m) => actionMentions(action, m)),
-  );
-  if (kill === undefined || kill.pods !== undefined) return null;
-  const start = actions.find(
-    (action) => action.do === 'start' && action.t > kill.t && actionMentions(action, String(kill.args[0])),
-  );
-  if (start === undefined || wasMasterMarkedDown(context) || loadingMasterNote(context) !== null) return null;
-  const downtime = writeDowntimeOf(context.document);
-  if (downtime === null || downtime.ms < start.t - kill.t + 1000) return null;
-  const refused = clients.some((client) => client.refused.NOREPLICAS !== undefined);
-  const why = refused
-    ? ' Its replication ID changed, so its replicas needed a full resync before they counted for min-replicas-to-write.'
-    : '';
-  return warning(
-    `${kill.args[0]} restarted after ${formatDowntime(start.t - kill.t)}, before any Sentinel marked it as down, but the write downtime was ${asLowerBound(formatDowntime(downtime.ms), downtime.isOpen)}.${why}`,
-  );
-}
-
-function wasMasterMarkedDown(context: EventContext): boolean {
-  return eventsOf(context, '+sdown').some((event) => parseInstance(event.message).type === 'master');
-}
-
 function minReplicasOnlyOnMasterNote(context: EventContext): RunNote | null {
   const failover = findCompletedFailover(context);
   const isLinted = context.deployment?.notes.some(({ rule }) => rule === 'min-replicas-master-only');
@@ -161,27 +124,6 @@ function minReplicasOnlyOnMasterNote(context: EventContext): RunNote | null {
     `min-replicas-to-write no longer applies after the failover: ${failover.from} sets it, but ${failover.to} does not. ${MIN_REPLICAS_TRADE_OFF}`,
     'R-MINREP-9',
   );
-}
-
-function noReplicasNote(context: EventContext): RunNote | null {
-  if (quickRestartNote(context) !== null) return null;
-  for (const client of context.document.clients) {
-    const refused = client.refused.NOREPLICAS ?? 0;
-    const when = client.refusedAt.NOREPLICAS;
-    // A new master refuses writes for an instant, until its replicas have connected.
-    if (refused === 0 || when === undefined || when[1] - when[0] < 1000) continue;
-    const cause = context.deployment && downtimeCauseOf(context.document, client, when, context.deployment);
-    if (cause?.code === 'stale-client')
-      return warning(
-        `The client ${client.name} stayed on the replaced master for ${formatDowntime(cause.ms)}, which refused its writes.`,
-        'R-MINREP-3',
-      );
-    return warning(
-      `min-replicas-to-write refused ${pluralize(refused, 'write')} from ${client.name} (${formatTimeRange(when[0], when[1])}), because too few replicas were in sync. ${MIN_REPLICAS_TRADE_OFF}`,
-      'R-MINREP-3',
-    );
-  }
-  return null;
 }
 
 function loadingMasterNote(context: EventContext): RunNote | null {
@@ -214,17 +156,6 @@ function lateLeaderSwitchNote(context: EventContext): RunNote | null {
   );
 }
 
-function slowDetectionNote(context: EventContext): RunNote | null {
-  const failover = findCompletedFailover(context);
-  const sentinel = context.deployment?.sentinels[0]?.config.masters.find((m) => m.name === failover?.master);
-  if (failover?.odownAt == null || sentinel === undefined || sentinel.downAfterMs < 10_000) return null;
-  const tookMs = failoverTimeMs(failover, context.document);
-  if (tookMs < sentinel.downAfterMs / 2 || tookMs > 1.5 * sentinel.downAfterMs) return null;
-  return warning(
-    `down-after-milliseconds ${sentinel.downAfterMs} accounts for most of the ${formatDowntime(tookMs)} that the failover took. ${LOWER_DOWN_AFTER_TRADE_OFF}`,
-  );
-}
-
 /** Reports the replicas and Sentinels whose master, at the end, is an address that a replaced pod once had. */
 function formerAddressNote(context: EventContext): RunNote | null {
   const { final } = context.document;
@@ -244,7 +175,7 @@ const NOTE_RULES: readonly NoteRule[] = [
   replicationCycleNote,
   coordinatedRightsNote,
   lossDespiteMinReplicasNote,
-  quickRestartNote,
+
   loadingMasterNote,
   staleReplicasNote,
   leaderCrashNote,
@@ -256,8 +187,8 @@ const NOTE_RULES: readonly NoteRule[] = [
   laggingReplicaPromotedNote,
   misconfPingNote,
   minReplicasOnlyOnMasterNote,
-  noReplicasNote,
+
   splitBrainNote,
-  slowDetectionNote,
+
   lateLeaderSwitchNote,
 ];

@@ -1,12 +1,7 @@
 /** What a change of these settings costs. Any advice that touches one of them ends with its sentence. */
-import { twoSidedTradeOff } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { twoSidedTradeOff } from '../../domain/deployment/changes/tradeOffs.ts';
 
 export const MIN_REPLICAS_TRADE_OFF = twoSidedTradeOff('the setting', {
   setting: 'min-replicas-to-write',
   direction: 'raise',
-});
-
-export const LOWER_DOWN_AFTER_TRADE_OFF = twoSidedTradeOff('a lower value', {
-  setting: 'down-after-milliseconds',
-  direction: 'lower',
 });

@@ -1,8 +1,17 @@
 /** Fits the sections of a report on one screen, by leaving out the least important entries. */
-import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../../util/text/wrap.ts';
+import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 
-/** How important an entry is. `always` entries are shown even if the screen overflows. */
-export const RANK = { always: 0, failure: 1, mainStep: 2, step: 3, high: 4, medium: 5, low: 6 } as const;
+/** How important an entry is. `always` entries are shown even if the screen overflows, and `verbose` ones only counted. */
+export const RANK = {
+  always: 0,
+  failure: 1,
+  mainStep: 2,
+  step: 3,
+  high: 4,
+  medium: 5,
+  low: 6,
+  verbose: 7,
+} as const;
 
 /** Lines that are shown or left out together. */
 export interface Entry {
@@ -53,7 +62,7 @@ function pageLines(sections: readonly Section[], isShown: (entry: Entry) => bool
 
 /** Joins the sections with blank lines. Entries are added by rank for as long as they fit in `maxLines`. */
 export function fitSections(sections: readonly Section[], maxLines: number): string {
-  const whole = pageLines(sections, () => true);
+  const whole = pageLines(sections, ({ rank }) => rank < RANK.verbose);
   if (whole.length <= maxLines) return whole.join('\n');
   const ranked = sections
     .flatMap((section) => section.entries.map((entry) => ({ entry, section })))
@@ -63,7 +72,7 @@ export function fitSections(sections: readonly Section[], maxLines: number): str
   // Once an entry does not fit, a shorter and less important one of its section must not take its place.
   const firstHiddenRank = new Map<Section, number>();
   for (const { entry, section } of ranked) {
-    if (entry.rank > (firstHiddenRank.get(section) ?? Infinity)) continue;
+    if (entry.rank > (firstHiddenRank.get(section) ?? RANK.low)) continue;
     shown.add(entry);
     if (entry.rank === RANK.always || pageLines(sections, isShown).length <= maxLines) continue;
     shown.delete(entry);

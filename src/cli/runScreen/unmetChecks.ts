@@ -1,6 +1,6 @@
 /** Lists the checks that failed or had nothing to measure. */
-import type { CheckOutcome } from '../../../domain/verdict/verdict.ts';
-import type { Paint } from '../../../util/text/terminalColours.ts';
+import type { CheckOutcome } from '../../domain/verdict/verdict.ts';
+import type { Paint } from '../../util/text/terminalColours.ts';
 import { hangingLines } from './screenLayout.ts';
 
 export const unmetMark = ({ status }: CheckOutcome): string => (status === 'failed' ? '✗' : '?');

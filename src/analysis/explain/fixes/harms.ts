@@ -1,0 +1,117 @@
+/** The harms of a run, the gravest first. The headline, the Cause and the Fix all concern the first. */
+
+import { majority } from '../../../../models/sentinel/quorum.ts';
+import { maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { lostLoadOf, mainFullResyncOf } from '../../../domain/metrics/resyncs.ts';
+import { countFalseFailovers, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import type { RunFailover } from '../../../domain/runResult/runDocument.ts';
+import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
+import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
+import { worstOutcomeOf } from '../../../simulation/run/runOutcome.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf, unitOf } from './figures.ts';
+import type { Replay } from './replay.ts';
+
+export interface Harm {
+  readonly figure: FigureName;
+  /** False for what an ordinary failover costs, and for what the fault itself is. */
+  readonly needsFix: boolean;
+}
+
+/** A crash can lose the writes in flight, whatever the settings are. */
+export const MINOR_LOSS_WRITES = 3;
+
+/** An ordinary failover spends at most this long on other conditions than its own steps. */
+const MAX_EXTRA_DOWNTIME_MS = 3000;
+
+/** True for more than an ordinary failover costs. */
+export function isSerious(name: FigureName, run: Replay): boolean {
+  const size = sizeOf(figuresOf(run)[name]);
+  if (unitOf(name) === 'ms') return size > promptFailoverMs(run.prepared.scenario.deployment);
+  return size > (LOSS_FIGURES.includes(name) ? MINOR_LOSS_WRITES : 0);
+}
+
+export const hasLoss = (run: Replay): boolean => LOSS_FIGURES.some((name) => isSerious(name, run));
+
+export function hasAvoidableDowntime(run: Replay): boolean {
+  if (isSerious('downtimeMs', run)) return true;
+  const extra = run.breakdown()?.parts.filter(({ condition }) => !conditionNamed(condition).isRoutine) ?? [];
+  return extra.reduce((sum, { ms }) => sum + ms, 0) > MAX_EXTRA_DOWNTIME_MS;
+}
+
+/** The time in which the lost writes were written, by which a loss compares with a downtime. */
+export function lostMsOf({ document, prepared, strandedWrites }: Replay): number {
+  const times = prepared.scenario.clients.map(({ name, writeUs, connections = 1 }) => {
+    const count = document.clients.find((each) => each.name === name)?.lost?.count ?? strandedWrites;
+    return (count * (writeUs ?? 0)) / 1000 / connections;
+  });
+  return Math.max(1000 * (lostLoadOf(document)?.seconds ?? 0), ...times);
+}
+
+/** A failover by a minority of the Sentinels, while the master served the application. */
+export function minorityFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
+  const { sentinels } = prepared.scenario.deployment;
+  const gaps = writeDowntimeOf(document)?.client.gaps;
+  return promotionsOf(document).find(({ odownAt, lastOkAt = {} }) => {
+    if (odownAt === null || gaps === undefined || gaps.some(([from, to]) => from < odownAt && odownAt < to))
+      return false;
+    return Object.keys(lastOkAt).length < majority(sentinels.length);
+  });
+}
+
+/** The failover of a master that had no problem of its own, or only a pause that ended soon after. */
+export function falseFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
+  const { actions, events, failovers } = document;
+  const soonMs = 2 * maxMasterSetting(prepared.scenario.deployment, 'downAfterMs');
+  return failovers.find((failover) => {
+    const { from, tryAt } = failover;
+    if (countFalseFailovers({ failovers: [failover], actions, events }) === 0) return false;
+    const last = events.findLast(
+      ({ t, node, event }) => node === from && t < tryAt && SERVER_CHANGES.includes(event),
+    );
+    if (last !== undefined && last.message !== 'master') return false;
+    return actions.findLast(({ t, args }) => t <= tryAt + soonMs && args.includes(from))?.do !== 'pause';
+  });
+}
+
+const SERVER_CHANGES: readonly string[] = ['exited', 'oom-killed', 'disk-error', 'role-changed'];
+
+function hasAvoidableResync({ document }: Replay): boolean {
+  return ['hard-limit', 'soft-limit', 'outside-backlog', 'timeout'].includes(
+    mainFullResyncOf(document.fullResyncs)?.cause ?? '',
+  );
+}
+
+/** `missed` has the figures whose thresholds the run misses. */
+export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[] {
+  const { document, prepared, datasetKeys } = run;
+  const figures = figuresOf(run);
+  const has = (name: FigureName): boolean => sizeOf(figures[name]) > 0;
+  const outcome = worstOutcomeOf(document, prepared.scenario.deployment, datasetKeys)?.outcome;
+  const loss = LOSS_FIGURES.find((name) => isSerious(name, run)) ?? LOSS_FIGURES.find(has) ?? 'lostWrites';
+  const unsynced = run.unsynced();
+  const grave: (readonly [FigureName, boolean])[] = [
+    [loss, outcome === 'data-lost' || has('lostKeys')],
+    ['downtimeMs', outcome === 'writes-stop'],
+    ...missed.map((name) => [name, has(name)] as const),
+    ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
+    [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
+    ['downtimeMs', hasAvoidableDowntime(run)],
+    [loss, hasLoss(run)],
+    ['failedSteps', has('failedSteps')],
+    ['readDowntimeMs', isSerious('readDowntimeMs', run)],
+    ['falseFailovers', (falseFailoverOf(run) ?? minorityFailoverOf(run)) !== undefined],
+    ['fullResyncs', hasAvoidableResync(run)],
+  ];
+  const ordinary: (readonly [FigureName, boolean])[] = [
+    ['downtimeMs', has('downtimeMs')],
+    [loss, has(loss)],
+    ['unsyncedReplicas', unsynced.length > 0],
+    ['fullResyncs', has('fullResyncs')],
+  ];
+  const harms = [...grave, ...ordinary].flatMap(([figure, applies], index) =>
+    applies ? { figure, needsFix: index < grave.length } : [],
+  );
+  return firstOfEach(harms, ({ figure }) => figure);
+}

@@ -1,0 +1,129 @@
+/** Orders the replayed fixes of an incident, and chooses those to show. */
+import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
+import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
+import {
+  clearlyImproves,
+  differenceIn,
+  FIGURE_NAMES,
+  type FigureName,
+  type Figures,
+  figuresOf,
+  isSameHarm,
+  LOSS_FIGURES,
+  sizeOf,
+} from './figures.ts';
+import type { Fix } from './fix.ts';
+import { hasLoss, lostMsOf, MINOR_LOSS_WRITES } from './harms.ts';
+import type { Replay } from './replay.ts';
+
+const MAX_FIXES = 3;
+
+export interface Trial {
+  readonly fix: Fix;
+  readonly run: Replay;
+  readonly before: Figures;
+  readonly after: Figures;
+  /** The most important figure that the fix clearly improves. */
+  readonly aim: FigureName;
+  readonly limit?: string | undefined;
+}
+
+/** Beside an outage, lost writes that took less than this to write do not decide. */
+const MINOR_LOSS_MS = 1000;
+
+function compareTrials(a: Trial, b: Trial): number {
+  const [first, second] = [figuresOf(a.run), figuresOf(b.run)];
+  const isMinor = [a, b].every(({ run, aim }) =>
+    aim === 'downtimeMs' ? lostMsOf(run) < MINOR_LOSS_MS : !hasLoss(run),
+  );
+  for (const name of FIGURE_NAMES.filter((each) => each !== 'lostWrites' || !isMinor)) {
+    const difference = differenceIn(name, first, second);
+    if (difference !== 'undecided') return difference === 'worse' ? -1 : 1;
+  }
+  return 0;
+}
+
+/**
+ * True if the fix does not aim at the loss, and loses data that the other one keeps. A loss that it merely leaves as it
+ * is does not count if only this fix shortens a long outage.
+ */
+function losesMoreThan({ aim, run, before, after }: Trial, other: Trial): boolean {
+  const isNeeded =
+    sizeOf(before.downtimeMs) > promptFailoverMs(run.prepared.scenario.deployment) &&
+    !clearlyImproves(aim, other.before, other.after);
+  return (
+    !LOSS_FIGURES.includes(aim) &&
+    LOSS_FIGURES.some(
+      (name) =>
+        sizeOf(after[name]) > MINOR_LOSS_WRITES &&
+        clearlyImproves(name, after, other.after) &&
+        (!isNeeded || clearlyImproves(name, after, before)),
+    )
+  );
+}
+
+const weakensSafety = ({ fix }: Trial): boolean =>
+  fix.moves?.some((move) => saferAlternativeTo(move) !== undefined) ?? false;
+
+function isRedundant(trial: Trial, better: Trial): boolean {
+  if (better.fix.group === trial.fix.group) return true;
+  // What an operator can do now is no substitute for a lasting fix.
+  if (better.fix.isImmediate && !trial.fix.isImmediate) return false;
+  if (losesMoreThan(trial, better)) return true;
+  const turnsSafetyOff = weakensSafety(trial) && trial.fix.change!.some(({ value }) => value === '0');
+  return turnsSafetyOff && better.aim === trial.aim && better.fix.change !== undefined;
+}
+
+/** Sorts by the first flag that differs, false first, and then by the figures. */
+function sortedBy(trials: readonly Trial[], flagsOf: (trial: Trial) => readonly unknown[]): Trial[] {
+  const keyOf = (trial: Trial): number =>
+    Number.parseInt(
+      flagsOf(trial)
+        .map((flag) => Number(Boolean(flag)))
+        .join(''),
+      2,
+    );
+  return trials.toSorted((a, b) => keyOf(a) - keyOf(b) || compareTrials(a, b));
+}
+
+/** `isConfirmed` takes replays, so it is asked last. */
+export function selectTrials(
+  trials: readonly Trial[],
+  harm: FigureName,
+  isConfirmed: (trial: Trial) => boolean,
+): Trial[] {
+  const ordered = sortedBy(
+    trials.filter((each) => !weakensSafety(each) || !hasLoss(each.run)),
+    (each) => [!isSameHarm(each.aim, harm), weakensSafety(each)],
+  );
+  const kept: Trial[] = [];
+  const isNew = ({ aim, fix }: Trial): boolean =>
+    !kept.some(
+      (each) => each.fix.isImmediate === fix.isImmediate && clearlyImproves(aim, each.before, each.after),
+    );
+  for (const [index, trial] of ordered.entries()) {
+    if (kept.length === MAX_FIXES) break;
+    // The last place is kept for a figure that no other fix improves.
+    if (kept.length === MAX_FIXES - 1 && !isNew(trial) && ordered.slice(index).some(isNew)) continue;
+    if (!kept.some((each) => isRedundant(trial, each)) && isConfirmed(trial)) kept.push(trial);
+  }
+  return kept;
+}
+
+/** The best first. */
+export function rankTrials(trials: readonly Trial[], harm: FigureName): Trial[] {
+  // WAIT changes every write of the application, so a setting that removes most of the loss comes first.
+  const isNeedlessWait = (trial: Trial): boolean =>
+    trial.fix.group === 'wait' &&
+    trials.some(
+      ({ fix, aim, before, after }) =>
+        fix.moves && aim === trial.aim && 5 * sizeOf(after[aim]) <= sizeOf(before[aim]),
+    );
+  return sortedBy(trials, (each) => [
+    each.fix.isImmediate,
+    !isSameHarm(each.aim, harm),
+    weakensSafety(each),
+    each.limit,
+    isNeedlessWait(each),
+  ]);
+}

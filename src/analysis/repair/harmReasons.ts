@@ -1,0 +1,67 @@
+/** What a run itself shows of the reason for each harm. */
+
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import { partCauseText } from '../../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
+import { formatList, pluralize } from '../../util/text/format.ts';
+import { type FigureName, LOSS_FIGURES } from '../explain/fixes/figures.ts';
+import { falseFailoverOf, minorityFailoverOf } from '../explain/fixes/harms.ts';
+import type { Replay } from '../explain/fixes/replay.ts';
+import { quorumOf } from '../explain/fixes/settingFixes.ts';
+import { lossParagraphs } from '../explain/lostWritesFinding.ts';
+
+function lossReason(run: Replay): string | undefined {
+  const [largest] = lossParagraphs(run.lostWrites());
+  if (largest !== undefined) return largest.text.split(/\.(?: |$)/)[0];
+  if (run.strandedWrites === 0) return undefined;
+  return `the old master has ${pluralize(run.strandedWrites, 'acknowledged write')} that the new one lacks, and discards them when it rejoins`;
+}
+
+function downtimeReason(run: Replay): string | undefined {
+  const breakdown = run.breakdown();
+  if (breakdown === null) return undefined;
+  const { parts, isOpen } = breakdown;
+  // The steps of a failover end by themselves, so they do not explain an outage that goes on.
+  const lasting = parts.find(({ condition }) => !conditionNamed(condition).isRoutine);
+  return partCauseText((isOpen && lasting) || parts[0]!);
+}
+
+export function minorityFailoverReason(run: Replay): string | undefined {
+  const failover = minorityFailoverOf(run);
+  if (failover === undefined) return undefined;
+  const missing = formatList(Object.keys(failover.lastOkAt ?? {}));
+  return `${failover.from} was serving writes and only ${missing} had marked it as down, but that meets quorum ${quorumOf(run.prepared.scenario.deployment)}`;
+}
+
+function falseFailoverReason(run: Replay): string | undefined {
+  const {
+    document: { actions },
+    prepared,
+  } = run;
+  const failover = falseFailoverOf(run);
+  if (failover === undefined) return minorityFailoverReason(run);
+  const { from } = failover;
+  const last = actions.findLast(({ t, args }) => t <= failover.sdownAt! && args.flat().includes(from));
+  const downAfterMs = maxMasterSetting(prepared.scenario.deployment, 'downAfterMs');
+  const problem = last?.do === 'pause' ? 'was only paused, but' : 'was running, but its replies were missing';
+  return `${from} ${problem} for longer than down-after-milliseconds ${downAfterMs}, so the Sentinels replaced it`;
+}
+
+function fullResyncReason({ document, prepared }: Replay): string | undefined {
+  const resync = mainFullResyncOf(document.fullResyncs);
+  return (
+    resync &&
+    `${resync.replica} needed a full resync, because ${fullResyncReasonOf(resync, document, prepared.scenario.deployment)}`
+  );
+}
+
+/** Undefined if the run does not show one. */
+export function harmReasonOf(figure: FigureName, run: Replay): string | undefined {
+  if (LOSS_FIGURES.includes(figure)) return lossReason(run);
+  if (figure === 'downtimeMs') return downtimeReason(run);
+  if (figure === 'unsyncedReplicas') return run.unsynced()[0]?.reason;
+  if (figure === 'falseFailovers') return falseFailoverReason(run);
+  if (figure === 'fullResyncs') return fullResyncReason(run);
+  return undefined;
+}

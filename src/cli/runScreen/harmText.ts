@@ -1,0 +1,59 @@
+/** The sentence of a headline that gives the write downtime and the loss. */
+
+import { LOSS_FIGURES } from '../../analysis/explain/fixes/figures.ts';
+import { lostKeysOf } from '../../domain/metrics/lostDataset.ts';
+import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
+import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
+import { totalsOf } from '../../domain/metrics/runTotals.ts';
+import {
+  applicationClientsOf,
+  isWriter,
+  type WriteDowntime,
+  writeDowntimeOf,
+} from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { asLowerBound, formatBytes, formatDowntime, pluralize } from '../../util/text/format.ts';
+import type { ReportContext } from './reportContext.ts';
+
+function downtimeClause(document: RunDocument, { ms, isOpen, client }: WriteDowntime): string {
+  const writers = applicationClientsOf(document).filter(isWriter);
+  if (ms === 0) {
+    const failed = writers.flatMap(({ refused }) => Object.values(refused)).reduce((a, b) => a + b, 0);
+    return `there was no downtime${failed === 0 ? '' : ` (${pluralize(failed, 'request')} failed)`}`;
+  }
+  const { totalDowntimeMs, outages } = totalsOf(document);
+  const total =
+    outages! > 1
+      ? ` (${asLowerBound(formatDowntime(totalDowntimeMs!), isOpen)} in total, in ${outages} outages)`
+      : '';
+  const whose = writers.length > 1 ? ` of ${client.name}` : '';
+  if (isOpen) return `the downtime${whose} is ${asLowerBound(formatDowntime(ms), true)}${total}`;
+  return `writes${whose} stopped for ${formatDowntime(ms)}${total}`;
+}
+
+/** Null if no client stores anything, as when it only publishes. */
+function lossClause(document: RunDocument, datasetKeys: number, hasDowntime: boolean): string | null {
+  const storing = document.clients.filter((client) => isWriter(client) && client.sends !== 'message');
+  if (storing.length === 0) return null;
+  const lost = lostWritesOf(storing);
+  if (lost === null) return 'the loss is unknown';
+  if (lost > 0) return `${pluralize(lost, 'acknowledged write was', 'acknowledged writes were')} lost`;
+  const [keys, load] = [lostKeysOf(document, datasetKeys), lostLoadOf(document)];
+  if (keys) return `${pluralize(keys, 'earlier key was', 'earlier keys were')} lost`;
+  if (load?.bytes) return `${formatBytes(load.bytes)} of the load was lost`;
+  if (document.unmeasuredSplitBrain) return 'the loss in the split brain was not measured';
+  return hasDowntime ? 'none was lost' : 'no write was lost';
+}
+
+/** A clause with the graver harm first. Null if no client writes. */
+export function harmText(document: RunDocument, { datasetKeys = 0, advice }: ReportContext): string | null {
+  const downtime = writeDowntimeOf(document);
+  if (downtime === null) return null;
+  const clauses = [
+    downtimeClause(document, downtime),
+    lossClause(document, datasetKeys, downtime.ms > 0 && !downtime.isOpen),
+  ];
+  const figure = advice?.().harm?.figure;
+  if (figure !== undefined && figure !== 'strandedWrites' && LOSS_FIGURES.includes(figure)) clauses.reverse();
+  return clauses.filter((each) => each !== null).join(', and ');
+}

@@ -1,0 +1,81 @@
+/** The default screen of `run` and `explain`: the harm, the story, the parts of the downtime, one Cause and one Fix. */
+
+import { createEventContext, type EventContext } from '../../analysis/explain/eventContext.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
+import { pluralize } from '../../util/text/format.ts';
+import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
+import { causeAndFixLines } from '../causeAndFix.ts';
+import { shortFooterLines } from '../footer.ts';
+import { noteLines } from '../screen.ts';
+import { breakdownSection, causeAndFixOfRun, stepEntries } from './adviceRows.ts';
+import { clientLibrarySection } from './clientLibraryTable.ts';
+import { notableFigureLines } from './keyFigures.ts';
+import { isFixText } from './masterOutcome.ts';
+import type { ReportContext, ReportOptions } from './reportContext.ts';
+import { runNotesOf } from './runNotes.ts';
+import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { storySection } from './story.ts';
+import { unmetCheckLines } from './unmetChecks.ts';
+import { asideTexts, runVerdictSection } from './verdict.ts';
+import { configWarningsOf, warningsSection } from './warnings.ts';
+
+function failedChecksSection(document: RunDocument, { tests, steps }: ReportContext, paint: Paint): Section {
+  if (steps !== undefined) return { entries: [] };
+  const entries = unmetChecksOf(runChecksOf(document, tests)).map(({ text, observed, ...check }) => ({
+    lines: unmetCheckLines(check, observed === '' ? text : `${text} (got: ${observed})`, paint),
+    rank: RANK.failure,
+  }));
+  return { entries, moreLine: moreLineFor('failed check') };
+}
+
+/** What was not simulated, and a broken state that has its own fix. */
+function warningsOf(events: EventContext, { furtherWarnings, advice }: ReportContext): string[] {
+  const { cause, fixes = [] } = advice?.() ?? {};
+  const hasFix = cause?.fix !== undefined || fixes.some(({ isImmediate }) => !isImmediate);
+  const states = hasFix
+    ? []
+    : runNotesOf(events)
+        .map(({ text }) => text)
+        .filter(isFixText);
+  return [...states.slice(0, 1), ...(furtherWarnings?.() ?? [])];
+}
+
+function noteTexts(document: RunDocument, context: ReportContext): string[] {
+  if (context.steps !== undefined) return [];
+  const asides = asideTexts(document, context).join(' ').replace('this warning', 'the WARN');
+  if (asides !== '') return [asides];
+  const count = context.tests.length === 0 ? 0 : configWarningsOf(context, false).length;
+  return count === 0
+    ? []
+    : [`The files have ${pluralize(count, 'more warning')} (--verbose, or sentinelsim check).`];
+}
+
+/** The screen in at most `maxLines` lines, without a trailing newline. */
+export function runScreenText(
+  document: RunDocument,
+  context: ReportContext,
+  { colour }: ReportOptions,
+  maxLines: number,
+): string {
+  const { deployment, footer, steps = [] } = context;
+  const paint = createPaint(colour);
+  const events = createEventContext(document, deployment);
+  const forecasts = context.applications?.() ?? null;
+  const advice = context.advice?.();
+  const sections = [
+    runVerdictSection(document, context, paint, false),
+    storySection(events),
+    fixedSection(notableFigureLines(document, context)),
+    failedChecksSection(document, context, paint),
+    advice?.breakdown ? breakdownSection(advice.breakdown, false, steps) : { entries: stepEntries(steps, 2) },
+    fixedSection(advice === undefined ? [] : causeAndFixLines(causeAndFixOfRun(advice, false))),
+    ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
+    warningsSection('Warnings', warningsOf(events, context), paint),
+    fixedSection([
+      ...noteLines(noteTexts(document, context)),
+      ...(footer === undefined ? [] : shortFooterLines(footer)),
+    ]),
+  ];
+  return fitSections(sections, maxLines);
+}

@@ -1,0 +1,86 @@
+/** The screens of `explain` for a simulation. The default is that of `run`, with the steps of the protocol. */
+
+import type { Explanation, Step } from '../../../analysis/explain/explanation.ts';
+import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
+import type { RunDiagnosis } from '../../../analysis/repair/diagnoseRun.ts';
+import { explainWithDefects, resultTexts } from '../../../analysis/repair/explainWithFixes.ts';
+import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
+import { explanationText } from '../../../cli/explanation/explanationText.ts';
+import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
+import { fullAdviceParagraphs } from '../../../cli/runScreen/adviceRows.ts';
+import type { ReportOptions } from '../../../cli/runScreen/reportContext.ts';
+import { runScreenText } from '../../../cli/runScreen/runScreen.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import { assumptionsOfRun } from '../../../experiment/assumptions.ts';
+import type { RunResult } from '../../../simulation/run/simulate.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { glossaryHints, LAB_HINT, scenarioRow } from './explainScreen.ts';
+
+/** The polling of INFO, which the part `promotion` already tells of. */
+const INFO_POLLING_RULE = 'S-PERIOD-3';
+
+/** The decisive steps that have a reason. Those of refused writes only explain the names of errors. */
+function protocolStepsOf({ findings }: Explanation): Step[] {
+  return findings
+    .filter(({ kind }) => ['failover', 'no-failover', 'attempt', 'waited', 'pod', 'oom-kill'].includes(kind))
+    .flatMap(decisiveSteps)
+    .filter(
+      ({ importance, because, rule }) =>
+        importance === 'high' && because !== '' && rule !== INFO_POLLING_RULE,
+    );
+}
+
+function footerOf(prepared: PreparedRun, { seed, durationMs }: Explanation): Footer {
+  return {
+    assumptions: assumptionsOfRun(prepared),
+    alsoAssumes: [
+      `seed ${seed}`,
+      prepared.isDeployment ? 'built-in failover test' : `${formatExactMs(durationMs)} run`,
+    ],
+    // The lab needs a Sentinel.
+    next: prepared.scenario.deployment.sentinels.length === 0 ? [] : [LAB_HINT],
+  };
+}
+
+export function simulationScreen(
+  { document, tests }: RunResult,
+  diagnosis: RunDiagnosis,
+  options: ReportOptions,
+  maxLines: number,
+): string {
+  const { prepared, datasetKeys } = diagnosis.original();
+  const { deployment } = prepared.scenario;
+  const context = {
+    ...diagnosis,
+    deployment,
+    tests,
+    datasetKeys,
+    knownFailures: startFailuresOf(deployment),
+    exhaustedResources: exhaustedResourceTexts(prepared.scenario, document),
+    steps: protocolStepsOf(diagnosis.explanation()),
+    footer: footerOf(prepared, diagnosis.explanation()),
+  };
+  return runScreenText(document, context, options, maxLines);
+}
+
+/** Every step of every finding, and all parts and fixes. */
+export function verboseSimulationText(diagnosis: RunDiagnosis, paint: Paint): string {
+  const explanation = explainWithDefects(diagnosis);
+  const text = explanationText(explanation, paint);
+  const footer = footerOf(diagnosis.original().prepared, explanation);
+  const paragraphs = [
+    [text],
+    labelledRow('Result', resultTexts(diagnosis)),
+    ...fullAdviceParagraphs(diagnosis.advice()),
+    [
+      ...scenarioRow(explanation),
+      ...footerLines({ ...footer, next: [...glossaryHints(text), ...footer.next] }),
+    ],
+  ];
+  return paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}

@@ -1,0 +1,183 @@
+/** Splits a write outage by the condition that was not met, from the state of one replay. */
+
+import { applicationClientsOf, type Gap, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { formatDowntime } from '../../util/text/format.ts';
+import { simulateLazily } from '../run/simulate.ts';
+import { Simulation } from '../run/simulation.ts';
+import { type GoverningSetting, governingSettingOf } from './governingSetting.ts';
+import { reasonOf, unmetConditionOf } from './writeConditions.ts';
+import { type WriteFacts, writeFactsOf } from './writeFacts.ts';
+
+export interface DowntimePart {
+  /** Its name in docs/reference/downtime.md. */
+  readonly condition: string;
+  readonly text: string;
+  readonly ms: number;
+  /** When it applied, in ms after time zero. */
+  readonly spans: readonly Gap[];
+  /** Why the condition was not met, for most of that time. */
+  readonly reason: string;
+  readonly setting?: GoverningSetting;
+}
+
+/** Where the longest write outage of one client went. */
+export interface DowntimeBreakdown {
+  readonly client: string;
+  readonly fromMs: number;
+  readonly ms: number;
+  /** The outage lasts to the end of the run, so its last part is a lower bound. */
+  readonly isOpen: boolean;
+  /** The largest first. */
+  readonly parts: readonly DowntimePart[];
+}
+
+interface Sample extends Omit<DowntimePart, 'ms' | 'spans'> {
+  readonly fromMs: number;
+  toMs: number;
+}
+
+const STEP_MS = 50;
+
+/** Unless a node has announced something, the state is read again once a sample has grown by this share. */
+const RESOLUTION = 0.02;
+
+function sampleOf(facts: WriteFacts, prepared: PreparedRun, fromMs: number): Sample {
+  const condition = unmetConditionOf(facts);
+  const setting = condition.settings && governingSettingOf(condition.settings[0]!, facts, prepared);
+  return {
+    condition: condition.name,
+    text: condition.text,
+    reason: reasonOf(condition, facts),
+    ...(setting && { setting }),
+    fromMs,
+    toMs: fromMs,
+  };
+}
+
+function sampleGap(
+  simulation: Simulation,
+  document: RunDocument,
+  plan: ClientPlan,
+  [startMs, endMs]: Gap,
+): Sample[] {
+  const { cluster, zeroUs, bus, prepared } = simulation;
+  const samples: Sample[] = [];
+  let dueMs = startMs;
+  const readSoon = (): void => {
+    dueMs = startMs;
+  };
+  bus.on('announce', readSoon);
+  bus.on('acted', readSoon);
+  for (let fromMs = startMs; fromMs < endMs; fromMs += STEP_MS) {
+    const toMs = Math.min(fromMs + STEP_MS, endMs);
+    const nowMs = (fromMs + toMs) / 2;
+    cluster.world.runUntil(zeroUs + Math.round(1000 * nowMs));
+    if (nowMs >= dueMs) {
+      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan), prepared, fromMs);
+      const last = samples.at(-1);
+      if (sample.condition !== last?.condition || sample.reason !== last.reason) samples.push(sample);
+      dueMs = nowMs + RESOLUTION * (nowMs - samples.at(-1)!.fromMs);
+    }
+    samples.at(-1)!.toMs = toMs;
+  }
+  bus.off('announce', readSoon);
+  bus.off('acted', readSoon);
+  return samples;
+}
+
+const totalMsOf = (samples: readonly Sample[]): number =>
+  samples.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+
+function longestFirst(samples: readonly Sample[], key: 'condition' | 'reason'): Sample[][] {
+  return [...groupBy(samples, (each) => each[key]).values()].sort((a, b) => totalMsOf(b) - totalMsOf(a));
+}
+
+function partOf(samples: readonly Sample[]): DowntimePart {
+  const { fromMs: _from, toMs: _to, ...main } = longestFirst(samples, 'reason')[0]![0]!;
+  const spans: [number, number][] = [];
+  for (const { fromMs, toMs } of samples) {
+    const last = spans.at(-1);
+    if (last?.[1] === Math.round(fromMs)) last[1] = Math.round(toMs);
+    else spans.push([Math.round(fromMs), Math.round(toMs)]);
+  }
+  return { ...main, ms: Math.round(totalMsOf(samples)), spans };
+}
+
+/** Advances `simulation`, a replay of `document` that has not yet reached the gap, through it. */
+export function breakDownGap(
+  simulation: Simulation,
+  document: RunDocument,
+  client: RunClient,
+  gap: Gap,
+): DowntimeBreakdown {
+  const plan = simulation.cluster.scenario.clients.find(({ name }) => name === client.name)!;
+  const samples = sampleGap(simulation, document, plan, gap);
+  return {
+    client: client.name,
+    fromMs: gap[0],
+    ms: gap[1] - gap[0],
+    isOpen: client.hasOpenOutage === true && gap === client.gaps.at(-1),
+    parts: longestFirst(samples, 'condition').map(partOf),
+  };
+}
+
+/** Of the gap that is the run's write downtime, or of the one that never ends. Null if there is no gap. */
+export function breakdownOf(
+  prepared: PreparedRun,
+  document: RunDocument,
+  clientName: string | null = null,
+): DowntimeBreakdown | null {
+  const downtime = writeDowntimeOf(document, clientName);
+  if (!downtime?.gap) return null;
+  const stopped = [downtime.client, ...applicationClientsOf(document, clientName)].find(
+    ({ hasOpenOutage }) => hasOpenOutage,
+  );
+  const gap = stopped?.gaps.at(-1) ?? downtime.gap;
+  return breakDownGap(new Simulation(prepared, document.seed), document, stopped ?? downtime.client, gap);
+}
+
+/** Undefined if no write was delayed. */
+export function largestPartOfRun(
+  prepared: PreparedRun,
+  seed: number,
+  client: string | null = null,
+): DowntimePart | undefined {
+  return breakdownOf(prepared, simulateLazily(prepared, seed).document, client)?.parts[0];
+}
+
+/** Such as "the Sentinels wait for their next attempt (failover-timeout 10000)". */
+export function partText({ text, setting }: DowntimePart): string {
+  return setting === undefined ? text : `${text} (${setting.name} ${setting.value})`;
+}
+
+/** Why the part lasted, with the setting and its line. */
+export function partCauseText({ reason, setting }: DowntimePart): string {
+  if (setting === undefined) return reason;
+  const value = `${setting.name} ${setting.value}`;
+  const place = setting.at === undefined ? '' : ` (${lineText(setting.at)})`;
+  if (reason.includes(value)) return reason.replace(value, () => value + place);
+  if (reason.includes(setting.name)) return reason.replace(setting.name, () => value + place);
+  return `${reason}: ${value}${place}`;
+}
+
+/** A sentence on where most of a run's write downtime goes. Empty if no write was delayed. */
+export function largestPartTexts(
+  prepared: PreparedRun,
+  seed: number,
+  client: string | null = null,
+): string[] {
+  const part = largestPartOfRun(prepared, seed, client);
+  return part === undefined
+    ? []
+    : [`Longest part of the downtime (${formatDowntime(part.ms)}): ${partText(part)}.`];
+}
+
+/** The largest part, and each other over a fifth of the outage. */
+export function largePartsOf(breakdown: DowntimeBreakdown | null): DowntimePart[] {
+  return breakdown?.parts.filter(({ ms }, index) => index === 0 || ms > breakdown.ms / 5) ?? [];
+}

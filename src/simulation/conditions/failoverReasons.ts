@@ -1,0 +1,155 @@
+/** Says why a master that must be replaced is not yet. Each function returns clauses without a final full stop. */
+
+import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
+import { majority } from '../../../models/sentinel/quorum.ts';
+import type { Ineligibility } from '../../../models/sentinel/selection.ts';
+import type { Address } from '../../../models/sentinel/state.ts';
+import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { presentNodeAt } from '../run/addressResolution.ts';
+import { dialledNode, isResponsive, reaches } from './reachability.ts';
+import { nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
+import { statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
+import type { WriteFacts } from './writeFacts.ts';
+
+const addressText = ({ hostname, ip, port }: Address): string => `${hostname || ip}:${port}`;
+
+/** What is wrong with the master. */
+export function masterProblemText(facts: WriteFacts): string {
+  const { cluster, master, server, sentinels } = facts;
+  const state = unavailabilityOf(facts, master);
+  if (state !== undefined) return `${master} is ${state}`;
+  const { replicaof } = server!.config;
+  if (replicaof !== null)
+    return `${master} runs as a replica of ${presentNodeAt(cluster, replicaof, master) ?? replicaof.host}`;
+  const missing = sentinels.map(({ name }) => name).filter((name) => !reaches(cluster, name, master));
+  if (missing.length > 0) return `${master} is cut off from ${formatList(missing)}`;
+  return `${master} is running`;
+}
+
+export function wrongAddressReason({ sentinels: [first], master }: WriteFacts): string {
+  return `the Sentinels monitor ${addressText(first!.address)}, which does not lead to ${master}`;
+}
+
+const bestConnected = ({ sentinels }: WriteFacts): SentinelFacts | undefined =>
+  sentinels.toSorted((a, b) => b.reached - a.reached)[0];
+
+function votesText({ record, votesNeeded }: SentinelFacts, { members }: WriteFacts): string {
+  const known = record.sentinelIds.length + 1;
+  const votes = `a leader needs ${pluralize(votesNeeded, 'vote')}`;
+  if (record.quorum > majority(known)) return `with quorum ${record.quorum}, ${votes}`;
+  if (known <= members.length) return `${votes} (a majority of ${known})`;
+  return `${votes} (a majority of ${known} known Sentinels, including ${known - members.length} removed without SENTINEL RESET)`;
+}
+
+export function tooFewSentinelsReason(facts: WriteFacts): string {
+  const { members, masterName } = facts;
+  const best = bestConnected(facts);
+  const absent = unavailableText(facts, members, best?.name);
+  if (best === undefined)
+    return absent ? `no Sentinel runs: ${absent}` : `no Sentinel monitors ${masterName || 'it'}`;
+  const shortfall = `${votesText(best, facts)}, but can get only ${best.reached}`;
+  return absent ? `${shortfall}: ${absent}` : shortfall;
+}
+
+export function unknownPeersReason(facts: WriteFacts): string {
+  const { sentinels, members, masterName, cluster } = facts;
+  const best = bestConnected(facts)!;
+  const others = members.filter(
+    (name) => isResponsive(cluster, name) && !sentinels.some((each) => each.name === name),
+  );
+  const known = `${votesText(best, facts)}, and ${best.name} knows ${pluralize(best.record.sentinelIds.length, 'other Sentinel')}`;
+  if (others.length > 0) return `${known}: the name ${masterName} is unknown to ${formatList(others)}`;
+  if (new Set(sentinels.map(({ state }) => state.myId)).size < sentinels.length)
+    return `${known}: they share one myid`;
+  return `${known}: no hello message of the rest has reached it through the servers`;
+}
+
+export function silentPeersReason(facts: WriteFacts): string {
+  const best = bestConnected(facts)!;
+  const peers = best.silentPeers.map(
+    ({ address }) => nodeOfInstance(facts.cluster, best.name, address) ?? addressText(address),
+  );
+  return `${votesText(best, facts)}, and ${best.name} gets no valid reply from ${formatList([...new Set(peers)].sort())}`;
+}
+
+const INELIGIBLE: Readonly<Record<Ineligibility['test'], string>> = {
+  down: 'marked as down for lack of valid replies',
+  disconnected: 'not connected to the Sentinel',
+  silent: 'not replying to the Sentinel',
+  'priority-0': 'excluded by replica-priority 0',
+  'old-info': 'not answering INFO',
+  'link-down': 'without a link to the master for over 10 × down-after-milliseconds',
+};
+
+export function ineligibleReplicasReason(facts: WriteFacts): string {
+  const { cluster, candidates, replicas } = facts;
+  const { name: sentinel, replicas: known } = candidates[0]!;
+  const stateOf = (name: string): string => {
+    const entry = known.findLast(({ address }) => nodeOfInstance(cluster, sentinel, address) === name);
+    if (entry === undefined)
+      return "unknown to the Sentinels, which learn of replicas only from the master's INFO";
+    const { ip: host, port } = entry.address;
+    if (dialledNode(cluster, sentinel, { host, port }) !== name)
+      return `not reachable at ${addressText(entry.address)}`;
+    return INELIGIBLE[entry.obstacle!];
+  };
+  return `no replica can be promoted: ${statesText(replicas, (name) => unavailabilityOf(facts, name, sentinel) ?? stateOf(name))}`;
+}
+
+export function stuckPromotionReason(facts: WriteFacts): string {
+  const { name, state, record } = facts.sentinels.find(({ attempt }) => attempt === 'promotion')!;
+  const address = state.instances[record.promotedSlaveId]?.address;
+  const selected = address && nodeOfInstance(facts.cluster, name, address);
+  if (selected === undefined) return `${name} is elected, but has promoted no replica`;
+  const problem = unavailabilityOf(facts, selected, name);
+  const why = problem === undefined ? 'does not become a master' : `is ${problem}`;
+  return `the leader has selected ${selected}, which ${why}. It gives up only after failover-timeout`;
+}
+
+export function undecidedElectionReason(facts: WriteFacts): string {
+  return `no candidate wins the election: ${votesText(facts.candidates[0]!, facts)}`;
+}
+
+function lastAttemptText(facts: WriteFacts): string {
+  const { document, masterName, nowMs, candidates } = facts;
+  const attempts = document.failovers.filter(({ master, tryAt }) => master === masterName && tryAt <= nowMs);
+  const round = attempts.filter(({ epoch }) => epoch === attempts.at(-1)!.epoch);
+  const last = round.find(({ electedAt }) => electedAt !== null) ?? round[0];
+  if (last === undefined) return 'the Sentinels have voted in an earlier attempt';
+  const attempt = `the attempt at ${formatRoughTime(last.tryAt)}`;
+  if (last.outcome === 'completed') return `the Sentinels have voted in ${attempt}`;
+  if (last.outcome === 'unfinished' || last.promotedAt !== null)
+    return `${last.leader} did not finish ${attempt}`;
+  if (last.outcome !== 'not-elected') return `${attempt} failed: ${FAILOVER_OUTCOMES[last.outcome].ended}`;
+  return `${attempt} ${round.length > 1 ? 'ended in a split vote' : 'got too few votes'}: ${votesText(candidates[0]!, facts)}`;
+}
+
+export const retryReason = (facts: WriteFacts): string =>
+  `${lastAttemptText(facts)}. The next one must wait 2 × failover-timeout`;
+
+function tiltTriggerOf({ document, nowMs }: WriteFacts, names: readonly string[]): string {
+  const action = document.actions.findLast(
+    (each) =>
+      each.t <= nowMs &&
+      ['clock', 'resume'].includes(each.do) &&
+      each.args.flat().some((name) => names.includes(String(name))),
+  );
+  if (action !== undefined && nowMs - action.t < TILT_PERIOD_MS + 1000)
+    return action.do === 'clock' ? 'a clock jump' : 'a pause';
+  const hasFailedLookup = document.events.some(({ t, event }) => t <= nowMs && event === 'resolve-failed');
+  return hasFailedLookup ? 'each slow DNS lookup' : 'a stall of over 2 s';
+}
+
+export function tiltReason(facts: WriteFacts): string {
+  const { sentinels } = facts;
+  const names = sentinels.filter(({ state }) => state.tilt).map(({ name }) => name);
+  return `${statesText(names, () => 'in TILT mode')}, which suspends failovers for 30 s after ${tiltTriggerOf(facts, names)}`;
+}
+
+export function disagreementReason({ sentinels }: WriteFacts): string {
+  const sides = [...groupBy(sentinels, ({ master, address }) => master ?? addressText(address))];
+  const texts = sides.map(([master, side]) => `${master} for ${formatList(side.map(({ name }) => name))}`);
+  return `the Sentinels monitor different masters: ${texts.join('; ')}`;
+}

@@ -1,0 +1,127 @@
+/** How far each server is from being a good replica of a master. */
+
+import type { RedisState } from '../../../models/redis/state.ts';
+import { refusesLogin } from '../../domain/deployment/credentials.ts';
+import { fullResyncReasonOf } from '../../domain/metrics/resyncs.ts';
+import { presentNodeAt } from '../run/addressResolution.ts';
+import type { Cluster } from '../run/cluster.ts';
+import { isChainedReplica, masterGroupsOf } from '../run/masterGroups.ts';
+import { currentMaster, processOf, runningRedis, runningSentinels } from '../run/nodeRoles.ts';
+import { dialledNode, packetLossBetween } from './reachability.ts';
+import { nodeOfInstance } from './sentinelFacts.ts';
+import { type RunInstant, unavailableText } from './unavailableNodes.ts';
+
+/** The nearest first. */
+const REPLICA_STAGES = [
+  'online',
+  'resyncing',
+  'awaiting-sync',
+  'connecting',
+  'not-repointed',
+  'cut-off',
+  'down',
+] as const;
+
+export interface ReplicaFacts {
+  readonly name: string;
+  readonly stage: (typeof REPLICA_STAGES)[number];
+}
+
+const redisStateOf = (cluster: Cluster, name: string): RedisState =>
+  processOf(cluster, name).state as RedisState;
+
+function stageOf(cluster: Cluster, name: string, master: string): ReplicaFacts['stage'] {
+  if (processOf(cluster, name).status !== 'running') return 'down';
+  if (packetLossBetween(cluster, name, master) === 1) return 'cut-off';
+  const { config, link, load } = redisStateOf(cluster, name);
+  if (load !== null) return 'resyncing';
+  if (config.replicaof === null || presentNodeAt(cluster, config.replicaof, name) !== master)
+    return 'not-repointed';
+  if (link.phase === 'connected') return 'online';
+  if (link.phase === 'transfer') return 'resyncing';
+  if (link.phase !== 'psync-reply') return 'connecting';
+  return redisStateOf(cluster, master).child === null ? 'awaiting-sync' : 'resyncing';
+}
+
+/** The nearest first. The master must be running. */
+export function replicaFactsOf(cluster: Cluster, names: readonly string[], master: string): ReplicaFacts[] {
+  return names
+    .map((name) => ({ name, stage: stageOf(cluster, name, master) }))
+    .sort((a, b) => REPLICA_STAGES.indexOf(a.stage) - REPLICA_STAGES.indexOf(b.stage));
+}
+
+function notRepointedText({ cluster }: RunInstant, name: string): string {
+  const { replicaof } = redisStateOf(cluster, name).config;
+  const followed = replicaof && (presentNodeAt(cluster, replicaof, name) ?? replicaof.host);
+  const role = followed === null ? 'is still a master' : `still follows ${followed}`;
+  const isKnown = runningSentinels(cluster).some((sentinel) =>
+    sentinel.state.instances.some(
+      (each) => each !== null && nodeOfInstance(cluster, sentinel.name, each.address) === name,
+    ),
+  );
+  if (isKnown) return `${name} ${role}, and the Sentinels have not repointed it`;
+  return `${name} ${role}, and no Sentinel knows it, so none repoints it. They learn of replicas only from the master's INFO, every 10 s`;
+}
+
+function connectingText({ cluster }: RunInstant, name: string, master: string): string {
+  const { masteruser, masterauth, replicaof } = redisStateOf(cluster, name).config;
+  if (refusesLogin(redisStateOf(cluster, master).config, { user: masteruser || null, password: masterauth }))
+    return `${master} rejects the login of ${name} (masterauth)`;
+  if (dialledNode(cluster, name, replicaof!) !== master)
+    return `${name} cannot reach ${master} at ${replicaof!.host}:${replicaof!.port}`;
+  return `${name} has not completed its handshake with ${master}`;
+}
+
+function resyncText({ cluster, document, nowMs }: RunInstant, name: string): string {
+  if (redisStateOf(cluster, name).load?.kind === 'boot')
+    return `${name} first loads its own data after its restart`;
+  const resyncs = document.fullResyncs?.filter(({ replica, t }) => replica === name && t <= nowMs) ?? [];
+  const last = resyncs.at(-1);
+  const failure = document.events.findLast(
+    ({ node, event, t }) => node === name && event === 'full-resync-failed' && t <= nowMs,
+  );
+  if (failure !== undefined) return `the full resync of ${name} fails (${failure.message})`;
+  if (last === undefined) return `${name} needs a full resync`;
+  return `${name} needs a full resync, because ${fullResyncReasonOf(last, document, cluster.scenario.deployment)}`;
+}
+
+/** A clause that says why the server is not in sync with the master. */
+export function replicaStageText(instant: RunInstant, { name, stage }: ReplicaFacts, master: string): string {
+  switch (stage) {
+    case 'down':
+    case 'cut-off':
+      return unavailableText(instant, [name], master);
+    case 'not-repointed':
+      return notRepointedText(instant, name);
+    case 'connecting':
+      return connectingText(instant, name, master);
+    case 'awaiting-sync':
+    case 'resyncing':
+      return resyncText(instant, name);
+    case 'online':
+      return `${name} is connected, but its acknowledgements are late`;
+  }
+}
+
+export interface UnsyncedServer extends ReplicaFacts {
+  readonly master: string;
+  readonly reason: string;
+}
+
+/** The running servers that are not in sync with the master that the Sentinels report, if that runs. */
+export function unsyncedServersOf(instant: RunInstant): UnsyncedServer[] {
+  const { cluster } = instant;
+  const { deployment } = cluster.scenario;
+  const running = runningRedis(cluster);
+  return masterGroupsOf(deployment).flatMap((group) => {
+    const master = currentMaster(cluster, group.name)!;
+    if (!running.some(({ name, state }) => name === master && state.config.replicaof === null)) return [];
+    const names = running
+      .filter(({ name, state }) => state.link.phase !== 'connected' || !isChainedReplica(deployment, name))
+      .map(({ name }) => name)
+      .filter((name) => name !== master && group.servers.includes(name));
+    return replicaFactsOf(cluster, names, master)
+      .filter(({ stage }) => stage !== 'online')
+      .map((each) => ({ ...each, master, reason: replicaStageText(instant, each, master) }));
+  });
+}

@@ -1,0 +1,75 @@
+/** Says why nodes do not respond: the fault, or the error with which they exited. */
+
+import { lookUp } from '../../../models/lookUp.ts';
+import { isFault, isPartition } from '../../domain/runResult/actions/classifyActions.ts';
+import { eventsWithStartUp, type RunDocument, type RunEvent } from '../../domain/runResult/runDocument.ts';
+import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { formatList, formatRoughTime } from '../../util/text/format.ts';
+import type { Cluster } from '../run/cluster.ts';
+import { processOf } from '../run/nodeRoles.ts';
+import { isResponsive, reaches } from './reachability.ts';
+
+/** A cluster at one instant of a run, with the result of that run. */
+export interface RunInstant {
+  readonly cluster: Cluster;
+  readonly document: RunDocument;
+  readonly nowMs: number;
+}
+
+/** Undefined for an event that ends no process. */
+function exitReasonOf({ event, message }: RunEvent): string | undefined {
+  if (event === 'fatal-config') return `exits at the start: ${message.split('\n')[0]!.replace(/\.$/, '')}`;
+  if (event === 'oom-killed') return 'OOM-killed at its memory limit';
+  if (event === 'probe-failed') return `stopped by a failed probe of ${message}`;
+  if (event === 'pod-waiting') return `its pod waits: ${message}`;
+  if (event === 'simulated-crash') return 'SENTINEL SIMULATE-FAILURE';
+  return undefined;
+}
+
+function whyStopped({ document, nowMs }: RunInstant, name: string): string | undefined {
+  const fault = document.actions.findLast(
+    (action) =>
+      action.t <= nowMs && isFault(action) && !isPartition(action) && action.args.flat().includes(name),
+  );
+  const events = eventsWithStartUp(document).filter(({ node, t }) => node === name && t <= nowMs);
+  const sinceMs = Math.max(
+    fault?.t ?? -Infinity,
+    events.findLast(({ event }) => event === 'ready')?.t ?? -Infinity,
+  );
+  const recent = events.filter(({ t }) => t >= sinceMs);
+  const error = recent.map(exitReasonOf).findLast(Boolean);
+  if (error !== undefined) return error;
+  if (recent.some(({ event, message }) => event === 'exited' && message === '1')) return 'exit status 1';
+  if (fault?.t !== sinceMs) return undefined;
+  const kind = isPowerLoss(fault.do)
+    ? 'power loss'
+    : (lookUp({ kill: 'crash', stop: 'shutdown' }, fault.do) ?? fault.do);
+  return `${kind} at ${formatRoughTime(fault.t)}`;
+}
+
+/** What follows "is". Undefined if the node responds, and `from` reaches it. */
+export function unavailabilityOf(instant: RunInstant, name: string, from = name): string | undefined {
+  const { cluster } = instant;
+  const { status, isAbsent } = processOf(cluster, name);
+  if (isAbsent) return 'not part of the cluster';
+  if (status === 'stopped') return 'paused';
+  if (status !== 'running') {
+    const why = whyStopped(instant, name);
+    return why === undefined ? 'down' : `down (${why})`;
+  }
+  if (!isResponsive(cluster, name)) return 'blocked';
+  return reaches(cluster, from, name) ? undefined : `cut off from ${from}`;
+}
+
+/** A clause for each state, such as "s1 and s2 are paused". Nodes without a state are left out. */
+export function statesText(names: readonly string[], stateOf: (name: string) => string | undefined): string {
+  const groups = [...groupBy(names, (name) => stateOf(name) ?? '')].filter(([state]) => state !== '');
+  return groups
+    .map(([state, nodes]) => `${formatList(nodes)} ${nodes.length === 1 ? 'is' : 'are'} ${state}`)
+    .join('; ');
+}
+
+export function unavailableText(instant: RunInstant, names: readonly string[], from?: string): string {
+  return statesText(names, (name) => unavailabilityOf(instant, name, from));
+}

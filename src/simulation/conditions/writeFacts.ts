@@ -1,0 +1,127 @@
+/** The facts of one instant that decide whether a client can write. They refer to live state, so read them at once. */
+import { whyWritesRefused } from '../../../models/redis/refuse.ts';
+import type { RedisState } from '../../../models/redis/state.ts';
+import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { firstMaster, masterGroupsOf } from '../run/masterGroups.ts';
+import { isPresent, rootsByServer, runningRedis } from '../run/nodeRoles.ts';
+import { type ClientFacts, clientFactsOf } from './clientFacts.ts';
+import { dialledNode, isResponsive, reaches } from './reachability.ts';
+import { type ReplicaFacts, replicaFactsOf } from './replicaFacts.ts';
+import { hasEligibleReplica, type SentinelFacts, sentinelFactsOf } from './sentinelFacts.ts';
+import type { RunInstant } from './unavailableNodes.ts';
+
+export interface WriteFacts extends RunInstant {
+  readonly client: ClientFacts;
+  readonly masterName: string;
+  /** The server that the running Sentinel with the highest config epoch names. If none runs, the last one named. */
+  readonly master: string;
+  /** Null unless the master is running. */
+  readonly server: RedisState | null;
+  /** The other servers of its group. */
+  readonly replicas: readonly string[];
+  /** The Sentinels of the group, also those that do not run. */
+  readonly members: readonly string[];
+  /** Those that run, the highest config epoch first. */
+  readonly sentinels: readonly SentinelFacts[];
+  /** Those that could win an election, or have won one. */
+  readonly candidates: readonly SentinelFacts[];
+  readonly quorum: number;
+  /** Set if the master has too few good replicas. `awaited` is the one that would complete the number. */
+  readonly shortage?:
+    | {
+        readonly setting: 'min-replicas-to-write' | 'wait';
+        readonly needed: number;
+        readonly awaited: ReplicaFacts | undefined;
+      }
+    | undefined;
+}
+
+/** A leader needs no further votes, and a forced failover needs none at all. */
+export const canLead = (sentinel: SentinelFacts, votes: number): boolean =>
+  votes >= sentinel.votesNeeded || sentinel.attempt === 'promotion';
+
+function shortageOf({ cluster, client, master, server, replicas }: WriteFacts): WriteFacts['shortage'] {
+  if (server === null) return undefined;
+  const stages = replicaFactsOf(cluster, replicas, master);
+  const refusal = whyWritesRefused(server);
+  if (refusal?.kind === 'NOREPLICAS')
+    return { setting: 'min-replicas-to-write', needed: refusal.needed, awaited: stages[refusal.needed - 1] };
+  const needed = cluster.scenario.workload?.waitReplicas;
+  if (!needed || client.plan.library !== undefined) return undefined;
+  const awaited = stages[needed - 1];
+  const isConfirmed = awaited?.stage === 'online' && !client.errors.includes('UNCONFIRMED');
+  return isConfirmed ? undefined : { setting: 'wait', needed, awaited };
+}
+
+export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts {
+  const { cluster, document, nowMs } = instant;
+  const { deployment } = cluster.scenario;
+  const roots = rootsByServer(cluster);
+  const root = roots.get(serverBehind(deployment, plan.connect) ?? firstMaster(deployment, plan.master));
+  const servers = [...roots.keys()].filter((name) => roots.get(name) === root);
+  const groups = masterGroupsOf(deployment).filter(({ master }) => servers.includes(master));
+  const client = clientFactsOf(cluster, plan);
+  const masterName = client.plan.master ?? groups[0]?.name ?? '';
+  const sentinels = sentinelFactsOf(cluster, masterName).sort(
+    (a, b) => b.record.configEpoch - a.record.configEpoch,
+  );
+  const named = sentinels.find((each) => roots.has(each.master ?? ''))?.master;
+  const promoted = promotionsOf(document).findLast(
+    (each) => each.master === masterName && each.promotedAt! <= nowMs,
+  )?.to;
+  const master = named ?? servers.find((name) => name === promoted) ?? root ?? firstMaster(deployment);
+  const facts: WriteFacts = {
+    ...instant,
+    client,
+    masterName,
+    master,
+    server: runningRedis(cluster).find(({ name }) => name === master)?.state ?? null,
+    replicas: servers.filter((name) => name !== master && isPresent(cluster, name)),
+    members: [...new Set(groups.flatMap((group) => group.sentinels))].filter((name) =>
+      isPresent(cluster, name),
+    ),
+    sentinels,
+    candidates: sentinels.filter((each) => canLead(each, Math.min(each.reached, each.answering))),
+    quorum: Math.min(...sentinels.map(({ record }) => record.quorum)),
+  };
+  return { ...facts, shortage: shortageOf(facts) };
+}
+
+export function hasAddressOfMaster(
+  { cluster, master }: WriteFacts,
+  { name, address }: SentinelFacts,
+): boolean {
+  return dialledNode(cluster, name, { host: address.ip, port: address.port }) === master;
+}
+
+/** A master that a quorum misses and that refuses writes counts too. Blaming its refusal would advise against min-replicas-to-write. */
+export function mustReplaceMaster(facts: WriteFacts): boolean {
+  const { cluster, client, master, server, sentinels, quorum } = facts;
+  if (server === null || !isResponsive(cluster, master) || server.config.replicaof !== null) return true;
+  if (sentinels.length > 0 && !sentinels.some((each) => hasAddressOfMaster(facts, each))) return true;
+  const missing = sentinels.filter(({ name }) => !reaches(cluster, name, master));
+  if (!reaches(cluster, client.process, master) && missing.length > 0) return true;
+  return missing.length >= quorum && facts.shortage !== undefined;
+}
+
+export function isMarkedDown({ sentinels, master, quorum }: WriteFacts): boolean {
+  return sentinels.filter((each) => each.master === master && each.seesMasterDown).length >= quorum;
+}
+
+/** The number of Sentinels whose PINGs the master cannot answer. */
+export function countMissingMaster(facts: WriteFacts): number {
+  const { cluster, master, sentinels } = facts;
+  return sentinels.filter((each) => !reaches(cluster, each.name, master) || !hasAddressOfMaster(facts, each))
+    .length;
+}
+
+/** True if no Sentinel has an address that leads to the master, nor a replica that could take over. */
+export function hasLostMaster(facts: WriteFacts): boolean {
+  const { sentinels, server } = facts;
+  // A container that is down has no address.
+  const isMisled = (each: SentinelFacts): boolean =>
+    server === null ? each.master !== facts.master : !hasAddressOfMaster(facts, each);
+  return sentinels.length > 0 && sentinels.every((each) => isMisled(each) && !hasEligibleReplica(each));
+}
