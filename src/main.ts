@@ -22,6 +22,7 @@ import { RUN } from './commands/run/index.ts';
 import { SERVE } from './commands/serve/index.ts';
 import { SURVIVE } from './commands/survive/index.ts';
 import { TEST } from './commands/test/index.ts';
+import { onStoredScripts } from './domain/secrets/scriptNotice.ts';
 import { distFile } from './util/distFile.ts';
 import { allowInterruptions } from './util/interruptibly.ts';
 import { onIgnoredFlags } from './util/parsing/ignoredFlags.ts';
@@ -61,6 +62,7 @@ export const parseArguments = (args: readonly string[]): CommandRequest | TextRe
 async function dispatch(args: readonly string[], host: ProcessHost): Promise<number> {
   const plain = plainOutput(host);
   onIgnoredFlags(createWarnOnce(plain));
+  onStoredScripts(createWarnOnce(plain));
   const parsed = parseArguments(args);
   if ('text' in parsed) {
     printText(plain, parsed.text);

@@ -51,15 +51,22 @@ export interface TestCluster extends MasterSettings {
   result(): TestResult;
 }
 
+/** `Event`, unless it is assigned to a variable or list whose type `Target` comes from another event. */
+type AssignableTo<Target, Event> = RunEvent extends Target
+  ? Event
+  : [Event] extends [Target]
+    ? Event
+    : Target;
+
 /** What a body receives: a `TestCluster` with the methods of a run of `defineCluster`. `summary` measures the body's writes. */
 export interface TestClusterRun
   extends TestCluster,
     Pick<ClusterRun, 'summary' | 'server' | 'sentinel' | 'on'> {
   inject(entry: RunEntry | InjectedEntry | OperationName): void;
-  waitFor<Name extends EventName>(
+  waitFor<Name extends EventName, Target extends RunEvent = RunEvent>(
     event: Name | readonly Name[],
     options?: WaitOptions & Pick<WaitForOptions<Name>, 'where'>,
-  ): Promise<RunEvent & ClusterEvent<Name>>;
+  ): Promise<AssignableTo<Target, RunEvent & ClusterEvent<Name>>>;
   waitFor(...args: Parameters<TestCluster['waitFor']>): Promise<RunEvent>;
 }
 

@@ -1,7 +1,9 @@
 /** Runs the command line. */
+
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import { onStoredScripts } from '../../src/domain/secrets/scriptNotice.ts';
 import { runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
@@ -30,6 +32,7 @@ export function withHost<Status>(
     } finally {
       process.chdir(originalFolder);
       onIgnoredFlags(null);
+      onStoredScripts(null);
       forgetPasswords();
     }
   });

@@ -1,5 +1,6 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
+import { reportStoredScripts } from '../../domain/secrets/scriptNotice.ts';
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
@@ -308,6 +309,7 @@ async function runMany(
     wantsJson: request.json || file !== null,
     context,
   };
+  if (data.wantsJson) reportStoredScripts(prepared.scenario.deployment);
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();

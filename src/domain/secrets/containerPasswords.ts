@@ -1,7 +1,12 @@
 /** Gives the passwords in containers the stand-ins that they have in the nodes' settings, so that scripts still log in. */
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { likelyPasswordsIn, passwordReplacer } from '../../util/text/knownPasswords.ts';
-import { isPasswordPosition } from '../../util/text/passwordSyntax.ts';
+import {
+  isOrdinary,
+  knownPasswords,
+  likelyPasswordsIn,
+  passwordReplacer,
+} from '../../util/text/knownPasswords.ts';
+import { isPasswordPosition, SECRET_NAME } from '../../util/text/passwordSyntax.ts';
 import {
   ASSIGNMENT,
   assignmentsIn,
@@ -12,7 +17,7 @@ import {
   withoutComments,
 } from './containerTexts.ts';
 import { lowerWordsOf } from './publicWords.ts';
-import { controlValuesIn, passwordsInScripts, spellingPattern } from './scriptPasswords.ts';
+import { controlValuesIn, EMBEDDED, passwordsInScripts, spellingPattern } from './scriptPasswords.ts';
 import type { StandIns } from './standIns.ts';
 
 /** Names such as `REDIS_AUTH` or `DB_PASS_FILE`. */
@@ -102,10 +107,20 @@ export function containerPasswordReplacer(
     if ((isNamedAsPassword(name, text, code) && !isPublic(text)) || isHashedInAcl) standIns.add(text);
   }
   const scripts = [...new Set(texts.filter(mayBeScript).map(({ text }) => text))];
-  const controlValues = controlValuesIn(scripts);
+  const given = [
+    ...values.filter(({ name }) => SECRET_NAME.test(name) && !name.includes('/')),
+    // Compose may have put a password of `.env` into a command, without its name.
+    ...knownPasswords()
+      .filter((text) => !isOrdinary(text) && LITERAL.test(text) && code.includes(text))
+      .sort()
+      .map((text) => ({ name: EMBEDDED, text })),
+  ]
+    .filter(({ text }) => !isPublic(text) && !replacements.has(text))
+    .map(({ name, text }) => [name, text] as const);
+  const controlValues = controlValuesIn(scripts, given);
   for (const text of new Set(likelyPasswordsIn(all)))
     if (!isPublic(text) && !controlValues.has(text) && isLiteralPassword(text, all)) standIns.add(text);
-  const spelled = [...passwordsInScripts(scripts)].filter(
+  const spelled = [...passwordsInScripts(scripts, given)].filter(
     ([, password]) => !settings.some((setting) => setting.includes(password)),
   );
   const passwords = spelled.map(([, password]) => password);

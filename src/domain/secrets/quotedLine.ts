@@ -1,9 +1,15 @@
 import { isName, MASK, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
+import { SECRET_NAME } from '../../util/text/passwordSyntax.ts';
 import { isPlainSetting, lowerWordsOf } from './publicWords.ts';
 
 /** An option, a path, a variable, a port or a duration. */
 const SYNTAX = /^(?:--[a-z-]+|\.{0,2}\/[a-z][a-z\d_./-]*|\$+\w+|\d{1,6}[a-z]{0,2})$/;
 const COMMON_WORD = /^(?:.{1,3}|alpine\d*|latest|always|unless|stopped|shell|conf|bitnamilegacy)$/;
+/** In a line with a syntax error, nothing tells where such a value ends. */
+const SECRET_VALUE = new RegExp(
+  String.raw`^([\s"'-]*\w*(?:${SECRET_NAME.source})\w*\b["']?[ =:]+)(?![ =:]|"?\$\{\w+\}).+`,
+  'i',
+);
 
 /**
  * A line of the user's files as a report may quote it. Any value in it may be a secret, so it loses its comment and
@@ -13,6 +19,7 @@ export function quotedLine(line: string, message: string): string {
   const said = new Set(lowerWordsOf(message));
   return maskKnownPasswords(line)
     .replace(/(?:^|\s+)#.*/, '')
+    .replace(SECRET_VALUE, `$1${MASK}`)
     .replace(/[^\s"'=:,;[\]{}()]+/g, (token, at: number, text: string) => {
       const isKey =
         /^(?:"?:(?:\s|$)|=[^=\s"'])/.test(text.slice(at + token.length)) || text.endsWith('${', at);

@@ -28,13 +28,29 @@ export function commandNamesIn(script: string): string[] {
 const INSPECTIONS: readonly RegExp[] = [
   /\bcase +"?\$\{?(\w+)/g,
   /\$\{(\w+)(?:[#%/^,]|:\d)/g,
-  /\$\{?(\w+)\}?"? +(?:=~|[=!]?= +\S*[*?[]|-(?:eq|ne|[lg][te])\b|\| *(?:[ef]?grep|cut|tr|sed|awk)\b)/g,
+  /\$\{?(\w+)\}?"? +(?:=~|[=!]?= +\S*[*?[]|\| *(?:[ef]?grep|cut|tr|sed|awk)\b)/g,
   /\b[ef]?grep(?: +-\w+)* +"?\^?\$\{?(\w+)/g,
 ];
 
-/** The variables that are matched with a pattern, taken apart, compared as numbers or run. */
-export function controlVariablesIn(code: string, commandNames: string): Set<string> {
-  const uses = INSPECTIONS.flatMap((pattern) => [...code.matchAll(pattern)]);
+/** `/run/secrets/$A`, `$A/file`, `${!A}` and arithmetic. */
+const REFERENCES: readonly RegExp[] = [
+  /[\s=]"?(?:\/[\w.-]+)+\/\$\{?(\w+)/g,
+  /[\s=]"?\$\{?(\w+)\}?"?\/(?:[\w.-]{3}|\$)/g,
+  /(?:\$\{!|\\\$\$\{?|\b(?:printenv|eval|sleep|cat) "?\$\{?)(\w+)/g,
+  /\b(?<=\(\([\w\s${}*/+<>=-]{0,80})(\w+)/g,
+  /\$\{?(\w+)\}?"? +-(?:eq|ne|[lg][te])\b/g,
+  / -(?:eq|ne|[lg][te]) +"?\$\{?(\w+)/g,
+];
+
+/** The variables that are matched with a pattern or taken apart. */
+export const inspectedVariablesIn = (code: string): Set<string> => variablesIn(code, INSPECTIONS);
+
+/** The variables that name a file, another variable or a command, or that are used as numbers. */
+export const referringVariablesIn = (code: string, commandNames: string): Set<string> =>
+  variablesIn(code, REFERENCES, commandNames);
+
+function variablesIn(code: string, patterns: readonly RegExp[], commandNames = ''): Set<string> {
+  const uses = patterns.flatMap((pattern) => [...code.matchAll(pattern)]);
   const names = new Set([...uses, ...commandNames.matchAll(/\$\{?(\w+)/g)].map(([, name]) => name!));
   const copies = [...code.matchAll(/\b(\w+)="?\$\{?(\w+)/g)];
   for (const name of names) for (const [, target, source] of copies) if (target === name) names.add(source!);

@@ -2,26 +2,24 @@
 import { memoizeText } from '../../util/memoize.ts';
 import { findPasswords } from '../../util/text/findPasswords.ts';
 import { likelyPasswordsIn, rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { mayHavePassword } from '../../util/text/passwordSyntax.ts';
+import { mayHavePassword, SECRET_NAME } from '../../util/text/passwordSyntax.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
-import { commandNamesIn, controlVariablesIn } from './scriptControl.ts';
+import { commandNamesIn, inspectedVariablesIn, referringVariablesIn } from './scriptControl.ts';
 import { callOf, innerScriptsOf, type OutlinedCommand, outlineOf } from './scriptOutline.ts';
 import { isShellWord } from './unsimulatedArguments.ts';
 
-/** Variables, keys and files such as `DBPASS`, `SECRET_KEY`, `DB_PASSWORD_PROD` and `token.txt`. */
+/** Besides `SECRET_NAME`: variables, keys and files such as `DBPASS`, `API_KEY` and `token.txt`. */
 const PASSWORD_NAME =
-  /(?:(?<!by)pass(?:w(?:or)?d|phrase)?|(?<![a-z])pwd?|secret|token|auth|(?:secret|access|api)_?key)s?\d*(?:_\w+|\.txt)?$/i;
-/** `PASSWORD_FILE` and the like describe a password, but hold none. */
-const METADATA_NAME =
-  /_(?:file(?:name)?|path|dir|ur[il]|host|port|user(?:name)?|name|var|cmd|command|arg|opt(?:ion)?|flag|mode|type|method|policy|source|enabled|required|len(?:gth)?|ttl|timeout|pattern|regex|format|prompt|msg|message|error)s?(?:_?\d+)?$/i;
-/** `TLS_AUTH`, `USE_PASSWORD` and `TOKEN_STORE` may as well hold a setting. */
+  /(?:(?<!by)pass(?:phrase)?|(?<![a-z])pwd?|token|(?:master_?|(?:cli|redis|valkey|sentinel)_)auth|(?:access|api)_?key)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$|_(?:pass|pwd?)_/i;
+/** `TLS_AUTH` and `TOKEN_STORE` may as well hold a setting. */
 const AMBIGUOUS_NAME =
-  /(?<!master_?|(?:cli|redis|valkey|sentinel)_)auth$|^(?:use|enable|allow|skip|has)_|^(?!.*(?:passw|_(?:pass|pwd?)_|(?:pass|phrase|pwd?|secret|token|key|auth)s?(?:_?\d+|_(?:old|new|value|default)|\.txt)?$))/i;
+  /(?:(?<!by)pass(?:phrase)?|(?<![a-z])pwd?|token|auth|(?:access|api)_?key)s?\d*(?:_\w+|\.txt)?$/i;
+const holdsPassword = (name: string): boolean => SECRET_NAME.test(name) || PASSWORD_NAME.test(name);
 /** The name for a password that is found within a longer text, which may be a pattern or a format. */
-const EMBEDDED = 'embedded password';
+export const EMBEDDED = 'embedded password';
 /** References, templates, paths, options, stand-ins, and patterns or formats without text of their own. */
 const NOT_LITERAL =
-  /\$\{.*\}|\$\(.*\)|\{\{.*\}\}|^\$\w+$|^([%@]|__).*\1$|^<.*>$|^[.~]{0,2}\/[a-z.][\w./*\uE000\uE001-]*$|^\s*(?:-\w|--[a-z-]+)(?:[\s=\uE000]|$)|(?<![a-z\d][-_]?)secret[-_]\d{1,3}\b|^omitted$|\$\uE000|\n|^(?:[^\w[]|(?<=[%\\])\w|\[[^\]]*\])*$/;
+  /\$\{.*\}|\$\(.*\)|\{\{.*\}\}|^\$\w+$|^([%@]|__).*\1$|^<.*>$|^[.~]{0,2}\/[a-z.][\w./*\uE000\uE001-]*$|^\s*(?:-\w|--[a-z-]+)(?:[\s=\uE000]|$)|(?<![a-z\d][-_]?)secret[-_]\d{1,3}\b|^omitted$|^[\w./-]+\.(?:txt|conf|acl|env|json|ya?ml|pem|sh)$|^\^.*\w-\w\]|\$\uE000|\n|^(?:[^\w[]|(?<=[%\\])\w|\[[^\]]*\])*$/;
 /** Signs of those, which do not count if a name says that the whole value is a password. */
 const MAY_BE_SYNTAX = /\.[*+]|%[sbq](?![a-z])|\[\^|\[:|\w-\w\]|\\[\d(]|\$[{(]|\{\{|^[.~]{0,2}\/[a-z.]|^\s*-/;
 /** A generated password may contain any of those by chance. */
@@ -43,8 +41,12 @@ const WORD_PART = new RegExp(
   'gs',
 );
 const DEFAULT_VALUE = /\$\{(\w+):?[-=](?=((?:[^{}]|\{[^{}]*\})*)\})/g;
+/** `for NAME in value`, and a value whose quote or bracket is not closed on its line. */
+const OTHER_VALUE = /\b(\w+)(?: in (?=\S+ *[;\n]\s*do\b)|(?:=["'(]|:[-=])(?=[^"'()}\n]+$))([^;\n]+)/gm;
+/** `NAME = value` and `NAME= value`, which were meant as assignments. */
+const SPACED_ASSIGNMENT = /^([ \t]*(?:export )?\w+)(?: += *|= +)(?!redis-|valkey-)(?=\S+$)/gm;
 const SUBSTITUTION = /\bs([/|#,@])(.*?)\1(.*?)\1/g;
-const COMPARISON = /\$\{?(\w+)\}?"? +[=!]?= +('[^']*'|"[^"]*"|[^\s;]+)/g;
+const COMPARISON = /\$\{?(\w+)\}?"? +[=!]?= +(?!\*?"?[A-Za-z]+"?\*\s)('[^']*'|"[^"]*"|[^\s;]+)/g;
 /** `key = value` and `key: value` in a file of another program, and the password of a `.netrc` entry. */
 const FILE_ENTRY =
   /(?:\b(\w+)["']? *[=:] *|(?:^ *|\blogin \S+ +)(password) +(?![=:]))(?=("[^"\n]*"|'[^'\n]*'|[^\s"';,]+))/gm;
@@ -142,9 +144,9 @@ function bindingsIn(script: string): Binding[] {
   const outline = outlineOf(script);
   return [
     ...outline.commands.flatMap(bindingsOf),
-    ...[...script.matchAll(DEFAULT_VALUE), ...script.matchAll(COMPARISON)].flatMap(([, name, word]) =>
-      assigned(name!, word!),
-    ),
+    ...[DEFAULT_VALUE, COMPARISON, OTHER_VALUE]
+      .flatMap((pattern) => [...script.matchAll(pattern)])
+      .flatMap(([, name, word]) => assigned(name!, word!)),
     ...innerScriptsOf(script, outline).flatMap(({ text }) => bindingsIn(text)),
   ];
 }
@@ -159,7 +161,8 @@ function hasMeaning(value: string, code: string, commandNames: string): boolean 
     return true;
   const words = lowerWordsOf(value);
   const isKnown = (word: string) => redisWords().has(word) || isShellWord(word);
-  if (words.length === 0 || /^\d{1,5}$/.test(value) || likelyPasswordsIn(value).length > 0) return true;
+  if (words.length === 0 || /^\d{1,5}(?:m?s|[mhd])?$/.test(value) || likelyPasswordsIn(value).length > 0)
+    return true;
   if (/^\W*\w+\W*$|\s/.test(value) && words.every(isKnown)) return true;
   if (
     /\s/.test(value) &&
@@ -181,39 +184,50 @@ function withSources(targets: readonly string[], bindings: readonly Binding[]): 
   return names;
 }
 
-/** The values that steer the scripts, in variables whose names only may mean a password. */
-export function controlValuesIn(scripts: readonly string[]): Set<string> {
-  const controls = controlVariablesIn(scripts.join('\n'), scripts.flatMap(commandNamesIn).join('\n'));
-  const isSetting = ([name]: Binding): boolean => controls.has(name) && AMBIGUOUS_NAME.test(name);
-  return new Set(
-    scripts
-      .flatMap(bindingsIn)
-      .filter(isSetting)
-      .map(([, value]) => value),
-  );
+/** Whether a value is a word that the code looks for in another form, as with `len*` or in lower case. */
+function isSwitch(value: string, code: string): boolean {
+  if (!/^[a-z-]+$/i.test(value)) return false;
+  const lower = value.toLowerCase();
+  const prefixes = code.match(/\b[a-z]{2,}(?=[-"]?\*)|(?<=\^)[a-z]{2,}/gi) ?? [];
+  if (prefixes.some((prefix) => lower.startsWith(prefix.toLowerCase()))) return true;
+  return value !== lower && code.includes(lower);
 }
 
-/** Maps the passwords, and their other spellings in the scripts, to the passwords. */
-export function passwordsInScripts(scripts: readonly string[]): Map<string, string> {
+/** The switches and references, for which a stand-in would change what the scripts do. */
+export function controlValuesIn(scripts: readonly string[], given: readonly Binding[]): Set<string> {
+  const code = scripts.join('\n');
+  const inspected = inspectedVariablesIn(code);
+  const referring = referringVariablesIn(code, scripts.flatMap(commandNamesIn).join('\n'));
+  const bindings = [...scripts.flatMap(bindingsIn), ...given];
+  const certain = withSources(bindings.map(([name]) => name).filter(holdsPassword), bindings);
+  const steers = ([name, value]: Binding): boolean => {
+    if (referring.has(name) && !GENERATED.test(value)) return true;
+    if (!inspected.has(name)) return false;
+    return certain.has(name) ? isSwitch(value, code) : AMBIGUOUS_NAME.test(name);
+  };
+  return new Set(bindings.filter(steers).map(([, value]) => value));
+}
+
+/** Maps the passwords, and their other spellings in the scripts, to the passwords. `given` are values from outside them. */
+export function passwordsInScripts(
+  written: readonly string[],
+  given: readonly Binding[] = [],
+): Map<string, string> {
+  const scripts = written.map((script) => script.replace(SPACED_ASSIGNMENT, '$1='));
   const code = scripts.join('\n');
   const passwords = new Map<string, string>();
-  if (!mayHavePassword(code) && !/key/i.test(code)) return passwords;
-  // In `/run/secrets/$SECRET`, the variable only names a file.
-  const inPaths = new Set([...code.matchAll(/[\s=]"?(?:\/[\w.-]+)+\/\$\{?(\w+)/g)].map(([, name]) => name));
-  const bindings = scripts.flatMap(bindingsIn).filter(([name]) => !inPaths.has(name));
-  const candidates = bindings
-    .map(([name]) => name)
-    .filter((name) => PASSWORD_NAME.test(name) && !METADATA_NAME.test(name));
+  if (given.length === 0 && !mayHavePassword(code) && !/key/i.test(code)) return passwords;
+  const controlValues = controlValuesIn(scripts, given);
+  const bindings = [...scripts.flatMap(bindingsIn), ...given].filter(
+    ([, value]) => !controlValues.has(value),
+  );
+  const names = bindings.map(([name]) => name);
   const commandNames = scripts.flatMap(commandNamesIn).join('\n');
-  const controls = controlVariablesIn(code, commandNames);
-  const certain = withSources(
-    candidates.filter((name) => !AMBIGUOUS_NAME.test(name)),
+  const certain = withSources(names.filter(holdsPassword), bindings);
+  for (const name of withSources(
+    names.filter((name) => holdsPassword(name) || AMBIGUOUS_NAME.test(name)),
     bindings,
-  );
-  const likely = [...withSources(candidates, bindings)].filter(
-    (name) => certain.has(name) || !controls.has(name),
-  );
-  for (const name of likely)
+  ))
     for (const [, value, word] of bindings.filter((binding) => binding[0] === name)) {
       if (value.length > MAX_LENGTH) continue;
       const isWholeValue = certain.has(name) && /^[\w./-]+$/.test(name);

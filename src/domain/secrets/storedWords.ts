@@ -29,7 +29,7 @@ function isKey(token: string, before: string, after: string): boolean {
 
 /** Returns a filter for one line. `names` is plain data with further values that are no secrets. */
 export function storedWordFilter(deployments: readonly Deployment[], names: unknown): Redact {
-  const stored = deployments.map((each) => withoutSecrets({ ...each, notes: [] }));
+  const stored = deployments.map((each) => withoutSecrets({ ...each, notes: [] }, { isSaved: false }));
   const words = new Set([...redisWords(), ...lowerWordsOf(valuesIn([stored, names]).join(' '))]);
   const isPublic = (word: string) =>
     words.has(word) || isShellWord(word) || SMALL_VALUE.test(word) || COMMON_WORD.test(word);

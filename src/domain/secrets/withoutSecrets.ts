@@ -20,6 +20,7 @@ import {
   redactReply,
 } from './redactCommands.ts';
 import { commandNameReplacer } from './renamedCommands.ts';
+import { reportStoredScripts } from './scriptNotice.ts';
 import { standInsOf } from './standIns.ts';
 import { type StoredContainers, storedContainersOf } from './storedContainers.ts';
 
@@ -159,8 +160,9 @@ export function replaceSecrets<Value>(
   return redactDeep(value, { secret: replacerOf(replacements), other: (text) => text, names }) as Value;
 }
 
-export function withoutSecrets<Value>(value: Value): Value {
+export function withoutSecrets<Value>(value: Value, { isSaved = true } = {}): Value {
   const deployments = deploymentsWithContainers(value);
+  if (isSaved) deployments.forEach(reportStoredScripts);
   const standIns = standInsOf(secretsOf(value), stringifyWithMaps(deployments));
   const replaceCommandNames = commandNameReplacer(value, standIns);
   const replaceArguments = moduleArgumentReplacer(value, standIns);

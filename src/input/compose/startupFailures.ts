@@ -26,6 +26,10 @@ function commandOf(service: ComposeService): string {
   return serviceArgs(service).join(' ');
 }
 
+/** After a syntax error, nothing tells which words of a command are passwords. */
+const quotedCommand = (service: ComposeService, message: string): string =>
+  /syntax error|bad substitution/i.test(message) ? '' : commandOf(service);
+
 /**
  * Hint for a command that writes a file but is folded YAML text (`>`), which loses the line breaks. Empty if
  * that does not apply.
@@ -204,7 +208,7 @@ function reportEarlyExit(
     at,
     `${name} exits with status ${status} before a server starts${reason === '' ? '' : `: ${reason}`}`,
     {
-      found: commandOf(service),
+      found: quotedCommand(service, message),
       source: `${message}\n${commandOf(service)}`,
       hint: strayLineHint(service, status) || foldedHint(service) || (fix ?? unsetHint(service)),
     },
@@ -241,7 +245,7 @@ export function reportStartupFailure(
   else if (image.server === null && !looksLikeServer(service)) return false;
   else
     addLimit(problems, at, service.name, limit, {
-      found: commandOf(service),
+      found: quotedCommand(service, failure.message),
       hint: overrideHint(service.name),
     });
   return true;

@@ -15,7 +15,6 @@ import { addError, fileStart, type Problems } from '../../util/parsing/problems.
 import { readText } from '../../util/parsing/readFiles.ts';
 
 const SYNTAX_ERRORS_MAX = 5;
-const EXCERPT_LENGTH_MAX = 40;
 
 export const EXPECTED_RUN_FILE =
   'run results ("schema": "sentinelsim/run/1"): one object, an array, or one per line';
@@ -106,9 +105,9 @@ function isJsonLines(lines: readonly TextChunk[]): boolean {
 
 function addSyntaxError(chunk: TextChunk, problems: Problems): void {
   const { offset, expected } = findJsonSyntaxError(chunk.text)!;
-  const [found = ''] = chunk.text.slice(offset, offset + EXCERPT_LENGTH_MAX).split('\n');
   addError(problems, positionOf(chunk, offset), 'the file is not JSON', {
-    found: offset === chunk.text.length ? 'end of file' : found,
+    found: offset === chunk.text.length ? 'end of file' : '',
+    source: chunk.text.charAt(offset),
     expected: chunk.text.trim() === '' ? EXPECTED_RUN_FILE : expected,
     hint: RUN_FILE_HINT,
   });

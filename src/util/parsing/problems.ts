@@ -1,6 +1,6 @@
 /** Collects diagnostics. Parsers continue after an error, so that the user sees all problems at once. */
 
-import { maskKnownPasswords, maskPasswords } from '../text/knownPasswords.ts';
+import { MASK, maskKnownPasswords, maskPasswords } from '../text/knownPasswords.ts';
 import { type Diagnostic, type DiagnosticCode, InputError, type Position } from './diagnostic.ts';
 import { findLookalike } from './lookalikes.ts';
 
@@ -53,6 +53,9 @@ function shorten(text: string): string {
   const line = maskPasswords(text).replace(/\s+/g, ' ').trim();
   return line.length <= MAX_FOUND_LENGTH ? line : `${line.slice(0, MAX_FOUND_LENGTH - 3)}...`;
 }
+
+/** The name that a malformed text starts with. The rest may be a password that has lost its separator. */
+export const withoutValue = (text: string): string => text.replace(/([ \t=:]+)[^ \t=:].*/s, `$1${MASK}`);
 
 function add(
   problems: Problems,

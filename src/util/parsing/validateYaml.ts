@@ -6,7 +6,7 @@
 import * as z from 'zod';
 import { pluralize } from '../text/format.ts';
 import type { Position } from './diagnostic.ts';
-import { addError, MAX_ERRORS, type Problems } from './problems.ts';
+import { addError, MAX_ERRORS, type Problems, withoutValue } from './problems.ts';
 import { rangeHint } from './rangeHint.ts';
 import { typoSuggestion } from './typoSuggestion.ts';
 import { toPlain, type YamlNode } from './yamlTree.ts';
@@ -123,8 +123,8 @@ function reportUnknownKeys(
   const expected = known.length > 0 ? `one of ${known.join(', ')}` : '';
   for (const key of keys.slice(0, MAX_ERRORS)) {
     const hint = /^[\w-]+:\S/.test(key) ? 'put a space after the colon' : typoSuggestion(key, known);
-    addError(problems, keyPosition(locate(root, path), key), `unknown key ${key}`, {
-      found: key,
+    addError(problems, keyPosition(locate(root, path), key), `unknown key ${withoutValue(key)}`, {
+      found: withoutValue(key),
       expected,
       hint: hint === `use ${expected}` ? 'use one of these keys, or remove this one' : hint,
     });
@@ -176,7 +176,7 @@ function reportIssue(
   const custom = !/^Invalid |^Too |^Unrecognized/.test(issue.message);
   const message = custom ? issue.message : `invalid value${key === undefined ? '' : ` for ${String(key)}`}`;
   addError(problems, node.at, message, {
-    found: textOf(node),
+    found: issue.code === 'invalid_type' ? withoutValue(textOf(node)) : textOf(node),
     expected: expectedBy(issue),
     hint: hintFor(node, issue),
   });

@@ -102,7 +102,11 @@ export function describeYamlError(error: YAMLError, text: string): YamlMistake {
   // The parser quotes unexpected text, which may be a password.
   const summary = error.message
     .split('\n')[0]!
-    .replace(/(token in YAML \w+|extra characters|YAML token): .*/, '$1');
+    .replace(
+      /(token in YAML \w+|extra characters|YAML token|tag(?=:)|escape sequence|aren't resolved)[:, ].*/,
+      '$1',
+    )
+    .replace(/^The \S+ tag/, 'The tag');
   const message = `invalid YAML: ${summary}`;
   const line = lineAt(text, error.pos[0]);
   const lineEnd = text.indexOf('\n', line.start);

@@ -178,8 +178,8 @@ function readAlias(context: ParseContext, alias: Alias, at: Position, depth: num
     count(context, target, depth, rangeStart(alias));
     return target.node;
   }
-  addError(context.problems, at, `there is no anchor &${alias.source} before this alias`, {
-    found: `*${alias.source}`,
+  addError(context.problems, at, 'there is no anchor of this name before this alias', {
+    source: alias.source,
     expected: 'an anchor whose value ends earlier in the file',
     hint: 'define the anchor first, or put the value in quotes if it is text that starts with *',
   });

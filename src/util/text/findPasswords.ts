@@ -36,7 +36,7 @@ const PASSWORD_PATTERNS = [
   String.raw`(?<![\w-])--?[\w.-]{0,40}pass(?:word)?(?<!-auth-pass|--ask-?pass)${NEAR_GAP}(?!-)${VALUE}`,
   String.raw`${URL_USER}([^\s/]{1,1000})@`,
   "(?:user declaration|applying operation) '[><]([^']{1,1000})'",
-  `${VARIABLE}(?:=|:-)${VALUE}`,
+  `${VARIABLE}(?:=|:[-=])${VALUE}`,
   `${VARIABLE}${ASSIGN}${LAST_VALUE}`,
 ].map((source) => new RegExp(source, 'gim'));
 

@@ -37,7 +37,7 @@ const PROSE_WORD =
   /^(?:an?|after|and|as|at|before|by|command|directive|flag|for|from|if|in|is|must|of|on|option|or|the|to|with)\W?$/;
 /** What stands in a password's position without being one: a switch, a path, a variable or program code. */
 const NOT_A_VALUE =
-  /^(?:(?:yes|no|true|false|null|nil|none)$|\.{0,2}\/[\w.-]+\/|\$+[a-z_]+$|[{[]|[\w.]+[([]|(?:process|os|env|config|settings|this|self)\.)/i;
+  /^(?:(?:yes|no|off|true|false|null|nil|none|\.{0,2}\/[a-z._-]+|[\w./-]+\.txt)$|\.{0,2}\/[\w.-]+\/|\$+[a-z_]+$|[{[]|[\w.]+[([]|(?:process|os|env|config|settings|this|self)\.)/i;
 
 export function rememberPasswords(values: Iterable<string>): void {
   for (const value of values) {
@@ -109,7 +109,7 @@ export const isName = (text: string) => [...names].some((name) => name.includes(
 const isShortOrName = (password: string) => password.length < MIN_DISTINCT_LENGTH || isName(password);
 
 /** Whether a text could also be an ordinary word, number or name. */
-function isOrdinary(password: string): boolean {
+export function isOrdinary(password: string): boolean {
   const isPlain = NUMBER_OR_WORD.test(password) || FEW_WORDS.test(password);
   return (isPlain && !PASSWORD_WORD.test(password)) || isShortOrName(password);
 }

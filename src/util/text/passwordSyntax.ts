@@ -6,14 +6,18 @@ const GAP = String.raw`\\?["']?(?:[^\S\n]{1,40}|,\s{0,40}|\r?\n {0,40}(?:- |\d+\
 export const NEAR_GAP = String.raw`\\?["']?(?:[^\S\n]{1,40}|,\s{0,40}|\r?\n {0,40}(?:- |\d+\) ))`;
 export const WORD = String.raw`["']?[^\s"',]{1,200}`;
 export const NEXT = `${NEAR_GAP}["']?`;
-export const ASSIGN = String.raw`\\?["']?[ \t]{0,20}(?::-|=>|[=:])[ \t]{0,20}`;
+export const ASSIGN = String.raw`\\?["']?[ \t]{0,20}(?::[-=]|=>|=|:(?![-=])(?<!\$\{\w{1,80}:))[ \t]{0,20}`;
 
 /** Also matches common misspellings, because a diagnostic quotes such a line. */
 export const DIRECTIVE =
   '(?:req[a-z]{2,6}[-_]?pas{1,3}(?:word)?|(?:master|primary)[-_]?(?:auth?|pass(?:word)?)|sentinel-pass|tls-(?:client-)?key-file-pass)';
 export const AUTH_PASS = 'auth[-_]?pass?(?:word)?';
+/** A name with one of these words anywhere in it holds a secret. */
+export const SECRET_NAME = /passw(?:or)?d|secret/i;
+/** A key such as `secretName` or `existingSecretPasswordKey` refers to a Secret of Kubernetes. */
+const REST_OF_NAME = String.raw`(?!(?:s|name|namespace|key|passwordkey)"?:)\w{0,60}`;
 /** The end of the name of a variable, key or option that holds a password. */
-export const VARIABLE = `(?:passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd?|secret|token)|_auth|${DIRECTIVE}|${AUTH_PASS})`;
+export const VARIABLE = `(?:(?:${SECRET_NAME.source})${REST_OF_NAME}|passphrase|(?<![a-z])(?:pass|pwd?|secret|token)|_auth|${DIRECTIVE}|${AUTH_PASS})`;
 export const URL_USER = String.raw`(?:\b[a-z][a-z+-]{1,20}://[^\s:/@]{0,200}:|\b(?:redis|valkey)s?://)`;
 export const ACL_USER = String.raw`(?:\bsetuser${NEAR_GAP}|\buser(?:${NEAR_GAP}|=|: )${WORD}${NEXT}(?=(?:on|off|reset|allkeys|allcommands)\b|[>~+#&]))`;
 
@@ -42,7 +46,7 @@ const AFTER_LEAD = new RegExp(
     `rename-command (?:${WORD} ){1,2}`,
     `${VARIABLE}${ASSIGN}`,
     String.raw`${ACL_USER}[^\n]{0,500}[><]`,
-  ].join('|')})(?:\\\\?["'“‘])?(?:\\$\\{\\w{1,80}:?-)?)`,
+  ].join('|')})(?:\\\\?["'“‘])?(?:\\$\\{\\w{1,80}:?[-=])?)`,
   'iy',
 );
 

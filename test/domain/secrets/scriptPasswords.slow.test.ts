@@ -1,3 +1,4 @@
+import { runCli } from '../../support/cli.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -106,6 +107,8 @@ PEER_AUTH=lenient
 case $PEER_AUTH in len*) ;; *) exit 1;; esac
 TLS_AUTH=mutual
 mutual() { :; }; case $TLS_AUTH in mut*) ;; *) exit 1;; esac
+PASSWORD_POLICY=rigorous; case $PASSWORD_POLICY in rig*) ;; *) exit 1;; esac
+echo \${PASSWORD_POLICY:?absent} \${DB_PASSWORD:+present} > f
 `;
   const stored = embeddedScenarioJson(load('a mounted file', script));
   for (const line of script.split('\n')) expect(stored).toContain(line);
@@ -127,7 +130,9 @@ test.each([
   'TLS_AUTH=mutual; M=$TLS_AUTH; case "$M" in mut*) ;; esac',
   'USE_PASSWORD=Sometimes; [[ $USE_PASSWORD == Some* ]]; TOKEN_STORE=vault; setup_$TOKEN_STORE',
   'A_PW=mutual; mutual() { :; }; B_PW=tulip2; function go_tulip2 { :; }; C_PW=garden; . /garden/env.sh',
-  'PASSWORD_FILE=tulip.txt; SECRET_NAME=app-login; PASS="--tulip-option=$A"; PW="^[a-z]+.*"',
+  'PASSWORD_FILE=tulip.txt; PASS="--tulip-option=$A"; PW="^[a-z]+.*"',
+  'SECRET_DIR=garden; ls $SECRET_DIR/keys; PASSWORD_VAR=GARDEN_KEY; printenv $PASSWORD_VAR',
+  'SECRET_TTL=2592000; echo $((SECRET_TTL / 60)); PASSWORD_CMD="cat /run/garden"; A=$($PASSWORD_CMD)',
   'echo "auth failed"; echo "password: missing" >&2',
   'echo "requirepass FILL_IN" > f; sed -i "s/FILL_IN/$A/; s/^masterauth .*/masterauth $A/" f',
   'AUTH="-a $A --no-auth-warning"; MASTERAUTH="masterauth $A"',
@@ -135,7 +140,19 @@ test.each([
 
 test.each([
   'REDIS_AUTH=Tulip-Field-71; echo $REDIS_AUTH | tr -d " " > f',
+  'DB_PASSWORD_APP_USER=tulipfield; echo a | sed "s/a/b $DB_PASSWORD_APP_USER/g" > f',
+  'SECRET_NAME=tulipfield; echo $SECRET_NAME | grep "[^t-z]" > f',
   'DB_PASS_PROD=Tulip-Field-71; case $DB_PASS_PROD in "") exit 1;; esac',
 ])('the password of %s is not stored', (script) =>
   expect(embeddedScenarioJson(load('a mounted file', `${script}\n`)).match(/tulip/i)?.[0]).toBeUndefined(),
 );
+
+test.each([
+  [['run', 's.yaml', '--json'], 1],
+  [['run', 's.yaml', '--runs', '2', '--json'], 1],
+  [['lab', 's.yaml', '--export', 'lab.html'], 1],
+  [['run', 's.yaml'], 0],
+])('%j says %i times that it saves a script', async (args, count) => {
+  const { err } = await runCli(args, { cwd: PLACES['a mounted file']('') });
+  expect(err.match(/text of your scripts/g) ?? [], err).toHaveLength(count);
+});

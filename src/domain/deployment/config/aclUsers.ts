@@ -7,6 +7,7 @@ import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { SENTINEL_COMMANDS } from '../../../../models/sentinel/commands/names.ts';
 import { addError, addLimit, type Problems } from '../../../util/parsing/problems.ts';
 import type { FileReadResult } from '../../../util/parsing/readFiles.ts';
+import { MASK } from '../../../util/text/knownPasswords.ts';
 import type { ServerVersion } from '../versions/serverVersion.ts';
 import { mayHaveDirective, reportUnknownName } from '../versions/unknownNames.ts';
 import { supportsName } from '../versions/versionSupport.ts';
@@ -85,7 +86,7 @@ function addUser(
     { ...line.at, column: line.words[wordIndex]!.column },
     `Redis refuses the line: '${error}'`,
     {
-      found: line.words[wordIndex]!.text,
+      source: line.words[wordIndex]!.text,
       expected: 'error' in user ? 'an ACL rule' : 'one line for each user',
       hint: line.words[wordIndex]!.text.includes('\t')
         ? ONE_SPACE_HINT
@@ -98,7 +99,7 @@ function addUser(
 
 /**
  * A declaration in redis.conf. For a syntax error Redis quotes the word two positions before the offending
- * one, and this reproduces that.
+ * one, and this reproduces that unless it is a rule, which may be a password.
  */
 function configDeclaration(line: ConfLine): UserDeclaration {
   const words = line.words.map(({ text }) => text);
@@ -107,7 +108,7 @@ function configDeclaration(line: ConfLine): UserDeclaration {
     formatError: (error, word) =>
       error === UNKNOWN_COMMAND
         ? `Error loading ACL rule '${words[word + 2]}' for the user named '${words[1]}': ${error}`
-        : `Error in user declaration '${words[word]}': ${error}`,
+        : `Error in user declaration '${word < 2 ? words[word] : MASK}': ${error}`,
     duplicateError: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
   };
 }
@@ -184,7 +185,7 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
         line.at,
         `Redis refuses the line: '${path}:${index + 1} ${MISSING_USER_KEYWORD_ERROR}'`,
         {
-          found: line.text,
+          source: line.text,
           expected: 'user <name> <rules> (ACL files do not allow comments)',
           hint: line.text.startsWith('user\t') ? ONE_SPACE_HINT : 'remove the line',
         },

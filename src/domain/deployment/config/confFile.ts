@@ -127,7 +127,7 @@ export function parseLine(text: string, at: Position, problems: Problems): ConfL
   rememberPasswords(findPasswordsInConfLine(trimmed));
   if (words === null) {
     addError(problems, position, "Redis refuses the line: 'Unbalanced quotes in configuration line'", {
-      found: trimmed,
+      source: trimmed,
       expected: 'a closing quote, followed by a space or the end of the line',
     });
     return null;

@@ -18,7 +18,7 @@ import { isVersionAtLeast, resolvesHostnamesOnce } from '../versions/versions.ts
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from './hostPlaceholders.ts';
-import { applyRedisLines } from './redisConf.ts';
+import { applyRedisLines, withoutValues } from './redisConf.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
   applyMonitor,
@@ -95,7 +95,8 @@ function reportRefusal(
   const at: Position = { ...line.at, column: word.column };
   const message = sentinelErrorForVersion(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
   addError(problems, at, `Sentinel refuses the line: '${message}'`, {
-    found: line.text,
+    found: refusal.error === UNKNOWN_STATEMENT ? withoutValues(line) : line.text,
+    source: line.text,
     expected: refusal.expected ?? '',
     hint: hintFor(line, refusal.error, draft),
     rule,

@@ -1,7 +1,8 @@
 /** Validates the keys and value types of a compose file. Compose rejects anything that is not listed here. */
+
 import { dirname } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
+import { addError, addWarning, type Problems, withoutValue } from '../../../util/parsing/problems.ts';
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { child, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { listRedisComposeFiles } from './findFiles.ts';
@@ -139,7 +140,7 @@ function checkValue(key: string, { value }: YamlEntry, allowed: readonly Kind[],
       hint: `remove the line ${key}:`,
     });
   } else {
-    const found = value.kind === 'scalar' ? value.text : '';
+    const found = value.kind === 'scalar' ? withoutValue(value.text) : '';
     addError(problems, value.at, `${key} cannot be a ${nameOfKind(kind)}`, { found, expected });
   }
 }
@@ -155,9 +156,9 @@ function checkKeys(node: YamlNode | undefined, where: string, known: Schema, pro
     if (allowed !== undefined) checkValue(key, entry, allowed, problems);
     else if (!key.startsWith('x-')) {
       const intended = known === SERVICE ? intendedWord(key, [...known.keys()]) : null;
-      addError(problems, entry.keyAt, `unknown key ${key} in ${where}`, {
+      addError(problems, entry.keyAt, `unknown key ${withoutValue(key)} in ${where}`, {
         code: intended === null || DECISIVE_KEY.test(intended) ? undefined : 'stray-key',
-        found: key,
+        found: withoutValue(key),
         expected: `a key that Docker Compose allows in ${where}`,
         hint: typoSuggestion(key, [...known.keys()]),
       });

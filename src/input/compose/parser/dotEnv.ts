@@ -63,7 +63,7 @@ function withVariables(parser: ParserState, start: number, text: string): string
   const replaced = replaceVariables(text, { get: (name) => known.get(name) ?? result.get(name) });
   if ('text' in replaced) return replaced.text;
   const hint = replaced.missing === null ? '' : `set ${replaced.missing}=... above this line`;
-  addError(problems, positionOf(parser, start), replaced.refusal, { found: text, hint });
+  addError(problems, positionOf(parser, start), replaced.refusal, { source: text, hint });
   return '';
 }
 
@@ -128,8 +128,6 @@ function readStatement(parser: ParserState, isRaw: boolean): boolean {
   if (match === null) {
     const line = restOfLine(parser, start);
     addError(parser.problems, positionOf(parser, start), 'this line is not a variable assignment', {
-      // A line in UTF-16 would show its value in a form that no masking recognizes.
-      found: line.includes('\0') ? '' : line,
       source: line,
       expected: 'NAME=value',
     });
@@ -153,7 +151,8 @@ function readStatement(parser: ParserState, isRaw: boolean): boolean {
     );
   } else {
     addError(parser.problems, positionOf(parser, start), 'the closing quote is missing', {
-      found: restOfLine(parser, start),
+      source: restOfLine(parser, start),
+      hint: 'end the value with the quote that starts it',
     });
   }
   return value !== null;

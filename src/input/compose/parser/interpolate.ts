@@ -27,7 +27,7 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
       const hint = name === null ? '' : setVariableHint(name, folder);
       addError(problems, node.at, result.refusal, {
         code: /PASS|SECRET|AUTH/i.test(name ?? '') ? 'missing-password' : undefined,
-        found: node.text,
+        ...(name === null ? { source: node.text } : { found: node.text }),
         hint,
       });
     }

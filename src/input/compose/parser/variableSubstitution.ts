@@ -61,7 +61,9 @@ function variableText(name: string, { variables, unset, empty }: SubstitutionSta
 function evaluate(body: string, state: SubstitutionState, depth: number): string {
   const match = EXPRESSION.exec(body);
   if (match === null)
-    throw new SubstitutionError(`\${${body}} is not a valid variable (write $$ for a literal dollar sign)`);
+    throw new SubstitutionError(
+      'the text in braces is not a valid variable (write $$ for a literal dollar sign)',
+    );
   const [, name, operator, rest = ''] = match as unknown as [string, string, string?, string?];
   if (operator === undefined) return variableText(name, state);
   const value = state.variables.get(name);

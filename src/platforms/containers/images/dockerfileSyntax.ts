@@ -67,7 +67,7 @@ export const INSTRUCTIONS =
 export function reportUnknownInstruction({ name, at }: Instruction, problems: Problems): void {
   const suggestion = typoSuggestion(name, INSTRUCTIONS);
   addError(problems, at, 'the image cannot be built: unknown instruction', {
-    found: name.includes('\0') ? '' : name,
+    found: suggestion.startsWith('did you mean') ? name : '',
     source: name,
     expected: 'an instruction such as FROM, COPY or RUN',
     hint: suggestion.startsWith('did you mean')

@@ -6,6 +6,8 @@ import { refuse, ShellError } from '../common/shellErrors.ts';
 import { type Dialect, isLikeBash } from './dialects.ts';
 import type { Script, Subscript, Word, WordPart } from './syntax.ts';
 
+/** A syntax error does not quote such a word, which may be a password. */
+const NOT_RESERVED = /^(?!(?:if|then|elif|else|fi|for|while|until|do|done|case|in|esac)$)\w+/;
 /** In a here-document, a double quote is an ordinary character. */
 type Quoting = 'none' | 'double' | 'document';
 
@@ -34,7 +36,9 @@ export abstract class WordParser extends Scanner {
   protected abstract substitution(text?: string): Script;
 
   protected fail(): never {
-    const token = this.peek(/[a-z]+|./sy)?.replace('\n', 'newline');
+    const token = this.peek(/[a-z]+|./sy)
+      ?.replace(NOT_RESERVED, 'word')
+      .replace('\n', 'newline');
     if (token === undefined) throw new ShellError('syntax error: unexpected end of file');
     if (this.isBash) throw new ShellError(`syntax error near unexpected token \`${token}'`);
     throw new ShellError(`Syntax error: ${/[<>]/.test(token) ? 'redirection' : `"${token}"`} unexpected`);

@@ -1,0 +1,134 @@
+/** With passwords under generated names and in generated syntax, no output has one, and a saved run replays like its original. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { scenarioText } from '../../src/commands/lab/filesBundle.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
+import { composeProject } from '../platforms/runtime/clusters.ts';
+import { runCli } from '../support/cli.ts';
+import { writeFiles } from '../support/inputFiles.ts';
+import { shareOf } from '../support/share.ts';
+
+/** In these templates `¤` is the name, `§` the password, `¶` a line break, and `£` a dollar sign. */
+const SCRIPTS = `¤=§¶export ¤
+export A=1 ¤="§"; [ "£¤" = '§' ] || exit 1
+readonly ¤='§'; echo "app:£¤" > f
+: "£{¤:=§}"; [ -n "£¤" ] || exit 1
+: £{¤=§}; [ -n "£¤" ] || exit 1
+A="£{¤:-§}"; [ "£A" = § ] || exit 1
+¤=£{UNSET-§}; [ -n "£¤" ] || exit 1
+f() { local ¤=§; echo £¤; }; f > f
+¤=§; case £¤ in "") exit 1;; esac
+¤=£(echo §); echo "£¤" | tr -d ' ' > f
+env ¤=§ true
+echo "¤=§" > f; . ./f; [ -n "£¤" ] || exit 1
+cat > f <<E¶¤: §¶E
+echo '{"¤": "§"}' > f
+read ¤ <<E¶§¶E
+for ¤ in §; do echo £¤ > f; done
+eval "¤=§"; [ -n "£¤" ] || exit 1
+¤=§; echo "gave up: £¤"; exit 1
+¤="§
+¤='§
+¤=(§
+¤= §
+¤ = §
+: £{¤:=§
+if true; then ¤=§; fi §
+exec redis-server --replicaof r1 6379¶¤="§`.split('\n');
+
+const START = '\nexec redis-server --replicaof r1 6379\n';
+const scenario = (timeline) => ({ 's.yaml': `deployment: .\nduration: 10s\ntimeline: [${timeline}]` });
+const RESTART = scenario('{ at: 1s, kill: r3 }, { at: 2s, start: r3 }');
+const project = (service, files = {}) =>
+  composeProject({ r3: { image: 'redis:7.0', ...service } }, { ...RESTART, ...files });
+const PLACES = {
+  script: (text) => project({ command: 'sh /in/a.sh' }, { 'in/a.sh': text + START }),
+  command: (text) => project({ command: ['bash', '-c', (text + START).replaceAll('$', '$$$$')] }),
+  configMap: (text) =>
+    writeFiles({
+      'redis.yaml': readFileSync('examples/kubernetes/redis.yaml', 'utf8').replace(
+        'server.sh: |\n',
+        (line) => `${line}${text.replace(/^/gm, '    ')}\n`,
+      ),
+      ...scenario('{ at: 1s, kill: "@master" }'),
+    }),
+  variable: (text, name) =>
+    project({ environment: [text], command: ['sh', '-c', `[ -n "$$${name}" ] || exit 1${START}`] }),
+  dotEnv: (text, name) => project({ command: ['sh', '-c', `echo "$${name}" > f${START}`] }, { '.env': text }),
+  compose: (text) =>
+    project({}, { 'compose.override.yaml': `services:\n  r3:\n${text.replace(/^/gm, '    ')}\n` }),
+  conf: (text) => project({ command: 'redis-server /in/r.conf --replicaof r1 6379' }, { 'in/r.conf': text }),
+  sentinel: (text) => project({}, { 's1/s.conf': `sentinel monitor main 10.0.0.1 6379 2\n${text}` }),
+  acl: (text) => project({ command: 'redis-server --aclfile /in/u.acl' }, { 'in/u.acl': text }),
+  dockerfile: (text) => project({ build: '.' }, { Dockerfile: `FROM redis:7.0\n${text}\n` }),
+  helm: (text) => writeFiles({ ...scenario(''), 'values.yaml': `sentinel:\n  enabled: true\n${text}\n` }),
+  haproxy: (text) =>
+    composeProject(
+      { proxy: { image: 'haproxy:2.6', volumes: ['./h.cfg:/usr/local/etc/haproxy/haproxy.cfg'] } },
+      { ...RESTART, 'h.cfg': `listen redis\nbind :6379\nserver r1 r1:6379 check\n${text}\n` },
+    ),
+  scenario: (text) => project({}, { 's.yaml': `deployment: .\n${text}\n` }),
+  toml: (text) => project({}, { 'pyproject.toml': text }),
+  json: (text) => writeFiles({ 'run.json': text }),
+};
+const FORMS = Object.entries({
+  script: SCRIPTS,
+  command: SCRIPTS,
+  configMap: SCRIPTS,
+  variable: ['¤=§'],
+  dotEnv: ['¤=§', '¤="§', "export ¤='§", '¤ §', '¤=£{§ ', '¤="a" § !'],
+  compose: [
+    ...['"§', '*§', '|§', '!a!§ a', '"\\U§"', '§: a', '£{§', '[§'].map(
+      (value) => `environment:¶  ¤: ${value}`,
+    ),
+    ...['environment:¶  ¤ §', '¤ §: a', 'command: sh -c "A=§'],
+  ],
+  conf: ['¤ §', '¤=§', '¤ "§', 'requirepass¶§', 'port 6379 requirepass §', 'user app on §'],
+  sentinel: ['sentinel ¤ main §', 'sentinel auth-pass main "§', '¤=§'],
+  acl: ['user app on §', 'app on >§'],
+  dockerfile: ['ENV A=1¶¤=§', 'RUN ¤="§'],
+  helm: ['auth:¶  ¤: *§', 'auth:¶  ¤: "§', 'auth:¶  ¤ §'],
+  haproxy: ['¤=§', 'tcp-check send "AUTH §', 'tcp-check send AUTH §'],
+  scenario: ['clients: [{ ¤ § }]', 'clients: [¤ §]'],
+  toml: ['¤ = "§'],
+  json: ['{"¤": §}', '{"¤" "§"}'],
+}).flatMap(([place, forms]) => forms.map((form) => ({ place, form })));
+
+const joined = (...parts) =>
+  fc.tuple(...parts.map((part) => fc.constantFrom(...part.split(' ')))).map((words) => words.join(''));
+const names = joined(
+  ' DB_ USE_ my SMTP HAS_OLD_',
+  'PASSWORD PASSWD SECRET Password secret',
+  ' _APP_USER _FILE _HOST _NAME 2 ForAdmin S _URL _MODE_2 HASH',
+);
+const passwords = joined('walnut Walnut WALNUT', ' - _ . + @ 7', 'quince Quince2026x 2026 quince=');
+const LEAK = /.{0,80}(?:walnut|quince).{0,20}/gi;
+const drawn = fc.sample(fc.record({ name: names, password: passwords }), {
+  seed: Number(process.env.FC_SEED ?? 1),
+  numRuns: FORMS.length,
+});
+const cases = FORMS.map(({ place, form }, index) => {
+  const { name, password } = drawn[index];
+  return [place, form.replaceAll('¤', name).replaceAll('§', password).replaceAll('£', '$'), name];
+});
+
+test.each(shareOf(cases, 12))('%s with %s', async (place, text, name) => {
+  const cwd = PLACES[place](text.replaceAll('¶', '\n'), name);
+  const args = place === 'json' ? ['explain', 'run.json'] : ['run', 's.yaml', '--json', '--verbose'];
+  const { status, out, err } = await runCli(args, { cwd });
+  expect((out + err).match(LEAK)?.[0]).toBeUndefined();
+  if (status === 2) {
+    expect(err).toMatch(/:\d+:\d+: /);
+    if (place === 'scenario') return;
+    const checked = await runCli(['check', '.', '--verbose'], { cwd });
+    expect((checked.out + checked.err).match(LEAK)?.[0]).toBeUndefined();
+    return;
+  }
+  const saved = scenarioText(prepare(join(cwd, 's.yaml')), 1);
+  expect(saved.match(LEAK)?.[0]).toBeUndefined();
+  const eventsIn = (folder) => simulate(prepare(join(folder, 's.yaml')), 1).document.events;
+  expect(eventsIn(writeFiles({ 's.yaml': saved }))).toEqual(eventsIn(cwd));
+});
