@@ -55,7 +55,7 @@ export interface TestCluster extends MasterSettings {
 type AssignableTo<Target, Event> = RunEvent extends Target
   ? Event
   : [Event] extends [Target]
-    ? Event
+    ? NoInfer<Event>
     : Target;
 
 /** What a body receives: a `TestCluster` with the methods of a run of `defineCluster`. `summary` measures the body's writes. */

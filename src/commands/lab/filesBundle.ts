@@ -40,7 +40,10 @@ export function scenarioText({ scenario, isDeployment }: PreparedRun, seed: numb
     counterexampleText(saved, { kind: 'arbitrary' }, '.', { name, about, expect: [], head, seed });
   const plain = text([command]);
   return SECRET_PLACEHOLDER.test(plain)
-    ? text([command, 'Passwords are replaced by placeholders such as secret-1.'])
+    ? text([
+        command,
+        'Passwords are replaced by placeholders such as secret-1. One in a script can be missed.',
+      ])
     : plain;
 }
 

@@ -1,6 +1,5 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
-import { reportStoredScripts } from '../../domain/secrets/scriptNotice.ts';
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
@@ -41,6 +40,7 @@ import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCom
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { reportStoredScripts } from '../../domain/secrets/scriptNotice.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';

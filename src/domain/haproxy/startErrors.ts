@@ -1,5 +1,7 @@
 /** Finds the lines for which HAProxy refuses to start. No argument is quoted, because it may be a password. */
+
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import { withoutValue } from '../../util/parsing/problems.ts';
 import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
 import {
   CHECK_OPTIONS,
@@ -72,7 +74,7 @@ const ARGUMENTS: typeof VALUES = new Map([
 function unknownKeyword({ name, alternatives }: Term, what: string, more: readonly string[] = []): Mistake {
   const similar = nearestWord(name, [...alternatives.keys(), ...more]);
   return [
-    `${what} ${name.replace('\ufeff', '')} is unknown`,
+    `${what} ${withoutValue(name.replace('\ufeff', ''))} is unknown`,
     similar === null ? 'remove it' : `did you mean ${similar}?`,
   ];
 }

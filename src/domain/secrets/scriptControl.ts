@@ -36,7 +36,7 @@ const INSPECTIONS: readonly RegExp[] = [
 const REFERENCES: readonly RegExp[] = [
   /[\s=]"?(?:\/[\w.-]+)+\/\$\{?(\w+)/g,
   /[\s=]"?\$\{?(\w+)\}?"?\/(?:[\w.-]{3}|\$)/g,
-  /(?:\$\{!|\\\$\$\{?|\b(?:printenv|eval|sleep|cat) "?\$\{?)(\w+)/g,
+  /(?:\$\{!|\$\("?\$\{?|\\\$\$\{?|\b(?:printenv|eval|sleep|cat) "?\$\{?)(\w+)/g,
   /\b(?<=\(\([\w\s${}*/+<>=-]{0,80})(\w+)/g,
   /\$\{?(\w+)\}?"? +-(?:eq|ne|[lg][te])\b/g,
   / -(?:eq|ne|[lg][te]) +"?\$\{?(\w+)/g,

@@ -1,4 +1,3 @@
-import { runCli } from '../../support/cli.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,6 +10,7 @@ import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { parseWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { forgetPasswords, maskJson } from '../../../src/util/text/knownPasswords.ts';
 import { composeProject } from '../../platforms/runtime/clusters.ts';
+import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 /** Each `§` becomes a password of its line, and `¤` starts the name of a variable, or reads it after `$`. */

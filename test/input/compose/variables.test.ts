@@ -70,7 +70,7 @@ describe('variables', () => {
     const text = `services:\n  r:\n    image: "redis:\${TAG:?set a tag}"\n    user: "\${1}"\n`;
     expect(rejectionErrors({ 'compose.yaml': text })).toEqual([
       '3:12 Docker Compose does not start without a value for TAG: set a tag',
-      `4:11 \${1} is not a valid variable (write $$ for a literal dollar sign)`,
+      `4:11 the text in braces is not a valid variable (write $$ for a literal dollar sign)`,
     ]);
   });
 

@@ -384,7 +384,7 @@ const FILES: readonly Case[] = [
   {
     name: 'an alias without an anchor',
     files: { 's.yaml': 'name: *x\n' },
-    expect: [['s.yaml:1:7', 'there is no anchor &x']],
+    expect: [['s.yaml:1:7', 'there is no anchor of this name']],
   },
   {
     name: 'a YAML bomb',

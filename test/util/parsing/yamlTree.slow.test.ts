@@ -29,7 +29,7 @@ test.for([
   ['a: 1\n---\nb: 2\n', '3:1', 'second YAML document'],
   [`${'- '.repeat(100_000)}a`, '1:', 'nested too deeply'],
   ['['.repeat(100_000), '1:', 'nested too deeply'],
-  ['a: &a [*a]\n', '1:8', 'no anchor &a'],
+  ['a: &a [*a]\n', '1:8', 'no anchor of this name'],
   [`a: &a ${'x'.repeat(100_000)}\nb: [${'*a, '.repeat(1_000)}]\n`, '2:', 'too large after alias expansion'],
   ['- a\n'.repeat(500_000), '400001:', 'too large'],
 ])('mistake %# gets one error that says what to change', ([text, position, advice]) => {

@@ -99,7 +99,7 @@ function addUser(
 
 /**
  * A declaration in redis.conf. For a syntax error Redis quotes the word two positions before the offending
- * one, and this reproduces that unless it is a rule, which may be a password.
+ * one, and this reproduces that, without a password.
  */
 function configDeclaration(line: ConfLine): UserDeclaration {
   const words = line.words.map(({ text }) => text);
@@ -108,7 +108,7 @@ function configDeclaration(line: ConfLine): UserDeclaration {
     formatError: (error, word) =>
       error === UNKNOWN_COMMAND
         ? `Error loading ACL rule '${words[word + 2]}' for the user named '${words[1]}': ${error}`
-        : `Error in user declaration '${word < 2 ? words[word] : MASK}': ${error}`,
+        : `Error in user declaration '${words[word]!.replace(/(?<=^[><#!]).+/, MASK)}': ${error}`,
     duplicateError: `Error in user declaration '${words[1]}': Duplicate user found. A user can only be defined once in config files`,
   };
 }
