@@ -22,13 +22,20 @@ export interface CauseAndFix {
   readonly fixes?: readonly Instruction[];
   /** What an operator can do during this one. */
   readonly now?: readonly Instruction[];
+  /** What the fix makes worse. */
+  readonly cost?: string | undefined;
+  /** Says that an assumed version of Redis decides the result. */
+  readonly version?: string | undefined;
+  /** The command that repeats the run. */
+  readonly replay?: string | undefined;
 }
 
-export const asSentence = (clause: string): string => capitalizeWord(clause).replace(/\.?$/, '.');
+export const asSentence = (clause: string): string => capitalizeWord(clause).replace(/(?<!\.\)?)$/, '.');
 
 function rowLines(label: string, { text, options = [] }: Instruction): string[] {
+  if (label === 'Replay') return withLabelColumn(label, [text], LABEL_WIDTH);
   const width = PAGE_WIDTH - LABEL_WIDTH;
-  const lines = wrapKeepingUnits(asSentence(text), width);
+  const lines = wrapKeepingUnits(text, width);
   if (options.length === 0) return withLabelColumn(label, lines, LABEL_WIDTH);
   // The options are never wrapped, so that they can be copied.
   const hint = `Try ${shellCommand(options)}`;
@@ -36,14 +43,35 @@ function rowLines(label: string, { text, options = [] }: Instruction): string[] 
   return withLabelColumn(label, last.length <= width ? lines.with(-1, last) : [...lines, hint], LABEL_WIDTH);
 }
 
-export function causeAndFixLines({ finding, cause, also, fixes = [], now = [] }: CauseAndFix): string[] {
-  const textLines = (label: string, text: string | undefined): string[] =>
-    text ? rowLines(label, { text }) : [];
+type Row = Instruction & { readonly label: string };
+
+export function causeAndFixRows({
+  finding,
+  cause,
+  also,
+  fixes = [],
+  now = [],
+  cost,
+  version,
+  replay,
+}: CauseAndFix): Row[] {
+  const rowOf = (label: string, text: string | undefined, options: Row['options'] = []): Row[] =>
+    text ? [{ label, text: asSentence(text), options }] : [];
   return [
-    ...textLines('Finding', finding),
-    ...textLines('Cause', cause),
-    ...fixes.flatMap((each) => rowLines('Fix', each)),
-    ...now.flatMap((each) => rowLines('Now', each)),
-    ...textLines('Also', also),
+    ...rowOf('Finding', finding),
+    ...rowOf('Cause', cause),
+    ...fixes.flatMap(({ text, options }) => rowOf('Fix', text, options)),
+    ...rowOf('Cost', cost),
+    ...now.flatMap(({ text, options }) => rowOf('Now', text, options)),
+    ...rowOf('Also', also),
+    ...rowOf('Version', version),
+    ...(replay ? [{ label: 'Replay', text: replay }] : []),
   ];
 }
+
+export const causeAndFixLines = (advice: CauseAndFix): string[] =>
+  causeAndFixRows(advice).flatMap((row) => rowLines(row.label, row));
+
+/** Without a column or wrapping, for JUnit, Markdown and annotations. */
+export const causeAndFixTexts = (advice: CauseAndFix = {}): string[] =>
+  causeAndFixRows(advice).map(({ label, text }) => `${label}: ${text}`);

@@ -9,7 +9,7 @@ import type { OperationResult, OperationResults } from '../experiment/runner/ope
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { groupBy } from '../util/sorted.ts';
 import { capitalize, capitalizeWord } from '../util/text/format.ts';
-import { placeText } from './adviceText.ts';
+import { placeText } from './positionText.ts';
 
 export interface OperationRow {
   readonly mark: '✓' | '✗' | '·';

@@ -19,3 +19,9 @@ export function linesText([first, ...others]: readonly Position[]): string {
   const line = first.file.startsWith('--') ? first.file : `${fileText(first.file)}:${first.line}`;
   return others.length === 0 ? line : `${line} and ${others.length} more`;
 }
+
+/** In parentheses, after a space. Empty if there is no file. */
+export function placeText({ file, line }: Position): string {
+  if (file === '') return '';
+  return file.startsWith('--') ? ` (${file})` : ` (${fileText(file)}:${line})`;
+}

@@ -15,13 +15,14 @@ import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { simulateCost } from '../check/simulateCost.ts';
-import { outcomeOfCheck } from '../search/checkAdvice.ts';
-import { lastingOutageCauseOf } from '../search/counterexampleCauses.ts';
+import { replay } from '../explain/fixes/replay.ts';
+import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
 import { type FoundCause, findDecidingVersion } from './findCause.ts';
 import { findPlan, findRepairs } from './findRepairs.ts';
+import { harmReasonOf } from './harmReasons.ts';
 import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
 import { type RepairCost, repairCostsOf } from './repairCosts.ts';
 import { deploymentSource, Revision } from './revision.ts';
@@ -61,8 +62,8 @@ export interface FailureAdvice {
   readonly seeksCause: boolean;
   /** Set if the version is assumed, and the failing runs pass on another. */
   readonly version: FoundCause | null;
-  /** Why writes never resume in a failing run. Only looked for if no repair or replay has shown a cause. */
-  readonly outageCause?: string | undefined;
+  /** What the worst failing run shows of its harm. Only looked for if no repair or replay has shown a cause. */
+  readonly harmReason?: string | undefined;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -108,13 +109,11 @@ function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
     : null;
 }
 
-function outageCauseIn({ summary }: RecordedSearch): string | undefined {
-  const stopped = summary.findings.find(
-    ({ verdict, check }) => verdict === 'falsified' && outcomeOfCheck(check) === 'writes-stop',
-  );
-  return (
-    (stopped?.counterexample && lastingOutageCauseOf(stopped.check, stopped.counterexample)) ?? undefined
-  );
+function harmReasonIn({ summary }: RecordedSearch): string | undefined {
+  const [worst] = failedWorstFirst(summary.findings);
+  const figure = worst && figureOfCheck(worst.check);
+  const run = worst?.counterexample;
+  return figure && run ? harmReasonOf(figure, replay(run.prepared, run.seed)) : undefined;
 }
 
 async function decidingVersionOf({ plan, summary }: RecordedSearch, base: Revision, trials: Trials) {
@@ -212,7 +211,7 @@ const concernsDataLoss = (
 const isShownByReplay = ({ evidence }: NonNullable<FailureAdvice['suspect']>): boolean =>
   typeof evidence === 'object' && evidence?.parts[0]?.ideal !== undefined;
 
-export type Diagnosis = Pick<FailureAdvice, 'suspect' | 'downtimeCause' | 'outageCause'>;
+export type Diagnosis = Pick<FailureAdvice, 'suspect' | 'downtimeCause' | 'harmReason'>;
 
 /** The cause alone, which takes a few replays where a search for repairs takes whole tests. */
 export async function diagnose(
@@ -225,7 +224,7 @@ export async function diagnose(
   return {
     suspect,
     downtimeCause: downtimeCauseIn(test),
-    outageCause: suspect ? undefined : outageCauseIn(test),
+    harmReason: suspect?.evidence ? undefined : harmReasonIn(test),
   };
 }
 
@@ -289,7 +288,7 @@ export async function adviseOnFailure(
     version: await decidingVersionOf(before, base, trials),
     hasOtherCause:
       suspect === null ? result !== null && !concernsDataLoss(repairs, findings) : isShownByReplay(suspect),
-    outageCause: suspect === null && (repairs.length === 0 || !isCure) ? outageCauseIn(before) : undefined,
+    harmReason: !suspect?.evidence && (repairs.length === 0 || !isCure) ? harmReasonIn(before) : undefined,
     seeksCause: failedChecksOf(before).some((name) => before.plan.questions.includes(name)),
   };
 }

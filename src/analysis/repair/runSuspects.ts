@@ -6,7 +6,7 @@ import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
+import { lineText, type Position } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 import { effectsText, type FigureName } from '../explain/fixes/figures.ts';
@@ -20,6 +20,7 @@ import { defectOfPart } from './remainingCause.ts';
 import { revisionOf } from './replayFileFix.ts';
 
 interface Suspect {
+  readonly at?: Position;
   readonly text: string;
   readonly fix: string;
   /** A phrase such as "with unlimited disk space". Undefined if the replay applies the fix itself. */
@@ -85,6 +86,7 @@ export function* suspectsOf(original: Replay, reload: Reload): Generator<Suspect
   for (const part of [...clientPartsOf(scenario).slice(-1), ...candidatesOf(revision)].flat()) {
     const { cause, at, fix } = defectOfPart(part, revision);
     yield {
+      at,
       text: at.file === '' ? cause : `${cause} (${lineText(at)})`,
       fix: fix.replace(/\.$/, ''),
       condition: part.ideal?.condition,

@@ -10,6 +10,7 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import type { FigureName } from '../explain/fixes/figures.ts';
 import type { Check } from './searchPlan.ts';
 
 /** Empty unless pods are pinned together, or a whole host or site fails in the scenario, and the placement cannot survive that. */
@@ -57,3 +58,18 @@ const CHECK_OUTCOMES: Readonly<Record<string, BadOutcome>> = {
 
 /** The least that a failure of the check means. Undefined for a threshold or a property. */
 export const outcomeOfCheck = ({ name }: Check): BadOutcome | undefined => lookUp(CHECK_OUTCOMES, name);
+
+const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
+  'keeps-data': 'lostWrites',
+  'lost-writes': 'lostWrites',
+  'takes-over': 'downtimeMs',
+  'writes-go-on': 'downtimeMs',
+  'comes-back': 'unsyncedReplicas',
+  downtime: 'downtimeMs',
+  lostWrites: 'lostWrites',
+  fullResyncs: 'fullResyncs',
+};
+
+/** The harm that a bad run of the check shows. */
+export const figureOfCheck = ({ name, requirement }: Check): FigureName | undefined =>
+  lookUp(CHECK_FIGURES, requirement?.expectation.kind ?? name);

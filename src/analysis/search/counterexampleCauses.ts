@@ -2,7 +2,6 @@
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { isThresholdName, THRESHOLDS } from '../../domain/scenario/thresholdTable.ts';
-import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import type { Evidence } from '../explain/evidence.ts';
 import { explainRun } from '../explain/explain.ts';
@@ -54,18 +53,6 @@ function withLongestOutageFirst(causes: Cause[]): Cause[] {
     .filter((each) => isOutage(each) && each.subject === first.subject)
     .reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
   return causes.filter((each) => each !== longest).toSpliced(causes.indexOf(first), 0, longest);
-}
-
-/** Why writes never resume in a failing run, as far as the run itself shows it. A clause, or null. */
-export function lastingOutageCauseOf(check: Check, counterexample: Counterexample): string | null {
-  const { document, causes } = explainCounterexample(check, counterexample, undefined);
-  const down = document.final.flatMap((view) => ('down' in view ? view.node : []));
-  const groups = masterGroupsOf(counterexample.prepared.scenario.deployment);
-  const lost = groups.find(({ servers }) => servers.every((name) => down.includes(name)));
-  if (lost !== undefined)
-    return `every Redis server of ${lost.name} is down at the end of the run, so none can accept writes`;
-  const obstacle = causes.find(({ kind, until }) => kind === 'no-failover' && until === null)?.obstacle;
-  return obstacle ? `the master is not replaced: ${obstacle}` : null;
 }
 
 export interface ExplainedCounterexample {

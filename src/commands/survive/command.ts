@@ -1,11 +1,12 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 
 import { adviseOnOperations } from '../../analysis/repair/adviseOnOperations.ts';
-import { isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
+import { failedOperationsOf, isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
+import { explainFailures } from '../../cli/explainFailures.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
-import { operationAdviceTexts, operationRowsOf, operationsJson } from '../../cli/operationText.ts';
+import { operationRowsOf, operationsJson } from '../../cli/operationText.ts';
 import { clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { printConfigWarnings, printText, printToStderr, startProgress } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
@@ -96,12 +97,11 @@ export async function runSurvive(
   try {
     const options = { seed, runs, isAdaptive, workers, stop: interrupted, progress };
     const { stages, operations, ...judged } = await judgeSurvival(prepared, requested, options);
-    const knownFailures = [...judged.knownFailures];
-    const [first] = knownFailures;
-    if (first && isOperationFailure(first)) {
-      const advice = await interruptibly(() => adviseOnOperations(prepared, operations, seed));
-      knownFailures[0] = { ...first, ...operationAdviceTexts(advice) };
-    }
+    const [failed] = judged.knownFailures.some(isOperationFailure) ? failedOperationsOf(operations) : [];
+    const advice = failed && (await interruptibly(() => adviseOnOperations(prepared, operations, seed)));
+    const knownFailures = await explainFailures(judged.knownFailures, {
+      operation: advice && { ...advice, state: failed.failure!.state, replay: null },
+    });
     const survivals: Survival[] = [];
     if (!interrupted.aborted) {
       const { lines } = surviveHeadline(stages, knownFailures, createPaint(output.colour));

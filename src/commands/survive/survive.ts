@@ -7,6 +7,7 @@ import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import {
   checkStatusOf,
@@ -18,6 +19,7 @@ import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts
 import { searchChanges } from '../../experiment/changeSearch.ts';
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { loginAsReplica } from '../../input/lint/logins.ts';
+import { largestPartOfRun, partCauseText } from '../../simulation/conditions/breakdown.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
@@ -89,7 +91,7 @@ export function totalScores(all: readonly Scores[]): Scores {
   return { one: total('one'), two: total('two') };
 }
 
-const fatalCount = ({ survived, all }: Score) => all - survived;
+export const fatalCount = ({ survived, all }: Score): number => all - survived;
 
 /**
  * Negative if `a` is better: fewer fatal single failures, or equally many and fewer fatal double failures.
@@ -195,21 +197,7 @@ function describeAuthLockout(deployment: Deployment): string | null {
     : null;
 }
 
-/** True if a run of the failure is not survived with the scenario's client library, but is without it. */
-function isCausedByLibrary(failure: Failure, base: Scenario, seed: number): boolean {
-  const { library, ...generic } = base.clients[0]!;
-  const survives = (scenario: Scenario) =>
-    isRunSurvived(
-      measureFault(scenario, [failureInjectionOf(failure, base.deployment)], seed),
-      base.deployment,
-    );
-  return library !== undefined && !survives(base) && survives({ ...base, clients: [generic] });
-}
-
-/**
- * Fills in a row's missing reason for its outage: a wrong `masterauth`, or why one of its runs had no
- * failover.
- */
+/** Fills in a row's missing reason. For an outage, that is the largest part of one run's downtime. */
 function withReason(row: SurvivalRow, base: Scenario, seed: number, runs: number): SurvivalRow {
   const { why, summary, failures, isMasterLost } = row;
   if (why === null && hasFatalLoss(summary)) {
@@ -221,11 +209,16 @@ function withReason(row: SurvivalRow, base: Scenario, seed: number, runs: number
   if (why === null && summary.stuck > 0 && isMasterLost)
     return { ...row, why: describeAuthLockout(base.deployment) };
   if (why !== null || summary.stopped === 0) return row;
-  const reason = isMasterLost ? findNoFailoverReason(failures[0]!, base, seed) : null;
-  if (reason !== null) return { ...row, why: `No failover with seed ${seed}: ${reason.because}.` };
-  return isCausedByLibrary(failures[0]!, base, seed)
-    ? { ...row, why: 'The client library does not resume writing, although the generic client does.' }
-    : row;
+  const injections = [failureInjectionOf(failures[0]!, base.deployment)];
+  for (let each = seed; each < seed + runs; each++) {
+    if (isRunSurvived(measureFault(base, injections, each), base.deployment)) continue;
+    const part = largestPartOfRun(
+      prepareScenario({ ...base, ...replayTimelineOf(base, injections, each) }),
+      each,
+    );
+    return { ...row, why: part ? `With seed ${each}, ${partCauseText(part)}.` : null };
+  }
+  return row;
 }
 
 /** Only single failures decide. Hardly any cluster survives every double failure. */

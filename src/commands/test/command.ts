@@ -9,7 +9,7 @@ import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { brokenClusterText } from '../../analysis/verdict/brokenCluster.ts';
 import { failureText } from '../../analysis/verdict/faultSummary.ts';
 import { type JudgedTest, testDeployment } from '../../analysis/verdict/testDeployment.ts';
-import { adviceLines, knownAdviceLines } from '../../cli/adviceText.ts';
+import { causeAndFixLines } from '../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
@@ -27,6 +27,7 @@ import {
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { earlyFailureLine, headlineOf, noteLines } from '../../cli/screen.ts';
 import { suggestedArgs } from '../../cli/suggestedCommand.ts';
+import { causeAndFixOfTest, knownAdviceLines } from '../../cli/testAdvice.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
 import { defaultRunCount, searchOptionsOf, setupWith, typicalScenarioOf } from '../../cli/testSetup.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
@@ -198,7 +199,7 @@ function quietLines(test: ExplainedTest, paint: Paint): string[] {
   return [
     ...(hasHeadline ? [...lines, ...knownAdviceLines(test), ...noteLines(rest)] : []),
     ...failed.flatMap((each) => counterexampleLines(each, plan, paint, advice)),
-    ...(advice ? adviceLines(advice) : []),
+    ...causeAndFixLines(causeAndFixOfTest(advice)),
   ];
 }
 

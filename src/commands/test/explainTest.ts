@@ -12,12 +12,11 @@ import {
 import { verdictOfSearch } from '../../analysis/search/search.ts';
 import { failedOperationsOf, isOperationFailure } from '../../analysis/verdict/operationFailures.ts';
 import type { JudgedTest, TestSetup } from '../../analysis/verdict/testDeployment.ts';
-import { diagnosisTexts } from '../../cli/adviceText.ts';
-import { operationAdviceTexts } from '../../cli/operationText.ts';
+import { explainFailures } from '../../cli/explainFailures.ts';
 import type { TestSettings } from '../../cli/testPlan.ts';
 import { SURVIVES_RESTARTS } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { isStartFailure, type KnownFailure } from '../../domain/verdict/verdict.ts';
+import { isStartFailure } from '../../domain/verdict/verdict.ts';
 import { operationCaseText } from '../../experiment/runner/operationRuns.ts';
 import { InterruptedError } from '../../util/environmentError.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
@@ -49,16 +48,6 @@ async function withFailedOperation(
   return { ...operations, failure: { ...advice, state, replay } };
 }
 
-function adviceOf({
-  state,
-  replay,
-  ...advice
-}: NonNullable<OperationReport['failure']>): Partial<KnownFailure> {
-  const { cause, fix } = operationAdviceTexts(advice);
-  const at = advice.remedies[0]?.at;
-  return { cause: `${cause} In the end, ${state}.`, fix, ...(at && { at }), ...(replay && { replay }) };
-}
-
 /** `folder` is null if no run can be saved. */
 export async function explainTest(
   base: PreparedRun,
@@ -82,18 +71,15 @@ export async function explainTest(
           .adviseOnFailure(base, test, setup, isDefaultTest)
           .catch((error) => (error instanceof InterruptedError ? undefined : Promise.reject(error)));
   const vote = splitVote && saveSplitVote(splitVote, plan, folder);
-  const library = knownFailures[0]?.source === 'library' && test.ownLibraries.find(({ failure }) => failure);
-  const ofLibrary = library && (await diagnosisTexts(library.base, library.test, setup));
   return {
     ...test,
     operations,
     advice,
-    knownFailures: knownFailures.map((each, index) => ({
-      ...each,
-      ...(index === 0 && ofLibrary),
-      ...(each.code === 'split-vote' && vote?.replay && { replay: vote.replay }),
-      ...(isOperationFailure(each) && operations?.failure && adviceOf(operations.failure)),
-    })),
+    knownFailures: await explainFailures(knownFailures, {
+      operation: operations?.failure,
+      libraries: { tests: test.ownLibraries, setup },
+      splitVoteReplay: vote?.replay,
+    }),
     saved: folder === null ? [] : saveCounterexamples(summary.findings, plan, folder),
     splitVote: vote,
   };

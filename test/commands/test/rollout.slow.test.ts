@@ -2,6 +2,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { checkRollout } from '../../../src/commands/test/baseline/rollout/checkRollout.ts';
 import { rolloutPlanOf } from '../../../src/commands/test/baseline/rollout/rolloutPlan.ts';
 import { simulateRollout } from '../../../src/commands/test/baseline/rollout/simulateRollout.ts';
@@ -31,10 +32,7 @@ function rolloutOf(example: string, change: Edit[], shared: Edit[] = [], folder:
   const [old, next] = versionsOf(example, change, shared);
   const rollout = checkRollout(old, next, { seed: 1 }, folder);
   const [difference] = rollout.differences;
-  const sentences = rollout.differences.flatMap(({ text, advice = [] }) => [
-    text,
-    ...advice.map((row) => row.join(': ')),
-  ]);
+  const sentences = rollout.differences.flatMap(({ text, advice }) => [text, ...causeAndFixTexts(advice)]);
   return { ...rollout, difference, text: [...sentences, ...rollout.notes].join(' ') };
 }
 

@@ -15,6 +15,8 @@ export interface LoggedResync {
   readonly aheadBytes: number;
   /** Set in the replica's log, if it lost its link and connected to the same address again. */
   readonly isReconnection?: boolean;
+  /** Set in the replica's log, if it has not been in sync since it loaded its AOF. */
+  readonly isAfterAofLoad?: boolean;
   /** Redis logs it since version 7. */
   loaded?: { readonly line: ImportedLine; readonly keys: number };
   done?: ImportedLine;
@@ -80,6 +82,7 @@ export function receivedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[
   const resyncs: LoggedResync[] = [];
   let peer: string | undefined;
   let isReconnection = false;
+  let isAfterAofLoad = false;
   let request: ImportedLine | undefined;
   let open: LoggedResync | undefined;
   for (const line of lines) {
@@ -88,6 +91,8 @@ export function receivedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[
     const isRedirected = /^(?:REPLICAOF|SLAVE OF) /.test(text) || (peer && named && named !== peer);
     if (isRedirected || STARTING.test(text)) isReconnection = false;
     else if (/^Connection with (?:master|primary) lost/.test(text)) isReconnection = true;
+    if (text.startsWith('DB loaded from append only file')) isAfterAofLoad = true;
+    else if (STARTING.test(text) || SYNCED.test(text) || SERVED.test(text)) isAfterAofLoad = false;
     if (named) [peer, open] = [named, undefined];
     const offer = OFFER.exec(text);
     const keys = /^Done loading RDB, keys loaded: (\d+)/.exec(text)?.[1];
@@ -97,7 +102,7 @@ export function receivedResyncsOf(lines: readonly ImportedLine[]): LoggedResync[
       const [, id, offset = 0] = REQUEST.exec(request?.text ?? '') ?? [];
       const cause = request && !id ? 'no-history' : id && id === offer[1] ? 'outside-backlog' : undefined;
       const aheadBytes = cause || !offer[2] ? 0 : Math.max(0, Number(offset) - 1 - Number(offer[2]));
-      open = { peer, request: request ?? line, line, cause, aheadBytes, isReconnection };
+      open = { peer, request: request ?? line, line, cause, aheadBytes, isReconnection, isAfterAofLoad };
       resyncs.push(open);
       request = undefined;
     } else if (open && keys) open.loaded ??= { line, keys: Number(keys) };

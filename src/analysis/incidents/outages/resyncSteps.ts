@@ -1,5 +1,5 @@
 /** Tells each full resync once, from the logs of both servers: why it was full, and what it discarded. */
-import { FULL_RESYNC_REASONS } from '../../../domain/metrics/resyncs.ts';
+import { AOF_WITHOUT_OFFSET, FULL_RESYNC_REASONS } from '../../../domain/metrics/resyncs.ts';
 import { formatBytes, formatMs } from '../../../util/text/format.ts';
 import { type Step, step } from '../../explain/explanation.ts';
 import { hasGap, type NodeLog } from '../causes/nodeLogs.ts';
@@ -8,7 +8,7 @@ import type { LoggedResync } from '../history/resyncs.ts';
 import type { LogView } from '../logs/logView.ts';
 import { MIN_PERIOD_MS } from '../periods/periods.ts';
 
-export interface Resync extends Pick<LoggedResync, 'cause' | 'aheadBytes'> {
+export interface Resync extends Pick<LoggedResync, 'cause' | 'aheadBytes' | 'isAfterAofLoad'> {
   readonly replica: string;
   readonly master: string;
   readonly t: number;
@@ -30,6 +30,7 @@ function resyncOf(view: LogView, log?: NodeLog, received?: LoggedResync, served?
   const before = log?.history.filter(({ line }) => line.t < t) ?? [];
   const last = before.findLast(({ aspect, value }) => aspect === 'link' || value === 'master');
   const cause = served?.cause ?? received?.cause;
+  const lacksHistory = cause === undefined || cause === 'no-history' || cause === 'id-mismatch';
   const wasLinked = spansOf(before, 'link').length > 0 || (log?.served[0]?.line.t ?? t) < t;
   return {
     replica: log?.node ?? nameOf(served!.peer),
@@ -37,10 +38,11 @@ function resyncOf(view: LogView, log?: NodeLog, received?: LoggedResync, served?
     t,
     doneT: (received?.done ?? served?.done)?.t,
     cause,
+    isAfterAofLoad: lacksHistory && received?.isAfterAofLoad === true,
     // Offsets of unrelated histories cannot be compared, and only the master knows whether they are related.
     aheadBytes: served?.aheadBytes ?? 0,
     wasMaster: last?.aspect === 'role' && !hasGap(log!, last.toT, t),
-    isFirst: !wasLinked && (cause === undefined || cause === 'no-history' || cause === 'id-mismatch'),
+    isFirst: !wasLinked && lacksHistory,
   };
 }
 
@@ -66,7 +68,8 @@ export function resyncsOf(view: LogView, logs: readonly NodeLog[]): Resync[] {
   return [...paired, ...others].sort((a, b) => a.t - b.t);
 }
 
-export function resyncReason({ cause, aheadBytes, master }: Resync): string {
+export function resyncReason({ cause, aheadBytes, master, isAfterAofLoad }: Resync): string {
+  if (isAfterAofLoad) return AOF_WITHOUT_OFFSET;
   if (cause === undefined) return `only the log of ${master} says why`;
   if (cause === 'id-mismatch') return `${master} does not know its replication ID`;
   return `${FULL_RESYNC_REASONS[cause]}${aheadBytes > 0 ? ` by ${formatBytes(aheadBytes)}` : ''}`;

@@ -5,10 +5,10 @@ import { newFindingsOf, repairCostsOf } from '../../../analysis/repair/repairCos
 import type { Revision } from '../../../analysis/repair/revision.ts';
 import { startErrorsOf } from '../../../analysis/repair/startErrors.ts';
 import type { Trials } from '../../../analysis/repair/trials.ts';
-import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '../../../cli/adviceText.ts';
 import { LABEL_WIDTH } from '../../../cli/footer.ts';
 import { operationAdviceTexts } from '../../../cli/operationText.ts';
 import { labelledText } from '../../../cli/screen.ts';
+import { alternativesLead, costSentences, failedTitlesOf, worstCostsOf } from '../../../cli/testAdvice.ts';
 import { briefTradeOff, saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import type { Repair } from '../../../input/lint/repairs/repair.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';

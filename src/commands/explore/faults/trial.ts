@@ -6,7 +6,7 @@ import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { type DeploymentTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
-import { diagnosisTexts } from '../../../cli/adviceText.ts';
+import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';

@@ -3,7 +3,7 @@
 import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
 import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
-import { diagnosisTexts } from '../../../cli/adviceText.ts';
+import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';

@@ -1,14 +1,22 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
-import { knownAdviceLines } from '../../../cli/adviceText.ts';
+import { type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
 import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
+import { knownAdviceLines } from '../../../cli/testAdvice.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { compareScores, type Scores, type Survival, survivalVerdictOf, totalScores } from '../survive.ts';
+import {
+  compareScores,
+  fatalCount,
+  type Scores,
+  type Survival,
+  survivalVerdictOf,
+  totalScores,
+} from '../survive.ts';
 import {
   hasPods,
   hostItems,
@@ -95,6 +103,21 @@ function operationLines(rows: readonly OperationRow[], isVerbose: boolean, paint
   return lines.length === 0 ? [] : [`  ${paint.dim('Operation')}`, ...lines];
 }
 
+const fatalRowOf = (survival: Survival): TableRow | undefined =>
+  tableRowsOf(survival, false).find(({ isSingle, isSurvived }) => isSingle && !isSurvived);
+
+const curesSingleFailure = ({ change }: Survival): boolean =>
+  change !== null && fatalCount(change.one) < fatalCount(change.before.one);
+
+/** Of the first single failure that is not survived. */
+function causeAndFixOfSurvival(survival: Survival): CauseAndFix {
+  const row = fatalRowOf(survival);
+  return {
+    cause: row?.why ? `Failure of ${row.name}: ${row.why}` : undefined,
+    fixes: curesSingleFailure(survival) ? [{ text: suggestionText(survival)! }] : [],
+  };
+}
+
 function tableLines(
   survival: Survival,
   operations: readonly OperationRow[],
@@ -103,7 +126,12 @@ function tableLines(
 ): string[] {
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const isInFooter = survival.assumptions.placement?.hosts.every(({ site }) => site === null) === true;
-  const suggestion = suggestionText(survival);
+  const suggestion = isVerbose || !curesSingleFailure(survival) ? suggestionText(survival) : null;
+  const fatal = isVerbose ? undefined : fatalRowOf(survival);
+  // The Cause above the table has this reason.
+  const rows = tableRowsOf(survival, isVerbose).map((row) =>
+    row.isSingle && row.name === fatal?.name ? { ...row, why: null } : row,
+  );
   const tail = [
     ...operationLines(operations, isVerbose, paint),
     '',
@@ -112,7 +140,7 @@ function tableLines(
       ? labelledRow(hasPods(survival) ? 'Nodes' : 'Hosts', hostItems(survival))
       : []),
   ];
-  return [...fitRows(tableRowsOf(survival, isVerbose), survival, maxLines - tail.length, paint), ...tail];
+  return [...fitRows(rows, survival, maxLines - tail.length, paint), ...tail];
 }
 
 const TEST_NOTE =
@@ -161,7 +189,11 @@ export function surviveText(
 ): string {
   const { lines, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
-  const advice = knownAdviceLines({ verdict: survivalVerdictOf(survivals, knownFailures), knownFailures });
+  const worst = survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
+  const advice = [
+    ...worst.map(causeAndFixOfSurvival).flatMap(causeAndFixLines),
+    ...knownAdviceLines({ verdict: survivalVerdictOf(survivals, knownFailures), knownFailures }, isVerbose),
+  ];
   const verdict = [...lines, ...(advice.length > 0 ? ['', ...advice] : [])];
   const method = labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE);
   const tail = [
@@ -170,7 +202,7 @@ export function surviveText(
     ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
   ];
   const operations = isVerbose ? operationRows : briefOperationRows(operationRows);
-  const shown = isVerbose ? survivals : survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
+  const shown = isVerbose ? survivals : worst;
   const tables = shown.flatMap((survival) => {
     const scope = isVerbose ? '' : ` (the worst of ${survivals.length}; --verbose shows all)`;
     const title = `${survivalLabel(survival, survivals)}${scope}: ${scoresText(survival)}`;

@@ -1,5 +1,6 @@
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import { causeAndFixRows } from '../../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
@@ -102,9 +103,9 @@ function resultText(
   const countOf = (wanted: Difference['status']) =>
     differences.filter(({ status }) => status === wanted).length;
   if (countOf('accepted') > 0) return `This change is accepted. ${differences[0]!.text}`;
-  if (differences[0]?.label === SURVIVES_ROLLOUT) return differences[0].text;
-  if (countOf('new-warning') > 0)
-    return `No check or figure is worse than in the baseline, but this adds ${pluralize(countOf('new-warning'), 'warning')}.`;
+  const warnings = countOf('new-warning');
+  if (warnings > 0 && differences[0]!.label === SURVIVES_ROLLOUT) return differences[0]!.text;
+  if (warnings > 0) return `This change adds ${pluralize(warnings, 'warning')}. ${differences[0]!.text}`;
   const shared = countOf('still-fails');
   return `Nothing is worse than in the baseline.${shared === 0 ? '' : ` They have ${pluralize(shared, 'problem')} in common.`}`;
 }
@@ -139,9 +140,9 @@ function jsonOf(
     runs: isSame ? 0 : before.summary.runs,
     isUnchanged: isSame,
     changeId: acceptance?.id ?? null,
-    differences: differences.map(({ finding, advice = [], ...each }) => ({
+    differences: differences.map(({ finding, failure: _, outcome: __, advice = {}, ...each }) => ({
       ...each,
-      ...Object.fromEntries(advice.map(([label, text]) => [label.toLowerCase(), text])),
+      ...Object.fromEntries(causeAndFixRows(advice).map(({ label, text }) => [label.toLowerCase(), text])),
       file: saved.find((run) => run.finding === finding)?.file ?? null,
     })),
     changedLines: changedLines.map(({ text, at }) => ({ text, at })),
@@ -163,7 +164,7 @@ function resultOf(
     (startFailuresOf(base.scenario.deployment).length > 0
       ? suggestedCommand('check', request, [])
       : undefined) ??
-    differences.find(({ replay }) => replay)?.replay ??
+    differences.find(({ replay, status }) => replay && status !== 'still-fails')?.replay ??
     suggestedCommand('test', request, [...clientArgs(request), ...requireArgs(request)]);
   return {
     verdict,

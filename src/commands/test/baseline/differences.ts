@@ -1,6 +1,7 @@
 /** The differences between two tests, in words: of checks, split votes and known failures. */
 
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
+import { outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import type { CheckedRun } from '../../../analysis/search/recordedSearch.ts';
 import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
@@ -11,8 +12,10 @@ import { counterexampleSummary, failureText } from '../../../analysis/verdict/fa
 import { durationCell } from '../../../analysis/verdict/measuredValues.ts';
 import { failedOperationsOf, isOperationFailure } from '../../../analysis/verdict/operationFailures.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
+import { type BadOutcome, worstFirst } from '../../../domain/verdict/outcomes.ts';
 import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
 import {
   type OperationCase,
@@ -25,8 +28,6 @@ import { asLowerBound, capitalize } from '../../../util/text/format.ts';
 import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
 
-export type AdviceRow = readonly [label: string, text: string];
-
 export interface Difference {
   readonly label: string;
   readonly status: CheckChange['status'] | 'new-warning' | 'accepted';
@@ -38,8 +39,11 @@ export interface Difference {
   /** For a regression of a check: its finding, with the run that shows it. */
   readonly finding?: SearchFinding;
   readonly at?: Position;
-  /** Its cause and its fix. */
-  readonly advice?: readonly AdviceRow[];
+  /** For a known failure. */
+  readonly failure?: KnownFailure;
+  /** What it leads to, which orders the differences of one status. */
+  readonly outcome?: BadOutcome | undefined;
+  readonly advice?: CauseAndFix;
   /** The command that shows its run. */
   readonly replay?: string;
 }
@@ -92,7 +96,7 @@ function differenceOf(change: CheckChange, tested: JudgedTest): Difference {
     status === 'worse'
       ? `${subject}: ${row.after} instead of ${row.before}, when ${counterexampleSummary(finding.counterexample!, tested.plan)}.`
       : failureOf(finding);
-  return { ...row, text, finding };
+  return { ...row, text, finding, outcome: status === 'worse' ? undefined : outcomeOfCheck(check) };
 }
 
 /** Its cost comes from a single run, so only a longer failover-timeout can make that worse. */
@@ -133,13 +137,18 @@ function statusOfOperation(
   return runs > 0 ? 'newly-fails' : 'new-warning';
 }
 
-const reported = ({ code, text, at }: KnownFailure, status: Difference['status']): Difference => ({
-  label: code,
-  status,
-  before: status === 'still-fails' ? 'reported' : '-',
-  after: 'reported',
-  text: at && status === 'newly-fails' ? `${text.replace(/\.$/, '')} (${linesText([at])}).` : text,
-});
+function reported(failure: KnownFailure, status: Difference['status']): Difference {
+  const { code, text, at, outcome } = failure;
+  return {
+    failure,
+    outcome,
+    label: code,
+    status,
+    before: status === 'still-fails' ? 'reported' : '-',
+    after: 'reported',
+    text: at && status === 'newly-fails' ? `${text.replace(/\.$/, '')} (${linesText([at])}).` : text,
+  };
+}
 
 /** A test reports only its worst operation, which must not hide that another newly fails. */
 function operationDifferences(before: JudgedTest, { plan: { space }, operations }: JudgedTest): Difference[] {
@@ -220,14 +229,14 @@ export function differencesOf(
     // A test that was cut short has too few runs to show an improvement.
     .filter(({ status }) => !isCutShort(after) || (status !== 'fixed' && status !== 'better'))
     .map((each) => differenceOf(each, after));
-  return [
+  return worstFirst([
     ...known.filter(isRegression),
     ...checks,
     ...ofRollout,
     ...splitVoteDifferences(before, after),
     ...known.filter((each) => !isRegression(each)),
     ...repairedFailures(before, after),
-  ].sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
+  ]).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
 }
 
 export function verdictOfDifferences(

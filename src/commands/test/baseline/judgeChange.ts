@@ -1,4 +1,4 @@
-/** Compares the tests of both versions, tries the rollout between them, and explains the worst difference. */
+/** Compares the tests of both versions, tries the rollout between them, and explains what is new. */
 
 import {
   type SavedCounterexample,
@@ -7,11 +7,12 @@ import {
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
+import { lazy } from '../../../util/memoize.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type Acceptance, acceptanceOf } from './acceptance.ts';
 import { type ChangedLines, changedLinesOf } from './changedLines.ts';
-import { type Difference, differencesOf, isNew, isRegression, verdictOfDifferences } from './differences.ts';
+import { type Difference, differencesOf, isNew, verdictOfDifferences } from './differences.ts';
 import type { Baseline, LoadedTarget } from './loadBaseline.ts';
 import { regressionAdviceOf } from './regressionAdvice.ts';
 import { checkRollout, type Rollout, UNNEEDED_ROLLOUT } from './rollout/checkRollout.ts';
@@ -73,12 +74,11 @@ export async function judgeChange(
       ...(acceptance?.isAccepted && isNew(each) && { status: 'accepted' }),
     };
   });
-  const [worst] = differences;
-  if (worst !== undefined && isRegression(worst) && !worst.advice?.length) {
-    differences[0] = {
-      ...worst,
-      advice: await regressionAdviceOf(worst, { ...change, before, after }, explain),
-    };
+  const explainOnce = lazy(explain);
+  for (const [index, each] of differences.entries()) {
+    if (!isNew(each) || each.advice?.cause) continue;
+    const advice = await regressionAdviceOf(each, { ...change, before, after }, explainOnce);
+    differences[index] = { ...each, advice };
   }
   return {
     before,

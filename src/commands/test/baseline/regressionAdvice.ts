@@ -1,23 +1,34 @@
 /** The cause and the fix of what has become worse in the changed deployment itself. */
 
+import { resolve } from 'node:path';
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
+import type { FigureName } from '../../../analysis/explain/fixes/figures.ts';
+import { FixSearch } from '../../../analysis/explain/fixes/findFixes.ts';
+import { type Replay, replay } from '../../../analysis/explain/fixes/replay.ts';
+import { harmReasonOf } from '../../../analysis/repair/harmReasons.ts';
+import { replayedCause, suspectsOf } from '../../../analysis/repair/runSuspects.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
+import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
-import { adviceRows, knownAdviceRows, placeText } from '../../../cli/adviceText.ts';
+import { asSentence, type CauseAndFix } from '../../../cli/causeAndFix.ts';
+import { placeText } from '../../../cli/positionText.ts';
+import { causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
 import { type NodeSetting, withNodeSettings } from '../../../domain/deployment/config/nodeSettings.ts';
 import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../../domain/verdict/propertyVerdict.ts';
 import { defectOf, fixWithoutRemark } from '../../../input/lint/runRules.ts';
+import { partText } from '../../../simulation/conditions/breakdown.ts';
+import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
-import { capitalizeWord } from '../../../util/text/format.ts';
+import { formatDowntime } from '../../../util/text/format.ts';
 import type { ExplainedTest } from '../explainTest.ts';
 import { type ChangedLines, changedText, filesOf } from './changedLines.ts';
 import { exceeds } from './compareTests.ts';
-import type { AdviceRow, Difference } from './differences.ts';
+import type { Difference } from './differences.ts';
 import { repeaterOf } from './repeatRun.ts';
 
 const MAX_REPEATS = 10;
@@ -56,30 +67,63 @@ function isCuredBy(
   return comparison.result === 'worse';
 }
 
-function adviceByUndoing(
-  { finding }: Difference,
-  changedLines: readonly ChangedLines[],
-  test: JudgedTest,
-): AdviceRow[] {
+function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides): CauseAndFix | undefined {
   const edits = changedLines.filter(({ undo }) => undo?.length).slice(0, MAX_UNDONE_EDITS);
-  const cause = finding && edits.find(({ undo }) => isCuredBy(undo!, finding, test));
-  if (cause)
-    return [
-      ['Cause', `The edit of ${changedText(cause)}.`],
-      ['Fix', 'Take that edit back. Tried: the same fault does less harm without it.'],
-    ];
-  return changedLines.length === 1 ? [['Cause', `The only change: ${changedText(changedLines[0]!)}.`]] : [];
+  const edit = edits.find(({ undo }) => isCuredBy(undo!, finding, after));
+  return (
+    edit && {
+      cause: `The edit of ${changedText(edit)}`,
+      fixes: [{ text: 'Take that edit back. Tried: the same fault does less harm without it.' }],
+    }
+  );
 }
 
-function adviceOfLint({ label }: Difference, base: PreparedRun): AdviceRow[] {
+/** Replays the run without each suspect on a changed line, such as a probe. */
+function adviceBySuspects(run: Replay, figure: FigureName, { changedLines }: Sides): CauseAndFix | undefined {
+  const reload = () => run.prepared;
+  const lines = changedLines.flatMap(({ at }) => at);
+  const suspects = [...suspectsOf(run, reload)].filter(
+    ({ at }) => at && lines.some(({ file, line }) => line === at.line && resolve(file) === resolve(at.file)),
+  );
+  const found = replayedCause(new FixSearch(run, reload), suspects, figure);
+  return found && { cause: found.text, fixes: [{ text: found.fix ?? '' }] };
+}
+
+const onlyChangeOf = ({ changedLines }: Sides): CauseAndFix =>
+  changedLines.length === 1 ? { cause: `The only change: ${changedText(changedLines[0]!)}` } : {};
+
+/** Compares the downtime of run `index` with that of the baseline under the same fault. */
+function grownPartText(run: Replay, index: number, { before, after }: Sides): string | undefined {
+  const old = repeaterOf({ ...before.plan, evaluateProperties }, after.plan, index)?.(0).run;
+  const breakdown = run.breakdown();
+  if (!old || !breakdown || breakdown.isOpen) return undefined;
+  const grown = mostGrownPartOf(replay(old.prepared, old.seed).breakdown()?.parts ?? [], breakdown.parts);
+  if (grown === undefined) return undefined;
+  const former = grown.beforeMs === 0 ? 'never' : formatDowntime(grown.beforeMs);
+  return `For ${formatDowntime(grown.part.ms)} (baseline: ${former}), ${partText(grown.part)}`;
+}
+
+/** The edit that is to blame, and then what the run shows of the harm. */
+function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
+  const undone = adviceByUndoing(finding, sides);
+  const figure = figureOfCheck(finding.check);
+  if (figure === undefined || finding.counterexample === null) return undone ?? onlyChangeOf(sides);
+  const { prepared, seed, index } = finding.counterexample;
+  const run = replay(prepared, seed);
+  const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
+  const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
+  const clauses = [advice.cause, grown ?? harmReasonOf(figure, run)];
+  return { ...advice, cause: clauses.flatMap((each) => (each ? asSentence(each) : [])).join(' ') };
+}
+
+function adviceOfLint({ label }: Difference, base: PreparedRun): CauseAndFix | undefined {
   const context = filesOf(base);
   const finding = context && unprovenFindingsOf(context).find(({ rule }) => rule.id === label);
-  return finding
-    ? [
-        ['Cause', `${capitalizeWord(defectOf(finding))}${placeText(finding.at)}.`],
-        ['Fix', `${fixWithoutRemark(finding)} (Not tried.)`],
-      ]
-    : [];
+  if (!finding) return undefined;
+  return {
+    cause: defectOf(finding) + placeText(finding.at),
+    fixes: [{ text: `${fixWithoutRemark(finding)} (Not tried.)` }],
+  };
 }
 
 interface Sides {
@@ -92,15 +136,22 @@ interface Sides {
 /** `explain` is that stage of `test`. Its advice is left out if it may be about a failure that the baseline has too. */
 export async function regressionAdviceOf(
   difference: Difference,
-  { base, before, after, changedLines }: Sides,
+  sides: Sides,
   explain: () => Promise<ExplainedTest>,
-): Promise<readonly AdviceRow[]> {
-  if (difference.status === 'newly-fails' && failedChecksOf(before).length === 0) {
+): Promise<CauseAndFix> {
+  const { status, label, finding, failure } = difference;
+  if (status === 'new-warning') return failure ? causeAndFixOfFailure(failure) : {};
+  if (status === 'newly-fails' && (finding || failure) && failedChecksOf(sides.before).length === 0) {
     const { advice, knownFailures } = await explain();
-    if (advice?.repairs.length || advice?.suspect) return adviceRows(advice);
-    const known = knownFailures.find(({ code, cause }) => cause && code === difference.label);
-    if (known) return knownAdviceRows({ ...known, replay: undefined });
+    const known = knownFailures.find(({ code, cause }) => cause && code === label);
+    if (known) return causeAndFixOfFailure({ ...known, replay: undefined });
+    if (advice?.repairs.length || advice?.suspect) return causeAndFixOfTest(advice);
   }
-  const ofLint = adviceOfLint(difference, base);
-  return ofLint.length > 0 ? ofLint : interruptibly(() => adviceByUndoing(difference, changedLines, after));
+  if (finding) return interruptibly(() => adviceOnCheck(finding, sides));
+  return (
+    adviceOfLint(difference, sides.base) ?? {
+      ...(failure && causeAndFixOfFailure(failure)),
+      ...onlyChangeOf(sides),
+    }
+  );
 }

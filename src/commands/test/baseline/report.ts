@@ -1,11 +1,19 @@
 /** The reports of `test --baseline`, and the row of `test --watch`. */
 
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
+import {
+  type CauseAndFix,
+  causeAndFixLines,
+  causeAndFixRows,
+  causeAndFixTexts,
+} from '../../../cli/causeAndFix.ts';
 import { assumptionItems, footerLines, LABEL_WIDTH, labelledRow } from '../../../cli/footer.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
 import { clampLines, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
+import { SURVIVES_ROLLOUT } from '../../../domain/scenario/operations.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
+import { firstOfEach } from '../../../util/sorted.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -13,7 +21,7 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import { type Acceptance, acceptComment, howToAccept } from './acceptance.ts';
 import type { ChangedLines } from './changedLines.ts';
 import { changedText } from './changedLines.ts';
-import { type AdviceRow, type Difference, differencesOf, isNew, isRegression } from './differences.ts';
+import { type Difference, differencesOf, isNew, isRegression } from './differences.ts';
 
 export interface BaselineResult {
   readonly verdict: Verdict;
@@ -54,31 +62,38 @@ const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[]
   ]),
 ];
 
-/** The sentences that the first line does not have. */
-const detailsOf = ({ differences, result }: BaselineResult): string[] => [
-  ...new Set(
-    differences.flatMap(({ status, text, advice }, index) =>
-      result.includes(text) || (index > 0 && advice?.length)
-        ? []
-        : `${status === 'still-fails' ? 'In both: ' : ''}${text}`,
-    ),
-  ),
-];
+const sentenceOf = ({ status, text }: Difference): string =>
+  status === 'still-fails' ? `In both: ${text}` : text;
 
-/** A cause and its fix follow the sentence that they explain, which for the first is the headline. */
-const adviceRowsOf = ({ differences }: BaselineResult): AdviceRow[] =>
-  differences.flatMap(({ text, advice = [] }, index) =>
-    index > 0 && advice.length > 0 ? [['Also', text] as const, ...advice] : advice,
-  );
+/** Each piece of advice once, after its finding. A short report has that of the first difference and of a new rollout. */
+function adviceOf({ differences, result }: BaselineResult, isVerbose: boolean): CauseAndFix[] {
+  const shown = differences
+    .filter(
+      (each, index) =>
+        isVerbose || index === 0 || (each.label === SURVIVES_ROLLOUT && each.status !== 'still-fails'),
+    )
+    .filter(({ advice }) => causeAndFixTexts(advice).length > 0);
+  return firstOfEach(shown, ({ advice }) => causeAndFixTexts(advice).join()).map((each) => ({
+    ...each.advice,
+    finding: result.includes(each.text) ? undefined : sentenceOf(each),
+  }));
+}
+
+/** The sentences that neither the first line nor the advice has. */
+function detailsOf({ differences, result }: BaselineResult, advice: readonly CauseAndFix[]): string[] {
+  const sentences = new Set(differences.filter(({ text }) => !result.includes(text)).map(sentenceOf));
+  return [...sentences].filter((text) => advice.every(({ finding }) => finding !== text));
+}
 
 export function baselineText(comparison: BaselineResult, paint: Paint, maxLines: number): string {
   const { verdict, result, changedLines, rollout, assumptions, method, next, acceptance } = comparison;
-  const [reason, ...notes] = detailsOf(comparison);
+  const isVerbose = maxLines === Infinity;
+  const advice = adviceOf(comparison, isVerbose);
+  const [reason, ...notes] = detailsOf(comparison, advice);
   const { lines, rest } = headlineOf({ verdict, result, reason, notes }, paint);
   const changed = changedLines.flatMap((each, index) =>
     labelledText(index === 0 ? 'Changed' : '', changedText(each)),
   );
-  const isVerbose = maxLines === Infinity;
   const differences = comparison.differences.filter(
     ({ status, label }) => isVerbose || status !== 'same' || MAIN_FIGURES.includes(label),
   );
@@ -91,11 +106,10 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
       : []),
     ...footerLines({ assumptions, isBrief, alsoAssumes: [method], next: [next] }),
   ];
-  const advice = adviceRowsOf(comparison).flatMap(([label, text]) => labelledText(label, text));
   const body = [
     ...lines,
     '',
-    ...(advice.length === 0 ? [] : [...advice, '']),
+    ...(advice.length === 0 ? [] : [...advice.flatMap(causeAndFixLines), '']),
     ...(changed.length === 0
       ? []
       : [...clampLines(changed, isVerbose ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH), '']),
@@ -119,12 +133,13 @@ export function unchangedText(result: string, isMarkdown: boolean, paint: Paint)
 
 export function baselineMarkdown(comparison: BaselineResult): string {
   const { verdict, result, changedLines, rollout, assumptions, method, next, acceptance } = comparison;
+  const advice = adviceOf(comparison, true);
   const listOf = (texts: readonly string[]) => texts.map((text) => `- ${escapeMarkdown(text)}`).join('\n');
   const [head, ...rows] = tableOf(comparison).map((row) => row.map((cell) => escapeMarkdown(cell.trim())));
   return [
     `**${verdict}: ${escapeMarkdown(result)}**`,
-    ...adviceRowsOf(comparison).map(([label, text]) => `${label}: ${escapeMarkdown(text)}`),
-    listOf(detailsOf(comparison)),
+    ...advice.flatMap(causeAndFixRows).map(({ label, text }) => `${label}: ${escapeMarkdown(text)}`),
+    listOf(detailsOf(comparison, advice)),
     ...(changedLines.length === 0 ? [] : ['Changed:', listOf(changedLines.map(changedText))]),
     ...(rollout.length === 0 ? [] : ['Deploy:', listOf(rollout)]),
     [head!, head!.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
@@ -149,7 +164,7 @@ export function baselineJunit(
         name,
         status: 'failed',
         message,
-        details: [...(each.advice ?? []).map((row) => row.join(': ')), each.replay ?? next].join('\n'),
+        details: [...causeAndFixTexts(each.advice), each.replay ?? next].join('\n'),
       };
     return message === '' ? { name, status: 'passed' } : { name, status: 'skipped', message };
   });

@@ -7,8 +7,9 @@ import type { SavedCounterexample } from '../../../analysis/search/saveCounterex
 import { isRequested, type SearchFinding } from '../../../analysis/search/search.ts';
 import { titleOf } from '../../../analysis/search/searchPlan.ts';
 import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
-import { adviceJson, adviceRows, knownAdviceRows } from '../../../cli/adviceText.ts';
+import { causeAndFixTexts } from '../../../cli/causeAndFix.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
+import { adviceJson, causeAndFixOfFailure, causeAndFixOfTest } from '../../../cli/testAdvice.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
@@ -123,10 +124,9 @@ function failureMessage(finding: SearchFinding): string {
   return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : percentileText(finding);
 }
 
-const adviceTexts = (advice?: FailureAdvice): string[] =>
-  advice === undefined ? [] : adviceRows(advice).map((row) => row.join(': '));
+const adviceTexts = (advice?: FailureAdvice): string[] => causeAndFixTexts(causeAndFixOfTest(advice));
 
-const detailsOf = (failure: KnownFailure): string[] => knownAdviceRows(failure).map((row) => row.join(': '));
+const detailsOf = (failure: KnownFailure): string[] => causeAndFixTexts(causeAndFixOfFailure(failure));
 
 function testCase(
   finding: SearchFinding,

@@ -5,9 +5,10 @@ import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import { isRequested, type SearchFinding, type SearchSummary } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { adviceLines, failedTitlesOf, knownAdviceLines } from '../../../cli/adviceText.ts';
+import { causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow, unreadOptionItems } from '../../../cli/footer.ts';
 import { fitBlocks, type Headline, labelledText, noteLines } from '../../../cli/screen.ts';
+import { causeAndFixOfTest, failedTitlesOf, knownAdviceLines } from '../../../cli/testAdvice.ts';
 import { isStartFailure } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf, assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { formatList, formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
@@ -161,7 +162,7 @@ export function assembleReport(
       : []),
     // The rest of a failure's headline says how its run ends.
     ...(failed.length > 0 ? labelledText('Result', rest.join(' ')) : []),
-    ...adviceLines(advice, placementFix),
+    ...causeAndFixLines(causeAndFixOfTest(advice, placementFix)),
     ...withLabelColumn('Replay', replays, LABEL_WIDTH),
     ...noteLines([[...(failed.length > 0 ? [] : rest), ...notes].join(' ')]),
     ...(isBrief && known.length === 0 ? savedLines(runs) : []),

@@ -42,6 +42,7 @@ export type RepairId =
   | 'lower-min-replicas'
   | 'output-limit'
   | 'backlog'
+  | 'sync-delay'
   | 'down-after'
   | 'failover-timeout'
   | 'fixed-addresses'

@@ -311,6 +311,20 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       });
     },
   },
+  'sync-delay': {
+    isTradeOff: true,
+    plan({ context, servers }) {
+      const nodes = servers.filter(
+        (each) =>
+          requiredReplicas(each) > 0 &&
+          each.node.config.replDisklessSync &&
+          each.node.config.replDisklessSyncDelaySec > 0,
+      );
+      return settingsRepair(context, settingOn(nodes, 'repl-diskless-sync-delay', '0'), {
+        cause: 'repl-diskless-sync-delay holds back the resync of a replica that min-replicas-to-write needs',
+      });
+    },
+  },
   'data-volumes': {
     plan({ context, servers }) {
       const nodes = servers.filter((each) => lacksDataVolume(context, each));

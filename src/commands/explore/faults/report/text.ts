@@ -1,7 +1,8 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
-import { knownAdviceLines } from '../../../../cli/adviceText.ts';
+
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
 import { briefLine, headlineOf, knownFailureTexts, noteLines } from '../../../../cli/screen.ts';
+import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';

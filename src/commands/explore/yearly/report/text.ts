@@ -1,8 +1,8 @@
 /** Formats the result of a study for a terminal: the verdict, a table of the variants, and the footer. */
 
-import { knownAdviceLines } from '../../../../cli/adviceText.ts';
 import { footerLines } from '../../../../cli/footer.ts';
 import { type Headline, headlineOf, SCREEN_LINES } from '../../../../cli/screen.ts';
+import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
 import { capitalize, formatList, pluralize } from '../../../../util/text/format.ts';
 import { shellQuote } from '../../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';

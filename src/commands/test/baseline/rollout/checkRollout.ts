@@ -1,7 +1,9 @@
 /** What the rollout of a change means for the gate, in words. */
 
+import { notSimulated } from '../../../../analysis/explain/fixes/fixText.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
 import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
+import type { CauseAndFix } from '../../../../cli/causeAndFix.ts';
 import { linesText } from '../../../../cli/positionText.ts';
 import { operatorCredentials } from '../../../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../../../domain/deployment/deployment.ts';
@@ -10,11 +12,13 @@ import { type PlatformName, platformOf, SURVIVES_ROLLOUT } from '../../../../dom
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { WAITS_MS } from '../../../../domain/scenario/timeSpans.ts';
 import { operationCaseText } from '../../../../experiment/runner/operationRuns.ts';
+import { largestPartOfRun, partCauseText } from '../../../../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../../../../simulation/conditions/writeConditions.ts';
 import { masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { capitalize, formatList } from '../../../../util/text/format.ts';
 import type { ChangedLines } from '../changedLines.ts';
-import type { AdviceRow, Difference } from '../differences.ts';
+import type { Difference } from '../differences.ts';
 import type { UncheckedChange } from './changes/comparison.ts';
 import { keepsNoData } from './dataFiles.ts';
 import { downgrade, newAof } from './rolloutCauses.ts';
@@ -84,7 +88,8 @@ function unsimulated(obstacle: UncheckedChange, old: Version, next: Version): Ro
     ...(keepsNoData(old, next) ? [NO_DATA_KEPT] : []),
     ...risks.flatMap((each) => [each.text, each.remedy?.text ?? []].flat()),
   ].join(' ');
-  return { ...UNNEEDED_ROLLOUT, status: 'not-checked', differences: [{ ...difference, text }] };
+  const outcome = risks.length > 0 || keepsNoData(old, next) ? 'data-lost' : undefined;
+  return { ...UNNEEDED_ROLLOUT, status: 'not-checked', differences: [{ ...difference, text, outcome }] };
 }
 
 const downtimeText = (ms: number | null): string =>
@@ -132,17 +137,25 @@ function effectNotesOf(
   ];
 }
 
-function adviceOf({ causes, fix, failed }: SimulatedRollout): AdviceRow[] {
+function adviceOf({ causes, fix, failed, isSlow, run }: SimulatedRollout): CauseAndFix {
+  const part = isSlow && !failed && causes.length === 0 && largestPartOfRun(run.prepared, run.seed);
+  if (part) {
+    const { remedy } = conditionNamed(part.condition);
+    return { cause: partCauseText(part), fixes: remedy ? [{ text: notSimulated(remedy) }] : [] };
+  }
   const texts = [
     ...causes.map(({ text }) => text),
     ...(failed?.isDueToChange === false
       ? ['Replacing the same nodes with the baseline fails too; sentinelsim test says why.']
       : []),
   ];
-  const rows: AdviceRow[] = texts.length === 0 ? [] : [['Cause', texts.join(' ')]];
-  if (fix === null) return rows;
+  const cause = texts.join(' ');
+  if (fix === null) return { cause };
   const steps = fix.remedies.map(({ text }) => text).join(' ');
-  return [...rows, ['Fix', `${steps} Tried: the rollout then passes, with ${downtimeText(fix.downtimeMs)}.`]];
+  return {
+    cause,
+    fixes: [{ text: `${steps} Tried: the rollout then passes, with ${downtimeText(fix.downtimeMs)}.` }],
+  };
 }
 
 /** A new replica that nobody finds takes nothing away, so it is a warning. */
@@ -175,7 +188,7 @@ function describe(
   path: string,
   folder: string | null,
 ): Rollout {
-  const { failed, downtimeMs, isSlow, scriptAssumptions } = simulated;
+  const { failed, downtimeMs, isSlow, sharedDowntimeMs, scriptAssumptions } = simulated;
   const nodes = Object.keys(plan.replacements);
   const platform = platformOf(plan.next);
   const method =
@@ -190,6 +203,8 @@ function describe(
   const difference: Difference = {
     ...ROW,
     ...(isRegression(simulated) && { status: 'newly-fails' }),
+    ...(sharedDowntimeMs !== undefined && { status: 'still-fails', before: durationCell(sharedDowntimeMs) }),
+    ...(failed?.isDueToChange && { outcome: failed.failure!.outcome }),
     after: failed ? 'fails' : durationCell(downtimeMs!),
     text: failed ? `${capitalize(about)}: ${failed.failure!.state}.` : `${cost}, far more than a failover.`,
     advice: adviceOf(simulated),

@@ -4,6 +4,7 @@ import { failedOperationsOf } from '../../../../analysis/verdict/operationFailur
 import { settingChangesOf } from '../../../../domain/deployment/config/nodeSettings.ts';
 import type { RedisNode, SentinelNode } from '../../../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../../../domain/deployment/deployment.ts';
+import { compareFigure } from '../../../../domain/metrics/pairedComparison.ts';
 import type { PreparedRun } from '../../../../domain/scenario/preparedRun.ts';
 import { toleratedOutageMs } from '../../../../domain/scenario/timeSpans.ts';
 import { outcomeRankOf } from '../../../../domain/verdict/outcomes.ts';
@@ -33,6 +34,8 @@ export interface SimulatedRollout {
   readonly downtimeMs: number | null;
   /** True if that is far longer than a failover. */
   readonly isSlow: boolean;
+  /** For a slow rollout: the write downtime of the same steps without the change, if that is about as long. */
+  readonly sharedDowntimeMs: number | undefined;
   readonly failed: (OperationResult & { readonly isDueToChange: boolean }) | null;
   /** Node → the changed settings that keep their old value. */
   readonly unapplied: ReadonlyMap<string, readonly string[]>;
@@ -120,23 +123,41 @@ function withoutChangeOf({ replacements, withoutChange }: RolloutPlan): RolloutP
   return Object.fromEntries(kept.map(([node]) => [node, withoutChange?.[node] ?? {}]));
 }
 
-/** False if replacing the same nodes with the baseline itself ends as badly. */
+/** Replaces the same nodes with the baseline itself, with one seed after another. */
+function* controlRunsOf(
+  baseline: PreparedRun,
+  plan: RolloutPlan,
+  options: RolloutOptions,
+  cases: readonly OperationCase[],
+): Generator<ReturnType<typeof runPlan>> {
+  const { deployment } = baseline.scenario;
+  const next = { ...deployment, allow: plan.next.allow ?? [] };
+  const control = { ...plan, old: deployment, next, replacements: withoutChangeOf(plan) };
+  if (Object.keys(control.replacements).length === 0) return;
+  for (const offset of RACE_SEED_OFFSETS)
+    yield runPlan(baseline, control, offset === 0 ? options : { seed: options.seed + offset }, cases);
+}
+
+/** False if the baseline itself ends as badly. */
 function isDueToChange(
   baseline: PreparedRun,
   plan: RolloutPlan,
   options: RolloutOptions,
   { operation, isAfterFailover, failure }: OperationResult,
 ): boolean {
-  const { deployment } = baseline.scenario;
-  const next = { ...deployment, allow: plan.next.allow ?? [] };
-  const control = { ...plan, old: deployment, next, replacements: withoutChangeOf(plan) };
-  const failsAlike = (offset: number): boolean =>
-    failedOperationsOf(
-      runPlan(baseline, control, offset === 0 ? options : { seed: options.seed + offset }, [
-        { operation, isAfterFailover },
-      ]),
-    ).some((each) => outcomeRankOf(each.failure!.outcome) <= outcomeRankOf(failure!.outcome));
-  return Object.keys(control.replacements).length === 0 || !RACE_SEED_OFFSETS.some(failsAlike);
+  const isAsBad = (each: OperationResult) =>
+    outcomeRankOf(each.failure!.outcome) <= outcomeRankOf(failure!.outcome);
+  for (const control of controlRunsOf(baseline, plan, options, [{ operation, isAfterFailover }]))
+    if (failedOperationsOf(control).some(isAsBad)) return false;
+  return true;
+}
+
+function sharedDowntimeOf(slowest: Try, controls: ReturnType<typeof controlRunsOf>): number | undefined {
+  for (const { tries } of controls) {
+    const ms = Math.max(0, ...tries.map(downtimeOf).filter(Number.isFinite));
+    if (compareFigure(ms, downtimeOf(slowest), 'ms') !== 'worse') return ms;
+  }
+  return undefined;
 }
 
 /** One cause can hide another, so the steps grow until every run is good, or no new cause shows. */
@@ -182,10 +203,14 @@ export function simulateRollout(
   const isBad = (run: Try): boolean => (failed ? downtimeOf(run) === Infinity : downtimeOf(run) > slowMs);
   const runWith = (remedies: readonly Remedy[]): readonly Try[] =>
     runPlan(baseline, plan, options, cases, remedies).tries;
+  const mayBeShared = !failed && isBad(worst) && worst.causes.length === 0;
   return {
     run: worst.run,
     downtimeMs: slowest ? downtimeOf(slowest) : null,
     isSlow: slowest !== undefined && downtimeOf(slowest) > slowMs,
+    sharedDowntimeMs: mayBeShared
+      ? sharedDowntimeOf(worst, controlRunsOf(baseline, plan, options, cases))
+      : undefined,
     failed: failed ? { ...failed, isDueToChange: own !== undefined } : null,
     // The last run has no earlier failover, whose rewrites would hide an edit.
     unapplied: tries.at(-1)!.unapplied,

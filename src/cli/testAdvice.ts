@@ -1,4 +1,4 @@
-/** The cause and the fix of a failed test, as text and as JSON. */
+/** The cause and the fix of a failed test, as the record that reports print and as JSON. */
 
 import type { Diagnosis, diagnose, FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
@@ -11,15 +11,9 @@ import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { partCauseText } from '../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../simulation/conditions/writeConditions.ts';
-import type { Position } from '../util/parsing/diagnostic.ts';
 import { asLowerBound, capitalize, formatList, pluralize } from '../util/text/format.ts';
-import { asSentence } from './causeAndFix.ts';
-import { LABEL_WIDTH } from './footer.ts';
-import { fileText } from './positionText.ts';
-import { labelledText } from './screen.ts';
-
-export const placeText = ({ file, line }: Position): string =>
-  file === '' ? '' : file.startsWith('--') ? ` (${file})` : ` (${fileText(file)}:${line})`;
+import { asSentence, type CauseAndFix, causeAndFixLines } from './causeAndFix.ts';
+import { fileText, placeText } from './positionText.ts';
 
 /** The worst write downtime and lost writes. */
 export function worstCostsOf({ findings }: Pick<SearchSummary, 'findings'>): string[] {
@@ -68,7 +62,7 @@ function causeText({
   repairs = [],
   suspect,
   downtimeCause,
-  outageCause,
+  harmReason,
   seeksCause,
 }: Diagnosis & Partial<FailureAdvice>): string | undefined {
   const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
@@ -81,8 +75,8 @@ function causeText({
   if (shown !== '') return isShown ? shown : `${shown}. Not confirmed by a replay: ${remaining.join('; ')}`;
   if (downtimeCause !== null && isShown)
     return `for ${durationCell(downtimeCause.ms)} of the downtime, ${partCauseText(downtimeCause)}`;
-  if (!isShown) return `None was confirmed by a replay. ${suspicion}`;
-  if (outageCause !== undefined) return outageCause;
+  if (!isShown) return `${harmReason ?? 'None was confirmed by a replay'}. ${suspicion}`;
+  if (harmReason !== undefined) return harmReason;
   return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
 }
 
@@ -113,7 +107,8 @@ function fixText(
   const editOf = ({ text, steps = [], isByHand, alternatives }: FailureAdvice['repairs'][number]) =>
     alternativesLead(alternatives) + repairSentence({ text: `${text}${isByHand ? ', by hand' : ''}`, steps });
   const general = new Set(repairs.flatMap(({ generalFix }) => generalFix?.replace(/\.?$/, '.') ?? []));
-  const firstWithGeneralFix = repairs.find(({ generalFix }) => generalFix !== undefined);
+  for (const { text } of repairs) general.delete(`${text}.`);
+  const firstWithGeneralFix = general.size > 0 && repairs.find(({ generalFix }) => generalFix !== undefined);
   const isForOthers = untried !== '' && remaining.length > 0 && repairs.every(({ cause }) => cause === null);
   return [
     ...(isForOthers ? [untried.trim(), 'For other errors:'] : []),
@@ -147,11 +142,16 @@ export async function diagnosisTexts(
   };
 }
 
-/** Pairs of a label and its text. The fix gives the line, unless the cause or the headline does. */
-export function knownAdviceRows({ cause, fix, replay, at, application }: KnownFailure): [string, string][] {
+/** The fix gives the line, unless the cause or the headline does. */
+export function causeAndFixOfFailure({
+  cause,
+  fix = '',
+  replay,
+  at,
+  application,
+}: KnownFailure): CauseAndFix {
   const place = at && !cause && !application ? placeText(at) : '';
-  const rows = { Cause: cause, Fix: fix?.replace(/(?=\.(?: |$))/, () => place), Replay: replay };
-  return Object.entries(rows).flatMap(([label, text]) => (text ? [[label, text]] : []));
+  return { cause, fixes: [{ text: fix.replace(/(?=\.(?: |$))/, () => place) }], replay };
 }
 
 /** The advice on the known failure of the headline. Advice on any other begins with that failure. */
@@ -162,34 +162,27 @@ export function knownAdviceLines(
   }: { readonly verdict?: Verdict | null; readonly knownFailures?: readonly KnownFailure[] },
   isVerbose = false,
 ): string[] {
-  const blocks = knownFailures.flatMap((each, index) => {
-    const rows = knownAdviceRows(each);
-    if (index === 0 && (verdict === 'WARN' || each.required)) return rows.length > 0 ? [rows] : [];
-    return each.cause || each.replay ? [[['Finding', each.text] as const, ...rows]] : [];
+  const blocks = knownFailures.map((each, index): CauseAndFix => {
+    const advice = causeAndFixOfFailure(each);
+    if (index === 0 && (verdict === 'WARN' || each.required)) return advice;
+    return each.cause || each.replay || (isVerbose && each.fix) ? { finding: each.text, ...advice } : {};
   });
   return blocks
+    .map(causeAndFixLines)
+    .filter(({ length }) => length > 0)
     .slice(0, isVerbose ? undefined : 1)
-    .flat()
-    .flatMap(([label, text]) =>
-      label === 'Replay' ? label.padEnd(LABEL_WIDTH) + text : labelledText(label, text),
-    );
+    .flat();
 }
 
-/** Pairs of a label and its text. */
-export function adviceRows(advice: FailureAdvice, placementFix?: string): (readonly [string, string])[] {
-  const [cause, cost] = [causeText(advice), costText(advice)];
-  return [
-    ...(cause === undefined ? [] : [['Cause', asSentence(cause)] as const]),
-    ['Fix', fixText(advice, placementFix)],
-    ...(cost === '' ? [] : [['Cost', cost] as const]),
-    ...(advice.version ? [['Version', versionText(advice.version)] as const] : []),
-  ];
+export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFix?: string): CauseAndFix {
+  if (advice === undefined) return {};
+  return {
+    cause: causeText(advice),
+    fixes: [{ text: fixText(advice, placementFix) }],
+    cost: costText(advice),
+    version: advice.version ? versionText(advice.version) : undefined,
+  };
 }
-
-export const adviceLines = (advice: FailureAdvice | undefined, placementFix?: string): string[] =>
-  advice === undefined
-    ? []
-    : adviceRows(advice, placementFix).flatMap(([label, text]) => labelledText(label, text));
 
 export function adviceJson({
   repairs,
