@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainRun } from '../../src/analysis/explain/explain.ts';
 import { decisiveSteps } from '../../src/analysis/explain/ranking.ts';
-import { downtimeReasonOfRun } from '../../src/analysis/verdict/downtimeReason.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { largestPartOfRun } from '../../src/simulation/conditions/breakdown.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 
@@ -47,20 +47,15 @@ const withLines =
 /** A subscriber keeps a connection on which it awaits a reply, so it needs the timeout too. */
 const subscribing = ({ client }) => ({ client: { ...client, subscribe: true, timeout: '1s' } });
 
-/** By the words of the report. Each removes its own cause, and hides no other: a further replica does not help a client on the wrong master. */
+/** By the largest part of the downtime, or the words of the report. Each removes its own cause, and hides no other: a further replica does not help a client on the wrong master. */
 const REMOVALS = {
-  'detection, with': ({ downAfterMs }) => ({ downAfterMs: downAfterMs / 4 }),
-  'a failed attempt': ({ timeoutMs }) => ({ timeoutMs: timeoutMs / 4 }),
-  'TILT mode': ({ timeline }) => ({ timeline: timeline.filter(({ pause }) => pause === undefined) }),
-  'no failover, so': () => ({ downAfterMs: 1000 }),
-  'staying on the replaced master': subscribing,
-  'reaching the new master': () => ({ client: { timeout: '1s' } }),
-  'waiting for a replica': ({ replicas, lines }) => ({
-    replicas: replicas + 1,
-    lines: [...lines, 'repl-diskless-sync-delay 0'],
-  }),
-  'WAIT lacking': ({ replicas }) => ({ replicas: replicas + 1 }),
-  'loading its data': () => ({ extra: {} }),
+  'part detection': ({ downAfterMs }) => ({ downAfterMs: downAfterMs / 8 }),
+  'part retry': ({ timeoutMs }) => ({ timeoutMs: timeoutMs / 4 }),
+  'part tilt': ({ timeline }) => ({ timeline: timeline.filter(({ pause }) => pause === undefined) }),
+  'part stale-client': subscribing,
+  'part sync-delay': withLines('repl-diskless-sync-delay 0'),
+  'part too-few-replicas': ({ replicas }) => ({ replicas: replicas + 1 }),
+  'part loading': () => ({ extra: {} }),
   'was partitioned from': withLines(...FENCE),
   'old master accepted them': subscribing,
   'was down then': () => ({ extra: { wait: 1 } }),
@@ -79,7 +74,7 @@ const reasonOf = (kind) => (run, seed) => {
 const FIGURES = {
   downtime: {
     of: (document) => writeDowntimeOf(document).ms,
-    reason: (run, seed) => downtimeReasonOfRun(run, seed)[0],
+    reason: (run, seed) => `part ${largestPartOfRun(run, seed).condition}`,
   },
   'lost writes': { of: ({ clients }) => clients[0].lost.count, reason: reasonOf('lost-writes') },
   'lost keys': { of: ({ final }) => Math.max(0, 5000 - final[0].keys), reason: reasonOf('lost-dataset') },

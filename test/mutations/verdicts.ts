@@ -47,6 +47,8 @@ export const errorsOfCheck = (path: string) =>
 /** Lines wrap anywhere in a long path, and the commands end their sentences differently. */
 const squeezed = (text: string) => text.replace(/[\s.]/g, '').toLowerCase();
 
+const CAUSE_AND_FIX = /^Cause .*?^Fix .*?\n(?! )/ms;
+
 /** The lines and fixes that `test`, `run` and `explain` give for the cause, and the errors and warnings of `check`. */
 export async function adviceOf(path: string) {
   const read = async (pattern: RegExp, ...args: string[]) => {
@@ -57,9 +59,9 @@ export async function adviceOf(path: string) {
     };
   };
   return {
-    test: await read(/^Cause .*?^Fix .*?\n(?! )/ms, 'test', path),
-    run: await read(/\bFix\s+\(.*?\n(?=\n| +Caution)/s, 'run', path),
-    explain: await read(/(?:Cause:|Likely\s+cause).*?\n\n/ms, 'explain', path),
+    test: await read(CAUSE_AND_FIX, 'test', path),
+    run: await read(CAUSE_AND_FIX, 'run', path),
+    explain: await read(CAUSE_AND_FIX, 'explain', path),
     findings: findingsOf(path)
       .filter(({ severity }) => severity !== 'note')
       .map((each) => ({

@@ -150,7 +150,10 @@ function* promotionFixes({ document, prepared }: Replay, atMs: number): Generato
   const failovers = [...sides.values()].map(([sentinel]) =>
     command(sentinel!, `SENTINEL FAILOVER ${group.name}`),
   );
-  for (const failover of failovers) yield fixOf('promotion', atMs, [failover]);
+  // Without a quorum, a Sentinel asks for INFO every 10 s, but promotes only on one that is at most 5 s old.
+  for (const tryMs of [atMs, atMs + 5000])
+    for (const { text, faultsAt } of failovers)
+      yield fixOf('promotion', tryMs, [{ text: `${text} (again, if it answers NOGOODSLAVE)`, faultsAt }]);
   for (const replica of unpromotableOf(document, deployment).filter((node) => replicas.includes(node)))
     yield fixOf('promotion', atMs, [command(replica, 'CONFIG SET replica-priority 100')]);
   const isCycle = !document.final.some((view) => 'role' in view && view.role === 'master');

@@ -1,0 +1,96 @@
+/** The Cause and the fixes of one run. */
+import { expect, test } from 'vitest';
+import { bestFixOf } from '../../../src/analysis/repair/adviseOnRun.ts';
+import { diagnosisOf } from '../../support/diagnosis.ts';
+
+const diagnose = (faults, changes = '', ...more) =>
+  diagnosisOf([
+    'examples/basic',
+    ...faults.flatMap((each) => ['--fault', each]),
+    ...(changes.match(/\S+/g) ?? []).flatMap((each) => ['--change', each]),
+    ...more,
+  ]);
+
+function adviceOn(...args) {
+  const advice = diagnose(...args).advice();
+  const optionsOf = (kind) => bestFixOf(advice, kind)?.options.filter((each) => !each.startsWith('--'));
+  return {
+    harm: advice.harm?.figure,
+    cause: advice.cause?.text,
+    fix: optionsOf('lasting'),
+    now: optionsOf('immediate'),
+  };
+}
+
+test('an ordinary failover names its setting and line, and gets a fix only if it misses a threshold', () => {
+  expect(adviceOn(['crash @master'])).toEqual({
+    harm: 'downtimeMs',
+    cause: expect.stringMatching(/down-after-milliseconds 5000 \(.*conf:\d+\)/),
+  });
+  expect(adviceOn(['crash @master'], '', '--require', 'downtime within 5s').fix).toEqual([
+    'down-after-milliseconds=3000',
+  ]);
+});
+
+test('a quorum that rightly prevents a failover is no harm', () => {
+  expect(adviceOn(['partition sentinel-3 for 20s'])).toEqual({});
+});
+
+test('a fix keeps min-replicas-to-write if another setting helps', () => {
+  expect(adviceOn(['restart redis-1']).fix).toEqual(['repl-diskless-sync-delay=0']);
+});
+
+test('a long resync is the cause, and not the brief fault before it', () => {
+  expect(adviceOn(['crash redis-1 for 5s'], 'maxmemory=8gb data=1gb replicas=1').cause).toMatch(
+    /^min-replicas-to-write 1.*full resync/,
+  );
+});
+
+test('a change that uncovers the next obstacle comes with a second one', () => {
+  expect(adviceOn(['down host-2 for 150s', 'shutdown redis-1 at 20s for 1m'], 'quorum=3')).toMatchObject({
+    fix: ['quorum=2', 'replicas=3'],
+    now: [expect.stringMatching(/^start redis-1 /)],
+  });
+});
+
+test('an outage outranks a small loss, its fix holds for the next master, and its action needs no dead host', () => {
+  expect(
+    adviceOn(['down host-1 at 5s for 2m'], 'sentinels=2 quorum=2 replicas=1 min-replicas-to-write=0'),
+  ).toMatchObject({
+    harm: 'downtimeMs',
+    fix: ['sentinels=3', 'quorum=2'],
+    now: [expect.stringContaining('sentinel-2, SENTINEL, FAILOVER')],
+  });
+});
+
+test('a stranded replica has its own cause and action', () => {
+  expect(adviceOn(['add-node redis-4 at 10s', 'crash @master at 11s'], 'replicas=3')).toMatchObject({
+    harm: 'unsyncedReplicas',
+    cause: expect.stringContaining('redis-4 still follows redis-1'),
+    now: [expect.stringContaining('redis-4, REPLICAOF')],
+  });
+});
+
+test('a full resync after a restart names the AOF', () => {
+  expect(adviceOn(['restart redis-2'])).toMatchObject({
+    harm: 'fullResyncs',
+    cause: expect.stringContaining('its AOF'),
+  });
+});
+
+test('a client with a fixed address is told to ask the Sentinels', () => {
+  const advice = diagnosisOf(['examples/scenarios/partition.yaml']).advice();
+  expect(advice.breakdown.parts[0].condition).toBe('fixed-address');
+  expect(bestFixOf(advice, 'lasting')).toMatchObject({
+    client: 'pinned',
+    text: expect.stringContaining('ask the Sentinels'),
+  });
+});
+
+test.each([5.5, 5.6, 5.7, 5.8])(
+  'a quorum that was reached is not the obstacle after a pause of %f s',
+  (seconds) => {
+    const { noFailover } = diagnose([`pause @master for ${seconds}s`]);
+    expect(noFailover.map(({ because }) => because).join()).not.toMatch(/only [2-9] of the 2/);
+  },
+);

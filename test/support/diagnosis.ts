@@ -1,0 +1,15 @@
+/** What `run` and `explain` find out about a run, as data. Each function takes the arguments of `run`. */
+import { diagnoseRun } from '../../src/analysis/repair/diagnoseRun.ts';
+import { prepareRun } from '../../src/commands/run/prepareRun.ts';
+import { withFurtherChanges } from '../../src/input/load/furtherChanges.ts';
+import { parseArguments } from '../../src/main.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
+
+export const preparedRunOf = (args) => prepareRun(parseArguments(['run', ...args])).prepared;
+
+export function diagnosisOf(args) {
+  const request = parseArguments(['run', ...args]);
+  const { prepared } = prepareRun(request);
+  const reload = (change) => prepareRun(withFurtherChanges(request, change)).prepared;
+  return diagnoseRun(prepared, simulate(prepared, request.seed), reload);
+}
