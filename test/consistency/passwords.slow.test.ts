@@ -1,11 +1,12 @@
 /** With passwords under generated names and in generated syntax, no output has one, and a saved run replays like its original. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioText } from '../../src/commands/lab/filesBundle.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
+import { unpacked } from '../cli/everyOutput.ts';
 import { composeProject } from '../platforms/runtime/clusters.ts';
 import { runCli } from '../support/cli.ts';
 import { writeFiles } from '../support/inputFiles.ts';
@@ -132,3 +133,29 @@ test.each(shareOf(cases, 12))('%s with %s', async (place, text, name) => {
   const eventsIn = (folder) => simulate(prepare(join(folder, 's.yaml')), 1).document.events;
   expect(eventsIn(writeFiles({ 's.yaml': saved }))).toEqual(eventsIn(cwd));
 });
+
+test.each(shareOf(['walnut', 'WALNUT', 'walnut-quince'], 12))(
+  'no page or saved rollout has %s',
+  async (word) => {
+    const version = (password) =>
+      project(
+        { command: ['sh', '-c', `A_SECRET_USER=quince; echo "$DB_PASSWORD $$A_SECRET_USER" > f${START}`] },
+        { '.env': `COMPOSE_PROJECT_NAME=shop\nDB_PASSWORD=${password}` },
+      );
+    const cwd = version(word);
+    for (const args of [
+      ['test', '.', '--baseline', version('Walnuts'), '--runs', '1', '--workers', '1', '--out', 'found'],
+      ['lab', 's.yaml', '--export', 'found/lab.html'],
+    ]) {
+      const { out, err } = await runCli(args, { cwd });
+      expect(err).toContain('text of your scripts');
+      expect((out + err).match(LEAK)?.[0]).toBeUndefined();
+    }
+    const names = readdirSync(join(cwd, 'found'));
+    expect(names.join()).toMatch(/rollout\.yaml/);
+    for (const name of names) {
+      const text = readFileSync(join(cwd, 'found', name), 'utf8');
+      expect([text, ...unpacked(text)].join().match(/walnut|quince/i)?.[0], name).toBeUndefined();
+    }
+  },
+);

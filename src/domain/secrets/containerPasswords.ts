@@ -48,6 +48,11 @@ const isNamedAsPassword = (name: string, value: string, code: string): boolean =
 const isLiteralPassword = (text: string, all: string): boolean =>
   LITERAL.test(text) && offsetsOf(text, all).every((at) => isPasswordPosition(all, at));
 
+/** A stand-in in a path would no longer lead to the file. */
+const isWordOfPath = (text: string, all: string): boolean =>
+  isOrdinary(text) &&
+  new RegExp(String.raw`(?:^|[\s=<>])["']?\.*/[\w./-]*${spellingPattern(text)}`).test(all);
+
 /** The variables and file names that scripts use where a password belongs, such as `KEY` in `redis-cli -a $KEY`. */
 function passwordSourcesIn(code: string): Set<string> {
   const uses = [...code.matchAll(VARIABLE_OR_FILE)];
@@ -111,7 +116,7 @@ export function containerPasswordReplacer(
     ...values.filter(({ name }) => SECRET_NAME.test(name) && !name.includes('/')),
     // Compose may have put a password of `.env` into a command, without its name.
     ...knownPasswords()
-      .filter((text) => !isOrdinary(text) && LITERAL.test(text) && code.includes(text))
+      .filter((text) => LITERAL.test(text) && code.includes(text) && !isWordOfPath(text, all))
       .sort()
       .map((text) => ({ name: EMBEDDED, text })),
   ]

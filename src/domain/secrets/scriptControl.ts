@@ -32,22 +32,28 @@ const INSPECTIONS: readonly RegExp[] = [
   /\b[ef]?grep(?: +-\w+)* +"?\^?\$\{?(\w+)/g,
 ];
 
-/** `/run/secrets/$A`, `$A/file`, `${!A}` and arithmetic. */
+/** `/run/secrets/$A`, `$A/file` and `${!A}`. */
 const REFERENCES: readonly RegExp[] = [
   /[\s=]"?(?:\/[\w.-]+)+\/\$\{?(\w+)/g,
   /[\s=]"?\$\{?(\w+)\}?"?\/(?:[\w.-]{3}|\$)/g,
-  /(?:\$\{!|\$\("?\$\{?|\\\$\$\{?|\b(?:printenv|eval|sleep|cat) "?\$\{?)(\w+)/g,
+  /(?:\$\{!|\$\("?\$\{?|\\\$\$\{?|\b(?:printenv|eval|cat) "?\$\{?)(\w+)/g,
+];
+/** Its slashes are not those of a path. */
+const SED_SUBSTITUTION = /(?<![\w.-])s(?:\/(?:\\.|[^\\/\n])*){2}\//g;
+const ARITHMETIC: readonly RegExp[] = [
   /\b(?<=\(\([\w\s${}*/+<>=-]{0,80})(\w+)/g,
   /\$\{?(\w+)\}?"? +-(?:eq|ne|[lg][te])\b/g,
-  / -(?:eq|ne|[lg][te]) +"?\$\{?(\w+)/g,
+  /(?: -(?:eq|ne|[lg][te])|\bsleep) +"?\$\{?(\w+)/g,
 ];
 
 /** The variables that are matched with a pattern or taken apart. */
 export const inspectedVariablesIn = (code: string): Set<string> => variablesIn(code, INSPECTIONS);
 
-/** The variables that name a file, another variable or a command, or that are used as numbers. */
+export const numericVariablesIn = (code: string): Set<string> => variablesIn(code, ARITHMETIC);
+
+/** The variables that name a file, another variable or a command. */
 export const referringVariablesIn = (code: string, commandNames: string): Set<string> =>
-  variablesIn(code, REFERENCES, commandNames);
+  variablesIn(code.replace(SED_SUBSTITUTION, ''), REFERENCES, commandNames);
 
 function variablesIn(code: string, patterns: readonly RegExp[], commandNames = ''): Set<string> {
   const uses = patterns.flatMap((pattern) => [...code.matchAll(pattern)]);

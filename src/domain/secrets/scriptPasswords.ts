@@ -4,7 +4,12 @@ import { findPasswords } from '../../util/text/findPasswords.ts';
 import { likelyPasswordsIn, rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { mayHavePassword, SECRET_NAME } from '../../util/text/passwordSyntax.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
-import { commandNamesIn, inspectedVariablesIn, referringVariablesIn } from './scriptControl.ts';
+import {
+  commandNamesIn,
+  inspectedVariablesIn,
+  numericVariablesIn,
+  referringVariablesIn,
+} from './scriptControl.ts';
 import { callOf, innerScriptsOf, type OutlinedCommand, outlineOf } from './scriptOutline.ts';
 import { isShellWord } from './unsimulatedArguments.ts';
 
@@ -197,11 +202,13 @@ function isSwitch(value: string, code: string): boolean {
 export function controlValuesIn(scripts: readonly string[], given: readonly Binding[]): Set<string> {
   const code = scripts.join('\n');
   const inspected = inspectedVariablesIn(code);
+  const numeric = numericVariablesIn(code);
   const referring = referringVariablesIn(code, scripts.flatMap(commandNamesIn).join('\n'));
   const bindings = [...scripts.flatMap(bindingsIn), ...given];
   const certain = withSources(bindings.map(([name]) => name).filter(holdsPassword), bindings);
   const steers = ([name, value]: Binding): boolean => {
     if (referring.has(name) && !GENERATED.test(value)) return true;
+    if (numeric.has(name) && /^[\d\s.*/+-]+[smhd]?$/.test(value)) return true;
     if (!inspected.has(name)) return false;
     return certain.has(name) ? isSwitch(value, code) : AMBIGUOUS_NAME.test(name);
   };

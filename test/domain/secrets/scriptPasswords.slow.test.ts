@@ -141,6 +141,9 @@ test.each([
 test.each([
   'REDIS_AUTH=Tulip-Field-71; echo $REDIS_AUTH | tr -d " " > f',
   'DB_PASSWORD_APP_USER=tulipfield; echo a | sed "s/a/b $DB_PASSWORD_APP_USER/g" > f',
+  'DB_PASSWORD=tulip-field7; echo a | sed "s/login $DB_PASSWORD/login x/" > f',
+  'DB_PASSWORD=tulip-field7; echo a | sed "/login/s/x/$DB_PASSWORD/" > f',
+  'DB_PASSWORD=tulip-field7; [ "$DB_PASSWORD" -eq "" ] || true',
   'SECRET_NAME=tulipfield; echo $SECRET_NAME | grep "[^t-z]" > f',
   'DB_PASS_PROD=Tulip-Field-71; case $DB_PASS_PROD in "") exit 1;; esac',
 ])('the password of %s is not stored', (script) =>

@@ -207,7 +207,7 @@ function reportForModule(
       rule: 'setting-without-effect',
     });
   } else if (
-    (!hasModules || !name.includes('.')) &&
+    (!hasModules || !line.words[0]!.text.includes('.')) &&
     !reportIfUnknown(line, BAD_DIRECTIVE, version, problems)
   ) {
     addError(
