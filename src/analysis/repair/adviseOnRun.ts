@@ -47,7 +47,7 @@ export function bestFixOf(
 }
 
 /** What the run shows without a search. */
-function observe(run: Replay, missed: readonly FigureName[]): RunAdvice {
+export function observe(run: Replay, missed: readonly FigureName[]): RunAdvice {
   const [harm, ...others] = harmsOf(run, missed);
   const reason = harm && harmReasonOf(harm.figure, run);
   const text = joinSentences([minorityFailoverReason(run), reason]);

@@ -1,6 +1,7 @@
 /** The first paragraph of a run report: the verdict, what happened, and what qualifies that result. */
 
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import { harmText } from '../../analysis/repair/harmText.ts';
 import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
 import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
@@ -26,7 +27,6 @@ import type { Paint } from '../../util/text/terminalColours.ts';
 import { asSentence } from '../causeAndFix.ts';
 import { headlineOf, knownFailureTexts } from '../screen.ts';
 import { podFailureText } from './cornerTexts.ts';
-import { harmText } from './harmText.ts';
 import { fixText, hasFailed, isFixText, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -159,7 +159,7 @@ export function asideTexts(document: RunDocument, context: ReportContext): strin
 /** What the run has cost, and what became of the master. */
 function resultTexts(document: RunDocument, context: ReportContext, outcome: MasterOutcome): string[] {
   const [test, another] = context.tests;
-  const harm = harmText(document, context);
+  const harm = harmText(document, context.datasetKeys ?? 0, context.advice?.().harm);
   if (harm === null || another !== undefined) return [outcome.text];
   if (test === undefined) return [asSentence(harm), outcome.text];
   if (hasFailed(test) || test.tookMs === null) return [outcome.text, asSentence(harm)];

@@ -1,6 +1,5 @@
 /** The sentence of a headline that gives the write downtime and the loss. */
 
-import { LOSS_FIGURES } from '../../analysis/explain/fixes/figures.ts';
 import { lostKeysOf } from '../../domain/metrics/lostDataset.ts';
 import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
@@ -13,7 +12,8 @@ import {
 } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { asLowerBound, formatBytes, formatDowntime, pluralize } from '../../util/text/format.ts';
-import type { ReportContext } from './reportContext.ts';
+import { LOSS_FIGURES } from '../explain/fixes/figures.ts';
+import type { Harm } from '../explain/fixes/harms.ts';
 
 function downtimeClause(document: RunDocument, { ms, isOpen, client }: WriteDowntime): string {
   const writers = applicationClientsOf(document).filter(isWriter);
@@ -46,14 +46,18 @@ function lossClause(document: RunDocument, datasetKeys: number, hasDowntime: boo
 }
 
 /** A clause with the graver harm first. Null if no client writes. */
-export function harmText(document: RunDocument, { datasetKeys = 0, advice }: ReportContext): string | null {
+export function harmText(
+  document: RunDocument,
+  datasetKeys: number,
+  gravest: Harm | undefined,
+): string | null {
   const downtime = writeDowntimeOf(document);
   if (downtime === null) return null;
   const clauses = [
     downtimeClause(document, downtime),
     lossClause(document, datasetKeys, downtime.ms > 0 && !downtime.isOpen),
   ];
-  const figure = advice?.().harm?.figure;
+  const figure = gravest?.figure;
   if (figure !== undefined && figure !== 'strandedWrites' && LOSS_FIGURES.includes(figure)) clauses.reverse();
   return clauses.filter((each) => each !== null).join(', and ');
 }
