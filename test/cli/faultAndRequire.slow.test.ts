@@ -159,7 +159,7 @@ test('test shows the outage that fails the check, and its cause', async () => {
   const faults = '--fault "crash @master for 30s" --fault "crash redis-1,redis-2,redis-3 at 70s"';
   const text = flat(await cli(`test example:basic ${faults} --fault "crash @sentinels at 60s" --runs 1`));
   expect(text).toMatch(/effect No failover .* Between 70\.0+ s and the end of the run/);
-  expect(text).toContain('Cause Every Redis server of mymaster is down');
+  expect(text).toContain('Cause redis-3 is down (crash at 70.0 s). No Sentinel runs');
 });
 
 test('run gives the figure of a threshold that has a separate run', async () => {

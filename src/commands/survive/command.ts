@@ -97,7 +97,9 @@ export async function runSurvive(
   try {
     const options = { seed, runs, isAdaptive, workers, stop: interrupted, progress };
     const { stages, operations, ...judged } = await judgeSurvival(prepared, requested, options);
-    const [failed] = judged.knownFailures.some(isOperationFailure) ? failedOperationsOf(operations) : [];
+    // Advice on a second failure would leave a short report no room for its table.
+    const printed = judged.knownFailures.slice(0, request.verbose ? undefined : 1);
+    const [failed] = printed.some(isOperationFailure) ? failedOperationsOf(operations) : [];
     const advice = failed && (await interruptibly(() => adviseOnOperations(prepared, operations, seed)));
     const knownFailures = await explainFailures(judged.knownFailures, {
       operation: advice && { ...advice, state: failed.failure!.state, replay: null },

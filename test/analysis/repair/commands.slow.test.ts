@@ -152,3 +152,9 @@ test('run and explain do not advise an AOF that is on', async () => {
     expect(text).not.toMatch(/set appendonly/i);
   }
 });
+
+test('a shorter sync delay is preferred to turning min-replicas-to-write off', async () => {
+  const flags = ['--fault', 'kill @master for 1s', '--require', 'downtime <= 5s', '--runs', '2'];
+  const { repairs } = await adviceOn('example:basic', '--change', 'min-replicas-to-write=1', ...flags);
+  expect(repairs.map(({ fix }) => fix)).toEqual(['Set repl-diskless-sync-delay 0 on every server']);
+});

@@ -8,6 +8,7 @@ import { type Survival, surviveSingleFailures } from '../../../src/commands/surv
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { lazy } from '../../../src/util/memoize.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
+import { editedExample } from '../../support/editedExample.ts';
 import { surviveOptions } from '../../support/judging.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -121,4 +122,12 @@ test('ioredis with default options: a paused master is fatal, and a lost quorum 
   expect(text).toMatch(/^FAIL .*\n +Automatic recovery can mean 1\d min of write downtime/);
   expect(text).toContain('ioredis 6.2, default options');
   expect(text).toMatch(/and \d+ more rows \(--verbose\)/);
+});
+
+test('a fatal single failure has its Cause and Fix above the table', async () => {
+  const folder = editedExample('basic', (text) => text.replace('6379 2', '6379 3'));
+  const survival = await survivalOf(folder, { runs: 1 });
+  const text = surviveText([survival], { next: '', maxLines: 30 }, createPaint(false));
+  expect(text).toMatch(/\nCause +No leader.*\nFix +Set the quorum to 2.*Single failure/s);
+  expect(text).not.toContain('Improve');
 });

@@ -208,3 +208,62 @@ test('a baseline that does not start gives no PASS, and does not fail the job', 
   expect(status).toBe(0);
   expect(out).toMatch(/^WARN {2}Nothing was compared/);
 });
+
+test('a new probe is the cause of a longer downtime', async () => {
+  const probe = `livenessProbe:
+            exec:
+              command: [sh, -c, "redis-cli info replication | grep -Eq 'role:master|master_link_status:up'"]
+            initialDelaySeconds: 40
+            periodSeconds: 1
+          readinessProbe:`;
+  const change = editedExample('kubernetes', (text) => text.replace('readinessProbe:', probe));
+  const { differences } = await comparisonOf(
+    change,
+    'examples/kubernetes',
+    '--fault',
+    'kill @master for 2s',
+    '--runs',
+    '1',
+  );
+  expect(differences[0].cause).toMatch(/livenessProbe.*redis\.yaml:93.*\(baseline: /);
+});
+
+test('leads with a lower memory limit, and not with a rollout that is as slow without it', async () => {
+  const [change, baseline] = ['512m', '3g'].map((limit) => {
+    const server = (index) => ({
+      image: 'redis:7.4.1',
+      command: `redis-server --appendonly yes --maxmemory 1gb ${index === 1 ? '' : '--replicaof 10.5.0.11 6379'}`,
+      mem_limit: limit,
+      volumes: [`./data-${index}:/data`],
+    });
+    const sentinel = (index) => ({
+      image: 'redis:7.4.1',
+      command: 'redis-sentinel /data/sentinel.conf',
+      volumes: [`./node-${index}:/data`],
+    });
+    const services = [1, 2, 3, 4, 5, 6].map((index) => [
+      `node-${index}`,
+      {
+        ...(index <= 3 ? server : sentinel)(index),
+        restart: 'always',
+        networks: { default: { ipv4_address: `10.5.0.1${index}` } },
+      },
+    ]);
+    const networks = { default: { ipam: { config: [{ subnet: '10.5.0.0/24' }] } } };
+    const config =
+      'sentinel monitor m 10.5.0.11 6379 2\nsentinel down-after-milliseconds m 5000\nsentinel failover-timeout m 10000\n';
+    return writeFiles({
+      'compose.yaml': JSON.stringify({ services: Object.fromEntries(services), networks }, null, 2),
+      ...Object.fromEntries([4, 5, 6].map((index) => [`node-${index}/sentinel.conf`, config])),
+    });
+  });
+  const { differences } = await comparisonOf(change, baseline, '--runs', '1');
+  expect(differences[0]).toMatchObject({ label: 'memory-limit', fix: expect.stringContaining('Raise') });
+  expect(differences).toContainEqual(
+    expect.objectContaining({
+      label: 'survives-rollout',
+      status: 'still-fails',
+      cause: expect.stringContaining('replica'),
+    }),
+  );
+});

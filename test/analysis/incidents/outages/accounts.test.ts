@@ -177,3 +177,17 @@ test('a replica under a second name is no second cluster', () => {
   expect(findings[0].causes).toEqual(['replica-monitored']);
   expect(findings[0].toChange[0]).toContain('SENTINEL REMOVE copy');
 });
+
+test('a restart from an AOF is the reason for a full resync', () => {
+  const replica = [
+    'DB loaded from append only file: 0.001 seconds',
+    'Connecting to MASTER 10.0.0.1:6379',
+    'Partial resynchronization not possible (no cached master)',
+    `Full resync from master: ${'a'.repeat(40)}:100`,
+    'MASTER <-> REPLICA sync: Finished with success',
+  ];
+  const log = [...replica.slice(1), 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', ...replica]
+    .map((text, index) => `1:S 01 Jan 2024 10:00:0${index}.000 * ${text}\n`)
+    .join('');
+  expect(explainPastes({ 'r2.log': log }).findings.map(textOf).join()).toContain('restarted from its AOF');
+});
