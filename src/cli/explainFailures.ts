@@ -1,7 +1,7 @@
 /** Gives the known failures of `test` and `survive` their cause, fix and replay. */
 
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
-import { testedLibraryFailures } from '../analysis/verdict/clientFailures.ts';
+import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
 import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
 import type { JudgedTest, TestSetup } from '../analysis/verdict/testDeployment.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
@@ -28,7 +28,7 @@ async function adviceOn(
     return { cause: `${cause} In the end, ${state}.`, fix, ...(at && { at }), ...(replay && { replay }) };
   }
   if (failure.source !== 'library' || libraries === undefined) return {};
-  const own = libraries.tests.find((each) => testedLibraryFailures([each])[0]?.text === failure.text);
+  const own = libraries.tests.find((each) => isResultBehind(failure, each));
   return own ? diagnosisTexts(own.base, own.test, libraries.setup) : {};
 }
 

@@ -65,6 +65,9 @@ export interface OwnLibraryResult {
 export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): KnownFailure[] =>
   tested.flatMap(({ application, failure }) => (failure ? libraryFailure(application, failure) : []));
 
+export const isResultBehind = ({ text }: KnownFailure, result: OwnLibraryResult): boolean =>
+  testedLibraryFailures([result])[0]?.text === text;
+
 /** The libraries that do not follow a failover promptly, each with its worst fault. */
 export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
   (all?.forecasts ?? []).flatMap((each) =>

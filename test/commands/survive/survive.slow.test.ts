@@ -116,7 +116,7 @@ test('ioredis with default options: a paused master is fatal, and a lost quorum 
   expect(fatalOf(survival)).toEqual(expect.arrayContaining(fatalOf(generic)));
   expect(survival.lines[0]).toMatchObject({
     what: ['the master (paused)'],
-    why: expect.stringContaining('client library'),
+    why: expect.stringContaining('app still waits for redis-master, which is paused'),
   });
   const text = surviveText([survival], { next: 'sentinelsim test .', maxLines: 12 }, createPaint(false));
   expect(text).toMatch(/^FAIL .*\n +Automatic recovery can mean 1\d min of write downtime/);

@@ -11,6 +11,7 @@ import { expectScreen } from '../../cli/savedOutput.ts';
 import { parseOutput, runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { shareOf } from '../../support/share.ts';
 import { soundProject } from '../../support/soundProject.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -209,7 +210,7 @@ test('a baseline that does not start gives no PASS, and does not fail the job', 
   expect(out).toMatch(/^WARN {2}Nothing was compared/);
 });
 
-test('a new probe is the cause of a longer downtime', async () => {
+test.each(shareOf(['kill @master for 2s'], 4))('a new probe is the cause under %s', async (fault) => {
   const probe = `livenessProbe:
             exec:
               command: [sh, -c, "redis-cli info replication | grep -Eq 'role:master|master_link_status:up'"]
@@ -217,14 +218,7 @@ test('a new probe is the cause of a longer downtime', async () => {
             periodSeconds: 1
           readinessProbe:`;
   const change = editedExample('kubernetes', (text) => text.replace('readinessProbe:', probe));
-  const { differences } = await comparisonOf(
-    change,
-    'examples/kubernetes',
-    '--fault',
-    'kill @master for 2s',
-    '--runs',
-    '1',
-  );
+  const { differences } = await comparisonOf(change, 'examples/kubernetes', '--fault', fault, '--runs', '1');
   expect(differences[0].cause).toMatch(/livenessProbe.*redis\.yaml:93.*\(baseline: /);
 });
 
