@@ -63,7 +63,7 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
   async (other) => {
     const path = withDefects(other, 'no masterauth on the first master');
     expect(await textOf('run', path)).toMatch(
-      /Likely cause: redis-0 has no masterauth\. Fix \(\S+redis-0\/redis.conf:\d+\)/,
+      /Cause redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
     );
   },
 );
@@ -80,7 +80,7 @@ test('lost data is not blamed on a server that was never the master', async () =
     'crash redis-2 for 20s',
   );
   expect(text).toContain('appendfsync always');
-  expect(text).not.toContain('Likely cause');
+  expect(text).not.toContain('no AOF');
 });
 
 test('the fix for Helm values replaces a line that would override a new one', async () => {
@@ -100,7 +100,7 @@ test('a fix that names the nodes of one master also refers to the others', async
 
 test('run does not take a server without free connections for unreachable', async () => {
   const path = withDefects('maxclients below the connections of Sentinels and replicas');
-  expect(await textOf('run', path)).toMatch(/maxclients of redis-0 is below the 8 .* Remove maxclients/);
+  expect(await textOf('run', path)).toMatch(/maxclients of redis-0 is below the 8 .* Remove maxclients/i);
 });
 
 test('no repair lets the Sentinels log in as the default user', () => {

@@ -42,7 +42,7 @@ test('run and test show the downtime of each client', async () => {
   const scenario = { deployment: 'example:basic', clients, timeline: [{ at: '0s', kill: 'redis-1' }] };
   const path = `${writeFiles({ 'three.yaml': JSON.stringify(scenario) })}/three.yaml`;
   for (const command of ['run', 'test']) {
-    const [, row] = /Write downtime (.*?) Lost writes/.exec(await screenOf(command, path));
+    const [, row] = /Write downtime (.*?) (?:Lost writes|Downtime)/.exec(await screenOf(command, path));
     for (const { name } of clients) expect(row).toContain(name);
   }
 });
@@ -52,13 +52,13 @@ test('the likely cause of lost data names the server that restarted', async () =
     (each) => ['--fault', each],
   );
   const screen = await screenOf('run', 'example:basic', '--change', 'appendonly=no', ...faults);
-  expect(screen).toMatch(/Likely cause: redis-3 has no AOF/);
+  expect(screen).toMatch(/Cause redis-3 has no AOF/);
 });
 
 test('run says where the time goes if a limit on the downtime is missed', async () => {
   const flags = ['--fault', 'partition @master for 40s', '--require', 'downtime within 3s'];
   expect(await screenOf('run', 'example:basic', ...flags)).toMatch(
-    /Longest part of the downtime: detection.* lower down-after/,
+    /Cause .*down-after-milliseconds 5000.* Fix Lower down-after/,
   );
 });
 
@@ -108,7 +108,7 @@ test.each([
   ['pause @master', 'redis-1 still down or paused at the end'],
   ['partition @master', '2 masters at the end'],
 ])('run does not say "in sync" after a lasting %s', async (fault, end) => {
-  expect(await screenOf('run', 'example:basic', '--fault', fault)).toContain(`resync; ${end}`);
+  expect(await screenOf('run', 'example:basic', '--fault', fault, '--verbose')).toContain(`resync; ${end}`);
 });
 
 test.each([

@@ -61,7 +61,7 @@ test('run shows the fault that its only threshold names', async () => {
 test('explain says where a figure comes from', async () => {
   const question = `explain ${CRASH} --require "lostWrites atMost 0" --require "downtime within 3s"`;
   expect((await cli(question)).out).toMatch(
-    /^✗ "downtime within 3s" is not met.*\n.*down-after-milliseconds/,
+    /^✗ "downtime within 3s" is not met.*\n.*\n?.*down-after-milliseconds/,
   );
   expect(JSON.parse((await cli(`${question} --json`)).out).thresholds).toMatchObject([
     { text: 'lostWrites atMost 0', status: 'passed', observed: '0' },

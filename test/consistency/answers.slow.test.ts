@@ -106,7 +106,7 @@ async function compareAnswers(settings, { kind, target, forSec }, threshold, see
   expect(document.expectations[0].held, 'lab').toBe(isMet);
   const downtimeText = `${summary.writesResumed ? '' : 'over '}${formatDowntime(figures.downtime)}`;
 
-  const single = await cli('run', ...flags);
+  const single = await cli('run', ...flags, '--verbose');
   expect(rowOf(single.out, 'Write downtime')[0].split(' (')[0], 'run').toMatch(
     figures.downtime === 0 ? /^no(ne| gap)/ : new RegExp(`^${downtimeText}`),
   );

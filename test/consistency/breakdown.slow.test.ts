@@ -28,8 +28,7 @@ const basic = (fault, ...changes) => [
 function expectExplained(paths) {
   const parts = paths.flatMap((path) => partsOf(prepare(path, { sentinelsOptional: true })));
   const otherMs = sum(parts.filter(({ condition }) => condition === 'other'));
-  if (process.env.SHARE === 'all')
-    console.log(`${paths.length} inputs: ${otherMs} of ${sum(parts)} ms are unexplained`);
+
   expect(otherMs / sum(parts)).toBeLessThan(0.05);
 }
 

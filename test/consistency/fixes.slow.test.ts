@@ -33,6 +33,8 @@ function figuresOf({ clients }) {
   };
 }
 
+const secondsOf = (text: string) => Number.parseFloat(text) * (text.endsWith('min') ? 60 : 1);
+
 /** Follows the printed words alone. */
 function argsWithFix(incident: Incident, printed: string): string[] {
   const options = / Try (--.*)$/.exec(printed)?.[1];
@@ -41,8 +43,19 @@ function argsWithFix(incident: Incident, printed: string): string[] {
   if (printed.startsWith('Let app subscribe')) return argsOf(withEditedClient(incident, { subscribe: true }));
   if (printed.startsWith('Let app use a 1 s reply timeout'))
     return argsOf(withEditedClient(incident, { timeout: '1s' }));
+  const postponed = /^Stop (.*) at (.*?) instead of (.*?), once/.exec(printed);
+  if (postponed !== null) {
+    const [to, from] = postponed.slice(2).map(secondsOf);
+    const move = (each) => ({ ...each, at: to, ...(each.until && { until: each.until + to - from }) });
+    const isMoved = ({ kind, at, targets }) =>
+      kind === 'shutdown' && at === from && targets.every((each) => postponed[1].includes(each));
+    return argsOf({
+      ...incident,
+      faults: incident.faults.map((each) => (isMoved(each) ? move(each) : each)),
+    });
+  }
   const [, nodes, later, earlier] = /^Start (.*) at (.*?) instead of (.*?), so that/.exec(printed)!;
-  const secondsOf = (text: string) => Number.parseFloat(text) * (text.endsWith('min') ? 60 : 1);
+
   const delayed = incident.faults.find(
     ({ kind, targets, until }) =>
       !['pause', 'partition'].includes(kind) &&
@@ -56,8 +69,8 @@ function argsWithFix(incident: Incident, printed: string): string[] {
 }
 
 const fixesOn = (screen: string): string[] =>
-  (screen.match(/^(?:Fix|Now): .*(?:\n {9}[^ …].*)*|^ {6}(?:Fix|Now): .*(?:\n {12}\S.*)*/gm) ?? [])
-    .map((each) => oneLine(each).trim().slice(5))
+  (screen.match(/^(?:Fix|Now) {6}.*(?:\n {9}[^ …].*)*/gm) ?? [])
+    .map((each) => oneLine(each).trim().slice(4))
     // An edit of the files has no options to follow.
     .filter((each) => each.includes('→') && !each.includes('Replayed:'));
 
@@ -77,14 +90,16 @@ function expectEffect(printed: string, before, after): void {
 }
 
 async function expectTrueHeadline(args: readonly string[], screen: string, result): Promise<void> {
-  const headline = oneLine(screen.split('\n  Write downtime ')[0]!);
+  const headline = oneLine(screen.split(/\n +-?[\d.]+ s {2}/)[0]!);
   const { lost, downtime, isOpen } = figuresOf(result);
   const promotions = result.failovers.filter(({ promotedAt }) => promotedAt !== null);
   const masters = result.final.filter(({ role }) => role === 'master');
-  expect(headline).toContain(`Lost writes: ${lost}`);
-  // With several clients, only the row has the downtimes.
-  if (downtime !== 'none' && result.clients.filter((each) => !each.measuresLossOnly).length === 1)
-    expect(headline).toContain(`Write downtime: ${downtime}`);
+  const loss = {
+    0: '(none|no write|keys? w.*|load) (was )?lost|not measured',
+    unknown: 'the loss is unknown',
+  }[lost];
+  expect(headline).toMatch(new RegExp(loss ?? `${lost} acknowledged write`, 'i'));
+  expect(headline).toContain(downtime === 'none' ? 'no downtime' : downtime);
   expect(/No failover/.test(headline), headline).toBe(promotions.length === 0);
   if (/data set is lost/.test(headline)) {
     const [{ lost: loss }] = result.clients;
@@ -109,12 +124,9 @@ test.each(INDEXES)(
     const [ran, explained] = [await outputOf('run', ...args), await outputOf('explain', ...args)];
     await expectTrueHeadline(args, ran, result);
     expect(oneLine(explained)).not.toContain('the run does not show');
-    if (!explained.startsWith('Nothing to explain'))
-      expect(explained.replace(/writes only on the old master \S+ · /, '')).toContain(
-        `Result   ${before.lost === 'unknown' ? '' : `lost writes ${before.lost} · `}write downtime ${before.downtime}`,
-      );
+    expect(explained.split('\n')[0]).toBe(ran.split('\n')[0]);
     const fixes = fixesOn(explained);
-    expect(fixes).toEqual(expect.arrayContaining(fixesOn(ran)));
+    expect(fixes).toEqual(fixesOn(ran));
     for (const printed of fixes) {
       const fixed = argsWithFix(incident, printed);
       expectEffect(printed, before, figuresOf(await resultOf(fixed)));

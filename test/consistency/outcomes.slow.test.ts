@@ -173,6 +173,6 @@ test('the cause of an endless load is the probe that fails, not the one that pas
     timeline: [{ at: '0s', crash: '@master', for: '20s' }],
   });
   expect(flat((await runCli(['explain', file])).out)).toMatch(
-    new RegExp(`^A server never finishes loading.*redis.yaml:${line}\\).*Use a startupProbe`),
+    new RegExp(`Cause A probe fails while.*redis.yaml:${line}\\).*Use a startupProbe`),
   );
 });

@@ -1,9 +1,12 @@
 import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { outputLimitAdvice } from '../../experiment/runner/resyncLoops.ts';
-import type { Evidence } from './evidence.ts';
 
 /** Undefined if the run cannot be repeated with another limit. */
-export function outputLimitFix(run: Evidence['run'], replica: string): string | undefined {
+export function outputLimitFix(
+  run: { readonly scenario: Scenario } | null,
+  replica: string,
+): string | undefined {
   if (!run?.scenario.workload?.loadBytesPerSecond) return undefined;
   const { scenario } = run;
   const roots = replicationRootsOf(scenario.deployment);

@@ -196,7 +196,8 @@ function refusedWritesFinding(
   const length = (until ?? evidence.document.durationMs) - from;
   const texts = outageTextsOf(client);
   const how = writes === null ? texts.none : `had ${pluralize(writes, 'failed write')}`;
-  const staleMs = staleClientMs(evidence.document, [from, from + length]);
+  // A recording of real servers does not show when the new master refused writes.
+  const staleMs = evidence.context.deployment ? staleClientMs(evidence.document, [from, from + length]) : 0;
   // The error itself would point at the replicas.
   const hidden = staleMs > length / 2 && kinds.includes('NOREPLICAS') ? [staleMs] : [];
   return {

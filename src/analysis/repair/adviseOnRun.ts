@@ -1,17 +1,18 @@
 /** The Cause of the gravest harm of one run, and its fixes. */
 
+import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
-import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
 import type { PermanentProblem, TriedFix } from '../explain/explanation.ts';
 import { type FigureName, isSameHarm, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import { FixSearch } from '../explain/fixes/findFixes.ts';
+import { FixSearch, STOPS_WRITES } from '../explain/fixes/findFixes.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import { notSimulated } from '../explain/fixes/fixText.ts';
 import { type Harm, harmsOf, isSerious } from '../explain/fixes/harms.ts';
 import type { Replay } from '../explain/fixes/replay.ts';
-import { harmReasonOf, minorityFailoverReason } from './harmReasons.ts';
+import { outputLimitFix } from '../explain/outputLimitFix.ts';
+import { harmReasonOf, harmRemedyOf, minorityFailoverReason } from './harmReasons.ts';
 import { type RunCause, replayedCause, suspectsOf, versionSuspectsOf } from './runSuspects.ts';
 
 export interface RunAdvice {
@@ -41,9 +42,12 @@ export function bestFixOf(
   { harm, fixes }: Pick<RunAdvice, 'harm' | 'fixes'>,
   kind: 'lasting' | 'immediate',
 ): TriedFix | undefined {
-  return fixes.find(
-    ({ aim, isImmediate = false }) => isImmediate === (kind === 'immediate') && isSameHarm(aim, harm!.figure),
-  );
+  return fixes
+    .filter(({ limit }) => !limit?.startsWith(STOPS_WRITES))
+    .find(
+      ({ aim, isImmediate = false }) =>
+        isImmediate === (kind === 'immediate') && isSameHarm(aim, harm!.figure),
+    );
 }
 
 /** What the run shows without a search. */
@@ -83,14 +87,13 @@ function withDefect(advice: RunAdvice, defect: AdviceInput['defect']): RunAdvice
   return { ...advice, cause: { text, fix: defect.fix.replace(/\.$/, '') }, isDefect: true };
 }
 
-/** A fix that a replay has confirmed replaces an edit that none has. */
 function withFixes(advice: RunAdvice, search: FixSearch): RunAdvice {
   const { harm, cause, isDefect } = advice;
   const found = { ...advice, fixes: search.find(harm!.figure) };
   const best = bestFixOf(found, 'lasting');
-  if (best === undefined) return found;
+  if (best === undefined || isDefect) return found;
   // The reason for a loss tells what happened, and its fix which setting allowed that.
-  const weakness = !isDefect && LOSS_FIGURES.includes(harm!.figure) ? best.cause : undefined;
+  const weakness = LOSS_FIGURES.includes(harm!.figure) ? best.cause : undefined;
   const text = joinSentences([cause?.text, weakness]);
   return text === '' ? found : { ...found, cause: { text } };
 }
@@ -101,19 +104,26 @@ function withReplayedCause(advice: RunAdvice, search: FixSearch, run: Replay, re
   const version = replayedCause(search, versionSuspectsOf(run.prepared), figure);
   // The replayed options of a client are better advice than a general one.
   const isClientFixed = bestFixOf(advice, 'lasting')?.client !== undefined;
-  const suspect = isClientFixed ? undefined : replayedCause(search, suspectsOf(run, reload), figure);
+  const suspect = isClientFixed
+    ? undefined
+    : replayedCause(search, suspectsOf(run, reload), figure, advice.cause?.text);
   const text = joinSentences([(suspect ?? advice.cause)?.text, version?.text]);
   return text === '' ? advice : { ...advice, cause: { text, fix: suspect?.fix } };
 }
 
-/** Without a confirmed fix, the table of conditions may know a remedy that no replay can try. */
-function withRemedy(advice: RunAdvice, triedCount: number): RunAdvice {
-  const { harm, cause, breakdown, fixes } = advice;
+/** Without a confirmed fix, there may be a remedy that no replay can try. */
+function withRemedy(advice: RunAdvice, run: Replay, triedCount: number): RunAdvice {
+  const { harm, cause, fixes } = advice;
   if (cause?.fix !== undefined || bestFixOf(advice, 'lasting') !== undefined) return advice;
-  const remedy =
-    harm!.figure === 'downtimeMs' && breakdown && conditionNamed(breakdown.parts[0]!.condition).remedy;
+  const remedy = harmRemedyOf(harm!.figure, run);
   if (cause && remedy) return { ...advice, cause: { ...cause, fix: notSimulated(remedy) } };
   return { ...advice, failedTries: fixes.length === 0 ? triedCount : 0 };
+}
+
+/** A further replica would hide a resync loop, and not end it. */
+function resyncLoopFixOf({ document, prepared }: Replay): string | undefined {
+  const last = resyncLoopOf(document, document.actions.at(-1)?.t ?? 0).at(-1);
+  return last?.cause.endsWith('-limit') ? outputLimitFix(prepared, last.replica) : undefined;
 }
 
 /** No ideal part concerns these, and they may have no cure. */
@@ -126,15 +136,21 @@ export function adviseOnRun(
 ): RunAdvice {
   const observed = withDefect(observe(run, missed), defect);
   if (!observed.harm?.needsFix) return observed;
-  if (observed.isDefect && (defect!.isFixConfirmed || run.prepared.isDeployment)) return observed;
+  // Against lost data, settings and the order of the starts are alternatives to the edit.
+  const isSettled = run.prepared.isDeployment || (defect?.isFixConfirmed && !defect.losesData);
+  if (observed.isDefect && isSettled) return observed;
   // A setting would change the old version, and so undo the change that is deployed.
   if (run.prepared.scenario.next !== undefined) return observed;
 
   const search = new FixSearch(run, reload);
   const fixed = withFixes(observed, search);
-  if (observed.isDefect || LESSER_HARMS.includes(observed.harm.figure)) return fixed;
+  if (observed.isDefect) return fixed;
+  const loopFix = LOSS_FIGURES.includes(observed.harm.figure) ? undefined : resyncLoopFixOf(run);
+  if (fixed.cause && loopFix)
+    return { ...fixed, cause: { text: `${fixed.cause.text}. This repeats in a loop`, fix: loopFix } };
+  if (LESSER_HARMS.includes(observed.harm.figure)) return fixed;
   const explained = isSerious(observed.harm.figure, run)
     ? withReplayedCause(fixed, search, run, reload)
     : fixed;
-  return withRemedy(explained, search.triedCount);
+  return withRemedy(explained, run, search.triedCount);
 }

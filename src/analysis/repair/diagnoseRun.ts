@@ -20,6 +20,7 @@ import { type Replay, replay } from '../explain/fixes/replay.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { type LikelyCause, likelyCauseOfRun } from '../verdict/likelyCause.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
+import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
 import { withReplayedFix } from './replayFileFix.ts';
 
 export interface RunDiagnosis {
@@ -35,6 +36,8 @@ export interface RunDiagnosis {
   original(): Replay;
   explanation(): Explanation;
   advice(): RunAdvice;
+  /** Null without a fault or a timeline. */
+  otherEndings(): OtherEndings | null;
 }
 
 const FIGURE_BY_THRESHOLD: Readonly<Record<ThresholdName, FigureName>> = {
@@ -108,6 +111,7 @@ export function diagnoseRun(
     outlook: outlookAfterDuration(prepared, document),
     original,
     explanation,
+    otherEndings: () => (hasTimeline(prepared) ? otherEndingsOf(original()) : null),
     advice: lazy(() => adviseOnRun(original(), reload, input)),
   };
 }

@@ -2,8 +2,10 @@
 
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import type { LossReason } from '../../domain/runResult/outcomeTexts.ts';
 import { partCauseText } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { type FigureName, LOSS_FIGURES } from '../explain/fixes/figures.ts';
 import { falseFailoverOf, minorityFailoverOf } from '../explain/fixes/harms.ts';
@@ -64,4 +66,22 @@ export function harmReasonOf(figure: FigureName, run: Replay): string | undefine
   if (figure === 'falseFailovers') return falseFailoverReason(run);
   if (figure === 'fullResyncs') return fullResyncReason(run);
   return undefined;
+}
+
+const LOSS_REMEDIES: Readonly<Partial<Record<LossReason, string>>> = {
+  'stale-server':
+    'start the last master before a server that was down, and keep the config files that Redis and Sentinel rewrite on writable volumes',
+  'old-master-still-writable':
+    'let clients follow +switch-master, and pause writes with CLIENT PAUSE before a planned failover',
+  'not-replicated': 'confirm important writes with WAIT, and alert on replication lag',
+};
+
+/** General advice, as an instruction in lower case. */
+export function harmRemedyOf(figure: FigureName, run: Replay): string | undefined {
+  if (figure === 'downtimeMs') return conditionNamed(run.breakdown()?.parts[0]?.condition ?? '').remedy;
+  if (!LOSS_FIGURES.includes(figure)) return undefined;
+  const [largest] = [...groupBy(run.lostWrites(), ({ reason }) => reason)].sort(
+    (a, b) => b[1].length - a[1].length,
+  );
+  return largest && LOSS_REMEDIES[largest[0]];
 }

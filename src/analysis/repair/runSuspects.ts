@@ -3,6 +3,7 @@
 import { applicationCredentials } from '../../domain/deployment/credentials.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
+import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
@@ -21,7 +22,8 @@ import { revisionOf } from './replayFileFix.ts';
 
 interface Suspect {
   readonly at?: Position;
-  readonly text: string;
+  /** Absent for an action of the timeline, where the run itself shows the reason. */
+  readonly text?: string;
   readonly fix: string;
   /** A phrase such as "with unlimited disk space". Undefined if the replay applies the fix itself. */
   readonly condition: string | undefined;
@@ -42,10 +44,24 @@ function settingCommandOf({ verb }: TimelineEntry): string {
   return `${command} ${formatList(names.slice(0, end))}`;
 }
 
-const CHANGED_LOGINS = {
-  text: 'a command changes a password or a user, and a Sentinel, replica or client is then refused',
-  fix: 'Change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
-};
+/** An action that could have been avoided, unlike a crash, with the advice against it. */
+function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] | undefined {
+  const { verb } = entry;
+  if (verb.do === 'disk') return ['the full disk', 'Free or enlarge the disk, and alert on its use'];
+  if (verb.do === 'network') return [`the change of the ${timelineEntryText(entry)}`, ''];
+  if (verb.do === 'command' && /^flush(all|db)$/i.test(verb.words[0]!))
+    return [
+      verb.words[0]!,
+      'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL',
+    ];
+  const command = settingCommandOf(entry);
+  if (command === 'logins')
+    return [
+      'the command that changes a password or a user',
+      'Undo it, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
+    ];
+  return command === '' ? undefined : [command, ''];
+}
 
 /** Ideal logins cure a client's wrong password too, and would blame the files for it. */
 function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Suspect> {
@@ -72,11 +88,11 @@ export function* suspectsOf(original: Replay, reload: Reload): Generator<Suspect
   yield* clientLoginSuspectsOf(original);
   const { prepared } = original;
   const { scenario } = prepared;
-  for (const [name, entries] of groupBy(scenario.timeline.filter(settingCommandOf), settingCommandOf)) {
+  for (const [name, entries] of groupBy(scenario.timeline.filter(mistakeOf), (each) => mistakeOf(each)![0])) {
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
     yield {
-      ...(name === 'logins' ? CHANGED_LOGINS : { text: `the change by ${name}`, fix: '' }),
-      condition: 'without that change',
+      fix: mistakeOf(entries[0]!)![1],
+      condition: `without ${name}`,
       prepared: { ...prepared, scenario: { ...scenario, timeline } },
     };
   }
@@ -105,8 +121,9 @@ export function replayedCause(
   search: FixSearch,
   suspects: Iterable<Suspect>,
   aim: FigureName,
+  reason = 'the timeline causes it',
 ): RunCause | undefined {
-  for (const { text, fix, condition, prepared } of suspects) {
+  for (const { text = reason, fix, condition, prepared } of suspects) {
     const effects = prepared && search.cure(prepared, aim);
     if (effects === null) continue;
     if (condition === undefined) return { text, fix: `${fix}. Replayed: ${effectsText(effects)}` };

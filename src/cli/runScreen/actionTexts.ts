@@ -38,7 +38,14 @@ export function restartText(context: EventContext, node: string, at: number): st
   const promotedAt = promotedAfter(context, node, at);
   if (promotedAt !== null && promotedAt < (demotedAt ?? Infinity))
     return `restarts as a master, and Sentinel accepts it ${formatDowntime(promotedAt - at)} later`;
-  return `restarts as a second master${writesNote(context, node)}`;
+  const isSuccessorGone = actions.some(
+    (each) =>
+      each.t > lastChange.promotedAt! &&
+      each.t <= at &&
+      endsProcess(each) &&
+      each.args.includes(lastChange.to!),
+  );
+  return `restarts as a ${isSuccessorGone ? '' : 'second '}master${writesNote(context, node)}`;
 }
 
 function writesNote(context: EventContext, node: string): string {

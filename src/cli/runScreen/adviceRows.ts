@@ -11,6 +11,8 @@ import {
 import { asLowerBound, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
+import { labelledText } from '../screen.ts';
+import type { ReportContext } from './reportContext.ts';
 import { type Entry, hangingLines, RANK, type Section, sectionLines } from './screenLayout.ts';
 
 const MAX_PARTS = 3;
@@ -89,4 +91,14 @@ export function fullAdviceParagraphs(advice: RunAdvice): string[][] {
     sectionLines(breakdownSection(advice.breakdown, true)),
     causeAndFixLines(causeAndFixOfRun(advice, true)),
   ];
+}
+
+export function otherSeedsLines({ otherEndings }: Pick<ReportContext, 'otherEndings'>): string[] {
+  const endings = otherEndings?.();
+  if (!endings) return [];
+  const { count, tried, seed, text } = endings;
+  return labelledText(
+    'Seeds',
+    `${count} of ${pluralize(tried, 'other seed')} ${count === 1 ? 'ends' : 'end'} otherwise. With --seed ${seed}: ${text}.`,
+  );
 }

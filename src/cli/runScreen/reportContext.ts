@@ -3,6 +3,7 @@
 import type { Forecasts } from '../../analysis/clients/libraryForecasts.ts';
 import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
 import type { RunAdvice } from '../../analysis/repair/adviseOnRun.ts';
+import type { OtherEndings } from '../../analysis/repair/otherEndings.ts';
 import type { LikelyCause } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -39,6 +40,7 @@ export interface ReportContext extends VerdictContext {
   readonly replayNotes?: readonly RunNote[];
   /** Replays the run with each fix that may suit it. Also called lazily. */
   readonly advice?: () => RunAdvice;
+  readonly otherEndings?: () => OtherEndings | null;
   /** Set by `explain`, which gives no verdict: the steps of the protocol that it adds. */
   readonly steps?: readonly Step[];
   /** Set if the stated duration ends the run during a write outage that would end later. */

@@ -8,7 +8,7 @@ import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
 import { causeAndFixLines } from '../causeAndFix.ts';
 import { shortFooterLines } from '../footer.ts';
 import { noteLines } from '../screen.ts';
-import { breakdownSection, causeAndFixOfRun, stepEntries } from './adviceRows.ts';
+import { breakdownSection, causeAndFixOfRun, otherSeedsLines, stepEntries } from './adviceRows.ts';
 import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
 import { isFixText } from './masterOutcome.ts';
@@ -69,7 +69,10 @@ export function runScreenText(
     fixedSection(notableFigureLines(document, context)),
     failedChecksSection(document, context, paint),
     advice?.breakdown ? breakdownSection(advice.breakdown, false, steps) : { entries: stepEntries(steps, 2) },
-    fixedSection(advice === undefined ? [] : causeAndFixLines(causeAndFixOfRun(advice, false))),
+    fixedSection([
+      ...(advice === undefined ? [] : causeAndFixLines(causeAndFixOfRun(advice, false))),
+      ...otherSeedsLines(context),
+    ]),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
     warningsSection('Warnings', warningsOf(events, context), paint),
     fixedSection([

@@ -37,8 +37,9 @@ const START_UP_MS = 1000;
 /** Refusals and loading times shorter than this are routine. */
 const MIN_NOTABLE_MS = 1500;
 
-/** The steps of the first failover may exceed this. */
-const MAX_EVENTS = 8;
+/** The story has minor events up to the first number, and faults and promotions up to the second. */
+const USUAL_EVENTS = 7;
+const MAX_EVENTS = 11;
 
 export function storySection(context: EventContext): Section {
   const all = [
@@ -68,7 +69,10 @@ export function storySection(context: EventContext): Section {
       return event.rank === RANK.high ? RANK.mainStep : RANK.step;
     return event.rank;
   };
-  const limit = Math.max(MAX_EVENTS, events.filter((event) => rankOf(event) <= RANK.step).length);
+  const limit = Math.min(
+    MAX_EVENTS,
+    Math.max(USUAL_EVENTS, events.filter((event) => rankOf(event) <= RANK.high).length),
+  );
   const told = events
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .slice(0, events.length > limit + 1 ? limit : undefined);
@@ -106,12 +110,14 @@ function namesText(names: readonly string[]): string {
 }
 
 function actionEvents(context: EventContext, action: RunAction): StoryEvent[] {
-  const rank = meaningOf(action)?.effect === 'repair' ? RANK.medium : RANK.high;
+  const isRepair = meaningOf(action)?.effect === 'repair';
+  const [from, to] = writeDowntimeOf(context.document)?.gap ?? [0, 0];
+  const rank = isRepair && (action.t < from || action.t > to) ? RANK.medium : RANK.high;
   return actionTexts(context, action).map((text) => ({
     at: action.t,
     text,
     rank,
-    ...(action.t >= 0 && rank === RANK.high && { step: isFault(action) ? 'fault' : 'change' }),
+    ...(action.t >= 0 && !isRepair && { step: isFault(action) ? 'fault' : 'change' }),
   }));
 }
 
@@ -124,8 +130,11 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   if (nodes.length === 0) return [capitalize(description)];
   if (description.startsWith('its '))
     return [`${namesText(action.pods ?? nodes)}: ${description.slice('its '.length)}`];
-  const textOf = (node: string) =>
-    (action.do === 'start' ? restartText(context, node, action.t) : null) ?? description;
+  const textOf = (node: string): string => {
+    if (action.do === 'start') return restartText(context, node, action.t) ?? description;
+    const last = context.document.actions.findLast(({ t, args }) => t < action.t && args.includes(node));
+    return action.do === 'stop' && last?.do === 'stop' && !action.pods ? 'is already down' : description;
+  };
   return [...new Set(nodes.map(textOf))].map((text) => {
     const subjects = nodes.filter((node) => textOf(node) === text);
     return `${namesText(subjects)} ${subjects.length === 1 ? text : toPluralVerb(text)}`;

@@ -15,7 +15,7 @@ import {
   longestOutageMs,
   writeDowntimeOf,
 } from '../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { OUTCOME_TEXTS } from '../../domain/verdict/outcomes.ts';
 import { type CheckStatus, isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { proxyClientName } from '../../simulation/run/failoverTest.ts';
@@ -121,6 +121,13 @@ function proxyTexts(
   });
 }
 
+/** The other connections of a client hide this from its downtime. */
+function hangingText({ name, connections, hasOpenOutage, refusedAt }: RunClient): string | null {
+  if (!connections?.hanging || hasOpenOutage) return null;
+  const [error] = Object.entries(refusedAt).sort((a, b) => b[1][1] - a[1][1])[0] ?? [];
+  return `${connections.hanging} of ${connections.count} connections of ${name} do not recover${error ? ` (last error: ${error})` : ''}`;
+}
+
 /** What is worse than any figure. */
 function leadingTexts(
   document: RunDocument,
@@ -136,7 +143,11 @@ function leadingTexts(
   const worstText = isPartial
     ? `${worst.text} for the client${stopped.length > 1 ? 's' : ''} ${formatList(stopped)}`
     : worst?.text;
-  const clauses = [worst?.outcome === 'writes-stop' && outlook ? null : worstText, outlook];
+  const clauses = [
+    worst?.outcome === 'writes-stop' && outlook ? null : worstText,
+    outlook,
+    ...writers.map(hangingText),
+  ];
   const texts = clauses.flatMap((clause) => (clause ? `${capitalize(clause)}.` : []));
   if (!problemWithoutFaults) return texts;
   return [

@@ -8,7 +8,8 @@ import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { presentNodeAt } from '../run/addressResolution.ts';
-import { dialledNode, isResponsive, reaches } from './reachability.ts';
+import { runningSentinels } from '../run/nodeRoles.ts';
+import { dialledNode, reaches } from './reachability.ts';
 import { nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
 import { statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
 import type { WriteFacts } from './writeFacts.ts';
@@ -53,14 +54,19 @@ export function tooFewSentinelsReason(facts: WriteFacts): string {
   return absent ? `${shortfall}: ${absent}` : shortfall;
 }
 
+export function notMonitoredReason(facts: WriteFacts): string {
+  const { cluster, sentinels, masterName } = facts;
+  const others = runningSentinels(cluster)
+    .map(({ name }) => name)
+    .filter((name) => !sentinels.some((each) => each.name === name));
+  return `${votesText(sentinels[0]!, facts)}, but ${statesText(others, () => `not monitoring ${masterName}`)}`;
+}
+
 export function unknownPeersReason(facts: WriteFacts): string {
-  const { sentinels, members, masterName, cluster } = facts;
+  const { sentinels } = facts;
   const best = bestConnected(facts)!;
-  const others = members.filter(
-    (name) => isResponsive(cluster, name) && !sentinels.some((each) => each.name === name),
-  );
   const known = `${votesText(best, facts)}, and ${best.name} knows ${pluralize(best.record.sentinelIds.length, 'other Sentinel')}`;
-  if (others.length > 0) return `${known}: the name ${masterName} is unknown to ${formatList(others)}`;
+
   if (new Set(sentinels.map(({ state }) => state.myId)).size < sentinels.length)
     return `${known}: they share one myid`;
   return `${known}: no hello message of the rest has reached it through the servers`;

@@ -1,6 +1,7 @@
 /** How far each server is from being a good replica of a master. */
 
 import type { RedisState } from '../../../models/redis/state.ts';
+import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import { refusesLogin } from '../../domain/deployment/credentials.ts';
 import { fullResyncReasonOf } from '../../domain/metrics/resyncs.ts';
 import { presentNodeAt } from '../run/addressResolution.ts';
@@ -54,12 +55,14 @@ function notRepointedText({ cluster }: RunInstant, name: string): string {
   const { replicaof } = redisStateOf(cluster, name).config;
   const followed = replicaof && (presentNodeAt(cluster, replicaof, name) ?? replicaof.host);
   const role = followed === null ? 'is still a master' : `still follows ${followed}`;
-  const isKnown = runningSentinels(cluster).some((sentinel) =>
-    sentinel.state.instances.some(
+  const entries = runningSentinels(cluster).flatMap((sentinel) =>
+    sentinel.state.instances.filter(
       (each) => each !== null && nodeOfInstance(cluster, sentinel.name, each.address) === name,
     ),
   );
-  if (isKnown) return `${name} ${role}, and the Sentinels have not repointed it`;
+  if (entries.some((each) => (each!.flags & S_DOWN) !== 0))
+    return `${name} ${role}, and a Sentinel that has marked it as down does not repoint it`;
+  if (entries.length > 0) return `${name} ${role}, and the Sentinels have not repointed it`;
   return `${name} ${role}, and no Sentinel knows it, so none repoints it. They learn of replicas only from the master's INFO, every 10 s`;
 }
 
@@ -99,7 +102,9 @@ export function replicaStageText(instant: RunInstant, { name, stage }: ReplicaFa
     case 'resyncing':
       return resyncText(instant, name);
     case 'online':
-      return `${name} is connected, but its acknowledgements are late`;
+      if (processOf(instant.cluster, name).ends.some((end) => end?.open && end.retransmission !== null))
+        return `the link of ${name} has lost packets, and TCP resends them at doubling intervals`;
+      return `the acknowledgements of ${name} are late`;
   }
 }
 

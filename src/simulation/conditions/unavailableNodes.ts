@@ -40,7 +40,10 @@ function whyStopped({ document, nowMs }: RunInstant, name: string): string | und
   const recent = events.filter(({ t }) => t >= sinceMs);
   const error = recent.map(exitReasonOf).findLast(Boolean);
   if (error !== undefined) return error;
-  if (recent.some(({ event, message }) => event === 'exited' && message === '1')) return 'exit status 1';
+  if (recent.some(({ event, message }) => event === 'exited' && message === '1'))
+    return recent.some(({ event }) => event === 'disk-error')
+      ? 'it exited when it could not write to its disk'
+      : 'exit status 1';
   if (fault?.t !== sinceMs) return undefined;
   const kind = isPowerLoss(fault.do)
     ? 'power loss'

@@ -12,6 +12,7 @@ import {
   disagreementReason,
   ineligibleReplicasReason,
   masterProblemText,
+  notMonitoredReason,
   retryReason,
   silentPeersReason,
   stuckPromotionReason,
@@ -41,9 +42,9 @@ import {
 import { unavailableText } from './unavailableNodes.ts';
 import {
   canLead,
-  countMissingMaster,
   hasLostMaster,
   isMarkedDown,
+  isMissedByTooFew,
   mustReplaceMaster,
   type WriteFacts,
 } from './writeFacts.ts';
@@ -94,15 +95,32 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     reason: wrongAddressReason,
   },
   {
+    name: 'master-seen',
+    text: 'too few Sentinels miss the master',
+    settings: ['quorum', 'sentinels', 'sites'],
+    remedy: 'place the Sentinels where the clients are, so that a quorum shares their view',
+    isUnmet: isMissedByTooFew,
+    reason: (facts) =>
+      `the client cannot reach it either, but the other Sentinels do, so quorum ${facts.quorum} is not met`,
+  },
+  {
     name: 'too-few-sentinels',
     text: 'too few Sentinels run and reach each other',
     settings: ['quorum', 'sentinels', 'hosts', 'sites'],
+    remedy: 'run so many Sentinels, on separate hosts, that a majority survives these faults',
     isUnmet: ({ sentinels }) => !sentinels.some((each) => canLead(each, each.reached)),
     reason: tooFewSentinelsReason,
   },
   {
+    name: 'not-monitored',
+    text: 'too few Sentinels monitor the master',
+    remedy: 'let every Sentinel monitor it under the same name, with SENTINEL MONITOR',
+    isUnmet: ({ sentinels }) => !sentinels.some((each) => canLead(each, sentinels.length)),
+    reason: notMonitoredReason,
+  },
+  {
     name: 'master-never-heard',
-    text: 'the Sentinels have never heard from the master',
+    text: 'the Sentinels have not heard from the master since their start or reset',
     remedy: 'start or reset Sentinels only while the master is up and accepts their login',
     isUnmet: ({ sentinels }) =>
       sentinels.every(({ record, replicas }) => record.runId === '' && replicas.length === 0),
@@ -112,8 +130,7 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
   {
     name: 'unknown-sentinels',
     text: 'the Sentinels do not know each other',
-    remedy:
-      'give all Sentinels the same master name, a myid of their own, and the right to use __sentinel__:hello',
+    remedy: 'give each Sentinel a myid of its own, and the right to use __sentinel__:hello',
     isUnmet: ({ sentinels }) => !sentinels.some((each) => canLead(each, each.record.sentinelIds.length + 1)),
     reason: unknownPeersReason,
   },
@@ -201,13 +218,7 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     reason: () =>
       'the Sentinels still take it for the master, and mark it as down only after down-after-milliseconds plus 20 s',
   },
-  {
-    name: 'master-seen',
-    text: 'too few Sentinels miss the master',
-    settings: ['quorum', 'sites'],
-    isUnmet: (facts) => !isMarkedDown(facts) && countMissingMaster(facts) < facts.quorum,
-    reason: (facts) => `the other Sentinels still reach it, so quorum ${facts.quorum} is not met`,
-  },
+
   {
     name: 'detection',
     text: 'the Sentinels wait for a reply from the master',
@@ -295,6 +306,8 @@ const SERVING_CONDITIONS: readonly WriteCondition[] = [
     name: 'replica-not-repointed',
     text: 'the master needs a replica that does not yet follow it',
     settings: ['min-replicas-to-write', 'replicas', 'parallel-syncs'],
+    remedy:
+      'before a planned failover, wait until the Sentinels reach every replica, and pause writes with CLIENT PAUSE',
     isUnmet: awaitsReplica('not-repointed'),
     reason: shortageReason,
   },
@@ -322,7 +335,7 @@ const SERVING_CONDITIONS: readonly WriteCondition[] = [
   {
     name: 'replica-lag',
     text: 'the master waits to hear from a replica',
-    settings: ['min-replicas-max-lag'],
+    settings: ['min-replicas-to-write', 'min-replicas-max-lag'],
     isUnmet: awaitsReplica('online'),
     reason: shortageReason,
   },

@@ -110,13 +110,6 @@ export function isMarkedDown({ sentinels, master, quorum }: WriteFacts): boolean
   return sentinels.filter((each) => each.master === master && each.seesMasterDown).length >= quorum;
 }
 
-/** The number of Sentinels whose PINGs the master cannot answer. */
-export function countMissingMaster(facts: WriteFacts): number {
-  const { cluster, master, sentinels } = facts;
-  return sentinels.filter((each) => !reaches(cluster, each.name, master) || !hasAddressOfMaster(facts, each))
-    .length;
-}
-
 /** True if no Sentinel has an address that leads to the master, nor a replica that could take over. */
 export function hasLostMaster(facts: WriteFacts): boolean {
   const { sentinels, server } = facts;
@@ -124,4 +117,13 @@ export function hasLostMaster(facts: WriteFacts): boolean {
   const isMisled = (each: SentinelFacts): boolean =>
     server === null ? each.master !== facts.master : !hasAddressOfMaster(facts, each);
   return sentinels.length > 0 && sentinels.every((each) => isMisled(each) && !hasEligibleReplica(each));
+}
+
+/** True if the master answers some Sentinels, and the others are no quorum. */
+export function isMissedByTooFew(facts: WriteFacts): boolean {
+  const { cluster, master, server, sentinels, quorum } = facts;
+  const answered = sentinels.filter(
+    (each) => reaches(cluster, each.name, master) && hasAddressOfMaster(facts, each),
+  ).length;
+  return server?.config.replicaof === null && answered > 0 && sentinels.length - answered < quorum;
 }

@@ -12,6 +12,8 @@ interface DataSet {
   readonly node: string;
   readonly runId: string;
   readonly fromUs: number;
+  /** When `origin` happened. A restart is recorded only after its load, so `fromUs` can be much later. */
+  readonly originUs: number;
   /** Null for the first. */
   readonly origin: DiscardCause | null;
   /** What it was loaded or copied from. Null if that is unknown. */
@@ -63,7 +65,9 @@ class DataHistory {
     const last = this.#currentOf(node);
     const add = (origin: DataSet['origin'], source: DataSet | null): void => {
       const { stoppedAtUs: stoppedUs } = processOf(this.#cluster, node);
-      this.#sets.push({ node, runId, fromUs: this.#cluster.world.nowUs, origin, source, stoppedUs, keys });
+      const fromUs = this.#cluster.world.nowUs;
+      const originUs = origin === 'restart' ? state.startedUs : fromUs;
+      this.#sets.push({ node, runId, fromUs, originUs, origin, source, stoppedUs, keys });
       if (this.#sets.length > MAX_DATA_SETS) this.#sets.shift()!.source = null;
     };
     if (last === null) add(null, null);
@@ -92,7 +96,7 @@ class DataHistory {
           copies,
           node,
           gap: origin === 'restart' ? 'restart' : 'deletion',
-          at: toMs(fromUs - zeroUs),
+          at: toMs(set.originUs - zeroUs),
         };
       const wasDown = origin === 'restart' && stoppedUs <= ackedUs && ackedUs < fromUs;
       if (wasDown || fromUs <= ackedUs || source?.keys.has(key))
@@ -108,7 +112,7 @@ class DataHistory {
       const next = this.#sets.find((each, place) => place > index && each.node === node);
       if (next === undefined) return [{ node, discard: null }];
       const from = next.origin === 'full resync' ? (next.source?.node ?? null) : null;
-      return [{ node, discard: { t: toMs(next.fromUs - zeroUs), cause: next.origin!, from } }];
+      return [{ node, discard: { t: toMs(next.originUs - zeroUs), cause: next.origin!, from } }];
     });
   }
 }

@@ -33,8 +33,7 @@ it.each(EXAMPLES)(
   (file) => {
     const prepared = prepare(file);
     const explanation = explainRun(prepared, 1);
-    const screen = (isVerbose: boolean) =>
-      explainScreen(explanation, { prepared, targetArgs: [file] }, { isVerbose, paint });
+    const screen = (isVerbose: boolean) => explainScreen(explanation, { runCount: 1 }, { isVerbose, paint });
     expectOneScreen(screen(false));
     const verbose = oneLine(screen(true));
     for (const { title, steps, toChange } of explanation.findings) {
@@ -63,28 +62,22 @@ it('hundreds of findings with very long titles still fit one screen, which count
   expect(text).toMatch(/--verbose shows \d{3} more findings/);
 });
 
-it('a failover: the verdict comes first, and the screen has the fix; only --verbose has rule IDs', () => {
+it('a failover: the harm comes first, and the steps follow their part; only --verbose has rule IDs', () => {
   const { out, err } = runExplain('examples/redis-ha', '--change', 'down-after-milliseconds=8s');
   expectOneScreen(out + err);
-  expect(out).toMatch(
-    /^Failover of mymaster \d+\.\d s after the fault: redis-replica-\d replaced redis-master\n/,
-  );
   expect(oneLine(out)).toMatch(
-    /Lower down-after-milliseconds from 8 s to 4 s: .*Trade-off: .*false failovers/,
+    /^Failover in 9\.\d s: writes stopped .* Downtime 8\.\d s [^-]*\(down-after-milliseconds 8000\) - at 8\.\d s, \S+ marks/,
   );
   expect(out).not.toContain('S-SDOWN-5');
   expect(runExplain('examples/redis-ha', '--verbose').out).toMatch(/sentinelsim explain --glossary S-/);
-  expect(out).toContain('sentinelsim explore examples/redis-ha --change down-after-milliseconds=8s');
 });
 
 it('a configuration that prevents every failover comes first, with its location and only its fix', () => {
   const { out } = runExplain('test/deployments/sentinels-that-share-a-file');
-  expect(out).toMatch(/^No failover of pond/);
-  const [first] = out.split('\n\n');
-  expect(oneLine(first!)).toMatch(
-    /Cause: watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\) Fix: Give each Sentinel/,
+  expect(oneLine(out)).toMatch(
+    /Cause watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\)\. Fix Give each Sentinel/,
   );
-  expect(first!.match(/Fix:/g)).toHaveLength(1);
+  expect(out.match(/^Fix/gm)).toHaveLength(1);
 });
 
 it('a file of runs: the footer claims no version, client or hosts, and says which run it shows', () => {

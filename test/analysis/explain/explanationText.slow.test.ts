@@ -141,7 +141,7 @@ it('the explain command prints a scenario as text and JSON, prints the glossary,
     seed: 3,
     basis: 'simulation',
   });
-  expect(runExplain('examples/scenarios/quick-restart.yaml').out).toContain('No failover of mymaster in');
+  expect(runExplain('examples/scenarios/quick-restart.yaml').out).toContain('No failover.');
   expect(runExplain('--glossary').out).toContain('+switch-master');
   expect(Object.keys(JSON.parse(runExplain('--glossary', 'odown', '--json').out))).toEqual([
     '+odown',

@@ -42,14 +42,14 @@ test('writes that a replica had: the full resync that discards them is named, an
   });
   const screen = await screenOf('run', file, '--verbose');
   expect(screen).toMatch(/redis-3 was down then.* redis-2 discards its copy in a full resync from redis-3/);
-  expect(screen).toMatch(/(Fix|Now): .*lost writes \d+ → 0/);
+  expect(screen).toMatch(/(Fix|Now) .*lost writes \d+ → 0/);
   expect(screen).not.toContain('WAIT 1');
 });
 
 test('a master that restarts from its snapshot loses some writes, not the data set', async () => {
   const args = basic(['appendonly=no', 'data=2mb'], 'crash redis-1 for 2s');
   const screen = await screenOf('run', ...args);
-  expect(screen).toMatch(/^Lost writes: \d+ of /);
+  expect(screen).toMatch(/^\d+ acknowledged writes were lost/);
   expect(screen).toMatch(/appendonly yes.*lost writes \d+ → 0/);
   expect(textsOf(await explained(...args))).toContain(
     'start redis-1 at 15 s instead of 2 s, so that a failover comes first',
@@ -76,16 +76,17 @@ test.each([
   expect(fixFor(await explained(...basic(changes, fault)), words).limit).toMatch(limit);
 });
 
-test('an unnecessary failover: the loss leads, with the quorum as its cause and first fix', async () => {
+test('an unnecessary failover: the quorum is its cause and its fix', async () => {
   const args = basic(['quorum=1'], 'partition sentinel-3 from redis-1 for 20s');
-  const [first] = (await runCli(['explain', ...args])).out.split('\n\n');
-  expect(first).toMatch(/^\S+ lost .*Cause: +with a quorum of 1[^:]*Fix: +Raise the quorum from 1 to 2/s);
+  expect(await screenOf('explain', ...args)).toMatch(
+    /Cause redis-1 was serving writes .* quorum 1.* Fix Raise the quorum from 1 to 2/,
+  );
 });
 
 test('a changed password is the cause, and a replica that escapes the change is no fix', async () => {
   const rotation = [1, 2, 3].map((n) => `command: [redis-${n}, CONFIG, SET, requirepass, walnut]`);
   const screen = await screenOf('run', ...basic([], ...rotation, 'crash redis-1 at 5s'));
-  expect(screen).toMatch(/Cause: a command changes a password/);
+  expect(screen).toMatch(/Cause .* without the command that changes a password/);
   expect(screen).not.toMatch(/replicas=|walnut/);
 });
 
@@ -116,7 +117,7 @@ test('a master that stops during a planned failover needs no second one', async 
 
 test('a partition is stated with both its sides', async () => {
   expect(
-    await screenOf('explain', ...basic([], 'partition redis-1,sentinel-1,sentinel-2 for 15s')),
+    await screenOf('explain', ...basic([], 'partition redis-1,sentinel-1,sentinel-2 for 15s'), '--verbose'),
   ).toContain('separates redis-1, sentinel-1 and sentinel-2 from all other nodes');
 });
 
@@ -153,13 +154,8 @@ const RETRIED = {
 
 test('an open outage is followed through the retry, with the same figures in run and explain', async () => {
   const args = [fileOf(RETRIED), '--change', 'failover-timeout=50s'];
-  const [, failover, downtime] = /^Failover in (.*?): .* Write downtime: (.*? s)\./.exec(
-    await screenOf('run', ...args),
-  )!;
-  expect(failover).toMatch(/^10\d\.\d s$/);
-  const screen = await screenOf('explain', ...args);
-  expect(screen).toContain(`Failover of mymaster ${failover} after the fault`);
-  expect(screen).toContain(`write downtime ${downtime}`);
+  const [headline] = /^Writes stopped .*? Failover in 10\d\.\d s\./.exec(await screenOf('run', ...args))!;
+  expect(await screenOf('explain', ...args)).toContain(headline);
 });
 
 test('where a stated duration ends the outage, the report says when writes would resume', async () => {
@@ -204,29 +200,29 @@ test('the options of a fix can be added to a fault that names a role', async () 
 test('a client that hangs beyond the end of the run is not said to be down permanently', async () => {
   const screen = await screenOf('run', ...basic([], 'down host-1'), '--client', 'ioredis');
   expect(screen).toMatch(/^Writes have not resumed when the run ends: app is still waiting/);
-  expect(screen).toMatch(/Cause: the client, ioredis .*Replayed with the generic client.* Fix: Let app use/);
+  expect(screen).toMatch(/Cause .*app still waits for redis-1.* Fix Let app use/);
 });
 
 test.each([
   [
     'run',
     basic(['sentinels=4', 'replicas=3', 'sites=2'], 'down site-1'),
-    /Cause: .*2 of 3 required votes.*Fix: .*three sites/,
+    /Cause .*needs 3 votes.*only 2.*Fix .*three sites/,
   ],
-  ['run', basic(['min-replicas-to-write=2'], 'shutdown redis-3 for 40s'), /Fix: Add a replica.*from 2 to 1/],
+  ['run', basic(['min-replicas-to-write=2'], 'shutdown redis-3 for 40s'), /Fix Add a replica.*from 2 to 1/],
   [
     'explain',
     basic(['min-replicas-to-write=0'], 'partition host-1 for 40s'),
-    /Fix: Set min-replicas-to-write 1.*WAIT 1/,
+    /Fix Set min-replicas-to-write 1.*WAIT 1/,
   ],
   [
     'explain',
-    basic(['down-after-milliseconds=3s'], 'pause @master for 7s'),
-    /Fix: Raise down-after.*false failovers 1 → 0/,
+    basic(['down-after-milliseconds=3s'], 'pause @master for 4500ms'),
+    /Fix Raise down-after.*false failovers 1 → 0/,
   ],
   ['explain', basic([], 'partition redis-2 for 20s'), /stale reads: up to .* redis-2/],
 ])('%s %s gives the answer of an operator', async (command, args, answer) => {
-  expect(await screenOf(command, ...args)).toMatch(answer);
+  expect(await screenOf(command, ...args, '--verbose')).toMatch(answer);
 });
 
 test('a replica that never rejoins gets the cause, and not the time of the failover', async () => {
@@ -239,6 +235,6 @@ test('a replica that never rejoins gets the cause, and not the time of the failo
       'crash redis-1 at 15s for 20s',
     ).concat('--change', 'min-replicas-to-write=0'),
   );
-  expect(screen).toMatch(/Cause: .*password.*out of sync 1 → 0/);
+  expect(screen).toMatch(/Cause .*password.*out of sync 1 → 0/);
   expect(screen).not.toContain('Lower down-after');
 });

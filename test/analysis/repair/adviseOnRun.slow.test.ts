@@ -94,3 +94,22 @@ test.each([5.5, 5.6, 5.7, 5.8])(
     expect(noFailover.map(({ because }) => because).join()).not.toMatch(/only [2-9] of the 2/);
   },
 );
+
+test('Sentinels that no longer monitor the master are named', () => {
+  const removal = 'command: [[sentinel-2, sentinel-3], SENTINEL, REMOVE, mymaster]';
+  expect(adviceOn([removal, 'crash redis-1 at 5s for 30s']).cause).toContain(
+    'sentinel-2 and sentinel-3 are not monitoring mymaster',
+  );
+});
+
+test('a flush is the cause of a lost data set', () => {
+  expect(adviceOn(['command: [redis-1, FLUSHALL]'], 'data=1mb').cause).toContain('without FLUSHALL');
+});
+
+test('other seeds are reported only if they end otherwise, with one that shows it', () => {
+  expect(diagnose(['crash @master']).otherEndings()).toBeNull();
+  const race = ['pause @master for 5500ms'];
+  const run = diagnose(race);
+  const other = diagnose(race, '', '--seed', String(run.otherEndings().seed));
+  expect(other.original().document.failovers.length).not.toBe(run.original().document.failovers.length);
+});

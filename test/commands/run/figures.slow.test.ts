@@ -28,7 +28,10 @@ test('two failovers have their total downtime and the final master', async () =>
     [failovers.at(-1).to],
   ]);
   expect((await run(...args)).out).toMatch(
-    new RegExp(`SDOWN.*ODOWN.*elected.*promoted.*in total, in 2 outages.*Final master +${finalMasters}`, 's'),
+    new RegExp(
+      `in total, in 2 outages.*as down.*agree.*elected.*promoted.*Final master +${finalMasters}`,
+      's',
+    ),
   );
 });
 

@@ -79,11 +79,7 @@ test('a resync that starts over fails the test, with its cause and a tried fix',
 
 test.each(['test', 'run'])('%s waits for a server that needs minutes to load', async (command) => {
   expect(
-    await report(
-      command,
-      ['maxmemory=0', 'data=12gb'],
-      ...(command === 'test' ? [...FEW_RUNS, '--verbose'] : []),
-    ),
+    await report(command, ['maxmemory=0', 'data=12gb'], ...(command === 'test' ? FEW_RUNS : []), '--verbose'),
   ).toMatch(/^0 .*data 12 GB.*no other load.*loaded at/);
 });
 

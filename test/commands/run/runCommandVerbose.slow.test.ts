@@ -38,11 +38,11 @@ describe('examples/redis-ha', () => {
     );
     expectOneScreen(outcome);
     expect(outcome.out).toMatch(
-      /^PASS {2}Failover in 6\.2 s: redis-master crashed and redis-replica-1 was promoted\.\n/,
+      /^PASS {2}Failover in 6\.2 s: writes stopped for 6\.3 s, and none was lost\.\n/,
     );
     expect(outcome.out).not.toContain('ioredis');
     expect(outcome.out).toContain('redis-py 5.2 (ai-service)');
-    expect(oneLine(outcome.out)).toMatch(/The files have \d warnings? about other faults/);
+    expect(oneLine(outcome.out)).toMatch(/The files have \d more warnings?/);
     expect(outcome.err).toBe('');
   });
 
@@ -75,7 +75,7 @@ describe('examples/redis-ha', () => {
 test('without a failover, the verdict has the reason and the fix, and --client says that it was skipped', async () => {
   const outcome = await outcomeOf('test/deployments/one-sentinel --client ioredis');
   expectOneScreen(outcome);
-  expect(outcome.out).toMatch(/^FAIL {2}No failover is possible.*\n?.*\n\s+Fix \(\S+sentinel\.conf:3\)/);
+  expect(outcome.out).toMatch(/^FAIL {2}No failover is possible.*\nCause .*sentinel\.conf:3\)\.\nFix /s);
   expect(outcome.out).toContain('--client was not simulated');
 });
 
@@ -107,12 +107,12 @@ test.each(['', ' --runs 2'])('many nodes, faults, clients and failed expectation
 test('a scenario without clients or expectations says so', async () => {
   const outcome = await outcomeOf(writeScenario('bare', 1, 3, { timeline: [{ at: '0s', kill: 'r1' }] }));
   expectOneScreen(outcome, false);
-  expect(outcome.out).toMatch(/^Failover in .* r2 replaced r1\./);
+  expect(outcome.out).toMatch(/^Failover in .* r2 is promoted/s);
   expect(outcome.out).toContain('not measured: no client writes');
 });
 
 test.each([
-  ['', /^Failover in .* Lost writes: [1-9]\d* of \d+\. Write downtime: \d/],
+  ['', /^[1-9]\d* acknowledged writes were lost, and writes stopped for \d/],
   [' --runs 2', /^2 runs of .* The largest loss was \d+ writes\. The longest write downtime was \d/],
 ])('a scenario without expectations opens with its cost, not with PASS%s', async (flags, headline) => {
   const path = writeScenario('lossy', 1, 3, {

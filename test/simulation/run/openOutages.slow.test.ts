@@ -17,7 +17,7 @@ const limit = [{ downtime: { atMost: '45s' } }];
 test('an outage that has not ended meets no upper limit, but can meet a lower one', async () => {
   expect(await call('run', { ...endless, expect: limit })).toEqual({
     status: 1,
-    text: expect.stringMatching(/Write downtime over 8\.\d s/),
+    text: expect.stringMatching(/downtime is over 8\.\d s/),
   });
   expect((await call('run', { ...endless, expect: [{ downtime: { atLeast: '5s' } }] })).status).toBe(0);
 });
@@ -28,7 +28,7 @@ test('nor does it meet a percentile, and summaries mark it', async () => {
     text: expect.stringContaining('p50 is over 8.'),
   });
   expect((await call('run', endless, '--runs', '2')).text).toMatch(
-    /had not resumed at the end of 2 runs.*Write downtime over 8/,
+    /had not resumed at the end of 2 runs.*downtime is over 8/,
   );
 });
 

@@ -33,8 +33,9 @@ export const LOSS_FIGURES: readonly FigureName[] = [
   'lostLoadBytes',
 ];
 
-export const isSameHarm = (a: FigureName, b: FigureName): boolean =>
-  a === b || (LOSS_FIGURES.includes(a) && LOSS_FIGURES.includes(b));
+/** Saving some recent writes is no answer to a lost data set. */
+export const isSameHarm = (aim: FigureName, harm: FigureName): boolean =>
+  aim === harm || (harm !== 'lostKeys' && LOSS_FIGURES.includes(aim) && LOSS_FIGURES.includes(harm));
 
 export interface Figure {
   readonly value: number;

@@ -27,7 +27,7 @@ import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { hasLoss, isSerious, lostMsOf } from './harms.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
 import { rankTrials, selectTrials, type Trial } from './rankTrials.ts';
-import { type Replay, replay } from './replay.ts';
+import { otherSeedsOf, type Replay, replay } from './replay.ts';
 import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from './settingFixes.ts';
 import { outageFixes, plannedFailoverFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
 import { nextMasterRunsOf, type Variant, variantsOf, withSharedFaults } from './variants.ts';
@@ -76,6 +76,9 @@ function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boo
   return addedLossMs > 0 || differenceIn('downtimeMs', before, after) === 'worse';
 }
 
+/** Begins the limit of a fix after which another fault stops all writes. */
+export const STOPS_WRITES = 'writes stop';
+
 const LAYOUT_SETTINGS: readonly string[] = ['replicas', 'sentinels', 'hosts', 'sites'];
 
 const figureNamesFor = ({ alsoAims }: Fix, aim: FigureName): FigureName[] => [
@@ -119,9 +122,7 @@ export class FixSearch {
     this.#original = original;
     this.#reload = reload;
     this.#seed = original.document.seed;
-    this.#others = Array.from({ length: SEARCHED_SEEDS }, (_, index) =>
-      lazy(() => replay(original.prepared, this.#seed + 1 + index)),
-    );
+    this.#others = otherSeedsOf(original).slice(0, SEARCHED_SEEDS);
     this.#variants = variantsOf(original.prepared).map((variant) => ({
       ...variant,
       unfixed: lazy(() => this.#replay(variant.apply(original.prepared))),
@@ -166,7 +167,7 @@ export class FixSearch {
       const fixed = this.#replay(prepared);
       const now = figuresOf(fixed);
       const old = lazy(() => figuresOf(unfixed()));
-      if (now.downtimeMs?.isOpen && !old().downtimeMs?.isOpen) return `writes stop ${condition}`;
+      if (now.downtimeMs?.isOpen && !old().downtimeMs?.isOpen) return `${STOPS_WRITES} ${condition}`;
       const isLossBack = LOSS_FIGURES.includes(aim) && !hasLoss(run);
       const figure = (isOtherFault ? [] : [aim, ...LOSS_FIGURES]).find(
         (name) =>

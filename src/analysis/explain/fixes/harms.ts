@@ -34,8 +34,7 @@ export function isSerious(name: FigureName, run: Replay): boolean {
 
 export const hasLoss = (run: Replay): boolean => LOSS_FIGURES.some((name) => isSerious(name, run));
 
-export function hasAvoidableDowntime(run: Replay): boolean {
-  if (isSerious('downtimeMs', run)) return true;
+function hasAvoidableDowntime(run: Replay): boolean {
   const extra = run.breakdown()?.parts.filter(({ condition }) => !conditionNamed(condition).isRoutine) ?? [];
   return extra.reduce((sum, { ms }) => sum + ms, 0) > MAX_EXTRA_DOWNTIME_MS;
 }
@@ -97,8 +96,9 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     ...missed.map((name) => [name, has(name)] as const),
     ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
-    ['downtimeMs', hasAvoidableDowntime(run)],
+    ['downtimeMs', isSerious('downtimeMs', run)],
     [loss, hasLoss(run)],
+    ['downtimeMs', hasAvoidableDowntime(run)],
     ['failedSteps', has('failedSteps')],
     ['readDowntimeMs', isSerious('readDowntimeMs', run)],
     ['falseFailovers', (falseFailoverOf(run) ?? minorityFailoverOf(run)) !== undefined],

@@ -125,5 +125,6 @@ export function rankTrials(trials: readonly Trial[], harm: FigureName): Trial[] 
     weakensSafety(each),
     each.limit,
     isNeedlessWait(each),
+    each.fix.entry,
   ]);
 }

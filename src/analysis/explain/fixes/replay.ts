@@ -18,7 +18,7 @@ import {
 import { currentMaster, masterForClient } from '../../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../../simulation/run/timeline.ts';
-import { lazy } from '../../../util/memoize.ts';
+import { lazy, memoize } from '../../../util/memoize.ts';
 import { SECOND_US } from '../../../util/time.ts';
 import type { MeasuredRun } from './figures.ts';
 
@@ -118,3 +118,12 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
         .sort((a, b) => a.t - b.t),
   };
 }
+
+const MAX_OTHER_SEEDS = 12;
+
+/** The same incident with the following seeds. Each is simulated once, when it is first asked for. */
+export const otherSeedsOf = memoize(({ prepared, document }: Replay): readonly (() => Replay)[] =>
+  Array.from({ length: MAX_OTHER_SEEDS }, (_, index) =>
+    lazy(() => replay(prepared, document.seed + 1 + index)),
+  ),
+);

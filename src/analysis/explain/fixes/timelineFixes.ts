@@ -230,7 +230,9 @@ export function* outageFixes(run: Replay): Generator<Fix> {
   yield* laterStopFixes(run, from);
   if (atMs === undefined) return;
   yield* repairFixes(run, atMs);
-  yield* promotionFixes(run, atMs);
+  // Another master has no more replicas to offer.
+  if (!['too-few-replicas', 'replica-connecting'].includes(run.breakdown()!.parts[0]!.condition))
+    yield* promotionFixes(run, atMs);
 }
 
 /** Moves the restart of `node` that the timeline has at `atMs`. Undefined if it has none, as when a kubelet restarts it. */

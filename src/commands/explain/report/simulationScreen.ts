@@ -7,7 +7,7 @@ import { explainWithDefects, resultTexts } from '../../../analysis/repair/explai
 import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
-import { fullAdviceParagraphs } from '../../../cli/runScreen/adviceRows.ts';
+import { fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
 import type { ReportOptions } from '../../../cli/runScreen/reportContext.ts';
 import { runScreenText } from '../../../cli/runScreen/runScreen.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
@@ -74,6 +74,7 @@ export function verboseSimulationText(diagnosis: RunDiagnosis, paint: Paint): st
     [text],
     labelledRow('Result', resultTexts(diagnosis)),
     ...fullAdviceParagraphs(diagnosis.advice()),
+    otherSeedsLines(diagnosis),
     [
       ...scenarioRow(explanation),
       ...footerLines({ ...footer, next: [...glossaryHints(text), ...footer.next] }),

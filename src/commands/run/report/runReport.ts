@@ -3,7 +3,7 @@
 import { createEventContext, type EventContext } from '../../../analysis/explain/eventContext.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { footerLines } from '../../../cli/footer.ts';
-import { fullAdviceParagraphs } from '../../../cli/runScreen/adviceRows.ts';
+import { fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
 import { clientLibrarySection } from '../../../cli/runScreen/clientLibraryTable.ts';
 import { keyFigureLines } from '../../../cli/runScreen/keyFigures.ts';
 import type { ReportContext, ReportOptions } from '../../../cli/runScreen/reportContext.ts';
@@ -59,6 +59,7 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
   yield expectationsText(document, paint);
   yield* notesSections(story, context, paint);
   if (context.advice !== undefined) yield* fullAdviceParagraphs(context.advice());
+  yield otherSeedsLines(context);
   yield closingLines(context, paint);
 }
 
