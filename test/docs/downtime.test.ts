@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
+import { LISTED_FAULTS } from '../../src/domain/scenario/faultTable.ts';
 import { WRITE_CONDITIONS } from '../../src/simulation/conditions/writeConditions.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
@@ -25,4 +26,9 @@ test('the manual lists the conditions for a write', () => {
   ]);
   const page = readFileSync(PAGE, 'utf8');
   expectGoldenFile(PAGE, page.replace(/(?<=## The conditions\n\n).*?(?=## JSON)/s, `${lines.join('\n')}\n`));
+});
+
+test('the what-if guide names each fault of --help', () => {
+  const guide = readFileSync('docs/what-if.md', 'utf8');
+  expect(LISTED_FAULTS.filter(([name]) => !guide.includes(`\`${name}\``))).toEqual([]);
 });

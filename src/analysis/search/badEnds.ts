@@ -1,7 +1,9 @@
 /** The bad states in which runs of a user's timeline end. No built-in check judges the recovery from a fault that never ends. */
 
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
+import { isPartition } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { type StatedOutcome, worstFirst } from '../../domain/verdict/outcomes.ts';
@@ -9,6 +11,7 @@ import { canReach } from '../../simulation/run/clientReach.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { badOutcomesOf } from '../../simulation/run/runOutcome.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 
 export type BadEnd = StatedOutcome & { readonly seed: number };
@@ -36,4 +39,19 @@ export function cutOffReplicasOf({ final, seed }: RunDocument, cluster: Cluster)
 export function distinctEnds(ends: readonly BadEnd[]): BadEnd[] {
   const bySeed = ends.toSorted((a, b) => a.seed - b.seed);
   return worstFirst(firstOfEach(bySeed, ({ outcome }) => outcome));
+}
+
+/** For a caller without the cluster. Simulates again if a fault outlasts the run and may have cut a replica off. */
+export function badEndsOfResult(document: RunDocument, prepared: PreparedRun): BadEnd[] {
+  const { actions, final, seed } = document;
+  const ends = badEndsOf(document, prepared.scenario);
+  const isDown = (name: string | null): boolean => final.some((view) => view.node === name && 'down' in view);
+  const mayBeCutOff =
+    actions.filter(isPartition).length >
+      actions.filter((each) => ['heal', 'rejoin'].includes(each.do)).length ||
+    final.some((view) => 'link' in view && isDown(view.master));
+  if (ends.length > 0 || !mayBeCutOff) return ends;
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo();
+  return cutOffReplicasOf(document, simulation.cluster);
 }

@@ -4,7 +4,7 @@ import { notCheckedOf, startFailuresOf } from '../../domain/verdict/notChecked.t
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { capitalize } from '../../util/text/format.ts';
-import { badEndsOf } from '../search/badEnds.ts';
+import { badEndsOfResult } from '../search/badEnds.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
 import { unboundedFailures } from '../search/unboundedFigures.ts';
 import { applicationFailures } from './applicationFailures.ts';
@@ -73,7 +73,7 @@ export const EVIDENCE = {
     when: 'A run of your faults meets its checks or `--require`, but [ends in a bad state](#the-state-at-the-end).',
     find: ({ run, hasThresholds, prepared, badEnds = [] }) =>
       run && hasThresholds
-        ? uncoveredFailures(badEndsOf(run.document, prepared.scenario))
+        ? uncoveredFailures(badEndsOfResult(run.document, prepared))
         : badEndFailures(badEnds),
     rank: () => 'leading',
     isPerRun: true,

@@ -1,6 +1,6 @@
 /** Sections that the help of several commands shares. */
 import { SETTINGS } from '../../domain/deployment/changes/settingTable.ts';
-import { FAULT_NAMES, FAULTS } from '../../domain/scenario/faultTable.ts';
+import { LISTED_FAULTS } from '../../domain/scenario/faultTable.ts';
 import { EXAMPLE_DEPLOYMENTS } from '../../util/parsing/examples.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../util/text/wrap.ts';
@@ -26,13 +26,13 @@ export const FAULT_HELP = `Faults for --fault: "KIND TARGET [at TIME] [for TIME]
 ${withLabelColumn(
   '  KIND',
   wrapItems(
-    FAULT_NAMES.map((name) => `${name} (${FAULTS[name].summary})`),
+    LISTED_FAULTS.map(([name, summary]) => `${name} (${summary})`),
     PAGE_WIDTH - 10,
   ),
   10,
 ).join('\n')}
   TARGET  @master, @replicas, @sentinels, a node, host-1, site-1, or several with commas
-  "partition redis-1 from redis-2,redis-3" cuts only those links.
+  "partition redis-1 from redis-2,redis-3" cuts only those links. For a sequence, repeat --fault.
   Any timeline entry works too: "command: [redis-2, CONFIG, SET, replica-priority, 0]"`;
 
 export const THRESHOLD_HELP = `Thresholds for --require:

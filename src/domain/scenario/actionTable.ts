@@ -14,6 +14,8 @@ interface ActionRow {
   readonly needsPods: boolean;
   /** True if the properties that assume an `unattended` cluster need not hold after it. */
   readonly isAttended: boolean;
+  /** Set if `--help` lists it under this name. */
+  readonly summary?: string;
 }
 
 const ON_PROCESS = {
@@ -31,7 +33,7 @@ const BY_OPERATOR = { ...ON_PROCESS, isAttended: true } as const;
 const ACTIONS = {
   kill: { ...ON_PROCESS, ends: 'crash', onPods: 'pod' },
   stop: { ...ON_PROCESS, ends: 'shutdown', onPods: 'pod' },
-  start: { ...ON_PROCESS, onPods: 'pod' },
+  start: { ...ON_PROCESS, onPods: 'pod', summary: 'ends a crash or shutdown' },
   pause: ON_PROCESS,
   resume: ON_PROCESS,
   isolate: ON_MACHINE,
@@ -47,17 +49,21 @@ const ACTIONS = {
   'power-off': { ...ON_MACHINE, ends: 'power-loss', onPods: 'host' },
   disk: { ...ON_MACHINE, isAttended: true },
   names: BY_OPERATOR,
-  'crash-container': { ...BY_KUBERNETES, onPods: 'container' },
-  'delete-pod': { ...BY_KUBERNETES, onPods: 'pod' },
-  drain: { ...BY_KUBERNETES, ends: 'eviction', onPods: 'host' },
-  rollout: { ...BY_KUBERNETES, onPods: 'workload' },
-  restart: ON_PROCESS,
-  recreate: BY_OPERATOR,
-  'rolling-restart': ON_PROCESS,
-  'rolling-reboot': BY_OPERATOR,
+  'crash-container': { ...BY_KUBERNETES, onPods: 'container', summary: 'in a pod' },
+  'delete-pod': { ...BY_KUBERNETES, onPods: 'pod', summary: 'with its hooks' },
+  drain: { ...BY_KUBERNETES, ends: 'eviction', onPods: 'host', summary: 'a Kubernetes node' },
+  rollout: { ...BY_KUBERNETES, onPods: 'workload', summary: 'all pods in turn' },
+  restart: { ...ON_PROCESS, summary: 'shutdown, then start' },
+  recreate: { ...BY_OPERATOR, summary: 'a new container' },
+  'rolling-restart': { ...ON_PROCESS, summary: 'all nodes in turn' },
+  'rolling-reboot': { ...BY_OPERATOR, summary: 'all hosts in turn' },
   deploy: BY_OPERATOR,
-  'add-node': { ...BY_OPERATOR, onPods: 'pod' },
-  'remove-node': { ...BY_OPERATOR, onPods: 'pod' },
+  'add-node': {
+    ...BY_OPERATOR,
+    onPods: 'pod',
+    summary: 'absent until then; declare it with --change replicas=3 or sentinels=4',
+  },
+  'remove-node': { ...BY_OPERATOR, onPods: 'pod', summary: 'permanently' },
 } as const satisfies Record<string, ActionRow>;
 
 export type ActionName = keyof typeof ACTIONS;

@@ -1,13 +1,15 @@
 /** Reads the timeline entries that name a fault, such as `crash`, in place of its action. */
+
 import * as z from 'zod';
 import { lazy } from '../../util/memoize.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { Deployment } from '../deployment/deployment.ts';
 import { placementOf } from '../deployment/placement.ts';
-import { type Action, timeFields } from './actionSyntax.ts';
-import { FAULTS, type FaultName } from './faultTable.ts';
+import { type Action, actionValue, timeFields } from './actionSyntax.ts';
+import { FAULT_NAMES, FAULTS, type FaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';
-import type { TimelineEntry } from './scenario.ts';
+import type { Scenario, TimelineEntry } from './scenario.ts';
 import { readGroups, readTarget, type ScenarioNames, type Target, validNames } from './targets.ts';
 import { groupPairSchema, optionalKey, targetSchema } from './valueSchemas.ts';
 
@@ -93,4 +95,25 @@ export function withRejoin(
   if (verb.do !== 'heal' || verb.groups !== null || !timeline.some((each) => partitions.has(each.verb)))
     return [entry];
   return [entry, { ...entry, verb: { do: 'rejoin', target: validNames(names, 'nodes') } }];
+}
+
+function isWholeHosts(target: Target, deployment: Deployment): boolean {
+  const { hosts } = placementOf(deployment);
+  const onHosts = target.flatMap((name) => hosts.find(({ nodes }) => nodes.includes(name))?.target ?? []);
+  return [...new Set(onHosts)].join() === target.join();
+}
+
+/** The word of the guides for an action, if `readFault` reads that as the same action. Otherwise its own name. */
+export function faultWordOf(
+  verb: Action,
+  { timeline, deployment }: Pick<Scenario, 'timeline' | 'deployment'>,
+): string {
+  const value = actionValue(verb);
+  if (typeof value === 'object' && !Array.isArray(value)) return verb.do;
+  if (verb.do === 'cut') return Array.isArray(value) && value.some(Array.isArray) ? 'partition' : verb.do;
+  if (verb.do === 'command') return verb.do;
+  if (verb.do === 'power-off' && !isWholeHosts(verb.target, deployment)) return verb.do;
+  if (verb.do === 'isolate' && timeline.some((each) => each.verb.do === 'heal' && each.verb.groups === null))
+    return verb.do;
+  return FAULT_NAMES.find((name) => FAULTS[name].action === verb.do) ?? verb.do;
 }

@@ -1,5 +1,7 @@
 /** The words for faults. Commands keep their internal names, which determine the draws, and translate with this table. */
+
 import type { ActionName } from './actionTable.ts';
+import { ACTION_NAMES, actionRowOf } from './actionTable.ts';
 
 interface FaultRow {
   /** Other words for the same fault. Where an option has a fault of that very name, it means only that one. */
@@ -150,3 +152,14 @@ export const FAULT_BY_WORD: ReadonlyMap<string, NamedFault> = new Map(
     [name, ...ALL_FAULTS[name].synonyms].map((word) => [word, { ...ALL_FAULTS[name], name }] as const),
   ),
 );
+
+/** The kinds of `--fault` that `--help` and the what-if guide name, each with a few words. */
+export const LISTED_FAULTS: readonly (readonly [name: string, summary: string])[] = [
+  ...FAULT_NAMES.map((name) => [name, FAULTS[name].summary] as const),
+  ['packet-loss', `${ASSUMED_LOSS_PERCENT} %`],
+  ['disk-full', 'saves fail'],
+  ...ACTION_NAMES.flatMap((name) => {
+    const { summary } = actionRowOf(name);
+    return summary === undefined ? [] : [[name, summary] as const];
+  }),
+];

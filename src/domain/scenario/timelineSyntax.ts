@@ -14,10 +14,10 @@ import {
   type PodActionName,
 } from './actionTable.ts';
 import { checkEventName } from './eventMatchers.ts';
-import { type FaultAlias, faultSchemas, readFault, withRejoin } from './faultSyntax.ts';
+import { type FaultAlias, faultSchemas, faultWordOf, readFault, withRejoin } from './faultSyntax.ts';
 import { FAULT_NAMES, isFaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';
-import { actionDurationUs, type TimelineEntry } from './scenario.ts';
+import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
 import type { ScenarioNames } from './targets.ts';
 
 const TIME_KEYS = ['at', 'for', 'after', 'delay'];
@@ -110,4 +110,12 @@ export function entryValue({ atUs, verb, after }: TimelineEntry): Record<string,
     ...(after && { after: after.event }),
     ...(after?.delayUs && { delay: durationText(after.delayUs) }),
   };
+}
+
+/** Serializes a timeline with the words of the guides, such as `crash` for `kill`. */
+export function timelineValue(scenario: Scenario): Record<string, unknown>[] {
+  return scenario.timeline.map((entry) => {
+    const { at, [entry.verb.do]: value, ...rest } = entryValue(entry);
+    return { at, [faultWordOf(entry.verb, scenario)]: value, ...rest };
+  });
 }

@@ -18,7 +18,7 @@ import { conditionsValue } from '../../domain/scenario/networkConditions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, NetworkPlan, PerSentinel, Scenario } from '../../domain/scenario/scenario.ts';
 import { targetValue } from '../../domain/scenario/targets.ts';
-import { entryValue } from '../../domain/scenario/timelineSyntax.ts';
+import { timelineValue } from '../../domain/scenario/timelineSyntax.ts';
 import { workloadEntries } from '../../domain/scenario/workloadSettings.ts';
 import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
@@ -303,7 +303,7 @@ export function counterexampleText(
     else document.set(key, value);
   }
   document.set('duration', durationText(scenario.durationUs));
-  document.set('timeline', flowItemList(document, scenario.timeline.map(entryValue)));
+  document.set('timeline', flowItemList(document, timelineValue(scenario)));
   document.delete('expect');
   if (expect.length > 0) {
     document.set(

@@ -4,10 +4,9 @@ import { isNumeric } from '../../../models/network/address.ts';
 import { isOpen, pathOf } from '../../../models/network/conditions.ts';
 import { listensOn } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
+import { TOTAL_LOSS_PER_MILLION } from '../run/clientReach.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { processOf } from '../run/nodeRoles.ts';
-
-const TOTAL_LOSS_PER_MILLION = 1_000_000;
 
 /** A process that is busy for longer, as in DEBUG SLEEP, counts as not responding. */
 const STALL_US = 200_000;

@@ -57,6 +57,8 @@ export interface WriteCondition {
   readonly settings?: readonly string[];
   /** What else helps, as an instruction in lower case. */
   readonly remedy?: string;
+  /** Set if the first setting is a timer: when it applies, and the ms that each unit of it costs. */
+  readonly timer?: { readonly when: string; readonly msPerUnit: number };
   /** Set if every failover spends time on it. */
   readonly isRoutine?: true;
   isUnmet(facts: WriteFacts): boolean;
@@ -223,6 +225,7 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     name: 'detection',
     text: 'the Sentinels wait for a reply from the master',
     settings: ['down-after-milliseconds'],
+    timer: { when: 'when the master stays down', msPerUnit: 1 },
     isRoutine: true,
     isUnmet: (facts) => !isMarkedDown(facts),
     reason: () => 'the Sentinels wait for a reply before they act',
@@ -231,6 +234,7 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     name: 'retry',
     text: 'the Sentinels wait for their next attempt',
     settings: ['failover-timeout'],
+    timer: { when: 'after a split vote or another failed attempt', msPerUnit: 2 },
     isUnmet: ({ candidates }) =>
       candidates.every(({ mustWait, seesMasterDown }) => mustWait || !seesMasterDown) &&
       candidates.some(({ mustWait }) => mustWait),
@@ -322,6 +326,7 @@ const SERVING_CONDITIONS: readonly WriteCondition[] = [
     name: 'sync-delay',
     text: 'a needed replica waits for its resync to start',
     settings: ['repl-diskless-sync-delay', 'min-replicas-to-write'],
+    timer: { when: 'when min-replicas-to-write waits for a full resync', msPerUnit: 1000 },
     isUnmet: awaitsReplica('awaiting-sync'),
     reason: (facts) => `${shortageReason(facts)}. The master delays that resync`,
   },
@@ -438,6 +443,12 @@ export function conditionNamed(name: string): WriteCondition {
       .flat()
       .find((each) => each.name === name) ?? UNEXPLAINED
   );
+}
+
+export function conditionsGovernedBy(setting: string): WriteCondition[] {
+  return Object.values(WRITE_CONDITIONS)
+    .flat()
+    .filter(({ settings }) => settings?.includes(setting));
 }
 
 export function unmetConditionOf(facts: WriteFacts): WriteCondition {

@@ -14,7 +14,7 @@ import { clientProcessNames } from './machineLayout.ts';
 import { firstMaster } from './masterGroups.ts';
 import { processOf, rootsByServer } from './nodeRoles.ts';
 
-const TOTAL_LOSS_PER_MILLION = 1_000_000;
+export const TOTAL_LOSS_PER_MILLION = 1_000_000;
 /** A connected client's next write can be this late, as after a retransmission. */
 const WRITE_DELAY_US = 500_000;
 

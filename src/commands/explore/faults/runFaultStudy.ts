@@ -17,6 +17,7 @@ import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confi
 import { describeTrial } from './describeTrial.ts';
 import { withValue } from './faultStudy.ts';
 import { type Interval, intervalsOf, limitsOf } from './findLimits.ts';
+import { movedPartSentences } from './movedParts.ts';
 import { regressionSentences } from './regressions.ts';
 import { type Judge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
@@ -174,6 +175,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     ...(range === null
       ? variantSentences(study, variants, scope)
       : rangeSentences(study, range, searches, scope)),
+    ...movedPartSentences(listed),
     ...(accepted.length === 0 && !timelines.includes(true) ? goalHint(study) : []),
     ...confirmationSentences(intervals, !hasTimeline(typical)),
     ...slower.map(halfSpeedSentence),

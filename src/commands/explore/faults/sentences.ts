@@ -124,6 +124,9 @@ export function goalHint({ range, fault, require, isComparison }: FaultStudy): s
   return [`To search all settings, give explore only ${options.join(' ')}.`];
 }
 
+export const quotedNameOf = ({ name }: FaultVariant): string =>
+  name === 'current' ? 'the current configuration' : `“${name}”`;
+
 const MAX_NAMED = 3;
 
 export function variantSentences(
@@ -131,18 +134,17 @@ export function variantSentences(
   variants: readonly FaultVariant[],
   scope: Scope,
 ): string[] {
-  const nameOf = ({ name }: FaultVariant) => (name === 'current' ? 'the current configuration' : `“${name}”`);
   const passing = variants.filter(({ failure }) => failure === null);
   const [count, all] = [passing.length, pluralize(variants.length, 'variant')];
   const subject =
     count === 0 ? `None of ${all}` : count === variants.length ? `Each of ${all}` : `${count} of ${all}`;
   const isSome = count > 0 && count < variants.length;
-  const names = isSome && count <= MAX_NAMED ? `: ${formatList(passing.map(nameOf))}` : '';
+  const names = isSome && count <= MAX_NAMED ? `: ${formatList(passing.map(quotedNameOf))}` : '';
   const goals = [names, ''].flatMap((end) => goalWordings(study, scope).map((goal) => goal + end));
   return [
     fittingWording(...goals.map((goal) => `${subject} ${isSome && count > 1 ? 'meet' : 'meets'} ${goal}.`)),
     ...variants
-      .flatMap((each) => (each.failure === null ? [] : `With ${nameOf(each)}, ${each.failure}.`))
+      .flatMap((each) => (each.failure === null ? [] : `With ${quotedNameOf(each)}, ${each.failure}.`))
       .slice(0, MAX_NAMED),
   ];
 }
