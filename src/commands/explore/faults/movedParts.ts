@@ -1,5 +1,6 @@
 /** Says which part of the downtime differs between variants, and which varied setting has played no part. */
 
+import { generateRun } from '../../../analysis/search/generateRuns.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { breakdownOf, type DowntimePart } from '../../../simulation/conditions/breakdown.ts';
@@ -26,9 +27,11 @@ interface BrokenDownVariant extends FaultVariant {
 }
 
 function worstPartsOf({ results }: Trial): readonly DowntimePart[] {
-  const worst = results[0]!.summary.findings.find(({ check }) => check.name === 'takes-over')?.counterexample;
+  const { plan, summary } = results[0]!;
+  const worst = summary.findings.find(({ check }) => check.name === 'takes-over')?.worst;
   if (!worst) return [];
-  return breakdownOf(worst.prepared, simulateLazily(worst.prepared, worst.seed).document)?.parts ?? [];
+  const { prepared, seed } = generateRun(plan, worst.index);
+  return breakdownOf(prepared, simulateLazily(prepared, seed).document)?.parts ?? [];
 }
 
 const totalMsOf = ({ parts }: BrokenDownVariant): number => parts.reduce((sum, { ms }) => sum + ms, 0);
@@ -77,7 +80,7 @@ function unusedSettingSentences(
 
 export function movedPartSentences(judged: readonly Judged[]): string[] {
   const variants = judged
-    .filter(({ trial }) => hasTimeline(trial.prepared))
+    .filter(({ trial }) => hasTimeline(trial.prepared) && trial.results[0]!.plan.space.kind === 'around')
     .map(({ trial, variant }) => ({ ...variant, parts: worstPartsOf(trial) }));
   if (variants.length < 2) return [];
   const differences = differenceSentences(variants);
