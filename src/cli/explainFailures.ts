@@ -1,10 +1,16 @@
 /** Gives the known failures of `test` and `survive` their cause, fix and replay. */
 
+import type { FigureName } from '../analysis/explain/fixes/figures.ts';
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
+import type { BadEnd } from '../analysis/search/badEnds.ts';
+import { generateRun } from '../analysis/search/generateRuns.ts';
+import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
 import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
 import type { JudgedTest, TestSetup } from '../analysis/verdict/testDeployment.ts';
+import type { BadOutcome } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { asSentence } from './causeAndFix.ts';
 import { operationAdviceTexts } from './operationText.ts';
 import { diagnosisTexts } from './testAdvice.ts';
 
@@ -14,12 +20,33 @@ interface FailureSources {
     | undefined;
   readonly libraries?: { readonly tests: JudgedTest['ownLibraries']; readonly setup: TestSetup };
   readonly splitVoteReplay?: string | null | undefined;
+  readonly search?: Pick<JudgedTest, 'plan' | 'summary'>;
+}
+
+const FIGURE_BY_OUTCOME: Partial<Record<BadOutcome, FigureName>> = {
+  'data-lost': 'lostWrites',
+  'writes-stop': 'downtimeMs',
+};
+
+/** The advice of `run` on the seed that ends badly, without its search for fixes. */
+async function adviceOnBadEnd({ seed, outcome }: BadEnd, plan: SearchPlan): Promise<Partial<KnownFailure>> {
+  const { replay } = await import('../analysis/explain/fixes/replay.ts');
+  const { harmReasonOf, harmRemedyOf } = await import('../analysis/repair/harmReasons.ts');
+  const run = replay(generateRun(plan, seed - plan.seed).prepared, seed);
+  const figure = FIGURE_BY_OUTCOME[outcome] ?? 'unsyncedReplicas';
+  const [cause, remedy] = [harmReasonOf(figure, run), harmRemedyOf(figure, run)];
+  return {
+    ...(cause && { cause: asSentence(cause) }),
+    ...(remedy && { fix: `${asSentence(remedy)} (Not tried.)` }),
+  };
 }
 
 async function adviceOn(
   failure: KnownFailure,
-  { operation, libraries, splitVoteReplay }: FailureSources,
+  { operation, libraries, splitVoteReplay, search }: FailureSources,
 ): Promise<Partial<KnownFailure>> {
+  const badEnd = search?.summary.figures.badEnds?.find(({ outcome }) => outcome === failure.code);
+  if (search && badEnd) return adviceOnBadEnd(badEnd, search.plan);
   if (failure.code === 'split-vote' && splitVoteReplay) return { replay: splitVoteReplay };
   if (isOperationFailure(failure) && operation) {
     const { state, replay, remedies } = operation;

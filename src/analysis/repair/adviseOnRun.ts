@@ -117,7 +117,11 @@ function withRemedy(advice: RunAdvice, run: Replay, triedCount: number): RunAdvi
   if (cause?.fix !== undefined || bestFixOf(advice, 'lasting') !== undefined) return advice;
   const remedy = harmRemedyOf(harm!.figure, run);
   if (cause && remedy) return { ...advice, cause: { ...cause, fix: notSimulated(remedy) } };
-  return { ...advice, failedTries: fixes.length === 0 ? triedCount : 0 };
+  return {
+    ...advice,
+    failedTries:
+      fixes.every(({ isImmediate }) => isImmediate) && harm!.figure !== 'unsyncedReplicas' ? triedCount : 0,
+  };
 }
 
 /** A further replica would hide a resync loop, and not end it. */

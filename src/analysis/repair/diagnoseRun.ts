@@ -5,7 +5,6 @@ import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { ThresholdName } from '../../domain/scenario/thresholdTable.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
@@ -14,6 +13,7 @@ import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
 import type { FigureName } from '../explain/fixes/figures.ts';
+import { FIGURE_BY_THRESHOLD } from '../explain/fixes/figures.ts';
 import type { Reload } from '../explain/fixes/fix.ts';
 import { outlookAfterDuration } from '../explain/fixes/outlook.ts';
 import { type Replay, replay } from '../explain/fixes/replay.ts';
@@ -39,15 +39,6 @@ export interface RunDiagnosis {
   /** Null without a fault or a timeline. */
   otherEndings(): OtherEndings | null;
 }
-
-const FIGURE_BY_THRESHOLD: Readonly<Record<ThresholdName, FigureName>> = {
-  failover: 'downtimeMs',
-  failovers: 'falseFailovers',
-  fullResyncs: 'fullResyncs',
-  inSync: 'fullResyncs',
-  lostWrites: 'lostWrites',
-  downtime: 'downtimeMs',
-};
 
 function missedFiguresOf({ scenario }: PreparedRun, { expectations }: RunDocument): FigureName[] {
   return scenario.expect

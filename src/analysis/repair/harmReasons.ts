@@ -1,14 +1,14 @@
 /** What a run itself shows of the reason for each harm. */
 
-import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import type { LossReason } from '../../domain/runResult/outcomeTexts.ts';
-import { partCauseText } from '../../simulation/conditions/breakdown.ts';
+import { largePartsOf, mainPartOf, partCauseText } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
+import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { type FigureName, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import { falseFailoverOf, minorityFailoverOf } from '../explain/fixes/harms.ts';
+import { falseFailoverOf, harmedGroupOf, minorityFailoverOf } from '../explain/fixes/harms.ts';
 import type { Replay } from '../explain/fixes/replay.ts';
 import { quorumOf } from '../explain/fixes/settingFixes.ts';
 import { lossParagraphs } from '../explain/lostWritesFinding.ts';
@@ -22,32 +22,31 @@ function lossReason(run: Replay): string | undefined {
 
 function downtimeReason(run: Replay): string | undefined {
   const breakdown = run.breakdown();
-  if (breakdown === null) return undefined;
-  const { parts, isOpen } = breakdown;
-  // The steps of a failover end by themselves, so they do not explain an outage that goes on.
-  const lasting = parts.find(({ condition }) => !conditionNamed(condition).isRoutine);
-  return partCauseText((isOpen && lasting) || parts[0]!);
+  return breakdown === null ? undefined : partCauseText(mainPartOf(breakdown));
 }
 
 export function minorityFailoverReason(run: Replay): string | undefined {
   const failover = minorityFailoverOf(run);
   if (failover === undefined) return undefined;
   const missing = formatList(Object.keys(failover.lastOkAt ?? {}));
-  return `${failover.from} was serving writes and only ${missing} had marked it as down, but that meets quorum ${quorumOf(run.prepared.scenario.deployment)}`;
+  return `${failover.from} was serving writes and only ${missing} had marked it as down, but that meets quorum ${quorumOf(harmedGroupOf(run))}`;
 }
 
 function falseFailoverReason(run: Replay): string | undefined {
   const {
-    document: { actions },
+    document: { actions, events },
     prepared,
   } = run;
   const failover = falseFailoverOf(run);
   if (failover === undefined) return minorityFailoverReason(run);
   const { from } = failover;
   const last = actions.findLast(({ t, args }) => t <= failover.sdownAt! && args.flat().includes(from));
-  const downAfterMs = maxMasterSetting(prepared.scenario.deployment, 'downAfterMs');
+  // After SENTINEL SET, the configured value may no longer apply.
+  const value = events.some(({ event }) => event === '+set')
+    ? ''
+    : ` ${masterGroupOf(prepared.scenario.deployment, failover.master)?.downAfterMs}`;
   const problem = last?.do === 'pause' ? 'was only paused, but' : 'was running, but its replies were missing';
-  return `${from} ${problem} for longer than down-after-milliseconds ${downAfterMs}, so the Sentinels replaced it`;
+  return `${from} ${problem} for longer than down-after-milliseconds${value}, so the Sentinels replaced it`;
 }
 
 function fullResyncReason({ document, prepared }: Replay): string | undefined {
@@ -78,7 +77,8 @@ const LOSS_REMEDIES: Readonly<Partial<Record<LossReason, string>>> = {
 
 /** General advice, as an instruction in lower case. */
 export function harmRemedyOf(figure: FigureName, run: Replay): string | undefined {
-  if (figure === 'downtimeMs') return conditionNamed(run.breakdown()?.parts[0]?.condition ?? '').remedy;
+  if (figure === 'downtimeMs')
+    return conditionNamed(largePartsOf(run.breakdown())[0]?.condition ?? '').remedy;
   if (!LOSS_FIGURES.includes(figure)) return undefined;
   const [largest] = [...groupBy(run.lostWrites(), ({ reason }) => reason)].sort(
     (a, b) => b[1].length - a[1].length,

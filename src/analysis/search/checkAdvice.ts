@@ -11,6 +11,7 @@ import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { FigureName } from '../explain/fixes/figures.ts';
+import { FIGURE_BY_THRESHOLD } from '../explain/fixes/figures.ts';
 import type { Check } from './searchPlan.ts';
 
 /** Empty unless pods are pinned together, or a whole host or site fails in the scenario, and the placement cannot survive that. */
@@ -65,9 +66,7 @@ const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'takes-over': 'downtimeMs',
   'writes-go-on': 'downtimeMs',
   'comes-back': 'unsyncedReplicas',
-  downtime: 'downtimeMs',
-  lostWrites: 'lostWrites',
-  fullResyncs: 'fullResyncs',
+  ...FIGURE_BY_THRESHOLD,
 };
 
 /** The harm that a bad run of the check shows. */

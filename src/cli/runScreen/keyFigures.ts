@@ -3,7 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   countResyncs,
-  fullResyncText,
+  fullResyncReasonOf,
   inSyncAtMs,
   lostLoadOf,
   lostLoadText,
@@ -130,7 +130,10 @@ function replicationFigures(document: RunDocument, deployment: Deployment | unde
   if (partial + full === 0 && load.length === 0) return [];
   const main = mainFullResyncOf(document.fullResyncs);
   // An old master always needs a full resync.
-  const reason = main === undefined || main.cause === 'id-mismatch' ? '' : ` (${fullResyncText(main)})`;
+  const reason =
+    main === undefined || main.cause === 'id-mismatch'
+      ? ''
+      : ` (${main.replica}: ${fullResyncReasonOf(main, document, deployment)})`;
   return [
     ...lost,
     ['Replication', resyncCountText(partial, full) + reason + finalSyncText(document, deployment)],

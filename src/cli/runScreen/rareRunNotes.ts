@@ -3,53 +3,13 @@
  * not apply.
  */
 
-import { FIT_FOR_DOWN_AFTERS, TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
-import {
-  actionMentions,
-  type EventContext,
-  eventsOf,
-  findMonitoredMaster,
-} from '../../analysis/explain/eventContext.ts';
+import { type EventContext, eventsOf, findMonitoredMaster } from '../../analysis/explain/eventContext.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
-import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
-import type { RunAction, RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
-import {
-  formatDowntime,
-  formatExactMs,
-  formatList,
-  formatRoughTime,
-  pluralize,
-} from '../../util/text/format.ts';
+import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { formatDowntime, formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { type RunNote, remark, warning } from './runNote.ts';
-
-function findLastStop(context: EventContext, node: string, before: number): RunAction | undefined {
-  return context.document.actions.findLast(
-    (action) => action.t <= before && endsProcess(action) && actionMentions(action, node),
-  );
-}
-
-export function staleReplicasNote(context: EventContext): RunNote | null {
-  const attempt = context.document.failovers.find(({ outcome }) => outcome === 'no-good-replica');
-  const downAfterMs =
-    attempt === undefined ? undefined : findMonitoredMaster(context, attempt.master)?.downAfterMs;
-  if (
-    attempt === undefined ||
-    downAfterMs === undefined ||
-    findFinalReplicationCycle(context.document) !== null
-  )
-    return null;
-  if (context.document.failovers.some(({ promotedAt }) => (promotedAt ?? -Infinity) > attempt.tryAt))
-    return null;
-  const fault = findLastStop(context, attempt.from, attempt.tryAt);
-  const disconnectedMs = attempt.tryAt - (fault?.t ?? attempt.tryAt);
-  if (disconnectedMs <= FIT_FOR_DOWN_AFTERS * downAfterMs) return null;
-  return warning(
-    `The replicas had been disconnected from ${attempt.from} for ${formatDowntime(disconnectedMs)} when the failover started, but stay eligible only for about ${FIT_FOR_DOWN_AFTERS} × down-after (${formatExactMs(FIT_FOR_DOWN_AFTERS * downAfterMs)}). Waiting does not help.`,
-    'S-SELECT-1',
-  );
-}
 
 export function splitViewsNote(context: EventContext): RunNote | null {
   const { document } = context;
@@ -99,21 +59,6 @@ function keyCountText({ final }: RunDocument, node: string): string {
   return view !== undefined && 'keys' in view ? pluralize(view.keys, 'key') : 'an unknown number of keys';
 }
 
-export function retryDelayNote(context: EventContext): RunNote | null {
-  const { failovers } = context.document;
-  const first = failovers.find(({ abortedAt }) => abortedAt !== null);
-  const next = failovers.find(({ tryAt, promotedAt }) => promotedAt !== null && tryAt > (first?.tryAt ?? 0));
-  if (next === undefined || next.odownAt === null) return null;
-  const aborted = failovers.findLast(({ abortedAt, tryAt }) => abortedAt !== null && tryAt < next.tryAt);
-  if (aborted?.abortedAt == null) return null;
-  const timeoutMs = findMonitoredMaster(context, aborted.master)?.failoverTimeoutMs;
-  if (timeoutMs === undefined || next.tryAt - aborted.tryAt < 2 * timeoutMs) return null;
-  return warning(
-    `The failover that started at ${formatRoughTime(aborted.tryAt)} was aborted at ${formatRoughTime(aborted.abortedAt)}, and the next one started at ${formatRoughTime(next.tryAt)}. Sentinels wait 2 × failover-timeout (2 × ${formatExactMs(timeoutMs)}), plus up to 1 s, between attempts.`,
-    'S-START-2',
-  );
-}
-
 export function quickSecondFailoverNote(context: EventContext): RunNote | null {
   const [first, second] = context.document.failovers.filter(({ outcome }) => outcome === 'completed');
   if (first === undefined || second === undefined || second.from !== first.to) return null;
@@ -140,19 +85,6 @@ export function leaderCrashNote(context: EventContext): RunNote | null {
     `${crash.node} crashed after it promoted ${abandoned.to} and before it told the other Sentinels. The next failover started ${formatDowntime(next.tryAt - crash.t)} later, because Sentinels wait 2 × failover-timeout after they vote.`,
     'S-VOTE-4',
     'S-FSM-9',
-  );
-}
-
-export function tiltDelayNote(context: EventContext): RunNote | null {
-  const tilt = eventsOf(context, '+tilt')[0];
-  const failover = context.document.failovers.find(({ promotedAt }) => promotedAt !== null);
-  if (tilt === undefined || failover?.sdownAt == null || failover.sdownAt < tilt.t) return null;
-  if (failover.sdownAt - tilt.t > TILT_PERIOD_MS + 1000) return null;
-  const jump = context.document.actions.findLast(({ do: verb, t }) => verb === 'clock' && t <= tilt.t);
-  const why = jump === undefined ? 'a delay of over 2 s' : 'a clock jump';
-  return warning(
-    `${tilt.node} entered TILT mode at ${formatRoughTime(tilt.t)} after ${why}. A Sentinel in TILT marks no node as down for 30 s. The leader marked ${failover.from} as down at ${formatRoughTime(failover.sdownAt)}.`,
-    'S-TILT-3',
   );
 }
 

@@ -25,10 +25,7 @@ import {
   misconfPingNote,
   quickSecondFailoverNote,
   replicationCycleNote,
-  retryDelayNote,
   splitViewsNote,
-  staleReplicasNote,
-  tiltDelayNote,
 } from './rareRunNotes.ts';
 import { type RunNote, remark, warning } from './runNote.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
@@ -126,22 +123,6 @@ function minReplicasOnlyOnMasterNote(context: EventContext): RunNote | null {
   );
 }
 
-function loadingMasterNote(context: EventContext): RunNote | null {
-  const loading = eventsOf(context, 'loading').find(
-    (event) => event.t >= 0 && context.nodeLabels.masters.has(event.node),
-  );
-  if (loading === undefined || context.document.failovers.length > 0) return null;
-  const loaded = eventsOf(context, 'loaded').find(
-    (event) => event.node === loading.node && event.t >= loading.t,
-  );
-  const loadMs = (loaded?.t ?? context.document.durationMs) - loading.t;
-  if (loadMs < 1000) return null;
-  return warning(
-    `${loading.node} spent ${formatDowntime(loadMs)} loading its data, and no failover happened. Sentinel accepts -LOADING as a valid reply to PING.`,
-    'S-PING-3',
-  );
-}
-
 function lateLeaderSwitchNote(context: EventContext): RunNote | null {
   const failover = findCompletedFailover(context);
   if (failover === undefined || failover.switchAt === null) return null;
@@ -176,13 +157,9 @@ const NOTE_RULES: readonly NoteRule[] = [
   coordinatedRightsNote,
   lossDespiteMinReplicasNote,
 
-  loadingMasterNote,
-  staleReplicasNote,
   leaderCrashNote,
-  retryDelayNote,
   quickSecondFailoverNote,
   latePromotionNote,
-  tiltDelayNote,
   failoverWithoutSentinelNote,
   laggingReplicaPromotedNote,
   misconfPingNote,

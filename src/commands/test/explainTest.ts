@@ -79,6 +79,7 @@ export async function explainTest(
       operation: operations?.failure,
       libraries: { tests: test.ownLibraries, setup },
       splitVoteReplay: vote?.replay,
+      search: test,
     }),
     saved: folder === null ? [] : saveCounterexamples(summary.findings, plan, folder),
     splitVote: vote,

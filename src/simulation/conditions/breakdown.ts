@@ -10,7 +10,7 @@ import { formatDowntime } from '../../util/text/format.ts';
 import { simulateLazily } from '../run/simulate.ts';
 import { Simulation } from '../run/simulation.ts';
 import { type GoverningSetting, governingSettingOf } from './governingSetting.ts';
-import { reasonOf, unmetConditionOf } from './writeConditions.ts';
+import { conditionNamed, reasonOf, unmetConditionOf } from './writeConditions.ts';
 import { type WriteFacts, writeFactsOf } from './writeFacts.ts';
 
 export interface DowntimePart {
@@ -177,7 +177,20 @@ export function largestPartTexts(
     : [`Longest part of the downtime (${formatDowntime(part.ms)}): ${partText(part)}.`];
 }
 
-/** The largest part, and each other over a fifth of the outage. */
+/** The largest part. Of an outage that never ends, the largest obstacle that has not gone away. */
+export function mainPartOf({ parts, fromMs, ms, isOpen }: DowntimeBreakdown): DowntimePart {
+  if (!isOpen) return parts[0]!;
+  const obstacles = parts.filter(({ condition }) => !conditionNamed(condition).isRoutine);
+  const last = obstacles.toSorted((a, b) => b.spans.at(-1)![1] - a.spans.at(-1)![1])[0];
+  // Attempts and waits take turns, so the last one is not the only one that lasts.
+  const recurring = obstacles.find(
+    (each) => each === last || (each.spans.length > 1 && each.spans.at(-1)![1] > fromMs + ms / 2),
+  );
+  return recurring ?? parts[0]!;
+}
+
+/** The main part, and each other over a fifth of the outage. */
 export function largePartsOf(breakdown: DowntimeBreakdown | null): DowntimePart[] {
-  return breakdown?.parts.filter(({ ms }, index) => index === 0 || ms > breakdown.ms / 5) ?? [];
+  if (breakdown === null) return [];
+  return [...new Set([mainPartOf(breakdown), ...breakdown.parts.filter(({ ms }) => ms > breakdown.ms / 5)])];
 }

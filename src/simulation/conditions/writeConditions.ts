@@ -109,7 +109,7 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
     name: 'too-few-sentinels',
     text: 'too few Sentinels run and reach each other',
     settings: ['quorum', 'sentinels', 'hosts', 'sites'],
-    remedy: 'run so many Sentinels, on separate hosts, that a majority survives these faults',
+    remedy: 'run three or more Sentinels on separate hosts, so that a majority survives these faults',
     isUnmet: ({ sentinels }) => !sentinels.some((each) => canLead(each, each.reached)),
     reason: tooFewSentinelsReason,
   },
@@ -147,6 +147,7 @@ const FAILOVER_CONDITIONS: readonly WriteCondition[] = [
   {
     name: 'no-replica',
     text: 'no replica runs',
+    remedy: 'keep a replica on a host that does not fail with the others',
     settings: ['replicas'],
     isUnmet: ({ cluster, replicas }) =>
       replicas.every((name) => processOf(cluster, name).status !== 'running'),

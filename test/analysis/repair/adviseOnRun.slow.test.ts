@@ -113,3 +113,13 @@ test('other seeds are reported only if they end otherwise, with one that shows i
   const other = diagnose(race, '', '--seed', String(run.otherEndings().seed));
   expect(other.original().document.failovers.length).not.toBe(run.original().document.failovers.length);
 });
+
+test('the last master starts first, and no action discards writes that waiting keeps', () => {
+  expect(adviceOn(['crash redis-2,redis-3', 'crash redis-1 at 5s']).now[0]).toMatch(/^start redis-1 at/);
+  expect(
+    adviceOn(
+      ['crash redis-2,redis-3', 'down redis-1 at 10s for 2m'],
+      'min-replicas-to-write=0 appendfsync=always',
+    ).now,
+  ).toBeUndefined();
+});

@@ -6,6 +6,7 @@ import { countResyncs, lostLoadOf } from '../../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
 import { longestGap, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { ThresholdName } from '../../../domain/scenario/thresholdTable.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { asLowerBound, formatBytes, formatDowntime, formatNumber } from '../../../util/text/format.ts';
 
@@ -160,3 +161,13 @@ export function figuresText(figures: Figures, { unmeasuredSplitBrain }: RunDocum
   );
   return unmeasuredSplitBrain ? [...texts, 'the loss in the split brain was not measured'] : texts;
 }
+
+/** The harm that a missed threshold stands for. */
+export const FIGURE_BY_THRESHOLD: Readonly<Record<ThresholdName, FigureName>> = {
+  failover: 'downtimeMs',
+  failovers: 'falseFailovers',
+  fullResyncs: 'fullResyncs',
+  inSync: 'fullResyncs',
+  lostWrites: 'lostWrites',
+  downtime: 'downtimeMs',
+};

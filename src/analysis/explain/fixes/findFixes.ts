@@ -26,7 +26,7 @@ import {
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { hasLoss, isSerious, lostMsOf } from './harms.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
-import { rankTrials, selectTrials, type Trial } from './rankTrials.ts';
+import { MINOR_LOSS_MS, rankTrials, selectTrials, type Trial } from './rankTrials.ts';
 import { otherSeedsOf, type Replay, replay } from './replay.ts';
 import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from './settingFixes.ts';
 import { outageFixes, plannedFailoverFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
@@ -154,9 +154,17 @@ export class FixSearch {
     if (aim === undefined || endsWorse(original, run) || (after.downtimeMs?.isOpen && aim !== 'lostKeys'))
       return null;
     if (raisesGraverHarm(aim, original, run)) return null;
+    const losesWrites =
+      fix.isImmediate &&
+      hasLoss(run) &&
+      !LOSS_FIGURES.includes(aim) &&
+      lostMsOf(run) > lostMsOf(original) + MINOR_LOSS_MS;
+    // Waiting for the master has kept these writes. Without a master at the end, that is not known.
+    if (losesWrites && before.lostWrites !== null) return null;
     const shared = withSharedFaults(run.prepared, original.prepared.scenario.deployment);
     if (shared !== null && !clearlyImproves(aim, before, figuresOf(this.#replay(shared)))) return null;
-    return { fix, run, before, after, aim };
+    const tradeOff = 'it discards writes, so do it only if the last master cannot return';
+    return { fix: losesWrites ? { ...fix, tradeOff } : fix, run, before, after, aim };
   }
 
   /** The first variant of the incident in which a change of settings does not help, or does harm. */

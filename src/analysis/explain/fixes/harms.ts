@@ -1,13 +1,16 @@
 /** The harms of a run, the gravest first. The headline, the Cause and the Fix all concern the first. */
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import { maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { lostLoadOf, mainFullResyncOf } from '../../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import type { RunFailover } from '../../../domain/runResult/runDocument.ts';
+import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
+import type { RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
+import { replicationRootOf } from '../../../experiment/faults/testClients.ts';
 import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
+import { masterGroupOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { worstOutcomeOf } from '../../../simulation/run/runOutcome.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf, unitOf } from './figures.ts';
@@ -48,14 +51,23 @@ export function lostMsOf({ document, prepared, strandedWrites }: Replay): number
   return Math.max(1000 * (lostLoadOf(document)?.seconds ?? 0), ...times);
 }
 
-/** A failover by a minority of the Sentinels, while the master served the application. */
-export function minorityFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
-  const { sentinels } = prepared.scenario.deployment;
+/** The failovers of a master that was serving the application. */
+export function failoversWhileServing(document: RunDocument): RunFailover[] {
   const gaps = writeDowntimeOf(document)?.client.gaps;
-  return promotionsOf(document).find(({ odownAt, lastOkAt = {} }) => {
-    if (odownAt === null || gaps === undefined || gaps.some(([from, to]) => from < odownAt && odownAt < to))
-      return false;
-    return Object.keys(lastOkAt).length < majority(sentinels.length);
+  if (gaps === undefined) return [];
+  return promotionsOf(document).filter(
+    ({ odownAt }) => odownAt !== null && !gaps.some(([from, to]) => from < odownAt && odownAt < to),
+  );
+}
+
+/** One that only a minority of the Sentinels asked for, of a master that had not stopped. */
+export function minorityFailoverOf({ document, prepared }: Replay): RunFailover | undefined {
+  return failoversWhileServing(document).find(({ master, from, tryAt, lastOkAt = {} }) => {
+    const hasStopped = document.actions.some(
+      (each) => each.t < tryAt && endsProcess(each) && each.args.includes(from),
+    );
+    const sentinels = masterGroupOf(prepared.scenario.deployment, master)?.sentinels ?? [];
+    return !hasStopped && Object.keys(lastOkAt).length < majority(sentinels.length);
   });
 }
 
@@ -114,4 +126,25 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     applies ? { figure, needsFix: index < grave.length } : [],
   );
   return firstOfEach(harms, ({ figure }) => figure);
+}
+
+/** The deployment with only the master, replicas and Sentinels of the client that has the longest outage. */
+export function harmedGroupOf({ document, prepared: { scenario } }: Replay): Deployment {
+  const { deployment, clients } = scenario;
+  const groups = masterGroupsOf(deployment);
+  const downtime = writeDowntimeOf(document);
+  const client = clients.find(({ name }) => downtime?.gap && name === downtime.client.name);
+  const server = client ? replicationRootOf(scenario, client) : promotionsOf(document)[0]?.from;
+  const group = groups.find(({ servers }) => servers.includes(server ?? ''));
+  if (group === undefined || groups.length === 1) return deployment;
+  return {
+    ...deployment,
+    redis: deployment.redis.filter(({ name }) => group.servers.includes(name)),
+    sentinels: deployment.sentinels
+      .filter(({ name }) => group.sentinels.includes(name))
+      .map((node) => ({
+        ...node,
+        config: { ...node.config, masters: node.config.masters.filter(({ name }) => name === group.name) },
+      })),
+  };
 }

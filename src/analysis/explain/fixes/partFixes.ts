@@ -1,6 +1,7 @@
 /** The changes that are worth a replay against a part of the downtime, by the settings that govern its condition. */
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
+import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { placementOf } from '../../../domain/deployment/placement.ts';
 import { type DowntimePart, largePartsOf } from '../../../simulation/conditions/breakdown.ts';
@@ -8,7 +9,7 @@ import { conditionNamed } from '../../../simulation/conditions/writeConditions.t
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatExactMs, spellCount } from '../../../util/text/format.ts';
 import type { Fix } from './fix.ts';
-import { isSerious } from './harms.ts';
+import { harmedGroupOf, isSerious } from './harms.ts';
 import type { Replay } from './replay.ts';
 import { lowering, quorumOf, raising, replicaCountOf, setting } from './settingFixes.ts';
 
@@ -104,7 +105,7 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
 export function partFixes(run: Replay, parts: readonly DowntimePart[]): Fix[] {
   const fixes = parts.flatMap((part) =>
     (conditionNamed(part.condition).settings ?? [])
-      .flatMap((name) => [...(CANDIDATES[name]?.(run.prepared.scenario.deployment, part, run) ?? [])])
+      .flatMap((name) => [...(CANDIDATES[name]?.(harmedGroupOf(run), part, run) ?? [])])
       .map((fix) => ({ ...fix, condition: part.condition })),
   );
   return firstOfEach(fixes, ({ text }) => text);
@@ -118,7 +119,8 @@ export function remainingPartOf(fixed: Replay): DowntimePart | undefined {
 
 /** The fix with a second change, if it has removed its own part and uncovered another. */
 export function extendedFixes(first: Fix, fixed: Replay): Fix[] {
-  const part = first.condition === undefined ? undefined : remainingPartOf(fixed);
+  if (first.condition === undefined || first.moves?.some((move) => saferAlternativeTo(move))) return [];
+  const part = remainingPartOf(fixed);
   if (part === undefined || part.condition === first.condition) return [];
   return partFixes(fixed, [part])
     .filter(({ change }) => !change!.some(({ name }) => first.change!.some((each) => each.name === name)))

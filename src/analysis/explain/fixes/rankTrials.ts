@@ -29,7 +29,7 @@ export interface Trial {
 }
 
 /** Beside an outage, lost writes that took less than this to write do not decide. */
-const MINOR_LOSS_MS = 1000;
+export const MINOR_LOSS_MS = 1000;
 
 function compareTrials(a: Trial, b: Trial): number {
   const [first, second] = [figuresOf(a.run), figuresOf(b.run)];

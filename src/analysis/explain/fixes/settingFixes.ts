@@ -5,8 +5,8 @@ import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { lostLoadOf, resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, promotionsOf, sumByName } from '../../../domain/metrics/runMetrics.ts';
-import { longestOutageMs, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import { countFalseFailovers, sumByName } from '../../../domain/metrics/runMetrics.ts';
+import { longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import { isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { clientFixesOf } from '../../../domain/scenario/clientFixes.ts';
 import { outputLimitMegabytesOf } from '../../../input/lint/repairs/replicationBuffers.ts';
@@ -14,6 +14,7 @@ import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
 import { formatExactMs, pluralize } from '../../../util/text/format.ts';
 import { figuresOf, sizeOf } from './figures.ts';
 import type { Fix } from './fix.ts';
+import { failoversWhileServing, harmedGroupOf } from './harms.ts';
 import type { Replay } from './replay.ts';
 
 /** `values` has the setting that names the group first. */
@@ -34,8 +35,8 @@ export const lowering = moving('lower');
 export const quorumOf = ({ sentinels }: Deployment): number =>
   Math.max(...sentinels.flatMap(({ config }) => config.masters.map((each) => each.quorum)));
 
-export const replicaCountOf = ({ prepared }: Replay): number =>
-  prepared.scenario.deployment.redis.filter(({ config }) => config.replicaof !== null).length;
+export const replicaCountOf = (run: Replay): number =>
+  harmedGroupOf(run).redis.filter(({ config }) => config.replicaof !== null).length;
 
 function* restartFixes({ prepared, document }: Replay): Generator<Fix> {
   const { deployment } = prepared.scenario;
@@ -130,13 +131,10 @@ export function* lossFixes(run: Replay): Generator<Fix> {
 }
 
 /** For the failover of a master that was only paused, or that still served the application. */
-export function* unnecessaryFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
-  const { deployment } = prepared.scenario;
-  const gaps = writeDowntimeOf(document)?.client.gaps ?? [];
-  const wasServing = promotionsOf(document).some(
-    ({ odownAt }) => odownAt !== null && !gaps.some(([from, to]) => from < odownAt && odownAt < to),
-  );
-  if (!wasServing && countFalseFailovers(document) === 0) return;
+export function* unnecessaryFailoverFixes(run: Replay): Generator<Fix> {
+  const { document } = run;
+  const deployment = harmedGroupOf(run);
+  if (failoversWhileServing(document).length === 0 && countFalseFailovers(document) === 0) return;
   const [quorum, needed] = [quorumOf(deployment), majority(deployment.sentinels.length)];
   if (quorum < needed)
     yield setting(

@@ -9,11 +9,13 @@ import type { RunAction, RunDocument } from '../../../domain/runResult/runDocume
 import { isEndedByStart, isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
+import { mainPartOf } from '../../../simulation/conditions/breakdown.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { durationText } from '../../../util/text/durations.ts';
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import type { Fix } from './fix.ts';
+import { harmedGroupOf } from './harms.ts';
 import type { Replay } from './replay.ts';
 
 /** After down-after-milliseconds, an operator waits this long for Sentinel before acting. */
@@ -84,12 +86,13 @@ function hasPower({ actions }: RunDocument, name: string, atMs: number): boolean
 }
 
 function lastMasterAt(document: RunDocument, deployment: Deployment, atMs: number): string | undefined {
-  const last = promotionsOf(document).findLast(({ promotedAt }) => promotedAt! < atMs);
+  const last = promotionsOf(document).findLast(
+    ({ promotedAt, from }) => promotedAt! < atMs && nodeIn(deployment, from),
+  );
   return last?.to ?? masterGroupsOf(deployment)[0]?.master;
 }
 
-function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<Fix> {
-  const { deployment } = prepared.scenario;
+function* repairFixes(document: RunDocument, deployment: Deployment, atMs: number): Generator<Fix> {
   const awaiting = (repair: string) =>
     nodesAwaiting(repair, document.actions, atMs).filter(
       (name) => repair !== 'start' || (isMember(document, name) && hasPower(document, name, atMs)),
@@ -108,13 +111,17 @@ function* repairFixes({ document, prepared }: Replay, atMs: number): Generator<F
     const [servers = [], sentinels = []] = [deployment.redis, deployment.sentinels].map((nodes) =>
       awaiting(verb).filter(isIn(nodes)),
     );
-    if (servers.includes(master!))
-      yield fixOf('repair', atMs, [onNodes(verb, [master!], `${verb} ${master}, the last master,`)]);
+    const others = [...servers.filter((each) => each !== master), ...sentinels];
+    if (servers.includes(master!)) {
+      const first = onNodes(verb, [master!], `${verb} ${master}, the last master,`);
+      yield fixOf('repair', atMs, [first]);
+      all.unshift({ ...first, text: `${first.text} first` });
+    }
     // While the last master can be started, any other server may be stale.
     for (const server of servers.includes(master!) ? [] : servers.slice(0, 2))
       yield fixOf('repair', atMs, [onNodes(verb, [server])]);
     if (sentinels.length > 0) yield fixOf('repair', atMs, [onNodes(verb, sentinels)]);
-    if (servers.length + sentinels.length > 0) all.push(onNodes(verb, [...servers, ...sentinels]));
+    if (others.length > 0) all.push(onNodes(verb, others));
     count += servers.length + Math.min(1, sentinels.length);
   }
   for (const action of network) yield fixOf('repair', atMs, [action]);
@@ -132,8 +139,7 @@ function unpromotableOf({ actions }: RunDocument, { redis }: Deployment): string
   });
 }
 
-function* promotionFixes({ document, prepared }: Replay, atMs: number): Generator<Fix> {
-  const { deployment } = prepared.scenario;
+function* promotionFixes(document: RunDocument, deployment: Deployment, atMs: number): Generator<Fix> {
   const absent = ['start', 'resume'].flatMap((repair) => nodesAwaiting(repair, document.actions, atMs));
   const isolated = nodesAwaiting('rejoin', document.actions, atMs);
   const master = lastMasterAt(document, deployment, atMs);
@@ -220,19 +226,20 @@ export function* repointFixes({ document, prepared, unsynced }: Replay): Generat
 
 /** What ends the longest write outage sooner, once it is clear that Sentinel does not. */
 export function* outageFixes(run: Replay): Generator<Fix> {
-  const { document, prepared } = run;
+  const { document } = run;
+  const deployment = harmedGroupOf(run);
   const [from, to] = writeDowntimeOf(document)?.gap ?? [0, 0];
   const onsets = document.actions.filter((action) => isFault(action) && action.t > from).map(({ t }) => t);
   const atMs = [Math.max(0, from), ...onsets]
-    .map((t) => roundUp(t + waitMsOf(prepared.scenario.deployment)))
+    .map((t) => roundUp(t + waitMsOf(deployment)))
     .findLast((t) => t < to - (to - from) / 5);
   yield* resetFixes(run);
   yield* laterStopFixes(run, from);
   if (atMs === undefined) return;
-  yield* repairFixes(run, atMs);
+  yield* repairFixes(document, deployment, atMs);
   // Another master has no more replicas to offer.
-  if (!['too-few-replicas', 'replica-connecting'].includes(run.breakdown()!.parts[0]!.condition))
-    yield* promotionFixes(run, atMs);
+  if (!['too-few-replicas', 'replica-connecting'].includes(mainPartOf(run.breakdown()!).condition))
+    yield* promotionFixes(document, deployment, atMs);
 }
 
 /** Moves the restart of `node` that the timeline has at `atMs`. Undefined if it has none, as when a kubelet restarts it. */

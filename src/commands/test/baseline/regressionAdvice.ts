@@ -145,7 +145,8 @@ export async function regressionAdviceOf(
     const { advice, knownFailures } = await explain();
     const known = knownFailures.find(({ code, cause }) => cause && code === label);
     if (known) return causeAndFixOfFailure({ ...known, replay: undefined });
-    if (advice?.repairs.length || advice?.suspect) return causeAndFixOfTest(advice);
+    // The advice of `test` is about its failed checks, and not about a warning that is required.
+    if (finding && (advice?.repairs.length || advice?.suspect)) return causeAndFixOfTest(advice);
   }
   if (finding) return interruptibly(() => adviceOnCheck(finding, sides));
   return (
