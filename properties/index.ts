@@ -41,6 +41,14 @@ export {
   evaluateRun,
   type PropertyResult,
 } from './runner/checkRun.ts';
+export { around, between, type ClusterSettings } from './runner/clusterSettings.ts';
+export {
+  type DrawnCase,
+  type DrawnClusters,
+  drawnClusters,
+  type StartedCase,
+  type TargetSettings,
+} from './runner/drawnClusters.ts';
 export { propertiesOf } from './runner/propertiesOf.ts';
 export { protocolPropertiesOf, violationOf } from './runner/protocolPropertiesOf.ts';
 export { catalogue } from './subjects/catalogue.ts';

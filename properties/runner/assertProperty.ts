@@ -19,6 +19,7 @@ import { LENGTH_SAMPLE } from '../../src/experiment/shrinking/faultLengths.ts';
 import { otherSeedsText, tryOtherSeeds } from '../../src/experiment/shrinking/otherSeeds.ts';
 import { MAX_SHRINK_ATTEMPTS } from '../../src/experiment/shrinking/shrinkCounterexample.ts';
 import { collectRuns, type StartedRun } from '../../src/library/clusterRun.ts';
+import { failedRunLines } from '../../src/library/failedRunLines.ts';
 import type { FastCheckArbitrary, FastCheckProperty } from '../../src/library/fastCheckTypes.ts';
 import { nextRunOf, sampleText, unreachedTexts, withNextRun } from '../../src/library/furtherRuns.ts';
 import { warnOfKnownFailures } from '../../src/library/warnOfKnownFailures.ts';
@@ -164,8 +165,14 @@ function reportOnDrawnValue(
     return { violation: error instanceof Error ? error.message.split('\n')[0]! : String(error) };
   };
   // The runs of `propertiesOf` carry their expectations, and are not drawn at random.
-  if (originOfDrawnRun(drawn).expect !== undefined)
-    return judge({ ...drawn }) === null ? [] : [`It ${otherSeedsText(tryOtherSeeds(drawn, judge))}.`];
+  if (originOfDrawnRun(drawn).expect !== undefined) {
+    const repeated = judge({ ...drawn });
+    if (repeated === null) return [];
+    return [
+      `It ${otherSeedsText(tryOtherSeeds(drawn, judge))}.`,
+      ...failedRunLines(drawn, repeated.violation),
+    ];
+  }
   const sample = fc
     .sample(property, { ...LENGTH_SAMPLE, seed })
     .flat()
@@ -177,6 +184,13 @@ function reportOnDrawnValue(
 function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions = {}): Evidence {
   checkOptions('assertProperty', options, OPTIONS);
   const reached = zeroSituationCounts();
+  const sides = new Map<string, Set<boolean>>();
+  const missingEvidence = (): string[] => [
+    ...unreachedTexts(options, reached),
+    ...[...sides]
+      .filter(([, seen]) => seen.size === 1)
+      .map(([label, seen]) => escapeLine(`"${label}" was ${seen.has(true)} in every run.`)),
+  ];
   let failedRuns: StartedRun[] = [];
   let site: string | undefined;
   const observed: fc.IProperty<unknown> = Object.create(property);
@@ -184,9 +198,11 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     const [failure, started] = collectRuns(() => property.run(values));
     const error = errorOf(failure);
     if (isCheckError(error)) throw error;
-    if (failure === null)
-      for (const name of new Set(started.flatMap(({ run }) => situationsOf(run.result())))) reached[name]++;
-    else if (!fc.PreconditionFailure.isFailure(failure)) {
+    if (failure === null) {
+      for (const name of new Set(started.flatMap((each) => each.reached()))) reached[name]++;
+      for (const [label, isTrue] of started.flatMap(({ covered }) => covered))
+        sides.set(label, (sides.get(label) ?? new Set<boolean>()).add(isTrue));
+    } else if (!fc.PreconditionFailure.isFailure(failure)) {
       site ??= failureSiteOf(error);
       // A smaller run in which something else fails would hide the failure that was found.
       if (failureSiteOf(error) !== site) return null;
@@ -194,13 +210,14 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
     }
     return failure;
   };
-  const details = check(observed, options, () => unreachedTexts(options, reached));
+  const details = check(observed, options, missingEvidence);
   if (details.failed) {
     const about = `fails for ${fc.stringify(details.counterexample)}`;
     // Such a property has no name, and the tests of a suite must not overwrite each other's files.
-    const saved = failedRuns.map(({ run, replay }) =>
+    const saved = failedRuns.flatMap(({ run, replay, setUp }) => [
+      ...failedRunLines(replay(), String(details.errorInstance), setUp()),
       saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),
-    );
+    ]);
     const shrinkingReport = (): string[] =>
       saved.length > 0 ? [NOT_REPEATED] : reportOnDrawnValue(property, details, options.out);
     const reports = [...(options.endOnFailure ? [] : shrinkingReport()), ...saved];
@@ -209,10 +226,10 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
       { cause: details.errorInstance },
     );
   }
-  const missing = unreachedTexts(options, reached);
+  const missing = missingEvidence();
   if (missing.length > 0)
     throw new Error(
-      `INCONCLUSIVE after ${sampleText(details)}. ${missing.join(' ')}\nFix: raise numRuns, inject other faults, or advance further.`,
+      `INCONCLUSIVE after ${sampleText(details)}. ${missing.join(' ')}\nFix: raise numRuns, draw other values, inject other faults, or advance further.`,
     );
   return { runs: details.numRuns, exercised: {}, reached };
 }

@@ -24,6 +24,7 @@ import {
 } from '../../src/input/scenarioWriter/counterexampleFile.ts';
 import { DEFAULT_RUN_FOLDER, makeRunFolder } from '../../src/input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../src/input/scenarioWriter/savedRunFiles.ts';
+import { failedRunLines } from '../../src/library/failedRunLines.ts';
 import { escapeLine } from '../../src/util/text/escapes.ts';
 import { shellCommand } from '../../src/util/text/shellCommand.ts';
 
@@ -83,16 +84,19 @@ export function shrinkAndSave(
   });
   const origin = originOfDrawnRun(drawn);
   const fileOf = (run: ArbitraryRun, { violation, violatedAtMs }: Failure) =>
-    saveCounterexample(
-      printableRun(run.prepared, run.seed, origin),
-      name ?? sha256(scenarioText(run, origin, '')).slice(0, 8),
-      {
-        about: `fails ${name ?? 'a predicate'}: ${violation}`,
-        ...(name && { property: name }),
-        violatedAtMs,
-      },
-      folder,
-    );
+    [
+      ...failedRunLines(run, violation),
+      saveCounterexample(
+        printableRun(run.prepared, run.seed, origin),
+        name ?? sha256(scenarioText(run, origin, '')).slice(0, 8),
+        {
+          about: `fails ${name ?? 'a predicate'}: ${violation}`,
+          ...(name && { property: name }),
+          violatedAtMs,
+        },
+        folder,
+      ),
+    ].join('\n');
   const repeated = tolerant(drawn);
   if (repeated === null || endOnFailure) {
     const failure = repeated ?? {

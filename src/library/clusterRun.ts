@@ -2,6 +2,7 @@
 
 import type { EventName } from '../../models/events.ts';
 import { explainRun } from '../analysis/explain/explain.ts';
+import { type Situation, situationsOf } from '../domain/metrics/situations.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
 import type { OperationName } from '../domain/scenario/operations.ts';
@@ -16,10 +17,13 @@ import {
   scenarioText,
 } from '../experiment/arbitraries/printableRun.ts';
 import { withTestClients } from '../experiment/faults/testClients.ts';
+import { breakdownOf } from '../simulation/conditions/breakdown.ts';
 import { injectEntry, warnOfRejectedCommands } from '../simulation/run/injectEntry.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
-import { memoize } from '../util/memoize.ts';
+import { lazy, memoize } from '../util/memoize.ts';
 import {
+  aBoolean,
+  aString,
   type Duration,
   durationUs,
   isRecord,
@@ -31,8 +35,9 @@ import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
 import { notCheckedIn } from './notCheckedIn.ts';
 import type { RunEntry } from './runEntry.ts';
-import { type RunSummary, summaryOf } from './runSummary.ts';
+import { type ClusterRunSummary, summaryOf } from './runSummary.ts';
 import { RunView } from './runView.ts';
+import { documentAfter, type SetUp, setUpOf } from './setUp.ts';
 import { checkWait, defaultWaitUs, matchesWait } from './waiting.ts';
 import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
 import { whyNoEvent } from './whyNoEvent.ts';
@@ -62,7 +67,11 @@ const openEndedRunOf = memoize((target: PreparedRun): PreparedRun => {
 /** A run that a test has started. `replay` gives it up to now. */
 export interface StartedRun {
   readonly run: ClusterRun;
+  /** The calls of `coverBoth`. */
+  readonly covered: readonly (readonly [label: string, isTrue: boolean])[];
   replay(): ArbitraryRun;
+  setUp(): SetUp | null;
+  reached(): Situation[];
 }
 
 let startedRuns: StartedRun[] | null = null;
@@ -87,6 +96,8 @@ export class ClusterRun extends RunView {
   /** One step emits several events, so the next `waitFor` starts with those after the last match. */
   #unexamined: ClusterEvent[] = [];
   #isInHandler = false;
+  #setUp: SetUp | null = null;
+  readonly #covered: [string, boolean][] = [];
 
   constructor(target: PreparedRun, seed: number) {
     const simulation = new Simulation(openEndedRunOf(target), seed);
@@ -95,6 +106,9 @@ export class ClusterRun extends RunView {
     this.#simulation = simulation;
     startedRuns?.push({
       run: this,
+      covered: this.#covered,
+      setUp: () => this.#setUp,
+      reached: () => situationsOf(documentAfter(this.#setUp, this.#simulation), this.#setUp?.endMs),
       replay: () => printableRun(this.#endingAt(this.#simulation.nowUs), seed, clusterOriginOf(target)),
     });
     this.#runToZero();
@@ -149,6 +163,27 @@ export class ClusterRun extends RunView {
     return () => void this.#subscriptions.delete(subscription);
   }
 
+  /** A list that grows with each such event from now on. */
+  record<Name extends EventName>(event: Name | readonly Name[]): readonly ClusterEvent<Name>[] {
+    const events: ClusterEvent<Name>[] = [];
+    this.on(event, (each) => events.push(each));
+    return events;
+  }
+
+  /** Marks where the subject of a test begins. `summary`, `waitFor` and `mustReach` count from here. */
+  endSetUp(): void {
+    this.#setUp = setUpOf(this.#simulation);
+    this.#unexamined.length = 0;
+  }
+
+  /** Makes `assertProperty` inconclusive unless `condition` is true in one run and false in another. Returns it. */
+  coverBoth(label: string, condition: boolean): boolean {
+    aString(label, 'run.coverBoth: the label');
+    aBoolean(condition, 'run.coverBoth: the condition');
+    this.#covered.push([label, condition]);
+    return condition;
+  }
+
   /**
    * Advances to the next such event, and returns it.
    * @throws Error if it does not come in time.
@@ -196,12 +231,15 @@ export class ClusterRun extends RunView {
     );
   }
 
-  summary(): Required<RunSummary> {
-    const { said, timeline, nowUs } = this.#simulation;
+  summary(): ClusterRunSummary {
+    const { timeline, nowUs } = this.#simulation;
     if (timeline.entries.some(({ atUs }) => atUs === nowUs + 1))
       warnOnce('run.summary: the injected entry has not happened yet. Call run.advance first.');
     warnOfKnownFailures(this.knownFailures);
-    return summaryOf(said);
+    const [prepared, document] = [this.#endingAt(nowUs), documentAfter(this.#setUp, this.#simulation)];
+    return Object.defineProperty(summaryOf(document, this.#setUp?.endMs), 'breakdown', {
+      get: lazy(() => breakdownOf(prepared, document)),
+    });
   }
 
   /** The run result up to now. */

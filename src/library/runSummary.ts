@@ -6,6 +6,7 @@ import { type Situation, situationsOf } from '../domain/metrics/situations.ts';
 import { splitBrainMs } from '../domain/metrics/splitBrain.ts';
 import { writeDowntimeOf } from '../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
+import type { DowntimeBreakdown } from '../simulation/conditions/breakdown.ts';
 
 export interface RunSummary {
   /** The number of promotions. `result().failovers` also lists the attempts that failed. */
@@ -29,7 +30,13 @@ export interface RunSummary {
   readonly reached?: readonly Situation[];
 }
 
-export function summaryOf(run: RunDocument): Required<RunSummary> {
+export interface ClusterRunSummary extends Required<RunSummary> {
+  /** The parts of `downtimeMs`, or null without downtime. Reading it simulates the run again, so it is not enumerable. */
+  readonly breakdown?: DowntimeBreakdown | null;
+}
+
+/** Events before `fromMs` do not count. */
+export function summaryOf(run: RunDocument, fromMs = 0): Required<RunSummary> {
   const downtime = writeDowntimeOf(run);
   const writesResumed = downtime !== null && !downtime.isOpen;
   return {
@@ -38,7 +45,7 @@ export function summaryOf(run: RunDocument): Required<RunSummary> {
     downtimeMs: writesResumed ? downtime.ms : Infinity,
     writesResumed,
     lostWrites: lostWritesOf(run.clients) ?? (run.clients.some(({ acked }) => acked > 0) ? Number.NaN : 0),
-    splitBrainMs: splitBrainMs(run) ?? 0,
-    reached: situationsOf(run),
+    splitBrainMs: splitBrainMs(run, fromMs) ?? 0,
+    reached: situationsOf(run, fromMs),
   };
 }

@@ -73,6 +73,9 @@ test('the TypeScript of the manual compiles in strict mode, and mistakes do not'
   const programs = [
     ...[...pages.join('').matchAll(/```ts\n(.*?)```/gs)].map(([, code]) => code),
     readFileSync('examples/ci/failover.test.ts', 'utf8'),
+    ...JSON.parse(readFileSync('package.json', 'utf8'))
+      .files.filter((file) => file.endsWith('.test.ts'))
+      .map((file) => readFileSync(file, 'utf8')),
     ["import { defineCluster } from 'sentinelsim'; const run = defineCluster().start();", ...MISTAKES].join(
       '\n// @ts-expect-error\n',
     ),

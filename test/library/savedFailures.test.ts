@@ -42,3 +42,23 @@ test('it counts the situations of the runs that the property starts', () => {
   expect(check(['failover']).reached.failover).toBe(2);
   expect(() => check(['tilt'])).toThrow(/INCONCLUSIVE.*No run reached tilt/);
 });
+
+test.each([
+  [
+    { crash: ['redis-1', '@sentinels'] },
+    /Run: The downtime is .*\nCause: .*Sentinel.*lostWrites is NaN.*none runs/s,
+  ],
+  [
+    { partition: 'redis-1' },
+    /Run: .*1 failover.\nCause: .*lostWrites is NaN.*masters are redis-1 and redis-/s,
+  ],
+  [{ crash: 'redis-1' }, /Cause: .*down-after-milliseconds 1000.*NaN. Down at the end: redis-1/s],
+])('a failed expect after %j comes with the harm, its cause, and the reason for NaN', (fault, text) => {
+  const property = fc.property(fc.constant(fault), () => {
+    const run = defineCluster({ downAfter: '1s' }).start();
+    run.inject(fault);
+    run.advance('5s');
+    expect(run.summary().lostWrites + run.server('redis-1').keys).toBeGreaterThan(0);
+  });
+  expect(() => assertProperty(property, { out: temporaryFolder() })).toThrow(text);
+});

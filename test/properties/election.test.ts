@@ -1,40 +1,45 @@
 import * as fc from 'fast-check';
-import { assertProperty } from 'sentinelsim/properties';
+import { around, assertProperty, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import {
-  around,
-  EVENTUALLY,
-  PERIOD_MS,
-  randomRuns,
-  record,
-  settings,
-  start,
-  TEST_TIMEOUT,
-} from './drawnClusters.ts';
 
-const votesNeeded = ({ quorum, sentinels }) => Math.max(quorum, Math.floor(sentinels / 2) + 1);
+// To test your own deployment, pass its path.
+const clusters = drawnClusters();
+const { own } = clusters;
 
-test('a leader ⇔ running Sentinels ≥ max(quorum, ⌊Sentinels / 2⌋ + 1)', TEST_TIMEOUT, () => {
-  const cases = settings((drawn) => ({ running: around(votesNeeded(drawn), drawn.sentinels) }));
+/** The period of PING, of a Sentinel's questions to its peers, of INFO in a failover, and of a replica's ACK. */
+const PERIOD_MS = 1000;
+const TEST_TIMEOUT = { timeout: 300_000 };
+
+test('a leader ⇔ running Sentinels ≥ max(quorum, ⌊Sentinels / 2⌋ + 1)', TEST_TIMEOUT, ({ skip }) => {
+  if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+  const cases = clusters.cases(({ quorum, sentinels }) => {
+    const votesNeeded = Math.max(quorum, Math.floor(sentinels / 2) + 1);
+    return { votesNeeded: fc.constant(votesNeeded), running: around(votesNeeded, sentinels) };
+  });
   const property = fc.property(cases, (drawn) => {
-    const { running, quorum, downAfter } = drawn;
-    const { run, master } = start(drawn);
-    const [votes, leaders] = [record(run, '+vote-for-leader'), record(run, '+elected-leader')];
-    run.inject({ crash: [master, ...run.sentinels.slice(running)] });
-    if (running >= votesNeeded(drawn)) run.waitFor('+elected-leader', EVENTUALLY);
+    const { running, votesNeeded, quorum, downAfterMs } = drawn;
+    const { run, master, sentinels, eventually } = clusters.start(drawn);
+    run.coverBoth('running ≥ votes needed', running >= votesNeeded);
+    if (!own) {
+      run.coverBoth('only the majority is missed', running >= quorum && running < votesNeeded);
+      run.coverBoth('only the quorum is missed', running > sentinels.length / 2 && running < quorum);
+    }
+    const [votes, leaders] = [run.record('+vote-for-leader'), run.record('+elected-leader')];
+    run.inject({ crash: [master, ...sentinels.slice(running)] });
+    if (running >= votesNeeded) run.waitFor('+elected-leader', eventually);
     else if (running >= quorum) run.waitFor(['+elected-leader', '-failover-abort-not-elected']);
-    else run.advance(downAfter + 5 * PERIOD_MS);
+    else run.advance(downAfterMs + 5 * PERIOD_MS);
 
     expect(votes.length > 0).toBe(running >= quorum);
-    expect(leaders.length > 0).toBe(running >= votesNeeded(drawn));
+    expect(leaders.length > 0).toBe(running >= votesNeeded);
     for (const { node, epoch } of leaders) {
       const voters = votes
         .filter((vote) => vote.candidate === node && vote.epoch >= epoch)
         .map((vote) => vote.node);
-      expect(new Set(voters).size).toBeGreaterThanOrEqual(votesNeeded(drawn));
+      expect(new Set(voters).size).toBeGreaterThanOrEqual(votesNeeded);
     }
   });
-  assertProperty(property, { mustReach: ['second-election', 'aborted-failover'] });
+  assertProperty(property, { mustReach: ['election'] });
 });
 
 test('an epoch has one vote for each Sentinel and at most one leader', TEST_TIMEOUT, () => {
@@ -45,7 +50,11 @@ test('an epoch has one vote for each Sentinel and at most one leader', TEST_TIME
     'majority-elects',
     'lone-candidate-elected',
     'epochs-grow',
-    'restart-remembers',
   ];
-  assertProperty(properties, randomRuns(['crash', 'partition']), { mustReach: ['second-election'] });
+  if (!own?.hasStartScripts) properties.push('restart-remembers');
+  assertProperty(properties, clusters.randomRuns(['crash', 'partition']), { mustReach: ['second-election'] });
 });
+
+if (own?.hasStartScripts)
+  test('a restarted Sentinel keeps its votes', ({ skip }) =>
+    skip('a start script may rewrite its config file'));

@@ -1,16 +1,16 @@
 import * as fc from 'fast-check';
-import { assertProperty } from 'sentinelsim/properties';
+import { assertProperty, between, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import {
-  EVENTUALLY,
-  expectBetween,
-  PERIOD_MS,
-  randomRuns,
-  settings,
-  start,
-  TEST_TIMEOUT,
-  TICK_MS,
-} from './drawnClusters.ts';
+
+// To test your own deployment, pass its path.
+const clusters = drawnClusters();
+const { own } = clusters;
+
+/** A timer of Redis or Sentinel fires within 100 ms. The rest allows for a round trip and a write of the config file. */
+const TICK_MS = 110;
+/** The period of PING, of a Sentinel's questions to its peers, of INFO in a failover, and of a replica's ACK. */
+const PERIOD_MS = 1000;
+const TEST_TIMEOUT = { timeout: 300_000 };
 
 /** Sentinel adds a random delay of up to this to the start of an attempt. */
 const DESYNC_MS = 1000;
@@ -18,42 +18,111 @@ const DESYNC_MS = 1000;
 test(
   'SDOWN takes down-after plus at most a PING period, and a promotion at most an INFO period',
   TEST_TIMEOUT,
-  () => {
-    const property = fc.property(settings(), (drawn) => {
-      const { downAfter } = drawn;
-      const { run, master, startMs } = start(drawn);
+  ({ skip }) => {
+    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+    const property = fc.property(clusters.cases(), (drawn) => {
+      const { downAfterMs } = drawn;
+      const { run, master, startMs, eventually } = clusters.start(drawn);
       run.inject({ pause: master });
       const sdown = run.waitFor('+sdown');
-      const elected = run.waitFor('+elected-leader', EVENTUALLY);
+      const elected = run.waitFor('+elected-leader', eventually);
       const promoted = run.waitFor('+promoted-slave');
 
-      expectBetween(sdown.atMs - startMs, downAfter - TICK_MS, downAfter + PERIOD_MS + 2 * TICK_MS);
+      expect(sdown.atMs - startMs).within(downAfterMs - TICK_MS, downAfterMs + PERIOD_MS + 2 * TICK_MS);
       // The selection and REPLICAOF NO ONE each take a tick, which is at least 50 ms.
-      expectBetween(promoted.atMs - elected.atMs, 2 * 50, PERIOD_MS + 4 * TICK_MS);
+      expect(promoted.atMs - elected.atMs).within(2 * 50, PERIOD_MS + 4 * TICK_MS);
       expect(run.server(promoted.subject).role).toBe('master');
     });
-    assertProperty(property, { mustReach: ['second-election'] });
+    assertProperty(property, { mustReach: ['failover'] });
   },
 );
 
 test(
   'a candidate gives up after min(failover-timeout, 10 s), and retries after 2 × failover-timeout',
   TEST_TIMEOUT,
-  () => {
-    const cases = settings(() => ({ quorum: fc.constant(1) })).filter(({ sentinels }) => sentinels > 1);
+  ({ skip }) => {
+    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+    if (own && own.quorum > own.sentinels / 2)
+      skip('the quorum is a majority, so no minority starts an election');
+    const cases = clusters.cases(() => ({ quorum: fc.constant(1) })).filter(({ sentinels }) => sentinels > 1);
     const property = fc.property(cases, (drawn) => {
-      const [electionMs, retryMs] = [Math.min(drawn.failoverTimeout, 10_000), 2 * drawn.failoverTimeout];
-      const { run, master } = start(drawn);
-      run.inject({ crash: [master, ...run.sentinels.slice(1)] });
+      const [electionMs, retryMs] = [Math.min(drawn.failoverTimeoutMs, 10_000), 2 * drawn.failoverTimeoutMs];
+      const { run, master, sentinels } = clusters.start(drawn);
+      if (!own) run.coverBoth('failover-timeout < 10 s', drawn.failoverTimeoutMs < 10_000);
+      run.inject({ crash: [master, ...sentinels.slice(drawn.quorum)] });
       const first = run.waitFor('+try-failover');
-      const aborted = run.waitFor('-failover-abort-not-elected');
-      const second = run.waitFor('+try-failover');
+      const aborted = run.waitFor('-failover-abort-not-elected', { node: first.node });
+      const second = run.waitFor('+try-failover', { where: ({ epoch }) => epoch > first.epoch });
 
-      expectBetween(aborted.atMs - first.atMs, electionMs, electionMs + DESYNC_MS + TICK_MS);
-      expectBetween(second.atMs - first.atMs, retryMs, retryMs + DESYNC_MS + TICK_MS);
+      expect(aborted.atMs - first.atMs).within(electionMs, electionMs + DESYNC_MS + TICK_MS);
+      expect(second.atMs - first.atMs).within(retryMs, retryMs + DESYNC_MS + TICK_MS);
       expect(second.epoch).toBe(first.epoch + 1);
     });
-    assertProperty(property, { mustReach: ['aborted-failover'] });
+    assertProperty(property, { numRuns: 50, mustReach: ['aborted-failover'] });
+  },
+);
+
+test(
+  'the write downtime of a crash = detection + agreement + election + promotion + replicas + client',
+  TEST_TIMEOUT,
+  ({ skip }) => {
+    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+    if (own && own.minReplicas >= own.replicas)
+      skip('min-replicas-to-write needs every replica, so writes wait for the old master');
+    const cases = clusters.cases(({ replicas }) => ({ minReplicas: between(0, replicas - 1) }));
+    const property = fc.property(cases, (drawn) => {
+      const { downAfterMs, minReplicas, parallelSyncs } = drawn;
+      // The leader repoints parallel-syncs replicas, and needs up to two INFO replies to see that they are done.
+      const rounds = Math.ceil(minReplicas / parallelSyncs);
+      const terms = [
+        // The time counts from the last reply, or from the first PING without one.
+        {
+          conditions: ['detection'],
+          minMs: downAfterMs - PERIOD_MS - TICK_MS,
+          maxMs: downAfterMs + PERIOD_MS + TICK_MS,
+        },
+        { conditions: ['agreement'], minMs: 0, maxMs: PERIOD_MS + 2 * TICK_MS },
+        { conditions: ['election'], minMs: 0, maxMs: 2 * TICK_MS },
+        { conditions: ['promotion'], minMs: 50, maxMs: PERIOD_MS + 4 * TICK_MS },
+        {
+          conditions: ['replica-not-repointed', 'replica-connecting', 'replica-lag'],
+          minMs: 0,
+          maxMs: rounds * 2 * (PERIOD_MS + TICK_MS),
+        },
+        // The other Sentinels hear of the new master, and the client asks, connects and writes.
+        {
+          conditions: ['old-answer', 'reconnect', 'write-interval', 'other'],
+          minMs: 0,
+          maxMs: 4 * TICK_MS,
+        },
+      ];
+      const minMs = terms.reduce((sum, term) => sum + term.minMs, 0);
+      const maxMs = terms.reduce((sum, term) => sum + term.maxMs, 0);
+      const { run, master } = clusters.start(drawn);
+      if (!own) run.coverBoth('writes need a replica', minReplicas > 0);
+      run.inject({ crash: master });
+      run.advance(maxMs);
+      const summary = run.summary();
+      // A split vote adds the time to the next attempt, and a second leader another promotion.
+      fc.pre(!summary.reached.includes('split-vote') && summary.elections <= 1);
+
+      const parts = summary.breakdown?.parts ?? [];
+      let sumMs = 0;
+      for (const term of terms) {
+        const ms = parts
+          .filter(({ condition }) => term.conditions.includes(condition))
+          .reduce((sum, part) => sum + part.ms, 0);
+        expect(ms, term.conditions.join(' + ')).within(term.minMs, term.maxMs);
+        sumMs += ms;
+      }
+      // Each part is rounded to milliseconds.
+      expect(summary.downtimeMs, parts.map(({ condition }) => condition).join(' + ')).closeTo(
+        sumMs,
+        parts.length,
+      );
+      expect(summary.downtimeMs).within(minMs, maxMs);
+    });
+    assertProperty(property, { numRuns: 50, mustReach: ['failover'] });
   },
 );
 
@@ -68,5 +137,5 @@ test('each step of a failover comes in time under crashes and pauses', TEST_TIME
     'sentinel-keeps-periods',
     'role-change-has-cause',
   ];
-  assertProperty(properties, randomRuns(['crash', 'pause']), { mustReach: ['failover'] });
+  assertProperty(properties, clusters.randomRuns(['crash', 'pause']), { mustReach: ['failover'] });
 });

@@ -1,73 +1,80 @@
 import * as fc from 'fast-check';
-import { assertProperty } from 'sentinelsim/properties';
+import { around, assertProperty, between, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import {
-  acceptsWrites,
-  around,
-  between,
-  EVENTUALLY,
-  expectBetween,
-  PERIOD_MS,
-  randomRuns,
-  record,
-  settings,
-  start,
-  TEST_TIMEOUT,
-  TICK_MS,
-} from './drawnClusters.ts';
+
+// To test your own deployment, pass its path.
+const clusters = drawnClusters();
+const { own } = clusters;
+
+/** A timer of Redis or Sentinel fires within 100 ms. The rest allows for a round trip and a write of the config file. */
+const TICK_MS = 110;
+/** The period of PING, of a Sentinel's questions to its peers, of INFO in a failover, and of a replica's ACK. */
+const PERIOD_MS = 1000;
+const TEST_TIMEOUT = { timeout: 300_000 };
 
 /** The last ACK is up to a period old. Redis rounds the lag to seconds, and counts its replicas once a period. */
-const refusalRangeMs = ({ maxLagSec }) => [
-  1000 * maxLagSec - PERIOD_MS - TICK_MS,
-  1000 * maxLagSec + 2 * PERIOD_MS + TICK_MS,
-];
+const [EARLY_MS, LATE_MS] = [PERIOD_MS + TICK_MS, 2 * PERIOD_MS + TICK_MS];
+
+const isOff = own?.minReplicas === 0 || own?.maxLagSec === 0;
+const OFF = 'min-replicas-to-write is off, so the master refuses no write and nothing limits the loss';
 
 test(
   'writes are accepted ⇔ replicas within min-replicas-max-lag ≥ min-replicas-to-write',
   TEST_TIMEOUT,
-  () => {
-    const cases = settings(({ minReplicas, replicas }) => ({ good: around(minReplicas, replicas) }));
+  ({ skip }) => {
+    skip(isOff, OFF);
+    const cases = clusters.cases(({ minReplicas, replicas }) => ({ good: around(minReplicas, replicas) }));
     const property = fc.property(cases, (drawn) => {
       const { good, minReplicas } = drawn;
-      const [earliestMs, latestMs] = refusalRangeMs(drawn);
-      const { run, master, replicas, startMs } = start(drawn);
-      const refusals = record(run, 'writes-refused');
+      const [earliestMs, latestMs] = [1000 * drawn.maxLagSec - EARLY_MS, 1000 * drawn.maxLagSec + LATE_MS];
+      const { run, master, replicas, startMs } = clusters.start(drawn);
+      // Each write of the clients adds a key.
+      const acceptsWrites = () => {
+        const { keys } = run.server(master);
+        run.advance('1s');
+        return run.server(master).keys > keys;
+      };
+      if (minReplicas > 0) run.coverBoth('good replicas ≥ min-replicas-to-write', good >= minReplicas);
+      const refusals = run.record('writes-refused');
       run.inject({ pause: replicas.slice(good) });
       run.advance(latestMs);
 
-      expect(acceptsWrites(run, master)).toBe(good >= minReplicas);
+      expect(acceptsWrites(), `${master} accepts writes with ${good} good replicas`).toBe(
+        good >= minReplicas,
+      );
       expect(refusals.length > 0).toBe(good < minReplicas);
       if (good >= minReplicas) return;
-      expectBetween(refusals[0].atMs - startMs, earliestMs, latestMs);
+      expect(refusals[0].atMs - startMs).within(earliestMs, latestMs);
       run.inject({ resume: replicas.slice(good, minReplicas) });
       run.advance(2 * (PERIOD_MS + TICK_MS));
-      expect(acceptsWrites(run, master)).toBe(true);
+      expect(acceptsWrites()).toBe(true);
     });
     assertProperty(property, { mustReach: ['writes-refused'] });
   },
 );
 
-test('a partitioned master loses the writes of min-replicas-max-lag', TEST_TIMEOUT, () => {
-  const cases = settings(({ replicas }) => ({ minReplicas: between(1, replicas) }));
+test('a partitioned master loses the writes of min-replicas-max-lag', TEST_TIMEOUT, ({ skip }) => {
+  skip(isOff, OFF);
+  const cases = clusters.cases(({ replicas }) => ({ minReplicas: between(1, replicas) }));
   const property = fc.property(cases, (drawn) => {
-    const [earliestMs, latestMs] = refusalRangeMs(drawn);
-    const { run, master } = start(drawn);
-    const lostBefore = run.summary().lostWrites;
+    const [earliestMs, latestMs] = [1000 * drawn.maxLagSec - EARLY_MS, 1000 * drawn.maxLagSec + LATE_MS];
+    const { run, master, eventually } = clusters.start(drawn);
     run.inject({ partition: master });
-    run.waitFor('+switch-master', EVENTUALLY);
+    run.waitFor('+switch-master', eventually);
     run.advance(latestMs);
     run.inject({ crash: master });
     run.advance('1s');
 
     // The client beside the master writes every 100 ms. Each of the two clients may have a write under way.
-    expectBetween(run.summary().lostWrites - lostBefore, earliestMs / 100 - 2, latestMs / 100 + 2);
+    expect(run.summary().lostWrites).within(earliestMs / 100 - 2, latestMs / 100 + 2);
   });
   assertProperty(property, { mustReach: ['lost-writes'] });
 });
 
-test('a master refuses writes exactly while it lacks good replicas', TEST_TIMEOUT, () => {
+test('a master refuses writes exactly while it lacks good replicas', TEST_TIMEOUT, ({ skip }) => {
+  skip(isOff, OFF);
   const properties = ['acknowledged-with-good-replicas', 'fenced-in-time', 'refused-for-a-reason'];
-  assertProperty(properties, randomRuns(['partition', 'pause', 'config-set']), {
+  assertProperty(properties, clusters.randomRuns(['partition', 'pause', 'config-set']), {
     mustReach: ['writes-refused'],
   });
 });

@@ -1,15 +1,10 @@
 import * as fc from 'fast-check';
-import { assertProperty } from 'sentinelsim/properties';
+import { assertProperty, between, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import {
-  acceptsWrites,
-  between,
-  EVENTUALLY,
-  record,
-  settings,
-  start,
-  TEST_TIMEOUT,
-} from './drawnClusters.ts';
+
+const clusters = drawnClusters();
+
+const TEST_TIMEOUT = { timeout: 300_000 };
 
 const upTo = (max) => Array.from({ length: max + 1 }, (_, count) => count);
 
@@ -39,22 +34,25 @@ function expectedOf({ sentinels, replicas, quorum, minReplicas, farSentinels, fa
 
 function checkPartition(drawn) {
   const expected = expectedOf(drawn);
-  const { run, master, replicas } = start(drawn);
+  const { run, master, replicas, eventually } = clusters.start(drawn);
   const [odowns, leaders, promotions] = ['+odown', '+elected-leader', '+promoted-slave'].map((name) =>
-    record(run, name),
+    run.record(name),
   );
   run.inject({
     partition: [master, ...replicas.slice(drawn.farReplicas), ...run.sentinels.slice(drawn.farSentinels)],
   });
-  if (expected.promotion) run.waitFor('+promoted-slave', EVENTUALLY);
+  if (expected.promotion) run.waitFor('+promoted-slave', eventually);
   else if (expected.leader)
-    run.waitFor(['-failover-abort-no-good-slave', '-failover-abort-slave-timeout'], EVENTUALLY);
+    run.waitFor(['-failover-abort-no-good-slave', '-failover-abort-slave-timeout'], eventually);
   else if (expected.odown) run.waitFor('-failover-abort-not-elected');
-  else run.advance(drawn.downAfter);
+  else run.advance(drawn.downAfterMs);
   run.advance(`${drawn.maxLagSec + 3}s`);
+  // Each write of the clients adds a key.
+  const { keys } = run.server(master);
+  run.advance('1s');
 
   expect({
-    oldMasterWrites: acceptsWrites(run, master),
+    oldMasterWrites: run.server(master).keys > keys,
     odown: odowns.length > 0,
     leader: leaders.length > 0,
     promotion: promotions.length > 0,
@@ -69,7 +67,7 @@ export function testPartitions(sentinelCounts) {
     (sentinels) => {
       const layouts = layoutsOf(sentinels);
       const draws = fc.sample(
-        settings(() => ({ minReplicas: between(0, 2), afterFailover: fc.constant(false) })),
+        clusters.cases(() => ({ minReplicas: between(0, 2), afterFailover: fc.constant(false) })),
         layouts.length,
       );
       for (const [index, layout] of layouts.entries())

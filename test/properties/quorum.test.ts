@@ -1,33 +1,31 @@
 import * as fc from 'fast-check';
-import { assertProperty } from 'sentinelsim/properties';
+import { around, assertProperty, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import {
-  around,
-  expectBetween,
-  PERIOD_MS,
-  randomRuns,
-  record,
-  settings,
-  start,
-  TEST_TIMEOUT,
-  TICK_MS,
-} from './drawnClusters.ts';
+
+// To test your own deployment, pass its path.
+const clusters = drawnClusters();
+
+/** A timer of Redis or Sentinel fires within 100 ms. The rest allows for a round trip and a write of the config file. */
+const TICK_MS = 110;
+/** The period of PING, of a Sentinel's questions to its peers, of INFO in a failover, and of a replica's ACK. */
+const PERIOD_MS = 1000;
+const TEST_TIMEOUT = { timeout: 300_000 };
 
 test('ODOWN ⇔ Sentinels cut off from the master ≥ quorum', TEST_TIMEOUT, () => {
-  const cases = settings(({ quorum, sentinels }) => ({ cutOff: around(quorum, sentinels) }));
+  const cases = clusters.cases(({ quorum, sentinels }) => ({ cutOff: around(quorum, sentinels) }));
   const property = fc.property(cases, (drawn) => {
-    const { cutOff, quorum, downAfter } = drawn;
-    const { run, master, startMs } = start(drawn);
-    const odowns = record(run, '+odown');
+    const { cutOff, quorum, downAfterMs } = drawn;
+    const { run, master, sentinels, startMs } = clusters.start(drawn);
+    const odowns = run.record('+odown');
     // A Sentinel waits for its next PING, for down-after, and for its next question to the peers.
-    const latestMs = downAfter + 2 * PERIOD_MS + 4 * TICK_MS;
-    for (const sentinel of run.sentinels.slice(0, cutOff)) run.inject({ partition: master, from: sentinel });
+    const latestMs = downAfterMs + 2 * PERIOD_MS + 4 * TICK_MS;
+    for (const sentinel of sentinels.slice(0, cutOff)) run.inject({ partition: master, from: sentinel });
     run.advance(latestMs + PERIOD_MS);
 
-    expect(odowns.length > 0).toBe(cutOff >= quorum);
+    expect(odowns.length > 0).toBe(run.coverBoth('cut off ≥ quorum', cutOff >= quorum));
     if (cutOff < quorum) return;
-    expectBetween(odowns[0].reports, quorum, cutOff);
-    expectBetween(odowns[0].atMs - startMs, downAfter - TICK_MS, latestMs);
+    expect(odowns[0].reports).within(quorum, cutOff);
+    expect(odowns[0].atMs - startMs).within(downAfterMs - TICK_MS, latestMs);
   });
   assertProperty(property, { mustReach: ['odown'] });
 });
@@ -41,5 +39,5 @@ test('ODOWN follows the reports under crashes, partitions and SENTINEL SET', TES
     'truthful-replies',
     'no-failover-without-odown',
   ];
-  assertProperty(properties, randomRuns(['crash', 'partition', 'set']), { mustReach: ['odown'] });
+  assertProperty(properties, clusters.randomRuns(['crash', 'partition', 'set']), { mustReach: ['odown'] });
 });

@@ -1,7 +1,12 @@
 import * as fc from 'fast-check';
-import { assertProperty } from 'sentinelsim/properties';
+import { assertProperty, between, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
-import { between, EVENTUALLY, randomRuns, record, settings, start, TEST_TIMEOUT } from './drawnClusters.ts';
+
+// To test your own deployment, pass its path.
+const clusters = drawnClusters();
+const { own } = clusters;
+
+const TEST_TIMEOUT = { timeout: 300_000 };
 
 /** Redis frees its backlog in blocks of this size. */
 const BLOCK_BYTES = 16_384;
@@ -9,12 +14,18 @@ const BLOCK_BYTES = 16_384;
 test(
   'the highest offset is promoted, and min(parallel-syncs, other replicas) follow it at a time',
   TEST_TIMEOUT,
-  () => {
-    const cases = settings(({ replicas }) => ({ ahead: between(0, replicas - 1) }));
+  ({ skip }) => {
+    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+    if (own?.replicas === 1) skip('there is only one replica');
+    if (own?.unequal.includes('replica-priority')) skip('replica-priority decides before the offset');
+    const cases = clusters.cases(({ replicas }) => ({ ahead: between(0, replicas - 1) }));
     const property = fc.property(cases, (drawn) => {
-      const { run, master, replicas } = start(drawn);
+      const { run, master, replicas, eventually } = clusters.start(drawn);
       const behind = replicas.filter((_, index) => index !== drawn.ahead);
-      const leaders = record(run, '+elected-leader');
+      if (behind.length > 0) run.coverBoth('the first replica is ahead', drawn.ahead === 0);
+      if (!own && behind.length > 0)
+        run.coverBoth('parallel-syncs < other replicas', drawn.parallelSyncs < behind.length);
+      const leaders = run.record('+elected-leader');
       const syncing = new Set();
       let mostSyncing = 0;
       run.on(
@@ -26,7 +37,7 @@ test(
       run.advance('500ms');
       run.inject({ crash: master });
 
-      expect(run.waitFor('+selected-slave', EVENTUALLY).subject).toBe(replicas[drawn.ahead]);
+      expect(run.waitFor('+selected-slave', eventually).subject).toBe(replicas[drawn.ahead]);
       run.waitFor('+failover-end');
       // The limit applies to each leader, and the leader of a later epoch can overtake the first.
       fc.pre(leaders.length === 1);
@@ -36,13 +47,16 @@ test(
   },
 );
 
-test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT, () => {
-  const cases = settings(() => ({ cutMs: between(200, 4000), minReplicas: fc.constant(0) }));
-  const outcomes = new Set();
+test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT, ({ skip }) => {
+  if (own && own.minReplicas >= own.replicas)
+    skip('min-replicas-to-write needs every replica, so none misses a write');
+  const cases = clusters.cases(() => ({ cutMs: between(200, 4000), minReplicas: fc.constant(0) }));
   const property = fc.property(cases, (drawn) => {
-    const backlogBytes = 1024 * drawn.backlogKb;
+    const { backlogBytes } = drawn;
     // This load fills the backlog in two seconds.
-    const { run, master, replicas } = start(drawn, { load: `${Math.ceil(drawn.backlogKb / 2)}kb/s` });
+    const { run, master, replicas } = clusters.start(drawn, {
+      load: `${Math.ceil(backlogBytes / 2048)}kb/s`,
+    });
     const [replica] = replicas;
     run.inject({ partition: replica, from: master, for: drawn.cutMs });
     run.inject({ command: [master, 'CLIENT', 'KILL', 'TYPE', 'replica'] });
@@ -54,12 +68,11 @@ test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT,
     const missedAtFirst = missedBytes();
     const { event } = run.waitFor(['partial-resync', 'full-resync-needed']);
 
-    if (event === 'partial-resync') expect(missedAtFirst).toBeLessThanOrEqual(backlogBytes + BLOCK_BYTES);
+    if (run.coverBoth('the resync is partial', event === 'partial-resync'))
+      expect(missedAtFirst).toBeLessThanOrEqual(backlogBytes + BLOCK_BYTES);
     else expect(missedBytes()).toBeGreaterThan(backlogBytes);
-    outcomes.add(event);
   });
   assertProperty(property);
-  expect(outcomes.size).toBe(2);
 });
 
 test('replicas have what their offsets, INFO and WAIT say', TEST_TIMEOUT, () => {
@@ -72,7 +85,7 @@ test('replicas have what their offsets, INFO and WAIT say', TEST_TIMEOUT, () => 
     'truthful-info',
     'truthful-wait',
   ];
-  assertProperty(properties, randomRuns(['crash', 'partition', 'client-kill'], { wait: 1 }), {
+  assertProperty(properties, clusters.randomRuns(['crash', 'partition', 'client-kill'], { wait: 1 }), {
     mustReach: ['partial-resync', 'full-resync'],
   });
 });

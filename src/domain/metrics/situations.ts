@@ -7,11 +7,11 @@ import { splitBrainMs } from './splitBrain.ts';
 
 interface SituationRow {
   readonly meaning: string;
-  isReached(run: RunDocument): boolean;
+  isReached(run: RunDocument, fromMs: number): boolean;
 }
 
-const hasEvent = (name: string) => (run: RunDocument) =>
-  run.events.some(({ t, event }) => t >= 0 && event === name);
+const hasEvent = (name: string) => (run: RunDocument, fromMs: number) =>
+  run.events.some(({ t, event }) => t >= fromMs && event === name);
 
 const attemptsOf = ({ failovers }: RunDocument): RunFailover[] => failovers.filter(({ tryAt }) => tryAt >= 0);
 
@@ -37,11 +37,12 @@ export const SITUATIONS = {
   },
   'aborted-failover': {
     meaning: 'A Sentinel gives up a failover attempt.',
-    isReached: ({ events }) => events.some(({ t, event }) => t >= 0 && event.startsWith('-failover-abort-')),
+    isReached: ({ events }, fromMs) =>
+      events.some(({ t, event }) => t >= fromMs && event.startsWith('-failover-abort-')),
   },
   'two-masters': {
     meaning: 'Two masters of one group accept writes.',
-    isReached: (run) => splitBrainMs(run) > 0,
+    isReached: (run, fromMs) => splitBrainMs(run, fromMs) > 0,
   },
   'writes-refused': {
     meaning: 'A master has too few replicas for `min-replicas-to-write`.',
@@ -64,9 +65,9 @@ export type SituationCounts = Record<Situation, number>;
 
 export const SITUATION_NAMES = Object.keys(SITUATIONS) as readonly Situation[];
 
-/** The situations from time zero on. */
-export function situationsOf(run: RunDocument): Situation[] {
-  return SITUATION_NAMES.filter((name) => SITUATIONS[name].isReached(run));
+/** The situations from time zero on. Events before `fromMs` do not count. */
+export function situationsOf(run: RunDocument, fromMs = 0): Situation[] {
+  return SITUATION_NAMES.filter((name) => SITUATIONS[name].isReached(run, fromMs));
 }
 
 export function zeroSituationCounts(): SituationCounts {

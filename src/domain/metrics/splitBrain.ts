@@ -41,8 +41,11 @@ function withoutReplacedMasters(events: readonly RunEvent[]): readonly RunEvent[
 }
 
 /** Returns the split-brain time in ms, summed over all master names. */
-export function splitBrainMs(run: MeasuredRun): number {
-  return oldMasterSpans(run).reduce((sum, { from, until }) => sum + (until - from), 0);
+export function splitBrainMs(run: MeasuredRun, fromMs = 0): number {
+  return oldMasterSpans(run).reduce(
+    (sum, { from, until }) => sum + Math.max(0, until - Math.max(from, fromMs)),
+    0,
+  );
 }
 
 /** The parts of `spans` in which their server was the old master of a split brain. */

@@ -97,7 +97,12 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
   const simulation = new Simulation(prepared, seed);
   runUntilKnown(simulation, maxOutageMs);
   simulation.endAt(simulation.endUs);
-  const { said: document, cluster, zeroUs } = simulation;
+  return replayOf(prepared, simulation, simulation.said);
+}
+
+/** Of a simulation that has ended. */
+export function replayOf(prepared: PreparedRun, simulation: Simulation, document: RunDocument): Replay {
+  const { cluster, zeroUs } = simulation;
   const breakdown = lazy(() => breakdownOf(prepared, document));
   return {
     prepared,

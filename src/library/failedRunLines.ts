@@ -1,0 +1,62 @@
+/** What happened in the run of a failed property, and why. */
+
+import { type Replay, replayOf } from '../analysis/explain/fixes/replay.ts';
+import { observe } from '../analysis/repair/adviseOnRun.ts';
+import { harmText } from '../analysis/repair/harmText.ts';
+import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
+import { Simulation } from '../simulation/run/simulation.ts';
+import { escapeLine } from '../util/text/escapes.ts';
+import { capitalizeWord, formatList, formatRoughTime, pluralize } from '../util/text/format.ts';
+import { unequalSettingsOf, unequalSettingText } from './groupSettings.ts';
+import { summaryOf } from './runSummary.ts';
+import { documentAfter, lostAfter, type SetUp } from './setUp.ts';
+
+function replayAfter(setUp: SetUp | null, { prepared, seed }: ArbitraryRun): Replay {
+  const simulation = new Simulation(prepared, seed);
+  simulation.runTo();
+  const document = documentAfter(setUp, simulation);
+  const run = replayOf(prepared, simulation, document);
+  if (setUp === null) return run;
+  const lost = document.clients.flatMap((client) => lostAfter(setUp, simulation, document, client));
+  return { ...run, lostWrites: () => lost.toSorted((a, b) => a.t - b.t) };
+}
+
+function whyNaN({ document }: Replay, violation: string): string | undefined {
+  const { final } = document;
+  if (Number.isNaN(summaryOf(document).lostWrites)) {
+    const masters = final.flatMap((view) => ('role' in view && view.role === 'master' ? view.node : []));
+    const state = masters.length === 0 ? 'none runs' : `the running masters are ${formatList(masters)}`;
+    return `The figure lostWrites is NaN, because it needs exactly one master, and at the end ${state}`;
+  }
+  const down = final.flatMap((view) => ('down' in view ? view.node : []));
+  if (down.length === 0 || !/\bNaN\b/.test(violation)) return undefined;
+  return `The figures of a node that is down are NaN. Down at the end: ${formatList(down)}`;
+}
+
+/** Simulates the run again. */
+export function failedRunLines(
+  failed: ArbitraryRun,
+  violation: string,
+  setUp: SetUp | null = null,
+): string[] {
+  const run = replayAfter(setUp, failed);
+  const { deployment } = failed.prepared.scenario;
+  const { harm, cause, also } = observe(run, []);
+  const { failovers } = summaryOf(run.document);
+  const since = setUp === null ? '' : `After the set-up, which ends at ${formatRoughTime(setUp.endMs)}, `;
+  const cost = harmText(run.document, run.datasetKeys ?? 0, harm) ?? 'no client wrote';
+  const rows = [
+    [
+      'Run',
+      `${capitalizeWord(since + cost)}. ${failovers === 0 ? 'No failover' : pluralize(failovers, 'failover')}`,
+    ],
+    ['Cause', cause && capitalizeWord(cause.text)],
+    ['Also', also && capitalizeWord(also)],
+    ['Note', whyNaN(run, violation)],
+    ...unequalSettingsOf(deployment).map((name) => [
+      'Note',
+      `The nodes differ: ${unequalSettingText(deployment, name)}`,
+    ]),
+  ];
+  return rows.flatMap(([label, text]) => (text === undefined ? [] : escapeLine(`${label}: ${text}.`)));
+}

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { defineCluster } from '../../src/index.ts';
+
+test('the summary counts from the end of the set-up', () => {
+  const run = defineCluster({ downAfter: '1s' }).start();
+  run.inject({ partition: '@master', for: '6s' });
+  run.advance('40s');
+  expect(run.summary().reached).toEqual(expect.arrayContaining(['failover', 'two-masters', 'lost-writes']));
+  run.endSetUp();
+  run.advance('1s');
+  expect(run.summary()).toEqual({
+    failovers: 0,
+    elections: 0,
+    downtimeMs: 0,
+    writesResumed: true,
+    lostWrites: 0,
+    splitBrainMs: 0,
+    reached: [],
+  });
+  expect(run.summary().breakdown).toBeNull();
+  expect(run.result().failovers).not.toEqual([]);
+});
+
+test('a write of the set-up counts if it is lost later', () => {
+  const run = defineCluster({ downAfter: '1s' }).start();
+  run.inject({ partition: '@master', from: '@replicas' });
+  run.advance('2s');
+  run.endSetUp();
+  run.inject({ crash: '@master' });
+  run.waitFor('+switch-master');
+  expect(run.summary().lostWrites).toBeGreaterThan(30);
+});
+
+test('a set-up can end within a failover', () => {
+  const run = defineCluster({ downAfter: '1s' }).start();
+  run.inject({ crash: '@master' });
+  run.waitFor('+elected-leader');
+  run.endSetUp();
+  run.advance('5s');
+  expect(run.summary()).toMatchObject({ elections: 0, failovers: 1 });
+});
+
+test('the breakdown is that of the instant of the summary', () => {
+  const run = defineCluster().start();
+  run.inject({ crash: '@master' });
+  run.advance('10s');
+  const summary = run.summary();
+  run.inject({ crash: '@master' });
+  run.advance('10s');
+  expect(summary.breakdown).toMatchObject({ ms: summary.downtimeMs, isOpen: false });
+  expect(summary.breakdown.parts[0].condition).toBe('detection');
+});

@@ -1,0 +1,138 @@
+/** Runs the five protocol test files as a user would after editing them. */
+import { readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { around, assertProperty, between, drawnClusters } from '../../properties/index.ts';
+import { defineCluster } from '../../src/index.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
+
+const FILES = ['quorum', 'election', 'failoverTiming', 'minReplicas', 'replication'];
+
+function skip(condition, reason = condition) {
+  if (condition) throw new Error(`skipped: ${reason}`);
+}
+
+/** The files have no type annotations, so they are also JavaScript. */
+function testsOf(file, clusters, options) {
+  const source = readFileSync(`test/properties/${file}.test.ts`, 'utf8').replace(/^import .*/gm, '');
+  const tests = [];
+  const scope = {
+    fc,
+    expect,
+    around,
+    between,
+    drawnClusters: () => clusters,
+    test: (title, ...rest) => tests.push({ title, body: rest.at(-1) }),
+    assertProperty(property, ...rest) {
+      const runs = Array.isArray(property) ? [rest.shift()] : [];
+      assertProperty(property, ...runs, {
+        ...rest[0],
+        ...options,
+        endOnFailure: true,
+        out: temporaryFolder(),
+      });
+    },
+  };
+  new Function(...Object.keys(scope), source)(...Object.values(scope));
+  return tests;
+}
+
+function outcomeOf({ body }) {
+  try {
+    body({ skip });
+    return 'passed';
+  } catch (error) {
+    return error.message;
+  }
+}
+
+const allTests = (clusters, options) => FILES.flatMap((file) => testsOf(file, clusters, options));
+const outcomeByTitle = (start, clusters, options) =>
+  outcomeOf(allTests(clusters, options).find(({ title }) => title.startsWith(start)));
+
+/** Each case has a failover in its set-up, which must not count. */
+function onlyWhere(isKept, clusters = drawnClusters()) {
+  const cases = (more) =>
+    clusters
+      .cases(more)
+      .filter(isKept)
+      .map((drawn) => ({ ...drawn, afterFailover: true }));
+  return { ...clusters, cases };
+}
+
+const FEW = { numRuns: 2, maxRuns: 2 };
+
+test.each([
+  ['ODOWN ⇔', 'cut off ≥ quorum', (c) => c.cutOff >= c.quorum],
+  ['a leader ⇔', 'running ≥ votes needed', (c) => c.running >= c.votesNeeded],
+  ['a candidate', 'failover-timeout < 10 s', (c) => c.failoverTimeoutMs < 10_000],
+  ['the write downtime', 'writes need a replica', (c) => c.minReplicas > 0],
+  [
+    'writes are accepted',
+    'good replicas ≥ min-replicas-to-write',
+    (c) => c.good >= c.minReplicas,
+    (c) => c.minReplicas > 0,
+  ],
+  ['the highest offset', 'the first replica is ahead', (c) => c.ahead === 0, (c) => c.replicas > 1],
+  [
+    'the highest offset',
+    'parallel-syncs < other replicas',
+    (c) => c.parallelSyncs < c.replicas - 1,
+    (c) => c.replicas > 1,
+  ],
+  ['a resync', 'the resync is partial', (c) => c.cutMs < 2000, (c) => c.cutMs < 500 || c.cutMs > 3000],
+])('"%s" needs both sides of "%s"', (title, label, sideOf, applies = () => true) => {
+  for (const side of [true, false]) {
+    const clusters = onlyWhere((drawn) => applies(drawn) && sideOf(drawn) === side);
+    expect(outcomeByTitle(title, clusters, FEW)).toMatch(
+      new RegExp(`^INCONCLUSIVE.*"${label}" was ${side} in every run`),
+    );
+  }
+});
+
+test.each([
+  ['ODOWN ⇔', { cutOff: 0 }, 'No run reached odown'],
+  ['a leader ⇔', { running: 0 }, 'No run reached election'],
+  ['writes are accepted', { minReplicas: 0 }, 'No run reached writes-refused'],
+  ['the highest offset', { replicas: 1, ahead: 0, minReplicas: 0 }, 'No run reached partial-resync'],
+  ['a partitioned master', { minReplicas: 0 }, 'to be within'],
+  [
+    'SDOWN',
+    { failoverTimeoutMs: 3000, quorum: 1, sentinels: 1, replicas: 0, minReplicas: 0, afterFailover: false },
+    'no +promoted-slave',
+  ],
+])('"%s" does not pass with %o', (title, fixed, text) => {
+  const clusters = onlyWhere(() => true);
+  const cases = (more) => clusters.cases(more).map((drawn) => ({ ...drawn, ...fixed }));
+  expect(outcomeByTitle(title, { ...clusters, cases }, FEW)).toContain(text);
+});
+
+test.each(FILES)('the random runs of %s need their faults', (file) => {
+  const clusters = drawnClusters(defineCluster());
+  const withoutFaults = ({ prepared, seed }) => ({
+    seed,
+    prepared: { ...prepared, scenario: { ...prepared.scenario, timeline: [] } },
+  });
+  const randomRuns = (...args) => clusters.randomRuns(...args).map(withoutFaults);
+  expect(outcomeOf(testsOf(file, { ...clusters, randomRuns }, FEW).at(-1))).toMatch(/^INCONCLUSIVE/);
+});
+
+test('on the recommended deployment, each property passes or is skipped with the reason', () => {
+  const outcomes = allTests(drawnClusters('examples/recommended'), { numRuns: 2 }).map(outcomeOf);
+  expect(outcomes.filter((each) => each !== 'passed')).toEqual([
+    expect.stringMatching(/^skipped: a start script/),
+    expect.stringMatching(/^skipped: the quorum is a majority/),
+  ]);
+});
+
+test.each(['writes are accepted', 'a partitioned master'])(
+  'on redis-ha, "%s" fails after a failover, and says why',
+  (title) => {
+    const outcome = outcomeByTitle(title, drawnClusters('examples/redis-ha'), {});
+    expect(outcome).toContain('"afterFailover":true');
+    expect(outcome).toMatch(
+      /min-replicas-to-write is 1 on redis-master \(.*:10\), but 0 on redis-replica-1 and/,
+    );
+    expect(outcome).not.toContain('odoo19_redis_pass');
+  },
+);
