@@ -1,6 +1,7 @@
 /** Draws the cases of a test of the protocol's guarantees, and sets up their clusters. */
 
 import fc from 'fast-check';
+import { machineOf } from '../../src/domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
@@ -21,7 +22,7 @@ import { runOf } from './arbitraries.ts';
 import { anySettings, between, type ClusterSettings, definitionOf, settingsOf } from './clusterSettings.ts';
 
 export interface DrawnCase extends ClusterSettings {
-  /** In the set-up, the first master fails and comes back as a replica. */
+  /** In the set-up, the first master crashes and comes back as a replica. */
   readonly afterFailover: boolean;
   readonly seed: number;
 }
@@ -30,7 +31,10 @@ export interface StartedCase {
   readonly run: ClusterRun;
   readonly master: string;
   readonly replicas: string[];
+  /** The remote ones come first. */
   readonly sentinels: string[];
+  /** Those that a partition can separate from the master: they share no pod or address with it. */
+  readonly remoteSentinels: string[];
   /** When the set-up ended. */
   readonly startMs: number;
   /** For `waitFor`. Votes can split in any attempt, so no formula limits an election. This allows for 20 attempts. */
@@ -40,8 +44,8 @@ export interface StartedCase {
 export interface TargetSettings extends ClusterSettings {
   /** The settings in which its nodes differ. */
   readonly unequal: readonly GroupSettingName[];
-  /** The kubelet restarts a process that has crashed or fails its probe. */
-  readonly hasPods: boolean;
+  /** Some servers have one address, so no partition can separate them. */
+  readonly sharesAddress: boolean;
   /** Each Sentinel starts with a script, which may rewrite its config file. */
   readonly hasStartScripts: boolean;
 }
@@ -64,8 +68,6 @@ export interface DrawnClusters {
 
 const MAX_RECOVERY_SEC = 300;
 
-const hasPods = (deployment: Deployment): boolean => deployment.kubernetes !== undefined;
-
 function unhealthyNodesOf(run: ClusterRun, group: MasterGroup): string[] {
   const master = run.currentMaster();
   const servers = group.servers
@@ -77,13 +79,11 @@ function unhealthyNodesOf(run: ClusterRun, group: MasterGroup): string[] {
   return [...servers, ...sentinels].map(({ node }) => node);
 }
 
-function failOver(run: ClusterRun, deployment: Deployment, eventually: StartedCase['eventually']): void {
-  const group = masterGroupOf(deployment)!;
+function failOver(run: ClusterRun, group: MasterGroup, eventually: StartedCase['eventually']): void {
   const from = run.currentMaster() ?? group.master;
-  // A crashed container of a pod would be back before any failover.
-  run.inject(hasPods(deployment) ? { partition: from } : { crash: from });
+  run.inject({ crash: from });
   const { to } = run.waitFor('+switch-master', eventually);
-  run.inject(hasPods(deployment) ? { heal: 'all' } : { start: from });
+  run.inject({ start: from });
   for (let seconds = 0; seconds < MAX_RECOVERY_SEC && unhealthyNodesOf(run, group).length > 0; seconds++)
     run.advance('1s');
   // Until its next INFO, a Sentinel takes the old master for a master, and could undo its promotion (S-ROLE-5).
@@ -101,19 +101,31 @@ function startCase(cluster: DefinedCluster, drawn: DrawnCase): StartedCase {
   const eventually = { within: drawn.downAfterMs + 20 * (2 * drawn.failoverTimeoutMs + 2000) };
   const run = cluster.start({ seed: drawn.seed });
   if (drawn.afterFailover) {
-    failOver(run, deployment, eventually);
+    failOver(run, group, eventually);
     run.endSetUp();
   }
   const master = run.currentMaster() ?? group.master;
   const replicas = group.servers.filter((name) => name !== master);
-  return { run, master, replicas, sentinels: [...group.sentinels], startMs: run.nowMs, eventually };
+  const remoteSentinels = group.sentinels.filter(
+    (name) => machineOf(name, deployment.wiring) !== machineOf(master, deployment.wiring),
+  );
+  return {
+    run,
+    master,
+    replicas,
+    sentinels: [...new Set([...remoteSentinels, ...group.sentinels])],
+    remoteSentinels,
+    startMs: run.nowMs,
+    eventually,
+  };
 }
 
 function targetSettingsOf(settings: ClusterSettings, deployment: Deployment): TargetSettings {
+  const { servers } = masterGroupOf(deployment)!;
   return {
     ...settings,
     unequal: unequalSettingsOf(deployment),
-    hasPods: hasPods(deployment),
+    sharesAddress: new Set(servers.map((name) => machineOf(name, deployment.wiring))).size < servers.length,
     hasStartScripts: !deployment.sentinels.some(({ name }) => noStartScript.holds(deployment, name)),
   };
 }

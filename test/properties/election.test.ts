@@ -10,22 +10,24 @@ const { own } = clusters;
 const PERIOD_MS = 1000;
 const TEST_TIMEOUT = { timeout: 300_000 };
 
-test('a leader ⇔ running Sentinels ≥ max(quorum, ⌊Sentinels / 2⌋ + 1)', TEST_TIMEOUT, ({ skip }) => {
-  if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+test('a leader ⇔ running Sentinels ≥ max(quorum, ⌊Sentinels / 2⌋ + 1)', TEST_TIMEOUT, () => {
   const cases = clusters.cases(({ quorum, sentinels }) => {
     const votesNeeded = Math.max(quorum, Math.floor(sentinels / 2) + 1);
     return { votesNeeded: fc.constant(votesNeeded), running: around(votesNeeded, sentinels) };
   });
   const property = fc.property(cases, (drawn) => {
-    const { running, votesNeeded, quorum, downAfterMs } = drawn;
+    const { votesNeeded, quorum, downAfterMs } = drawn;
     const { run, master, sentinels, eventually } = clusters.start(drawn);
+    const [votes, leaders] = [run.record('+vote-for-leader'), run.record('+elected-leader')];
+    run.inject({ crash: [master, ...sentinels.slice(drawn.running)] });
+    run.advance('1ms');
+    // A Sentinel in the master's pod has crashed with it.
+    const running = sentinels.filter((name) => run.sentinel(name).status === 'running').length;
     run.coverBoth('running ≥ votes needed', running >= votesNeeded);
     if (!own) {
       run.coverBoth('only the majority is missed', running >= quorum && running < votesNeeded);
       run.coverBoth('only the quorum is missed', running > sentinels.length / 2 && running < quorum);
     }
-    const [votes, leaders] = [run.record('+vote-for-leader'), run.record('+elected-leader')];
-    run.inject({ crash: [master, ...sentinels.slice(running)] });
     if (running >= votesNeeded) run.waitFor('+elected-leader', eventually);
     else if (running >= quorum) run.waitFor(['+elected-leader', '-failover-abort-not-elected']);
     else run.advance(downAfterMs + 5 * PERIOD_MS);

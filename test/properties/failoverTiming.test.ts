@@ -18,8 +18,7 @@ const DESYNC_MS = 1000;
 test(
   'SDOWN takes down-after plus at most a PING period, and a promotion at most an INFO period',
   TEST_TIMEOUT,
-  ({ skip }) => {
-    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+  () => {
     const property = fc.property(clusters.cases(), (drawn) => {
       const { downAfterMs } = drawn;
       const { run, master, startMs, eventually } = clusters.start(drawn);
@@ -41,7 +40,6 @@ test(
   'a candidate gives up after min(failover-timeout, 10 s), and retries after 2 × failover-timeout',
   TEST_TIMEOUT,
   ({ skip }) => {
-    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
     if (own && own.quorum > own.sentinels / 2)
       skip('the quorum is a majority, so no minority starts an election');
     const cases = clusters.cases(() => ({ quorum: fc.constant(1) })).filter(({ sentinels }) => sentinels > 1);
@@ -66,7 +64,6 @@ test(
   'the write downtime of a crash = detection + agreement + election + promotion + replicas + client',
   TEST_TIMEOUT,
   ({ skip }) => {
-    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
     if (own && own.minReplicas >= own.replicas)
       skip('min-replicas-to-write needs every replica, so writes wait for the old master');
     const cases = clusters.cases(({ replicas }) => ({ minReplicas: between(0, replicas - 1) }));
@@ -89,11 +86,11 @@ test(
           minMs: 0,
           maxMs: rounds * 2 * (PERIOD_MS + TICK_MS),
         },
-        // The other Sentinels hear of the new master, and the client asks, connects and writes.
+        // The client may ask a Sentinel that is down, or that has yet to get the leader's next hello.
         {
-          conditions: ['old-answer', 'reconnect', 'write-interval', 'other'],
+          conditions: ['old-answer', 'sentinel-timeout', 'reconnect', 'write-interval', 'other'],
           minMs: 0,
-          maxMs: 4 * TICK_MS,
+          maxMs: 2 * PERIOD_MS + 2 * TICK_MS,
         },
       ];
       const minMs = terms.reduce((sum, term) => sum + term.minMs, 0);

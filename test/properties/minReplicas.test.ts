@@ -54,6 +54,7 @@ test(
 );
 
 test('a partitioned master loses the writes of min-replicas-max-lag', TEST_TIMEOUT, ({ skip }) => {
+  if (own?.sharesAddress) skip('no partition can separate servers that share an address');
   skip(isOff, OFF);
   const cases = clusters.cases(({ replicas }) => ({ minReplicas: between(1, replicas) }));
   const property = fc.property(cases, (drawn) => {

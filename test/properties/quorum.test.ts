@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 
 // To test your own deployment, pass its path.
 const clusters = drawnClusters();
+const { own } = clusters;
 
 /** A timer of Redis or Sentinel fires within 100 ms. The rest allows for a round trip and a write of the config file. */
 const TICK_MS = 110;
@@ -11,15 +12,18 @@ const TICK_MS = 110;
 const PERIOD_MS = 1000;
 const TEST_TIMEOUT = { timeout: 300_000 };
 
-test('ODOWN ⇔ Sentinels cut off from the master ≥ quorum', TEST_TIMEOUT, () => {
+test('ODOWN ⇔ Sentinels cut off from the master ≥ quorum', TEST_TIMEOUT, ({ skip }) => {
+  if (own?.sharesAddress) skip('no partition can separate servers that share an address');
   const cases = clusters.cases(({ quorum, sentinels }) => ({ cutOff: around(quorum, sentinels) }));
   const property = fc.property(cases, (drawn) => {
-    const { cutOff, quorum, downAfterMs } = drawn;
-    const { run, master, sentinels, startMs } = clusters.start(drawn);
+    const { quorum, downAfterMs } = drawn;
+    const { run, master, remoteSentinels, startMs } = clusters.start(drawn);
+    const cutOff = Math.min(drawn.cutOff, remoteSentinels.length);
     const odowns = run.record('+odown');
     // A Sentinel waits for its next PING, for down-after, and for its next question to the peers.
     const latestMs = downAfterMs + 2 * PERIOD_MS + 4 * TICK_MS;
-    for (const sentinel of sentinels.slice(0, cutOff)) run.inject({ partition: master, from: sentinel });
+    for (const sentinel of remoteSentinels.slice(0, cutOff))
+      run.inject({ partition: master, from: sentinel });
     run.advance(latestMs + PERIOD_MS);
 
     expect(odowns.length > 0).toBe(run.coverBoth('cut off ≥ quorum', cutOff >= quorum));

@@ -15,7 +15,7 @@ test(
   'the highest offset is promoted, and min(parallel-syncs, other replicas) follow it at a time',
   TEST_TIMEOUT,
   ({ skip }) => {
-    if (own?.hasPods) skip('the kubelet restarts the failed nodes');
+    if (own?.sharesAddress) skip('no partition can separate servers that share an address');
     if (own?.replicas === 1) skip('there is only one replica');
     if (own?.unequal.includes('replica-priority')) skip('replica-priority decides before the offset');
     const cases = clusters.cases(({ replicas }) => ({ ahead: between(0, replicas - 1) }));
@@ -48,6 +48,7 @@ test(
 );
 
 test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT, ({ skip }) => {
+  if (own?.sharesAddress) skip('no partition can separate servers that share an address');
   if (own && own.minReplicas >= own.replicas)
     skip('min-replicas-to-write needs every replica, so none misses a write');
   const cases = clusters.cases(() => ({ cutMs: between(200, 4000), minReplicas: fc.constant(0) }));
