@@ -1,14 +1,23 @@
 /** Operates the lab in a browser. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
+import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
+import { encodeShareLink } from '../../src/commands/lab/shareLink.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
 
 export const waitForTitle = (page: Page, title: string) =>
   page.waitForFunction(`document.querySelector('h1').textContent === ${JSON.stringify(title)}`);
 
-/** Goes from the start page to the example cluster, and opens its events. */
+/** Opens the failover test of the example cluster, with its events, in the lab on display. */
 export async function showExample(page: Page): Promise<void> {
-  await page.click('#example');
+  const address = page.url();
+  const hash = await encodeShareLink(createLabInput(prepare('examples/redis-ha'), 1));
+  // A new fragment alone would not load the page again.
+  await page.goto('about:blank');
+  await page.goto(address + hash);
   await page.waitForSelector('.assumes');
+  await page.evaluate("history.replaceState(null, '', location.pathname)");
   if (await page.isVisible('#events[aria-expanded=false]')) await page.dispatchEvent('#events', 'click');
 }
 

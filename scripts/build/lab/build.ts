@@ -11,6 +11,7 @@ import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { inputListScript, inputScript } from '../../../src/commands/lab/inputScripts.ts';
 import type { InputListEntry } from '../../../src/commands/lab/labInput.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
+import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseRuleCatalogue } from '../../rules/catalogue.ts';
 import { collectPackages, noticesText } from '../bundle/notices.ts';
@@ -214,7 +215,10 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
   writeFileSync(`${folder}/files.js`, files);
   // Without an input in start.js, the lab opens on its start page.
   writeFileSync(`${folder}/start.js`, '');
-  writeFileSync(`${folder}/example.js`, inputScript(createLabInput(prepare('examples/redis-ha'), 1)));
+  writeFileSync(
+    `${folder}/example.js`,
+    inputScript(sandboxOf(createLabInput(prepare('examples/redis-ha'), 1))),
+  );
   writeFileSync(
     `${folder}/index.html`,
     page.replace('/*notices*/', () => escapeInlineScript(noticesText(labPackages))),

@@ -6,17 +6,17 @@ import { bestFixOf, type RunAdvice } from '../../analysis/repair/adviseOnRun.ts'
 import {
   type DowntimeBreakdown,
   type DowntimePart,
+  mainPartsOf,
   partText,
+  partTimeText,
 } from '../../simulation/conditions/breakdown.ts';
-import { asLowerBound, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
 import { labelledText } from '../screen.ts';
 import type { ReportContext } from './reportContext.ts';
 import { type Entry, hangingLines, RANK, type Section, sectionLines } from './screenLayout.ts';
 
-const MAX_PARTS = 3;
-const MIN_PART_SHARE = 0.04;
 const MAX_STEPS_PER_PART = 3;
 
 /** The step that ends a part can come this long after it. */
@@ -59,13 +59,10 @@ export function breakdownSection(
   steps: readonly Step[] = [],
 ): Section {
   if (breakdown === null) return { entries: [] };
-  const { parts, ms, fromMs, isOpen } = breakdown;
-  const shown = isVerbose
-    ? parts
-    : parts.slice(0, MAX_PARTS).filter((part) => part.ms >= MIN_PART_SHARE * ms);
+  const { parts, ms } = breakdown;
+  const shown = isVerbose ? parts : mainPartsOf(breakdown);
   const restMs = parts.slice(shown.length).reduce((sum, part) => sum + part.ms, 0);
-  const timeOf = (part: DowntimePart): string =>
-    asLowerBound(formatDowntime(part.ms), isOpen && part.spans.at(-1)![1] > fromMs + ms - 1);
+  const timeOf = (part: DowntimePart): string => partTimeText(part, breakdown);
   const width = Math.max(formatDowntime(restMs).length, ...shown.map((part) => timeOf(part).length));
   const row = (label: string, time: string, text: string): string[] =>
     hangingLines(`${label.padEnd(LABEL_WIDTH)}${time.padStart(width)}  `, text);

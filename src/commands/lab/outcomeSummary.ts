@@ -1,7 +1,4 @@
-/**
- * Summarizes outcomes for the status line: how a changed run differs from the original, and what caused the
- * write downtime.
- */
+/** Says for the status line how a changed run differs from the original. */
 
 import { type MetricName, RUN_METRICS } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
@@ -49,37 +46,4 @@ export function compareOutcomes(before: RunView, after: RunView): OutcomeChange 
   return old === value
     ? { now: '', before: '' }
     : { now: pluralize(value, 'full resync'), before: formatNumber(old) };
-}
-
-export interface DetectionOutage {
-  /** The write downtime. */
-  readonly ms: number;
-  /** Time from the fault until the first Sentinel marked the master as down. */
-  readonly silentMs: number;
-  readonly master: string;
-}
-
-/**
- * Returns the longest write outage if failure detection took at least half of it. Null otherwise, or if
- * writes never resumed.
- */
-export function detectionOutageOf({ phases, trace }: RunView): DetectionOutage | null {
-  const { events, failovers, durationMs } = trace.document;
-  const detect = phases?.phases.find(({ name }) => name === 'detect');
-  const failover = failovers.find(
-    ({ promotedAt }) => promotedAt !== null && promotedAt >= (phases?.startAt ?? 0),
-  );
-  if (phases === null || detect === undefined || failover === undefined) return null;
-  const [from, to] = writeDowntimeOf(trace.document)?.gap ?? [0, 0];
-  const sdownAt = phases.startAt + detect.ms;
-  const coversDetection = from <= phases.startAt && to >= sdownAt && to < durationMs - 1;
-  // Rule out an earlier SDOWN that was cleared again: the detection time would then not be the time to the
-  // first SDOWN.
-  const isFirst = !events.some(
-    ({ t, event, message }) =>
-      event === '+sdown' && message.startsWith('master ') && t > phases.startAt && t < sdownAt - 1,
-  );
-  const silentMs = detect.ms;
-  if (!coversDetection || !isFirst || silentMs < (to - from) / 2) return null;
-  return { ms: to - from, silentMs, master: failover.from };
 }

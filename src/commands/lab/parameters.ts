@@ -2,7 +2,7 @@
  * The scenario parameters that a user can change in the lab. Each applies to all nodes that have the setting.
  */
 
-import { changeCount } from '../../domain/deployment/changes/nodeChanges.ts';
+import { changeCount, continuedNames } from '../../domain/deployment/changes/nodeChanges.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { formatBytes, formatExactMs, pluralize } from '../../util/text/format.ts';
@@ -22,7 +22,7 @@ const formatPlain = (value: number) => String(value);
 function nodeCountParameter(name: 'replicas' | 'sentinels'): Pick<Parameter, 'write'> {
   return {
     write: (scenario, value) => {
-      const result = changeCount(scenario.deployment, name, value);
+      const result = changeCount(scenario.deployment, name, value, continuedNames);
       if ('refusal' in result)
         throw new Error(`${result.refusal.message}; expected: ${result.refusal.expected}`);
       return { ...scenario, deployment: result.deployment };

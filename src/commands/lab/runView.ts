@@ -19,6 +19,7 @@ import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { judgeExpectation } from '../../simulation/run/evaluateExpectations.ts';
 import type { LessonCondition } from './lessonSteps.ts';
 import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
+import { type Outage, outagesOf } from './outages.ts';
 import { type PodHistory, podHistoriesOf } from './podHistories.ts';
 
 export interface RunAnalysis {
@@ -29,6 +30,8 @@ export interface RunAnalysis {
   /** The texts of the lesson's conditions that are true of the run. */
   readonly heldConditions: readonly string[];
   readonly pods: readonly PodHistory[];
+  /** Empty for a recorded run. */
+  readonly outages: readonly Outage[];
   readonly figures: RunMetrics;
   /** Phases of the first failover that promoted a replica. Null if there is none. */
   readonly phases: FailoverPhases | null;
@@ -62,6 +65,7 @@ export function analyzeRun(
     ...analysisWithoutNarration(document),
     assumptions: [...assumptionItems(assumptionsOfRun(prepared)).map(withoutFlags), `seed ${seed}`],
     heldConditions: heldConditionsOf(conditions, document, prepared.scenario),
+    outages: outagesOf(prepared, document),
     pods: podHistoriesOf(document, prepared.scenario.deployment),
     narration: narrationOf(explanation, startMs, {
       scenario: prepared.scenario,
@@ -119,6 +123,7 @@ export function analysisWithoutNarration(document: RunDocument, fromMs = -TRACE_
     assumptions: [],
     heldConditions: [],
     pods: [],
+    outages: [],
     figures: runMetricsOf(document),
     phases: failover === undefined ? null : phasesOf(failover, document.events, document.actions),
   };

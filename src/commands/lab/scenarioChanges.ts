@@ -1,5 +1,7 @@
 /** What-if changes to a scenario: a different parameter value, extra timeline entries, or a removed node. */
-import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
+
+import { changeCount, withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
+import { namesInUse } from '../../domain/deployment/placement.ts';
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -27,10 +29,27 @@ export function withChange(
   return PARAMETERS[change.dial].read(scenario) === change.value ? others : [...others, change];
 }
 
+/** Until 0.8.0, added nodes had names such as `s-1`. They keep them if a stored change refers to one. */
+function withValue(
+  scenario: Scenario,
+  { dial, value }: Extract<ScenarioChange, { kind: 'value' }>,
+  changes: readonly ScenarioChange[],
+): Scenario {
+  const changed = PARAMETERS[dial].write(scenario, value);
+  if (dial !== 'replicas' && dial !== 'sentinels') return changed;
+  const legacy = changeCount(scenario.deployment, dial, value);
+  if ('refusal' in legacy) return changed;
+  const [names, stored] = [namesInUse(changed.deployment), stringifyWithMaps(changes)];
+  const isLegacy = namesInUse(legacy.deployment).some(
+    (name) => !names.includes(name) && stored.includes(JSON.stringify(name)),
+  );
+  return isLegacy ? { ...scenario, deployment: legacy.deployment } : changed;
+}
+
 export function applyChanges(prepared: PreparedRun, changes: readonly ScenarioChange[]): PreparedRun {
   let { scenario } = prepared;
   for (const change of changes) {
-    if (change.kind === 'value') scenario = PARAMETERS[change.dial].write(scenario, change.value);
+    if (change.kind === 'value') scenario = withValue(scenario, change, changes);
     else if (change.kind === 'without')
       scenario = { ...scenario, deployment: withoutNode(scenario.deployment, change.node) };
     else scenario = { ...scenario, timeline: sortByTime([...scenario.timeline, ...change.entries]) };

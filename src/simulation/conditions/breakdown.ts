@@ -6,7 +6,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatDowntime } from '../../util/text/format.ts';
+import { asLowerBound, formatDowntime } from '../../util/text/format.ts';
 import { simulateLazily } from '../run/simulate.ts';
 import { Simulation } from '../run/simulation.ts';
 import { type GoverningSetting, governingSettingOf } from './governingSetting.ts';
@@ -41,7 +41,8 @@ interface Sample extends Omit<DowntimePart, 'ms' | 'spans'> {
   toMs: number;
 }
 
-const STEP_MS = 50;
+/** The state is read in the middle of each step. */
+export const STEP_MS = 50;
 
 /** Unless a node has announced something, the state is read again once a sample has grown by this share. */
 const RESOLUTION = 0.02;
@@ -126,19 +127,45 @@ export function breakDownGap(
   };
 }
 
-/** Of the gap that is the run's write downtime, or of the one that never ends. Null if there is no gap. */
-export function breakdownOf(
-  prepared: PreparedRun,
-  document: RunDocument,
-  clientName: string | null = null,
-): DowntimeBreakdown | null {
+/** The gap that is the run's write downtime, or the one that never ends. */
+function mainGapOf(document: RunDocument, clientName: string | null): { client: RunClient; gap: Gap } | null {
   const downtime = writeDowntimeOf(document, clientName);
   if (!downtime?.gap) return null;
   const stopped = [downtime.client, ...applicationClientsOf(document, clientName)].find(
     ({ hasOpenOutage }) => hasOpenOutage,
   );
-  const gap = stopped?.gaps.at(-1) ?? downtime.gap;
-  return breakDownGap(new Simulation(prepared, document.seed), document, stopped ?? downtime.client, gap);
+  return { client: stopped ?? downtime.client, gap: stopped?.gaps.at(-1) ?? downtime.gap };
+}
+
+/** Of the run's main gap. Null if there is no gap. */
+export function breakdownOf(
+  prepared: PreparedRun,
+  document: RunDocument,
+  clientName: string | null = null,
+): DowntimeBreakdown | null {
+  const main = mainGapOf(document, clientName);
+  return main && breakDownGap(new Simulation(prepared, document.seed), document, main.client, main.gap);
+}
+
+/** Of every gap of the client that `breakdownOf` describes, in order of time. */
+export function allBreakdownsOf(prepared: PreparedRun, document: RunDocument): DowntimeBreakdown[] {
+  const client = mainGapOf(document, null)?.client;
+  if (client === undefined) return [];
+  const simulation = new Simulation(prepared, document.seed);
+  return client.gaps.map((gap) => breakDownGap(simulation, document, client, gap));
+}
+
+const MAX_PARTS = 3;
+const MIN_PART_SHARE = 0.04;
+
+/** The parts that a summary names. */
+export function mainPartsOf({ parts, ms }: DowntimeBreakdown): DowntimePart[] {
+  return parts.slice(0, MAX_PARTS).filter((part) => part.ms >= MIN_PART_SHARE * ms);
+}
+
+/** A part that lasts to the end of the run is a lower bound. */
+export function partTimeText(part: DowntimePart, { isOpen, fromMs, ms }: DowntimeBreakdown): string {
+  return asLowerBound(formatDowntime(part.ms), isOpen && part.spans.at(-1)![1] > fromMs + ms - 1);
 }
 
 /** Undefined if no write was delayed. */

@@ -84,7 +84,7 @@ function publishedHostsOf({ published }: Deployment['wiring']): string[] {
 }
 
 /** Maps each node and client to the name of its machine. */
-function machineNamesOf({ deployment, clients }: Scenario): Map<string, string> {
+export function machineNamesOf({ deployment, clients }: Scenario): Map<string, string> {
   const { redis, sentinels, wiring } = deployment;
   const machineNames = new Map([...redis, ...sentinels].map(({ name }) => [name, machineOf(name, wiring)]));
   for (const client of clients) {

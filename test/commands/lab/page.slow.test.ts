@@ -28,7 +28,7 @@ import {
   secondsShown,
   textOf,
 } from '../../support/labBrowser.ts';
-import { pickMenuItem, showExample, showLesson, waitForTitle } from '../../support/labPage.ts';
+import { pickMenuItem, showLesson, waitForTitle } from '../../support/labPage.ts';
 import { IN_EVERY_SHARE, runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -36,7 +36,7 @@ runShareOfTests(10);
 
 describeLab('the lab in Chromium', () => {
   test(
-    'gzipped, the start page loads less than 100 kB, and the first lesson less than 261 kB in all',
+    'gzipped, the start page loads less than 100 kB, and the first lesson less than 280 kB in all',
     IN_EVERY_SHARE,
     async () => {
       const page = await browser.newPage();
@@ -51,7 +51,7 @@ describeLab('the lab in Chromium', () => {
       expect(bytes).toBeLessThan(100_000);
       await page.click('#course');
       await page.waitForSelector('#page:has(.node) header .loading:empty', { state: 'attached' });
-      expect(bytes).toBeLessThan(261_000);
+      expect(bytes).toBeLessThan(280_000);
     },
   );
 
@@ -267,7 +267,8 @@ timeline:
     const requests: string[] = [];
     page.on('request', (request) => requests.push(request.url()));
     await page.goto(pathToFileURL(file).href);
-    await showExample(page);
+    await page.click('#example');
+    await page.waitForSelector('.assumes');
     await showLesson(page, 5);
     await page.click('#skip');
     await pickMenuItem(page, '#menu', 'Explore the whole run');

@@ -47,6 +47,11 @@ describeLab('hosts and the editor in Chromium', () => {
     expect(await page.locator('[data-failed=true] b').allTextContents()).toEqual(failed);
     expect(await textOf(page, '.results')).toContain('Advice: Run three Sentinels');
 
+    expect(await page.locator('.failures button:visible').count()).toBe(failed.length);
+    await page.click('.failures summary');
+    await page.click('.failures button:has-text("r2 is paused")');
+    await waitForTitle(page, 'r2 is paused');
+    await page.click('#back');
     await page.click('.failures button');
     await waitForTitle(page, 'host-1 goes down');
     await page.click('#events');

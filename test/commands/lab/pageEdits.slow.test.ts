@@ -17,7 +17,7 @@ describeLab('edits and progress in Chromium', () => {
     await pickMenuItem(page, '[data-dial=backlog]', '100 MB');
     await page.waitForSelector('#undo');
     await page.click('.guess button:has-text("The missing part")');
-    expect(await textOf(page, '.guess')).toMatch(/^Correct: The missing part.*partial resync/);
+    expect(await textOf(page, '.guess')).toMatch(/^✓ Correct. You chose: The missing part.*partial resync/);
     while (await continueLesson(page)) expect(await textOf(page, '.ask')).not.toContain('snapshot');
     expect(await textOf(page, '.ask')).toMatch(/has 0 full resyncs.*Solved/);
     await page.click('#undo');

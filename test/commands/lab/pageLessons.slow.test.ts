@@ -12,7 +12,9 @@ describeLab('lessons in Chromium', () => {
     const page = await open();
     await showLesson(page, 2);
     await page.click('.guess button:has-text("Yes")');
-    expect(await textOf(page, '.guess')).toMatch(/^Correct answer: No\. .*majority of all/);
+    expect(await textOf(page, '.guess')).toMatch(
+      /^✗ Wrong. You chose: Yes Correct answer: No\. .*majority of all/,
+    );
     for (let step = 0; step < 3; step++) await page.click('#continue');
     expect(await textOf(page, '.meters')).toMatch(/1 of 3 ✓ quorum 1 ✗ majority 2/);
     await page.keyboard.press('End');
@@ -42,7 +44,7 @@ describeLab('lessons in Chromium', () => {
       const shown = `${await textOf(page, '#page')} ${await page.getAttribute('.lanes', 'aria-description')}`;
       expect(shown, name).not.toContain(plainTextOf(prediction!.answer).slice(0, 25));
       expect(shown, name).not.toMatch(
-        /Correct|Next, in|last event|Phases|\d lost write|will be lost|not resume/,
+        /Correct|Next, in|last event|Cause|Downtime for|\d lost write|will be lost|not resume/,
       );
       // A lesson that opens after a first failover may show the downtime of that one.
       if (at! < 10_000) expect(shown, name).not.toMatch(/downtime \d/);

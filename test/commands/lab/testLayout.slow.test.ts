@@ -25,17 +25,12 @@ describe('the layouts of the Sentinel documentation', () => {
   });
 
   test.each(['Three hosts', 'Sentinels beside the clients', 'Four Sentinels, quorum 3'] as const)(
-    '%s: PASS, not before the last run, and with equal figures for equal hosts',
+    '%s: PASS, not before the last run, and each row has a run of its own fault',
     (name) => {
       const report = firstReportWith(PRESETS[name]);
       expect(report).toMatchObject({ verdict: 'PASS', finishedRuns: report.runs });
-      const figuresOf = (label) => {
-        const { downtimeMs, lostWrites } = report.rows.find((row) => row.label === label);
-        return [downtimeMs, lostWrites];
-      };
-      expect(figuresOf('host-2 goes down')).toEqual(figuresOf('host-1 goes down'));
-      expect(figuresOf('r2 is paused')).toEqual(figuresOf('r1 is paused'));
-      expect(figuresOf('s1 is paused')).not.toEqual(figuresOf('r1 is paused'));
+      expect(report.rows.map(({ worst }) => worst.label)).toEqual(report.rows.map(({ label }) => label));
+      expect(report.rows.find(({ label }) => label === 'r2 is paused').worst.master).toBe('r2');
     },
   );
 

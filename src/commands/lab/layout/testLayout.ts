@@ -2,10 +2,8 @@
 
 import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
 import { gatherEvidence } from '../../../analysis/verdict/evidence.ts';
-import { placementOf } from '../../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import {
   checkStatusOf,
   decideVerdict,
@@ -21,11 +19,9 @@ import { domainLabel } from '../failureDomains.ts';
 /** One fault of one node, host or site, over all its durations and masters. */
 export interface FailureRow {
   readonly label: string;
-  /** False until its own first run. */
+  /** False until its first run. */
   readonly isTried: boolean;
   readonly violation: string | null;
-  /** Equal for the same fault on nodes, hosts or sites that are alike. They share their passing runs. */
-  readonly likeness: string;
   /** The maximum over the runs, as is `lostWrites`. */
   readonly downtimeMs: number;
   readonly lostWrites: number;
@@ -64,29 +60,6 @@ function labelOf({ kind, scope, name }: SingleFaultCase): string {
   return `${scope === 'node' ? name : domainLabel({ kind: scope, name })} ${PREDICATES[kind] ?? kind}`;
 }
 
-/** All servers of a layout have the same settings, as have its Sentinels, and each server takes a turn as the master. */
-function likenessOf({ kind, scope, nodes }: SingleFaultCase, { deployment, clients }: Scenario): string {
-  const { hosts } = placementOf(deployment);
-  const contentOf = (names: readonly string[]) => [
-    deployment.redis.filter(({ name }) => names.includes(name)).length,
-    deployment.sentinels.filter(({ name }) => names.includes(name)).length,
-  ];
-  const hostContentOf = (host: (typeof hosts)[number]) =>
-    String([
-      ...contentOf(host.nodes),
-      clients.filter(({ at }) => at !== null && host.nodes.includes(at)).length,
-    ]);
-  const host = hosts.find((each) => each.nodes.includes(nodes[0]!))!;
-  const site = hosts.filter((each) => each.site === host.site).map(hostContentOf);
-  return JSON.stringify([
-    kind,
-    scope,
-    contentOf(nodes),
-    scope !== 'site' && hostContentOf(host),
-    site.sort(),
-  ]);
-}
-
 function isWorse(a: SingleFaultResult, b: SingleFaultResult): boolean {
   if (a.violation !== null || b.violation !== null) return b.violation === null;
   return ((a.lostWrites ?? 0) - (b.lostWrites ?? 0) || a.downtimeMs - b.downtimeMs) > 0;
@@ -98,7 +71,7 @@ function withResult(row: FailureRow, result: NonNullable<FailureRow['worst']>): 
     violation: row.violation ?? result.violation,
     downtimeMs: Math.max(row.downtimeMs, result.downtimeMs),
     lostWrites: Math.max(row.lostWrites, result.lostWrites ?? 0),
-    isTried: row.isTried || result.label === row.label,
+    isTried: true,
     worst: row.worst === null || isWorse(result, row.worst) ? result : row.worst,
   };
 }
@@ -128,7 +101,6 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
   let rows = firsts.map(
     (each): FailureRow => ({
       label: labelOf(each),
-      likeness: likenessOf(each, prepared.scenario),
       violation: null,
       downtimeMs: 0,
       lostWrites: 0,
@@ -144,9 +116,7 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
     if (sampler.isNeeded(each)) {
       const result = { ...judgeSingleFault(base, each), master, isAfterFailover, label: labelOf(each) };
       sampler.add(each, result.outcome);
-      const own = rows.find(({ label }) => label === result.label)!;
-      const shares = (row: FailureRow) => result.violation === null && row.likeness === own.likeness;
-      rows = rows.map((row) => (row === own || shares(row) ? withResult(row, result) : row));
+      rows = rows.map((row) => (row.label === result.label ? withResult(row, result) : row));
       finishedRuns++;
     } else runs--;
     const isDone = finishedRuns === runs;

@@ -6,7 +6,6 @@ import { useEffect, useRef } from 'preact/hooks';
 import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
 import { isLesson } from '../labInput.ts';
 import type { Sentence } from '../narration.ts';
-import { detectionOutageOf } from '../outcomeSummary.ts';
 import { describeUnhealthyNodes } from '../unhealthyNodes.ts';
 import { Meters } from './Meters.tsx';
 import { NextButton } from './menus.tsx';
@@ -70,22 +69,8 @@ export function Narration(): JSX.Element {
       >
         Events
       </button>
-      {isOpen && <Outage />}
       {isOpen && <StepList />}
     </>
-  );
-}
-
-/** A lesson has its own text on the downtime. */
-function Outage(): JSX.Element | null {
-  const outage = isLesson(labInput.value!) ? null : detectionOutageOf(shownView.value!);
-  return (
-    outage && (
-      <p class="outage">
-        <b>Write downtime {formatRoughTime(outage.ms)}.</b> The first Sentinel marks{' '}
-        {shortenNames.value(outage.master)} as down after {formatRoughTime(outage.silentMs)}.
-      </p>
-    )
   );
 }
 
@@ -121,7 +106,8 @@ function CurrentStep(): JSX.Element {
     <section class="now" tabIndex={0} aria-label="Current event">
       <div class="clock">
         {since}
-        {next === undefined &&
+        {step !== undefined &&
+          next === undefined &&
           !isAnalysisPending.value &&
           quizChoice.value === null &&
           layoutInput.value === null && <NextButton />}
@@ -150,7 +136,7 @@ function CurrentStep(): JSX.Element {
           </p>
         )
       ) : (
-        !isAnalysisPending.value && <ClosingRemarks />
+        step !== undefined && <ClosingRemarks />
       )}
     </section>
   );

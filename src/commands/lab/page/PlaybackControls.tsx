@@ -63,6 +63,14 @@ export function PlaybackControls(): JSX.Element {
         </button>
       </div>
       <div class="time">{formatTime(now.value).replace('-', '−')}</div>
+      {lessonSteps.value.length === 0 && <SpeedAndAxis />}
+    </div>
+  );
+}
+
+function SpeedAndAxis(): JSX.Element {
+  return (
+    <>
       <span class="rate wide">{speed.value === 'auto' ? rateText(playbackRate.value) : ''}</span>
       <fieldset class="choice" aria-label="Playback speed">
         {SPEEDS.map((each) => (
@@ -92,6 +100,6 @@ export function PlaybackControls(): JSX.Element {
           </button>
         ))}
       </fieldset>
-    </div>
+    </>
   );
 }

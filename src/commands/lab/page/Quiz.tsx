@@ -16,6 +16,11 @@ const focusOnMount = (element: HTMLElement | null) => {
   if (element !== null && !document.activeElement?.closest('.steps, footer')) element.focus();
 };
 
+/** The choices come before the buttons that lead to them, so Tab would pass them by. */
+function takeFocusFromSteps(element: HTMLElement | null): void {
+  if (document.activeElement?.closest('.steps')) element?.focus();
+}
+
 function Answer({
   prediction,
   chosen,
@@ -26,15 +31,20 @@ function Answer({
   const accepted = acceptedChoices(prediction, shownView.value!.heldConditions, isOriginalRun.value);
   const index = accepted.find((each) => each === chosen) ?? accepted[0];
   const right = prediction.choices[index ?? -1];
-  const verdict =
+  const own = chosen === 'skipped' ? undefined : prediction.choices[chosen];
+  const isRight = index === chosen;
+  const correction =
     right === undefined
       ? 'None of the answers fits this run.'
-      : index === chosen
-        ? `Correct${isOriginalRun.value ? '' : `: ${plainTextOf(right.text)}`}.`
-        : `Correct answer: ${plainTextOf(right.text)}.`;
+      : `Correct answer: ${plainTextOf(right.text)}.`;
   return (
     <>
-      <b>{withValues(verdict)}</b>{' '}
+      {own !== undefined && (
+        <div class="chosen" data-right={isRight}>
+          <b>{isRight ? '✓ Correct.' : '✗ Wrong.'}</b> You chose: {withValues(plainTextOf(own.text))}{' '}
+        </div>
+      )}
+      {!isRight && <b>{withValues(correction)}</b>}{' '}
       <LessonText text={right?.answer ?? ((right?.isTrue ?? isOriginalRun.value) ? prediction.answer : [])} />
     </>
   );
@@ -54,7 +64,7 @@ export function Quiz({ prediction }: { readonly prediction: Prediction }): JSX.E
       </div>
     );
   return (
-    <fieldset class="guess" aria-label="Choose an answer">
+    <fieldset class="guess" aria-label="Choose an answer" tabIndex={-1} ref={takeFocusFromSteps}>
       {prediction.choices.map(({ text }, index) => (
         <button
           type="button"

@@ -1,6 +1,7 @@
 /** What the lab opens on without a target. */
 
 import type { JSX } from 'preact';
+import { FailoverPicture } from './FailoverPicture.tsx';
 import { continueCourse, showEditor, showInputFile } from './loadInput.ts';
 import { chooseFiles } from './openFiles.ts';
 import { courseProgress } from './savedPlace.ts';
@@ -32,6 +33,7 @@ export function StartPage(): JSX.Element {
     <main class="start">
       <p class="muted">sentinelsim lab</p>
       <h1>See how Redis Sentinel handles a failure</h1>
+      <FailoverPicture />
       <div>
         {choices.map(([id, title, text, choose]) => (
           <button type="button" key={id} id={id} onClick={() => void choose()}>

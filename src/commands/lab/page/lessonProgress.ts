@@ -7,6 +7,8 @@ import { plainTextOf } from '../richText.ts';
 import type { Panel, VisibleParts } from '../visibleParts.ts';
 import { fromScreen, now, playBetween, seek, setPlaying, stepBy, stopAt, toScreen } from './playback.ts';
 import { endAt, fitsLesson, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
+import { isPresentationMode } from './theme.ts';
+import type { Lane } from './timeline/timelineLanes.ts';
 
 /** Event times are rounded, so the state that an event causes may be recorded slightly later. */
 const ROUNDING_MS = 0.02;
@@ -64,6 +66,20 @@ export const isNodeShown = (name: string) => visibleParts.value.nodes?.includes(
 export const isPanelShown = (panel: Panel) =>
   visibleParts.value.panels?.includes(panel) ??
   (panel !== 'backlog' || (labInput.value?.prepared?.scenario.workload?.loadBytesPerSecond ?? 0) > 0);
+
+/** A step shows these lanes of the timeline only if its text or its event matches. */
+const LANE_TOPICS: Partial<Record<Lane['kind'], RegExp>> = {
+  opinion: /\b[so]down\b/i,
+  causes: /\{downtime\}/,
+};
+
+export function isLaneShown(kind: Lane['kind']): boolean {
+  if (isPresentationMode.value) return kind === 'master' || kind === 'writes';
+  if (lessonStep.value === undefined) return true;
+  const { at, text } = lessonStep.value;
+  const event = typeof at === 'object' && at !== null && at.offsetMs === undefined ? at.event : '';
+  return LANE_TOPICS[kind]?.test(`${event} ${plainTextOf(text ?? '')}`) ?? true;
+}
 
 /** A step concerns the nodes that its text names, and that of its event unless it is before or after it. */
 export const highlightedNames = computed(() => {

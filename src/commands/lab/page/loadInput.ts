@@ -5,10 +5,18 @@
 
 import { effect, signal, untracked } from '@preact/signals';
 import { modulesOf } from '../../../../models/redis/config/modules.ts';
-import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
+import type {
+  InputListEntry,
+  InputListKind,
+  LabInput,
+  LayoutInput,
+  PageInput,
+  SimulatedInput,
+} from '../labInput.ts';
 import { isLesson } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';
 import { initialTimeOf } from '../runView.ts';
+import { sandboxOf } from '../sandbox.ts';
 import { decodeShareLink } from '../shareLink.ts';
 import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
@@ -134,6 +142,7 @@ const NEW_LAYOUT: LayoutInput = {
 
 export const showInputFile = (file: string) => navigate(load(file));
 export const showEditor = (input = NEW_LAYOUT) => void navigate(input);
+export const showSandbox = (input: SimulatedInput) => void navigate(sandboxOf(input));
 export const showLayoutRun = (run: LabInput) => void navigate(run, layoutInput.value);
 
 /** Whether the lab was opened without a target. */

@@ -2,9 +2,18 @@
 
 import { computed } from '@preact/signals';
 import { Fragment, type JSX } from 'preact';
+import { isLesson } from '../labInput.ts';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
 import { isExploring, lessonSteps, visibleParts } from './lessonProgress.ts';
-import { hasStartPage, restartCourse, showEditor, showInputFile, showStartPage } from './loadInput.ts';
+import { LIVE_SETTINGS, openLiveSettingMenu } from './liveSettingMenu.tsx';
+import {
+  hasStartPage,
+  restartCourse,
+  showEditor,
+  showInputFile,
+  showSandbox,
+  showStartPage,
+} from './loadInput.ts';
 import { hasScript } from './loadScript.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
 import { courseProgress } from './savedPlace.ts';
@@ -24,17 +33,24 @@ export function openParameterMenu(name: ParameterName, anchor: Element): void {
   const { label, text } = PARAMETERS[name];
   const originalScenario = labInput.value!.prepared!.scenario;
   const value = PARAMETERS[name].read(prepared.value!.scenario);
-  openPopover(anchor, label, () =>
-    parameterChoices(name, originalScenario).map((choice) => (
-      <MenuItem
-        key={choice}
-        label={text(choice)}
-        note={choice === PARAMETERS[name].read(originalScenario) ? 'original' : ''}
-        isChosen={choice === value}
-        onSelect={() => void addChange({ kind: 'value', dial: name, value: choice })}
-      />
-    )),
-  );
+  openPopover(anchor, label, () => (
+    <>
+      {parameterChoices(name, originalScenario).map((choice) => (
+        <MenuItem
+          key={choice}
+          label={text(choice)}
+          note={choice === PARAMETERS[name].read(originalScenario) ? 'original' : ''}
+          isChosen={choice === value}
+          onSelect={() => void addChange({ kind: 'value', dial: name, value: choice })}
+        />
+      ))}
+      {lessonSteps.value.length === 0 && LIVE_SETTINGS.includes(name) && (
+        <button type="button" onClick={() => openLiveSettingMenu(name, anchor)}>
+          Change it in mid-run …
+        </button>
+      )}
+    </>
+  ));
 }
 
 export function openInputList(anchor: Element): void {
@@ -62,12 +78,16 @@ export function openInputList(anchor: Element): void {
 }
 
 export function openMainMenu(anchor: Element): void {
+  const input = labInput.value;
   const hasRun = !isEditorShown.value;
   const isBuilding = isEditorShown.value && layoutInput.value!.exercise === null;
   const hidesParts = lessonSteps.value.length > 0 || Object.keys(visibleParts.value).length > 0;
   openPopover(anchor, 'Menu', () => (
     <>
       {hasStartPage.value && <MenuItem label="Start page" onSelect={showStartPage} />}
+      {hasRun && input?.prepared?.isDeployment && !isLesson(input) && (
+        <MenuItem label="Start without the crash" onSelect={() => showSandbox(input)} />
+      )}
       {hasRun && hidesParts && (
         <MenuItem
           label="Explore the whole run"

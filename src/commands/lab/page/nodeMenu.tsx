@@ -1,6 +1,7 @@
 /**
  * The menus of nodes, pods, hosts and sites, which inject faults or commands at the current playback time.
  */
+
 import type { ComponentChildren, JSX } from 'preact';
 import { podOfNode } from '../../../domain/deployment/platforms/pods.ts';
 import type { Action } from '../../../domain/scenario/scenario.ts';
@@ -8,25 +9,18 @@ import { formatExactMs, formatList, formatTime } from '../../../util/text/format
 import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomains.ts';
 import type { Sentence } from '../narration.ts';
 import { isDownAt } from '../nodeViewModels.ts';
+import { PARAMETERS } from '../parameters.ts';
 import { canRemoveNode } from '../scenarioChanges.ts';
+import { FAULT_DURATION_US, itemRenderer, type MenuAction } from './actionItems.tsx';
 import type { NodePosition } from './diagram/diagramLayout.ts';
 import { openInspector } from './inspector.tsx';
-import { isExploring, lessonSteps } from './lessonProgress.ts';
+import { lessonSteps } from './lessonProgress.ts';
+import { LIVE_SETTINGS, openLiveSettingMenu } from './liveSettingMenu.tsx';
 import { MenuItem, openPopover } from './Popover.tsx';
-import { narrationSteps, now, seek } from './playback.ts';
+import { healActions, openPartitionMenu } from './partitionMenu.tsx';
+import { narrationSteps, now } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
 import { addChange, prepared, shownView } from './store.ts';
-
-interface MenuAction {
-  readonly label: string;
-  readonly note: string;
-  readonly action: Action;
-  /** A second action, applied one second later. */
-  readonly followUp?: Action;
-}
-
-const FAULT_DURATION_US = 20_000_000;
-const RESTART_DELAY_US = 1_000_000;
 
 const POD_FAULTS = [
   ['crash-container', 'Crash the container', 'the kubelet restarts it'],
@@ -156,22 +150,6 @@ function reasonFor(name: string): { readonly t: number; readonly sentence: Sente
   return null;
 }
 
-/** Returns a function that renders menu items, which act at the present playback time even if playback goes on. */
-function itemRenderer(): (items: readonly MenuAction[]) => JSX.Element[] {
-  const atUs = Math.round(now.value * 1000) + 1;
-  const inject = async ({ action, followUp }: MenuAction) => {
-    const later = followUp === undefined ? [] : [{ atUs: atUs + RESTART_DELAY_US, verb: followUp }];
-    if (!(await addChange({ kind: 'entries', entries: [{ atUs, verb: action }, ...later] }))) return;
-    // The steps of a lesson do not describe a run with other faults.
-    isExploring.value = true;
-    seek(atUs / 1000);
-  };
-  return (items) =>
-    items.map((item) => (
-      <MenuItem key={item.label} label={item.label} note={item.note} onSelect={() => void inject(item)} />
-    ));
-}
-
 export function openDomainMenu(domain: FailureDomain, anchor: Element): void {
   const items = itemRenderer()(domainActions(domain));
   openPopover(anchor, `${domainLabel(domain)}, at ${formatTime(now.value)}`, () => (
@@ -199,10 +177,21 @@ export function openNodeMenu(place: NodePosition, anchor: Element): void {
         renderItems(linkActions(place, peer)),
       ),
     );
+  const settings = () =>
+    LIVE_SETTINGS.map((name) => (
+      <button type="button" key={name} onClick={() => openLiveSettingMenu(name, anchor)}>
+        {PARAMETERS[name].label} …
+      </button>
+    ));
   const commands = commandsFor(place);
   const actions = (
     <>
       {renderItems(nodeActions(place))}
+      <button type="button" onClick={() => openPartitionMenu(place.name, anchor)}>
+        Partition a group …
+      </button>
+      {renderItems(healActions())}
+      {place.kind === 'sentinel' && submenuButton('Change a setting …', 'Running Sentinels', settings)}
       {peers.length > 0 && submenuButton('Disrupt one link …', place.name, links)}
       {commands.length > 0 && submenuButton('Send a command …', place.name, () => renderItems(commands))}
       {canRemoveNode(prepared.value!.scenario, place.name) && (

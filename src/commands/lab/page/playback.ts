@@ -36,6 +36,8 @@ const autoMapping = computed((): TimeMapping => {
     (t) => t > startAt.value && t < endAt.value,
   );
   const runMs = [startAt.value, ...times.sort((a, b) => a - b), endAt.value];
+  // Without events there is nothing to hurry to.
+  if (times.length === 0) return { runMs, seconds: [0, (endAt.value - startAt.value) / 1000] };
   const seconds = [0];
   for (let i = 1; i < runMs.length; i++) {
     const gap = runMs[i]! - runMs[i - 1]!;

@@ -8,15 +8,35 @@ import { namesInUse, numberedNames } from '../placement.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
 import { spreadOverHosts, spreadOverSites, withAddedNodesInSites } from './placementChanges.ts';
 
-type CountSetter = (deployment: Deployment, count: number) => ChangeResult;
+/** Names `count` copies of the node `template`. */
+type Naming = (template: string, count: number, taken: readonly string[]) => string[];
+
+/** `s-1` after `s3`. Users' scenarios and options refer to these names. */
+const hyphenatedNames: Naming = (template, count, taken) =>
+  numberedNames(template.replace(/-?\d+$/, ''), count, taken);
+
+/** `s4` after `s3`. */
+export const continuedNames: Naming = (template, count, taken) => {
+  const [, stem, digits] = /^(.*?)(\d{1,9})$/.exec(template) ?? [];
+  if (digits === undefined) return hyphenatedNames(template, count, taken);
+  const names: string[] = [];
+  for (let number = Number(digits) + 1; names.length < count; number++) {
+    const name = stem + String(number).padStart(digits.length, '0');
+    if (!taken.includes(name)) names.push(name);
+  }
+  return names;
+};
+
+type CountSetter = (deployment: Deployment, count: number, naming: Naming) => ChangeResult;
 
 function padWithCopies<Node extends RedisNode | SentinelNode>(
   nodes: readonly Node[],
   template: Node,
   count: number,
   taken: readonly string[],
+  naming: Naming,
 ): Node[] {
-  const names = numberedNames(template.name.replace(/-?\d+$/, ''), count - nodes.length, taken);
+  const names = naming(template.name, count - nodes.length, taken);
   return [...nodes, ...names.map((name) => ({ ...template, name }))];
 }
 
@@ -63,7 +83,7 @@ export function withoutNode(deployment: Deployment, name: string): Deployment {
   };
 }
 
-function withReplicas(deployment: Deployment, count: number): ChangeResult {
+function withReplicas(deployment: Deployment, count: number, naming: Naming): ChangeResult {
   const { redis, sentinels } = deployment;
   const masters = redis.filter(({ config }) => config.replicaof === null);
   const replicas = redis.filter(({ config }) => config.replicaof !== null);
@@ -77,7 +97,7 @@ function withReplicas(deployment: Deployment, count: number): ChangeResult {
     ...template,
     config: { ...template.config, replicaAnnounceIp: '', replicaAnnouncePort: 0 },
   };
-  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesInUse(deployment));
+  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesInUse(deployment), naming);
   return {
     deployment: withAddedNodesInSites(
       withOnlyNodes(deployment, { redis: [...masters, ...all], sentinels }),
@@ -86,7 +106,7 @@ function withReplicas(deployment: Deployment, count: number): ChangeResult {
   };
 }
 
-function withSentinels(deployment: Deployment, count: number): ChangeResult {
+function withSentinels(deployment: Deployment, count: number, naming: Naming): ChangeResult {
   const { redis, sentinels } = deployment;
   const [template] = sentinels.slice(-1);
   if (template === undefined && count > 0)
@@ -97,7 +117,7 @@ function withSentinels(deployment: Deployment, count: number): ChangeResult {
     template === undefined
       ? undefined
       : { ...template, config: { ...template.config, myId: '', announceIp: null, announcePort: 0 } };
-  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesInUse(deployment));
+  const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesInUse(deployment), naming);
   return {
     deployment: withAddedNodesInSites(withOnlyNodes(deployment, { redis, sentinels: all }), deployment),
   };
@@ -116,7 +136,12 @@ const COUNT_SETTERS = {
 export type CountName = keyof typeof COUNT_SETTERS;
 export const COUNT_NAMES = Object.keys(COUNT_SETTERS) as CountName[];
 
-export function changeCount(deployment: Deployment, name: CountName, count: number): ChangeResult {
+export function changeCount(
+  deployment: Deployment,
+  name: CountName,
+  count: number,
+  naming: Naming = hyphenatedNames,
+): ChangeResult {
   const countsNodes = name === 'replicas' || name === 'sentinels';
   if (count === 0 && !countsNodes)
     return refuseChange(`the number of ${name === 'sites' ? name : 'hosts'} cannot be 0`, 'at least 1');
@@ -135,6 +160,6 @@ export function changeCount(deployment: Deployment, name: CountName, count: numb
         );
   }
   return isValid
-    ? COUNT_SETTERS[name](deployment, count)
+    ? COUNT_SETTERS[name](deployment, count, naming)
     : refuseChange(`invalid number of ${name}`, `${countsNodes ? 0 : 1} to ${LIMITS.changedNodes}`);
 }

@@ -3,7 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { trackEntryAt } from '../../nodeViewModels.ts';
+import { focusedMasterAt, sentinelViewModel, trackEntryAt } from '../../nodeViewModels.ts';
 import { BacklogPanel } from '../BacklogPanel.tsx';
 import { DataStrips } from '../DataStrips.tsx';
 import { isNodeShown, isPanelShown, visibleParts } from '../lessonProgress.ts';
@@ -70,11 +70,25 @@ export function ClusterDiagram(): JSX.Element {
           ))}
         </svg>
       </div>
+      <RingNote />
       <MessageLegend dots={dots} />
       {isPanelShown('data') && <DataStrips widthPx={containerSize.value[0]} />}
       {isPanelShown('backlog') && <BacklogPanel />}
     </main>
   );
+}
+
+/** Explains the ring of a Sentinel while one is filling. */
+function RingNote(): JSX.Element {
+  const { trace } = shownView.value!;
+  const master = focusedMasterAt(trace, now.value);
+  const isFilling = Object.keys(trace.sentinels)
+    .filter(isNodeShown)
+    .some((name) => {
+      const { silence } = sentinelViewModel(trace, name, master, now.value);
+      return silence > 0 && silence < 1;
+    });
+  return <p class="ring-note">{isFilling && 'A ring fills while the master gives no valid reply.'}</p>;
 }
 
 /** Draws a line from each master to every replica that currently receives its replication stream or snapshot. */

@@ -16,7 +16,7 @@ import type { Box, Layout } from './diagramLayout.ts';
 import type { Dot } from './messageAnimation.ts';
 import { PartitionLegend } from './Partitions.tsx';
 
-const LABEL_FONT_SIZE = 12;
+const LABEL_FONT_SIZE = 13;
 const LABEL_HEIGHT = 20;
 const DOT_SIZE = 9;
 const TOUCH_RADIUS = 16;

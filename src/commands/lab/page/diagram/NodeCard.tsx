@@ -1,6 +1,5 @@
 /** A server, Sentinel or client in the diagram: a card with its symbol and labels. */
 import type { JSX } from 'preact';
-import { clamp } from '../../../../util/clamp.ts';
 import { pluralize } from '../../../../util/text/format.ts';
 import { discardsOf } from '../../dataNotes.ts';
 import {
@@ -87,7 +86,7 @@ export function NodeCard(props: NodeProps): JSX.Element {
   const isPartitioned = isolationAt(shownView.value!.trace, name, now.value) !== 0;
   const labels = labelsOf(props, viewModel, isPartitioned);
   const isCentred = layout.isCompact || symbol === null;
-  const fontSize = layout.isCompact ? clamp(width / 9, 11.5, 13) : 13.5;
+  const fontSize = layout.isCompact ? 13 : 13.5;
   const lineHeight = fontSize + 3.5;
   const firstY = layout.isCompact
     ? height - 8 - lineHeight

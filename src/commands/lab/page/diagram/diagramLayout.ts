@@ -40,16 +40,17 @@ export interface Layout {
   readonly minHeightPx: number;
 }
 
-const MIN_WIDE_COLUMN = 215;
+const MIN_WIDE_COLUMN = 205;
 const FULL_COLUMN = 285;
 const MAX_COLUMN = 330;
 const MAX_CARD_WIDTH = 260;
 const FRAME_TITLE_HEIGHT = 22;
 const MARGIN = 6;
-const [MIN_GAP, USUAL_GAP, MAX_GAP] = [46, 80, 125];
+const [MIN_GAP, USUAL_GAP, MAX_GAP] = [44, 80, 125];
 /** As a fraction of the gap between two rows. */
 export const ARC_DEPTH = 0.75;
-const MIN_SCALE = 0.92;
+/** A smaller scale would draw labels below 13 px. */
+const MIN_SCALE = 1;
 const CARD_HEIGHTS = {
   wide: { sentinel: 50, server: 62, client: 44 },
   compact: { sentinel: 70, server: 76, client: 40 },

@@ -1,4 +1,5 @@
 /** The verdict on the layout, and one row for each single failure. */
+import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { formatRoughTime, pluralize } from '../../../../util/text/format.ts';
 import type { SimulatedInput } from '../../labInput.ts';
@@ -73,8 +74,7 @@ export function VerdictLine({ isExercise }: { readonly isExercise: boolean }): J
       {report.value !== null && (
         <p class="muted">
           {isDone ? 'All' : `${finishedRuns} of`} {runs} runs of sentinelsim test, which also tries replicas
-          as master. The figures are the worst that any run showed on that node, host or site, or on one like
-          it. Select a row to watch its worst run.
+          as master. Select a row to watch its worst run.
         </p>
       )}
       {advice !== null && verdict !== null && (!isExercise || verdict !== 'FAIL') && (
@@ -91,12 +91,15 @@ export function VerdictLine({ isExercise }: { readonly isExercise: boolean }): J
   );
 }
 
-function outcomeText({ violation, worst, downtimeMs, lostWrites }: FailureRow): string {
+/** Describes the run that the row opens. */
+function outcomeText({ violation, worst, downtimeMs }: FailureRow): string {
   if (worst === null) return '';
-  if (violation !== null)
-    return worst.isAfterFailover ? `once ${worst.master} is master, ${violation}` : violation;
-  const downtime = downtimeMs === 0 ? 'no write downtime' : `write downtime ${formatRoughTime(downtimeMs)}`;
-  return lostWrites === 0 ? downtime : `${downtime}, ${pluralize(lostWrites, 'write')} lost`;
+  const start = worst.isAfterFailover ? `once ${worst.master} is master, ` : '';
+  if (violation !== null) return start + violation;
+  const [own, longest] = [formatRoughTime(worst.downtimeMs), formatRoughTime(downtimeMs)];
+  const downtime = worst.downtimeMs === 0 ? 'no write downtime' : `write downtime ${own}`;
+  const lost = worst.lostWrites ? `, ${pluralize(worst.lostWrites, 'write')} lost` : '';
+  return `${start}${downtime}${lost}${own === longest ? '' : `; downtime of ${longest} in another run`}`;
 }
 
 function runInputOf({ violation, worst }: FailureRow): SimulatedInput {
@@ -113,15 +116,44 @@ function runInputOf({ violation, worst }: FailureRow): SimulatedInput {
   return { title: label, ask, prediction: null, prepared, seed, view: null, at: -500, changes: [] };
 }
 
-export function Results({ showRun }: Pick<PageServices, 'showRun'>): JSX.Element {
-  const rows = (report.value?.rows ?? []).toSorted((a, b) => Number(hasFailed(b)) - Number(hasFailed(a)));
+type ResultsProps = Pick<PageServices, 'showRun'>;
+
+/** Outlasts a visit to a run. */
+const showsPassed = signal(false);
+
+export function Results({ showRun }: ResultsProps): JSX.Element {
+  const rows = (report.value?.rows ?? []).filter(({ isTried }) => isTried);
+  const passed = rows.filter((row) => !hasFailed(row));
+  const longestMs = Math.max(0, ...passed.map(({ downtimeMs }) => downtimeMs));
   return (
-    <ul class="failures">
+    <div class="failures">
+      <Rows rows={rows.filter(hasFailed)} showRun={showRun} />
+      {passed.length > 0 && (
+        <details
+          open={showsPassed.value}
+          onToggle={({ currentTarget }) => {
+            showsPassed.value = currentTarget.open;
+          }}
+        >
+          <summary>
+            {passed.length} survived
+            {longestMs > 0 && `, with up to ${formatRoughTime(longestMs)} of downtime`}
+          </summary>
+          <Rows rows={passed} showRun={showRun} />
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Rows({ rows, showRun }: ResultsProps & { readonly rows: readonly FailureRow[] }): JSX.Element {
+  return (
+    <ul>
       {rows.map((row) => (
         <li key={row.label} data-failed={hasFailed(row)}>
-          <button type="button" disabled={!row.isTried} onClick={() => showRun(runInputOf(row))}>
-            <StatusMark isMet={row.isTried ? !hasFailed(row) : null} />
-            <b>{row.label}</b> <small>{row.isTried && outcomeText(row)}</small>
+          <button type="button" onClick={() => showRun(runInputOf(row))}>
+            <StatusMark isMet={!hasFailed(row)} />
+            <b>{row.label}</b> <small>{outcomeText(row)}</small>
           </button>
         </li>
       ))}

@@ -16,6 +16,7 @@ const FILLS: Readonly<Partial<Record<LaneSpan['look'], string>>> = {
   bad: 'var(--bad)',
   'bad hatched': 'url(#hatch-bad)',
   lost: 'url(#hatch-lost)',
+  cause: 'var(--bad-soft)',
   grey: 'var(--line)',
 };
 
@@ -59,8 +60,6 @@ export function SpanShape({ look, left, right, y, height, rise = [0, 1] }: Shape
       />
     );
   if (look === 'gone') return <path class="gone" d={`M${left} ${middle}H${right}`} />;
-  if (look === 'phase')
-    return <path class="phase" d={`M${left + 1} ${middle}H${Math.max(left + 1.5, right - 1)}`} />;
   if (look === 'gap' || look === 'grey gap')
     return <path class={look} d={`M${left + 1} ${middle - 5}v10m0-5H${right - 1}m0-5v10`} />;
   return (
@@ -89,11 +88,14 @@ const isSolid = (look: LaneSpan['look']) => FILLS[look]?.startsWith('var') ?? fa
 /** Places the captions that fit their spans. Where two would overlap, the span drawn on top keeps its caption. */
 function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
   const captions: Caption[] = [];
-  for (const { from, to, look, master, text: fullText } of spans.toReversed()) {
-    const text = shortenNames.value(fullText);
+  for (const { from, to, look, master, brief, text: fullText } of spans.toReversed()) {
     const [left, right] = [axis.clipped(from), axis.clipped(to)];
+    const fitsSpan = (each: string): boolean =>
+      right - left > textWidth(each, FONT_SIZE) + 3 * CAPTION_PADDING;
+    const whole = shortenNames.value(fullText);
+    const text = fitsSpan(whole) ? whole : (brief ?? whole);
     const width = textWidth(text, FONT_SIZE) + 2 * CAPTION_PADDING;
-    const fits = right - left > width + CAPTION_PADDING;
+    const fits = fitsSpan(text);
     // The original downtime is what an edit is compared with, so its caption may stand beside a short span.
     if (text === '' || (!fits && look !== 'grey gap')) continue;
     const x = !fits ? right + 2 : isSolid(look) ? left + CAPTION_PADDING : (left + right - width) / 2;
@@ -117,14 +119,8 @@ export function LaneRow({ row: { lane, y, height }, axis }: RowProps): JSX.Eleme
   const middle = y + height / 2;
   return (
     <g>
-      <text
-        class="label"
-        x={axis.left - LABEL_GAP}
-        y={middle + 4}
-        text-anchor="end"
-        font-size={axis.labelSize}
-      >
-        {shortenToWidth(lane.label, axis.left - LABEL_GAP, axis.labelSize, 400)}
+      <text class="label" x={axis.left - LABEL_GAP} y={middle + 4} text-anchor="end">
+        {shortenToWidth(lane.label, axis.left - LABEL_GAP, FONT_SIZE, 400)}
       </text>
       {lane.kind === 'opinion' && <path class="base" d={`M${axis.left} ${y + height + 0.5}H${axis.right}`} />}
       {visibleSpans(lane).map((span) => {

@@ -1,5 +1,7 @@
 /** Explains the colours and hatching that occur in the timeline. */
+
 import type { JSX } from 'preact';
+import { lessonStep } from '../lessonProgress.ts';
 import { SpanShape } from './LaneRow.tsx';
 import type { Lane, LaneSpan } from './timelineLanes.ts';
 
@@ -16,8 +18,12 @@ const ENTRIES: readonly (readonly [Lane['kind'], LaneSpan['look'], string])[] = 
   ['writes', 'lost', 'lost writes'],
 ];
 
+/** The lane's label or the span's caption explains these, so a lesson's step leaves them out. */
+const PLAIN_LOOKS: readonly LaneSpan['look'][] = ['good', 'neutral', 'gap'];
+
 export function Legend({ lanes }: { readonly lanes: readonly Lane[] }): JSX.Element {
-  const used = ENTRIES.filter(([kind, look]) =>
+  const entries = ENTRIES.filter(([, look]) => lessonStep.value === undefined || !PLAIN_LOOKS.includes(look));
+  const used = entries.filter(([kind, look]) =>
     lanes.some((lane) => lane.kind === kind && lane.spans.some((span) => span.look === look)),
   );
   return (

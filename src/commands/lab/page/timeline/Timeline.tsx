@@ -1,16 +1,18 @@
 /** The timeline: lanes along a time axis, with a playhead that the user can drag. */
+
 import { effect, signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatTime } from '../../../../util/text/format.ts';
 import { focusedMasterAt } from '../../nodeViewModels.ts';
-import { isNodeShown } from '../lessonProgress.ts';
+import { isLaneShown, isNodeShown } from '../lessonProgress.ts';
 import { isStretched, now, seek, visibleRange, zoom } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { changedView, endAt, isQuizOpen, isRecorded, originalView, shownView, startAt } from '../store.ts';
-import { isPresentationMode, uiScale } from '../theme.ts';
+import { uiScale } from '../theme.ts';
 import { type Axis, axisOf, stackLanes } from './axis.ts';
 import { ActionMarkers, Ticks } from './axisMarks.tsx';
+import { DowntimeParts } from './DowntimeParts.tsx';
 import { HatchPatterns, LaneCaptions, LaneRow } from './LaneRow.tsx';
 import { Legend } from './Legend.tsx';
 import { recordedLanes } from './recordedLanes.ts';
@@ -24,11 +26,11 @@ function shownLanes(master: string): Lane[] {
   if (shownView.value === null) return [];
   if (isRecorded.value) return recordedLanes(shownView.value.trace.document, startAt.value);
   const isChanged = changedView.value !== null && shownView.value === changedView.value;
-  const all = lanesOf(shownView.value, isChanged ? originalView.value : null, master, startAt.value).filter(
-    ({ node }) => node === undefined || isNodeShown(node),
+  // A run in which nothing happens is not worth a lane.
+  const isCompared = isChanged && originalView.value!.trace.document.actions.length > 0;
+  return lanesOf(shownView.value, isCompared ? originalView.value : null, master, startAt.value).filter(
+    ({ kind, node }) => isLaneShown(kind) && (node === undefined || isNodeShown(node)),
   );
-  if (isPresentationMode.value) return all.filter(({ kind }) => kind === 'master' || kind === 'writes');
-  return width.value <= 760 ? all.filter(({ kind }) => kind !== 'phases') : all;
 }
 
 export function Timeline(): JSX.Element {
@@ -103,6 +105,7 @@ export function Timeline(): JSX.Element {
         </svg>
       </div>
       {legend}
+      <DowntimeParts />
     </>
   );
 }

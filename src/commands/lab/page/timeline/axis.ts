@@ -3,7 +3,7 @@ import { fromAutoScreen, toAutoScreen } from '../playback.ts';
 import { textWidth } from '../textWidth.ts';
 import type { Lane } from './timelineLanes.ts';
 
-export const FONT_SIZE = 12;
+export const FONT_SIZE = 13;
 export const LABEL_GAP = 8;
 const TOP_MARGIN = 26;
 const BOTTOM_MARGIN = 24;
@@ -16,9 +16,8 @@ const MAX_FULL_HEIGHT_SENTINELS = 5;
 export interface Axis {
   readonly left: number;
   readonly right: number;
-  /** Whether lanes and their labels are drawn smaller. */
+  /** Whether lanes are drawn lower. */
   readonly isCompact: boolean;
-  readonly labelSize: number;
   x(t: number): number;
   /** Like `x`, but clamped to the visible range. */
   clipped(t: number): number;
@@ -34,8 +33,7 @@ export function axisOf(
 ): Axis {
   const isCompact =
     isSmallScreen || lanes.filter(({ kind }) => kind === 'opinion').length > MAX_FULL_HEIGHT_SENTINELS;
-  const labelSize = isCompact ? 11 : FONT_SIZE;
-  const widest = Math.max(0, ...lanes.map(({ label }) => textWidth(label, labelSize, 400)));
+  const widest = Math.max(0, ...lanes.map(({ label }) => textWidth(label, FONT_SIZE, 400)));
   const left = Math.min(Math.ceil(widest) + LABEL_GAP + 1, width * MAX_LABEL_SHARE);
   const right = width - RIGHT_MARGIN;
   const toAxis = isStretched ? toAutoScreen : (t: number) => t;
@@ -46,7 +44,6 @@ export function axisOf(
     left,
     right,
     isCompact,
-    labelSize,
     x,
     clipped: (t) => Math.min(right, Math.max(left, x(Math.min(to, Math.max(from, t))))),
     t: (at) => fromAxis(a + ((at - left) / (right - left)) * (b - a)),
@@ -60,14 +57,14 @@ const SIZES: LaneSizes = {
   opinion: [12, 5],
   pod: [16, 6],
   writes: [16, 6],
-  phases: [12, 6],
+  causes: [18, 6],
 };
 const COMPACT_SIZES: LaneSizes = {
   master: [16, 3],
-  opinion: [9, 4],
+  opinion: [10, 5],
   pod: [14, 4],
   writes: [14, 4],
-  phases: [12, 4],
+  causes: [16, 4],
 };
 
 export interface Row {

@@ -1,15 +1,14 @@
 /**
  * Builds the timeline's data from a trace: action markers, and lanes for masters, Sentinel states, writes and
- * failover phases.
+ * the causes of downtime.
  */
 
 import type { ServerSnapshot } from '../../../../analysis/trace/nodeSnapshots.ts';
 import type { MonitorHistory, Trace } from '../../../../analysis/trace/recordTrace.ts';
-import { RUN_METRICS } from '../../../../domain/metrics/runMetrics.ts';
 import { meaningOf } from '../../../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient } from '../../../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../../../domain/scenario/scenario.ts';
-import { formatList, formatMs, formatRoughTime, pluralize } from '../../../../util/text/format.ts';
+import { formatList, formatRoughTime, pluralize } from '../../../../util/text/format.ts';
 import { describeDomainAction } from '../../failureDomains.ts';
 import type { RunView } from '../../runView.ts';
 
@@ -32,8 +31,10 @@ export interface LaneSpan {
     | 'gone'
     | 'grey'
     | 'grey gap'
-    | 'phase';
+    | 'cause';
   readonly text: string;
+  /** The caption where `text` does not fit. */
+  readonly brief?: string;
   /** The master whose colour the span has. */
   readonly master?: string;
 }
@@ -42,7 +43,7 @@ export interface Lane {
   readonly label: string;
   /** The Sentinel or client that the lane belongs to. */
   readonly node?: string;
-  readonly kind: 'master' | 'opinion' | 'pod' | 'writes' | 'phases';
+  readonly kind: 'master' | 'opinion' | 'pod' | 'writes' | 'causes';
   readonly spans: readonly LaneSpan[];
 }
 
@@ -64,6 +65,9 @@ export function actionMarkersOf(
 function markerText(action: RunAction): string {
   const args = action.args.flat().map(String);
   if (action.do === 'command') return args.join(' ');
+  const [side = '', rest = ''] = action.args.map((group) => formatList([group].flat().map(String)));
+  if (action.do === 'cut') return `${side} cut off from ${rest}`;
+  if (action.do === 'heal') return 'the partition heals';
   const meaning = meaningOf(action);
   const [happens = ''] = (meaning?.description ?? action.do).split(/[:,]| \(/);
   const names = args.filter((word) => !/^-?\d/.test(word) && word !== meaning?.when);
@@ -196,14 +200,24 @@ function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): La
   return [...spans, { from: lost.first!, to: Math.max(lost.last!, lost.first! + 1), look: 'lost', text }];
 }
 
-function phaseSpans({ phases }: RunView): LaneSpan[] {
-  if (phases === null) return [];
-  let at = phases.startAt;
-  return phases.phases.map(({ name, ms }) => {
-    const from = at;
-    at += ms;
-    return { from, to: at, look: 'phase', text: `${RUN_METRICS[name].label} ${formatMs(ms)}` };
-  });
+function causeLanes({ outages, trace }: RunView): Lane[] {
+  const client = outages[0]?.client;
+  if (client === undefined) return [];
+  const spans = outages
+    .flatMap(({ parts }) => parts)
+    .flatMap(({ number, text, spans }) =>
+      spans.map(
+        ([from, to]): LaneSpan => ({
+          from,
+          to,
+          look: 'cause',
+          text: number === null ? text : `${number}: ${text}`,
+          brief: String(number ?? ''),
+        }),
+      ),
+    );
+  const label = trace.document.clients.length > 1 ? `Cause: ${client}` : 'Cause';
+  return [{ label, node: client, kind: 'causes', spans }];
 }
 
 /** Returns one lane of writes per client. `lookOf` chooses the style of each span. */
@@ -229,21 +243,20 @@ export function lanesOf(runView: RunView, original: RunView | null, master: stri
   const startOf = (client: string) =>
     Math.max(startAt, trace.clients[client]?.find(({ snapshot }) => snapshot.everyMs !== null)?.t ?? startAt);
   const originalDocument = original?.trace.document ?? { clients: [], durationMs: 0 };
-  const phases = phaseSpans(runView);
   return [
     ...masterLanes(trace),
     ...sentinelLanes(trace, master),
     ...podLanes(runView),
     ...writesLanes(trace.document, startOf, 'Writes', ({ look }) => look),
+    ...causeLanes(runView),
     ...writesLanes(originalDocument, startOf, 'Original', ({ look }) =>
       look === 'gap' ? 'grey gap' : 'grey',
     ),
-    ...(phases.length === 0 ? [] : [{ label: 'Phases', kind: 'phases', spans: phases } as const]),
   ];
 }
 
 /**
- * Removes everything after time `t`. A span that is cut off loses a text that describes all of it. The phases
+ * Removes everything after time `t`. A span that is cut off loses a text that describes all of it. The causes
  * are dropped and the masters are packed again, because the mere presence of a lane can reveal the outcome.
  */
 export function lanesUntil(lanes: readonly Lane[], t: number): Lane[] {
@@ -251,7 +264,7 @@ export function lanesUntil(lanes: readonly Lane[], t: number): Lane[] {
     spans
       .filter(({ from }) => from < t)
       .map((span) => (span.to <= t ? span : { ...span, to: t, text: kind === 'master' ? span.text : '' }));
-  const others = lanes.filter(({ kind }) => kind !== 'master' && kind !== 'phases');
+  const others = lanes.filter(({ kind }) => kind !== 'master' && kind !== 'causes');
   return [
     ...packMasterLanes(lanes.filter(({ kind }) => kind === 'master').map(spansUntil)),
     ...others.map((lane) => ({ ...lane, spans: spansUntil(lane) })),
