@@ -79,6 +79,14 @@ export interface SentinelSnapshot {
   readonly tilt: boolean;
   /** Whether the master answers PING with errors, which do not count as valid replies (S-PING-4). */
   readonly answersWithErrors: boolean;
+  /** The nodes that it has discovered, and the config epoch of the master's address. */
+  readonly discovered?: {
+    readonly replicas: readonly string[];
+    readonly peers: readonly string[];
+    readonly configEpoch: number;
+  };
+  /** Set while the leader selects a replica, and until it sends the promotion. */
+  readonly candidates?: MasterView['replicas'] | undefined;
 }
 
 export interface ClientSnapshot {
@@ -151,6 +159,8 @@ export function serverSnapshot(cluster: Cluster, name: string, process: Process)
   };
 }
 
+const SELECTION_STATES: readonly SentinelSnapshot['state'][] = ['select_slave', 'send_slaveof_noone'];
+
 /**
  * Returns, by master name, the Sentinel's snapshot and the time since which that master has given no valid
  * reply.
@@ -191,6 +201,12 @@ export function sentinelSnapshots(
         nextAttemptAt,
         tilt,
         answersWithErrors: view.answersWithErrors,
+        discovered: {
+          replicas: view.replicas.map((each) => each.name),
+          peers: view.peers.map((each) => each.name),
+          configEpoch: master.configEpoch,
+        },
+        candidates: SELECTION_STATES.includes(view.failoverState) ? view.replicas : undefined,
       };
       return [view.master, { snapshot, silentSince }];
     }),

@@ -52,6 +52,7 @@ const frontMatterSchema = z.strictObject({
   panels: namesSchema,
   goal: z
     .strictObject({
+      recommended: z.boolean().optional(),
       minSites: countSchema,
       maxHosts: countSchema,
       minReplicasToWrite: countSchema,
@@ -175,6 +176,7 @@ function exerciseOf(
     maxHosts: countOf('maxHosts'),
     minReplicasToWrite: countOf('minReplicasToWrite'),
     maxDowntimeMs: parseTimeMs(childText(goal, 'maxDowntime') ?? ''),
+    ...(childText(goal, 'recommended')?.toLowerCase() === 'true' && { isRecommended: true }),
     solution,
   };
   return { title, ask, layout: layout!, exercise };

@@ -12,6 +12,7 @@ import type { LessonStep } from './lessonSteps.ts';
 import { isParameterName, PARAMETERS } from './parameters.ts';
 import { parseTimeMs } from './parseTime.ts';
 import { PLACEHOLDER, plainTextOf, type RichElement, type RichText } from './richText.ts';
+import { warnOfUnrenderedMarkdown } from './unrenderedMarkdown.ts';
 import { PART_KEYS } from './visibleParts.ts';
 
 const STEP_KEYS = [...PART_KEYS, 'when', 'goal'] as const;
@@ -205,6 +206,7 @@ export function parseLessonBody(
   problems: Problems,
 ): LessonBody {
   const blocks = fromMarkdown(markdown).children;
+  warnOfUnrenderedMarkdown(blocks, file, problems);
   const source: Source = { file, blocks, problems };
   const body: LessonBody = { title: '', ask: [], choices: [], answer: [], solution: [], steps: [] };
   const headingOf = (block?: RootContent) =>

@@ -1,5 +1,6 @@
 /** Says for the status line how a changed run differs from the original. */
 
+import { countResyncs } from '../../domain/metrics/resyncs.ts';
 import { type MetricName, RUN_METRICS } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { asLowerBound, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
@@ -26,9 +27,7 @@ const COMPARED_METRICS: readonly (readonly [
 /** Durations that differ by no more than this count as equal. */
 const TOLERANCE_MS = 50;
 
-const fullResyncsOf = ({ trace }: RunView) =>
-  trace.document.events.filter(({ t, event }) => t >= trace.startMs && event === 'full-resync-started')
-    .length;
+const fullResyncsOf = ({ trace }: RunView) => countResyncs(trace.document).full;
 
 export function compareOutcomes(before: RunView, after: RunView): OutcomeChange {
   for (const [name, format, describe] of COMPARED_METRICS) {

@@ -88,6 +88,16 @@ const isFlatNetwork = ({ wiring, addresses }: Deployment) =>
 const isMaster = ({ config }: RedisNode) => config.replicaof === null;
 const hasOneMaster = ({ redis }: Deployment) => redis.filter(isMaster).length === 1;
 
+const LOOKUPS = [
+  { text: 'after an error', options: { rediscover: 'on-error', subscribe: false } },
+  { text: 'on +switch-master', options: { rediscover: 'on-error', subscribe: true } },
+  { text: 'before each write', options: { rediscover: 'always', subscribe: false } },
+] as const;
+
+/** A library has options of its own for this. */
+const asksSentinels = ({ connect, library }: Scenario['clients'][number]) =>
+  connect === null && library === undefined;
+
 const DEFAULT_LATENCY_US = 50;
 
 export const PARAMETERS = {
@@ -141,6 +151,33 @@ export const PARAMETERS = {
       ...scenario,
       timeline: scenario.timeline.map((entry) =>
         entry.verb.do === 'clock' ? { ...entry, verb: { ...entry.verb, byUs: 1000 * value } } : entry,
+      ),
+    }),
+  },
+  priority: {
+    label: 'replica-priority of the last server',
+    choices: [0, 10, 100, 200],
+    text: formatPlain,
+    read: ({ deployment }) => deployment.redis.at(-1)?.config.replicaPriority ?? null,
+    write: ({ deployment, ...rest }, replicaPriority) => {
+      const last = deployment.redis.at(-1)!;
+      const redis = deployment.redis.with(-1, { ...last, config: { ...last.config, replicaPriority } });
+      return { ...rest, deployment: { ...deployment, redis } };
+    },
+  },
+  lookup: {
+    label: 'lookup of the master',
+    choices: [...LOOKUPS.keys()],
+    text: (value) => LOOKUPS[value]!.text,
+    read: ({ clients }) => {
+      const client = clients.find(asksSentinels);
+      if (client === undefined) return null;
+      return client.rediscover === 'always' ? 2 : Number(client.subscribe);
+    },
+    write: (scenario, value) => ({
+      ...scenario,
+      clients: scenario.clients.map((each) =>
+        asksSentinels(each) ? { ...each, ...LOOKUPS[value]!.options } : each,
       ),
     }),
   },

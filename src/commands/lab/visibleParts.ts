@@ -21,7 +21,7 @@ export const MESSAGE_GROUP_BY_KIND = {
 export const MESSAGE_GROUPS = [...new Set(Object.values(MESSAGE_GROUP_BY_KIND))];
 export type MessageGroup = (typeof MESSAGE_GROUPS)[number];
 
-export const PANELS = ['hosts', 'data', 'backlog', 'meters', 'timeline'] as const;
+export const PANELS = ['hosts', 'data', 'backlog', 'selection', 'discovery', 'meters', 'timeline'] as const;
 export type Panel = (typeof PANELS)[number];
 
 export const PART_KEYS = ['nodes', 'messages', 'panels'] as const;

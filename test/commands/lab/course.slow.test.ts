@@ -1,19 +1,82 @@
 /** The built-in course: its order, and its answers and steps under every offered edit. */
 import { expect, test } from 'vitest';
+import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
+import { keyFigureLines } from '../../../src/cli/runScreen/keyFigures.ts';
 import { acceptedChoices, conditionsOf, withFigures } from '../../../src/commands/lab/lessonRun.ts';
 import { allHold, timeSteps } from '../../../src/commands/lab/lessonSteps.ts';
+import { compareOutcomes } from '../../../src/commands/lab/outcomeSummary.ts';
 import { isParameterName, parameterChoices } from '../../../src/commands/lab/parameters.ts';
 import { PLACEHOLDER, plainTextOf } from '../../../src/commands/lab/richText.ts';
-import { heldConditionsOf } from '../../../src/commands/lab/runView.ts';
+import { analysisWithoutNarration, heldConditionsOf } from '../../../src/commands/lab/runView.ts';
 import { applyChanges } from '../../../src/commands/lab/scenarioChanges.ts';
+import { discoveryTableAt, selectionTableAt } from '../../../src/commands/lab/sentinelTables.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { course, laterTermsIn, textOf } from './builtInCourse.ts';
 
 const lessons = course.filter((each) => !('layout' in each));
 
-test('there are five chapters, and each but the first ends with an exercise', () => {
-  const lastOfEach = course.filter(({ chapter }, index) => chapter !== course[index + 1]?.chapter);
-  expect(lastOfEach.map((each) => 'layout' in each)).toEqual([false, true, true, true, true]);
+/** The page quotes the figures that `run` prints, and its comparison with the original quotes the same. */
+function expectSameFigures(document, original, where) {
+  const printed = keyFigureLines(document, { tests: [] }, false).join(' ').replaceAll(/\s+/g, ' ');
+  const numberIn = (text) => /\d[\d,.]*/.exec(text)?.[0];
+  const quoted = (name, run = document) => numberIn(withFigures(`{${name}}`, run));
+  expect(quoted('full-resyncs'), where).toBe(/(\d+) full/.exec(printed)?.[1] ?? '0');
+  expect(quoted('lost-writes'), where).toBe(/Lost writes ([\d,]+)/.exec(printed)?.[1]);
+  if (Number(quoted('downtime')) > 0) expect(printed, where).toContain(`${quoted('downtime')} s`);
+  const viewOf = (run) => ({ trace: { document: run }, ...analysisWithoutNarration(run) });
+  const { now, before } = compareOutcomes(viewOf(original), viewOf(document));
+  for (const [name, word] of Object.entries({
+    'full-resyncs': 'resync',
+    'lost-writes': 'lost',
+    downtime: 'downtime',
+  }))
+    if (now.includes(word))
+      expect([now, before].map(numberIn), where).toEqual([quoted(name), quoted(name, original)]);
+}
+
+test('the core path comes first, has at most 15 lessons, and says where it ends', () => {
+  const { length } = course.filter(({ chapter }) => chapter.startsWith('Core path'));
+  expect(length).toBeLessThanOrEqual(15);
+  expect(course.slice(length).filter(({ chapter }) => !chapter.startsWith('Optional'))).toEqual([]);
+  expect(plainTextOf(textOf(course[length - 1]))).toContain('ends the core path');
+});
+
+function traceOf(title, changes = []) {
+  const lesson = course.find((each) => each.title.includes(title));
+  const prepared = applyChanges(lesson.prepared, changes);
+  const trace = recordTrace(prepared, lesson.seed);
+  const held = heldConditionsOf(conditionsOf(lesson), trace.document, prepared.scenario);
+  return { trace, steps: timeSteps(lesson.steps, trace.document, held) };
+}
+
+test.each([
+  [10, ['loses on priority', 'loses on priority', '✓ selected']],
+  [100, ['loses on run ID', '✓ selected', 'loses on offset']],
+])('with priority %i, the table explains the promotion, but not before the question', (value, results) => {
+  const { trace, steps } = traceOf('Which replica', [{ kind: 'value', dial: 'priority', value }]);
+  const resultsAt = ({ t }) => selectionTableAt(trace, t + 1).rows.map((row) => row.at(-1));
+  expect(resultsAt(steps.find(({ text }) => text === null))).toEqual(['?', '?', '?', '?']);
+  expect(resultsAt(steps.at(-1))).toEqual(['ruled out: priority 0', ...results]);
+  expect(trace.document.failovers[0].to).toBe(`r${3 + results.indexOf('✓ selected')}`);
+});
+
+test('step by step, s3 finds its peers, the replicas and the new master', () => {
+  const { trace, steps } = traceOf('share what they know');
+  const rows = steps.map(({ t }) => discoveryTableAt(trace, t + 0.02).rows[2].join(' | '));
+  expect([...new Set(rows)]).toEqual([
+    's3 | r1 | none | none | 0',
+    's3 | r1 | none | s1, s2 | 0',
+    's3 | r1 | r2, r3 | s1, s2 | 0',
+    expect.stringMatching(/^s3 \| r2 .* 1$/),
+  ]);
+});
+
+test.each([1, 10])('with a backlog of %i MB, r2 is said to have caught up only if it has', (count) => {
+  const { trace, steps } = traceOf('catch up', [
+    { kind: 'value', dial: 'backlog', value: count * 1024 ** 2 },
+  ]);
+  const isSaid = steps.some(({ text }) => plainTextOf(text ?? '').includes('has caught up'));
+  expect(isSaid).toBe(trace.servers.r2.at(-1).snapshot.link === 'up');
 });
 
 test('no lesson uses a term that a later one introduces', () => {
@@ -29,6 +92,7 @@ test.each(lessons)('$title stays true with each offered value, and one of them m
   );
   const last = lesson.steps.at(-1);
   const conditions = conditionsOf(lesson);
+  let original;
   const shown = new Set();
   const solutions = [[], ...edits].filter((changes) => {
     const { scenario, ...prepared } = applyChanges(lesson.prepared, changes);
@@ -43,6 +107,8 @@ test.each(lessons)('$title stays true with each offered value, and one of them m
     );
     const steps = timeSteps(lesson.steps, document, held);
     const where = JSON.stringify(changes);
+    original ??= document;
+    expectSameFigures(document, original, where);
     expect(accepted, where).toHaveLength(1);
     expect(
       [...accepted, ...steps].flatMap(({ when = [] }) => when).filter((each) => !isTrue(each)),

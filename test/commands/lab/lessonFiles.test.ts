@@ -121,3 +121,16 @@ test('a course names a file that is left out, although it names a scenario', () 
   expect(lessonFilesIn(folder, warnings).map((file) => basename(file))).toEqual(['a.md']);
   expect(warnings.map(({ at }) => basename(at.file))).toEqual(['b.md']);
 });
+
+test.each([
+  ['| a | b |\n|---|---|\n| 1 | 2 |', 'a table'],
+  ['![map](https://example.org/a.png)', 'an image'],
+  ['<b>bold</b>', 'HTML'],
+  ['~~old~~', 'strikethrough'],
+  ['[next](2.md)', 'a link without http(s)'],
+  ['Note[^1]', 'a footnote'],
+])('%j is not rendered, and gets a warning unless it is code', (body, kind) => {
+  const warnings = [];
+  load(`${body}\n\n\`\`\`\n${body}\n\`\`\``, warnings);
+  expect(warnings).toMatchObject([{ message: `a lesson does not render ${kind}`, at: { line: 5 } }]);
+});

@@ -35,7 +35,7 @@ describeLab('edits and progress in Chromium', () => {
     expect(versions).toEqual([1]);
     const later = await page.context().newPage();
     await later.goto(address);
-    await later.click('#course:has-text("1 of 24 done")');
+    await later.click('#course:has-text("1 of 27 done")');
     await waitForTitle(later, 'How does a replica catch up?');
     await pickMenuItem(later, '#list', 'Reset progress');
     await waitForTitle(later, 'Who replaces a failed master?');

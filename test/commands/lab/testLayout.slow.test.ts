@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { LayoutInput } from '../../../src/commands/lab/labInput.ts';
 import { goalsOf } from '../../../src/commands/lab/layout/exercise.ts';
-import { addSite, moveNode } from '../../../src/commands/lab/layout/layoutEdits.ts';
+import {
+  addHost,
+  addNode,
+  addSite,
+  moveNode,
+  removeNode,
+} from '../../../src/commands/lab/layout/layoutEdits.ts';
 import { PRESETS } from '../../../src/commands/lab/layout/presets.ts';
 import { testLayout } from '../../../src/commands/lab/layout/testLayout.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
@@ -50,32 +56,59 @@ describe('the layouts of the Sentinel documentation', () => {
   });
 });
 
-// The browser test solves the first exercise.
-test.each([
+const setting = (settings) => (layout) => withSettings(layout, settings);
+
+// Each poor design is an edit of the solution, with the goal that it misses.
+describe.each([
+  {
+    name: '16-repair-hosts',
+    repair: (layout) => moveNode(addHost(layout, layout.sites[0]), 's2', 'host-3'),
+    poor: [
+      ['fewer than 3', (layout) => withSettings(removeNode(removeNode(layout, 's1'), 's3'), { quorum: 1 })],
+      ['Survive', setting({ minReplicasToWrite: 1 })],
+      ['no replica', (layout) => removeNode(layout, 'r2')],
+    ],
+  },
   {
     name: '17-repair-sites',
     repair: (layout) => moveNode(addSite(layout), 's3', 'host-6'),
-    evade: () => PRESETS['Three hosts'],
-    missed: ['Use at least 2 sites'],
+    poor: [
+      ['at least 2 sites', () => PRESETS['Three hosts']],
+      ['Survive', (layout) => moveNode(layout, 'r2', 'host-2')],
+      ['not enough', setting({ quorum: 4 })],
+    ],
   },
   {
     name: '23-repair-timing',
-    repair: (layout) => withSettings(layout, { downAfterMs: 5000, failoverTimeoutMs: 10_000 }),
-    evade: (layout) => withSettings(layout, { quorum: 1 }),
-    missed: ['Resume writes within 30 s'],
+    repair: setting({ downAfterMs: 5000, failoverTimeoutMs: 10_000 }),
+    poor: [
+      ['split vote', setting({ failoverTimeoutMs: 180_000 })],
+      ['aborted', setting({ failoverTimeoutMs: 2000 })],
+      ['within 30 s', setting({ downAfterMs: 30_000 })],
+      ['a pause', setting({ downAfterMs: 500 })],
+    ],
   },
   {
     name: '18-repair-settings',
-    repair: (layout) => withSettings(layout, { quorum: 2, minReplicasToWrite: 1, downAfterMs: 5000 }),
-    evade: (layout) => withSettings(layout, { quorum: 2, minReplicasToWrite: 0 }),
-    missed: ['Resume writes within 45 s', 'Keep min-replicas-to-write at 1 or more'],
+    repair: setting({ quorum: 2, minReplicasToWrite: 1, downAfterMs: 5000 }),
+    poor: [
+      ['Keep min-replicas', setting({ minReplicasToWrite: 0 })],
+      ['detection', setting({ downAfterMs: 30_000 })],
+      ['fail together', (layout) => addNode(layout, 'server', 'host-1')],
+    ],
   },
-])('$name is solved by its solution, and not by avoiding the question', ({ name, repair, evade, missed }) => {
+])('$name', ({ name, repair, poor }) => {
   const { layout, exercise } = loadLesson(`examples/lessons/${name}.md`, prepare) as LayoutInput;
-  const goalsWith = (edited, isEnough?) => goalsOf(exercise!, edited, firstReportWith(edited, isEnough));
-  expect(goalsWith(layout).map(({ isMet }) => isMet)).toContain(false);
-  expect(goalsWith(repair(layout)).filter(({ isMet }) => !isMet)).toEqual([]);
-  expect(
-    goalsWith(evade(layout), () => true).flatMap(({ text, isMet }) => (isMet === false ? text : [])),
-  ).toEqual(missed);
+
+  test('is solved by its solution, and not before', () => {
+    const missedBy = (each) => goalsOf(exercise, each, firstReportWith(each)).filter(({ isMet }) => !isMet);
+    expect(missedBy(layout)).not.toEqual([]);
+    expect(missedBy(repair(layout))).toEqual([]);
+  });
+
+  test.each([...poor, ['a minority', setting({ quorum: 1 })]])('refuses a poor design: %s', (goal, edit) => {
+    const edited = edit(repair(layout));
+    const isMet = (report) => goalsOf(exercise, edited, report).find(({ text }) => text.includes(goal)).isMet;
+    expect(isMet(null) ?? isMet(firstReportWith(edited, (report) => isMet(report) !== null))).toBe(false);
+  });
 });

@@ -4,6 +4,7 @@ import { isAccepted } from '../../../domain/verdict/verdict.ts';
 import { formatExactMs, pluralize } from '../../../util/text/format.ts';
 import type { RichText } from '../richText.ts';
 import { type ClusterLayout, usedHostsOf, usedSitesOf } from './clusterLayout.ts';
+import { designFlawOf } from './designFlaw.ts';
 import type { LayoutReport } from './testLayout.ts';
 
 /** Every repair must pass `test`. The limits rule out repairs that avoid the question. */
@@ -12,6 +13,8 @@ export interface Exercise {
   readonly maxHosts: number | null;
   readonly minReplicasToWrite: number | null;
   readonly maxDowntimeMs: number | null;
+  /** The layout must have no design flaw. */
+  readonly isRecommended?: boolean;
   /** Shown once the exercise is solved, or on request. */
   readonly solution: RichText;
 }
@@ -49,5 +52,9 @@ export function goalsOf(exercise: Exercise, layout: ClusterLayout, report: Layou
       text: `Keep min-replicas-to-write at ${minReplicasToWrite} or more`,
       isMet: layout.settings.minReplicasToWrite >= minReplicasToWrite,
     });
+  if (exercise.isRecommended) {
+    const flaw = designFlawOf(layout);
+    goals.push({ text: `Leave no weak point${flaw === null ? '' : `: ${flaw}`}`, isMet: flaw === null });
+  }
   return goals;
 }

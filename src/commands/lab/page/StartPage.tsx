@@ -16,7 +16,7 @@ export function StartPage(): JSX.Element {
       'course',
       place === null ? 'Take the course' : 'Continue the course',
       place === null
-        ? `${lessons.length} lessons and exercises, starting with one server.`
+        ? `${lessons.length} lessons: a core path, then extras.`
         : `${doneCount} of ${lessons.length} done. ${place.title}`,
       continueCourse,
     ],

@@ -9,6 +9,7 @@ import { DataStrips } from '../DataStrips.tsx';
 import { isNodeShown, isPanelShown, visibleParts } from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
 import { now } from '../playback.ts';
+import { SentinelTables } from '../SentinelTables.tsx';
 import { shownRun, shownView } from '../store.ts';
 import { isPresentationMode } from '../theme.ts';
 import { DomainFrames } from './DomainFrames.tsx';
@@ -74,6 +75,7 @@ export function ClusterDiagram(): JSX.Element {
       <MessageLegend dots={dots} />
       {isPanelShown('data') && <DataStrips widthPx={containerSize.value[0]} />}
       {isPanelShown('backlog') && <BacklogPanel />}
+      <SentinelTables />
     </main>
   );
 }
