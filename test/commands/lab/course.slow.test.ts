@@ -92,7 +92,7 @@ test.each(lessons)('$title stays true with each offered value, and one of them m
   );
   const last = lesson.steps.at(-1);
   const conditions = conditionsOf(lesson);
-  let original;
+  let original = null;
   const shown = new Set();
   const solutions = [[], ...edits].filter((changes) => {
     const { scenario, ...prepared } = applyChanges(lesson.prepared, changes);

@@ -9,6 +9,7 @@ import { MESSAGE_KINDS, type MessageKind } from '../../../../analysis/trace/mess
 import { type MessageTable, NO_RECIPIENT } from '../../../../analysis/trace/messageTable.ts';
 import type { RunClient } from '../../../../domain/runResult/runDocument.ts';
 import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
+import { visibleParts } from '../lessonProgress.ts';
 import { fromScreen, narrationSteps, playbackRate, toScreen } from '../playback.ts';
 import { startAt } from '../store.ts';
 import type { Layout } from './diagramLayout.ts';
@@ -96,9 +97,9 @@ export class MessageAnimator {
   }
 
   #isBackground(row: number): boolean {
-    return (
-      playbackRate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(MESSAGE_KINDS[this.#table.kind[row]!]!)
-    );
+    const kind = MESSAGE_KINDS[this.#table.kind[row]!]!;
+    if (kind === 'hello' && visibleParts.value.panels?.includes('discovery')) return false;
+    return playbackRate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(kind);
   }
 
   /**
