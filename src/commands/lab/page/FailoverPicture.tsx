@@ -4,10 +4,10 @@ import { useEffect, useState } from 'preact/hooks';
 import { prefersReducedMotion } from './playback.ts';
 
 const CAPTIONS = [
-  'The client writes to the master, r1.',
-  'r1 crashes. The Sentinels wait for a reply.',
-  'They agree that r1 is down, and elect a leader.',
-  'r1 is down, so the leader has promoted r2.',
+  'The master takes writes.',
+  'The master crashes.',
+  'The Sentinels elect a leader.',
+  'The leader promotes a replica.',
 ];
 const [HEALTHY, CRASHED, ELECTED, PROMOTED] = [0, 1, 2, 3];
 const STAGE_MS = 2600;
@@ -49,7 +49,6 @@ export function FailoverPicture(): JSX.Element {
             </g>
             <g class={`symbol ${SHAPES[role]}`}>
               <circle cy={118} r={19} />
-              <text y={123}>r{index + 1}</text>
             </g>
             <text y={154}>{role}</text>
           </g>

@@ -20,8 +20,8 @@ export function StartPage(): JSX.Element {
         : `${doneCount} of ${lessons.length} done. ${place.title}`,
       continueCourse,
     ],
-    ['example', 'Try a cluster', 'Crash a node and watch the failover.', () => showInputFile('example.js')],
-    ['build', 'Build a cluster', 'Place nodes on hosts, and test the layout.', () => showEditor()],
+    ['example', 'Try a cluster', 'Crash or partition nodes.', () => showInputFile('example.js')],
+    ['build', 'Build a cluster', 'Test your own layout.', () => showEditor()],
     [
       'files',
       'Open your own files',

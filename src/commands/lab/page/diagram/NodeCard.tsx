@@ -91,7 +91,7 @@ export function NodeCard(props: NodeProps): JSX.Element {
   const firstY = layout.isCompact
     ? height - 8 - lineHeight
     : height / 2 + 4.5 - ((labels.length - 1) * lineHeight) / 2;
-  const maxWidth = width - (isCentred ? 6 : SYMBOL_WIDTH + 4);
+  const maxWidth = width - (isCentred ? 3 : SYMBOL_WIDTH + 4);
   return (
     <g
       class="node"
