@@ -13,13 +13,18 @@ import {
   defineCluster,
 } from '../../src/library/defineCluster.ts';
 import type { Arbitrary, FastCheckArbitrary } from '../../src/library/fastCheckTypes.ts';
-import { type GroupSettingName, unequalSettingsOf } from '../../src/library/groupSettings.ts';
-import { type MasterGroup, masterGroupOf } from '../../src/simulation/run/masterGroups.ts';
+import {
+  type GroupSettingName,
+  unequalSettingsOf,
+  unequalSettingText,
+} from '../../src/library/groupSettings.ts';
+import { masterGroupOf } from '../../src/simulation/run/masterGroups.ts';
 import { memoizeText } from '../../src/util/memoize.ts';
-import { formatList } from '../../src/util/text/format.ts';
+import { warnOnce } from '../../src/util/parsing/options.ts';
 import { noStartScript } from '../records/preconditions.ts';
 import { runOf } from './arbitraries.ts';
 import { anySettings, between, type ClusterSettings, definitionOf, settingsOf } from './clusterSettings.ts';
+import { failOver } from './earlierFailover.ts';
 
 export interface DrawnCase extends ClusterSettings {
   /** In the set-up, the first master crashes and comes back as a replica. */
@@ -46,6 +51,8 @@ export interface TargetSettings extends ClusterSettings {
   readonly unequal: readonly GroupSettingName[];
   /** Some servers have one address, so no partition can separate them. */
   readonly sharesAddress: boolean;
+  /** The most Sentinels that a partition can separate from a server. */
+  readonly maxRemoteSentinels: number;
   /** Each Sentinel starts with a script, which may rewrite its config file. */
   readonly hasStartScripts: boolean;
 }
@@ -66,33 +73,10 @@ export interface DrawnClusters {
   randomRuns(kinds: NonNullable<RunConstraints['kinds']>, workload?: Workload): Arbitrary<ArbitraryRun>;
 }
 
-const MAX_RECOVERY_SEC = 300;
-
-function unhealthyNodesOf(run: ClusterRun, group: MasterGroup): string[] {
-  const master = run.currentMaster();
-  const servers = group.servers
-    .map((name) => run.server(name))
-    .filter((view) => view.node !== master && (view.master !== master || view.link !== 'up'));
-  const sentinels = group.sentinels
-    .map((name) => run.sentinel(name, group.name))
-    .filter((view) => view.master !== master || view.flags.join() !== 'master' || view.tilt);
-  return [...servers, ...sentinels].map(({ node }) => node);
-}
-
-function failOver(run: ClusterRun, group: MasterGroup, eventually: StartedCase['eventually']): void {
-  const from = run.currentMaster() ?? group.master;
-  run.inject({ crash: from });
-  const { to } = run.waitFor('+switch-master', eventually);
-  run.inject({ start: from });
-  for (let seconds = 0; seconds < MAX_RECOVERY_SEC && unhealthyNodesOf(run, group).length > 0; seconds++)
-    run.advance('1s');
-  // Until its next INFO, a Sentinel takes the old master for a master, and could undo its promotion (S-ROLE-5).
-  run.advance('10110ms');
-  const unhealthy = unhealthyNodesOf(run, group);
-  if (unhealthy.length > 0)
-    throw new Error(
-      `The set-up failed: ${formatList(unhealthy)} did not recover from the failover to ${to}.`,
-    );
+function remoteSentinelsOf(deployment: Deployment, server: string): string[] {
+  return masterGroupOf(deployment)!.sentinels.filter(
+    (name) => machineOf(name, deployment.wiring) !== machineOf(server, deployment.wiring),
+  );
 }
 
 function startCase(cluster: DefinedCluster, drawn: DrawnCase): StartedCase {
@@ -106,9 +90,7 @@ function startCase(cluster: DefinedCluster, drawn: DrawnCase): StartedCase {
   }
   const master = run.currentMaster() ?? group.master;
   const replicas = group.servers.filter((name) => name !== master);
-  const remoteSentinels = group.sentinels.filter(
-    (name) => machineOf(name, deployment.wiring) !== machineOf(master, deployment.wiring),
-  );
+  const remoteSentinels = remoteSentinelsOf(deployment, master);
   return {
     run,
     master,
@@ -126,14 +108,26 @@ function targetSettingsOf(settings: ClusterSettings, deployment: Deployment): Ta
     ...settings,
     unequal: unequalSettingsOf(deployment),
     sharesAddress: new Set(servers.map((name) => machineOf(name, deployment.wiring))).size < servers.length,
+    maxRemoteSentinels: Math.max(...servers.map((name) => remoteSentinelsOf(deployment, name).length)),
     hasStartScripts: !deployment.sentinels.some(({ name }) => noStartScript.holds(deployment, name)),
   };
 }
 
-/** Reads the files once. The formulas count the writes of the built-in clients, so those of a scenario are left out. */
+function warnOfUnequalSettings(deployment: Deployment): void {
+  for (const name of unequalSettingsOf(deployment))
+    warnOnce(
+      `drawnClusters: ${unequalSettingText(deployment, name)}. The formulas assume that all nodes have the first value.`,
+    );
+}
+
+/** The formulas count the writes of the built-in clients, so those of a scenario are left out. */
 function clustersOfTarget(target: ClusterTarget): (workload?: Workload) => DefinedCluster {
   const prepared = loadTarget(target, 'drawnClusters');
-  const from = { ...prepared, scenario: { ...prepared.scenario, clients: [] } };
+  warnOfUnequalSettings(prepared.scenario.deployment);
+  // A saved run refers to the files only if `defineCluster` gets their path.
+  const from = prepared.isDeployment
+    ? target
+    : { ...prepared, scenario: { ...prepared.scenario, clients: [] } };
   const cached = memoizeText((workload) => defineCluster({ ...JSON.parse(workload), from }));
   return (workload = {}) => cached(JSON.stringify(workload));
 }

@@ -236,9 +236,15 @@ export class ClusterRun extends RunView {
     if (timeline.entries.some(({ atUs }) => atUs === nowUs + 1))
       warnOnce('run.summary: the injected entry has not happened yet. Call run.advance first.');
     warnOfKnownFailures(this.knownFailures);
-    const [prepared, document] = [this.#endingAt(nowUs), documentAfter(this.#setUp, this.#simulation)];
-    return Object.defineProperty(summaryOf(document, this.#setUp?.endMs), 'breakdown', {
-      get: lazy(() => breakdownOf(prepared, document)),
+    const [prepared, setUp] = [this.#endingAt(nowUs), this.#setUp];
+    const summary = summaryOf(documentAfter(setUp, this.#simulation), setUp?.endMs);
+    return Object.defineProperty(summary, 'breakdown', {
+      get: lazy(() => {
+        // The run may have advanced since the summary.
+        const replay = new Simulation(prepared, this.seed);
+        replay.runTo(nowUs);
+        return breakdownOf(prepared, documentAfter(setUp, replay));
+      }),
     });
   }
 

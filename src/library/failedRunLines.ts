@@ -7,6 +7,7 @@ import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
 import { escapeLine } from '../util/text/escapes.ts';
 import { capitalizeWord, formatList, formatRoughTime, pluralize } from '../util/text/format.ts';
+import { maskKnownPasswords } from '../util/text/knownPasswords.ts';
 import { unequalSettingsOf, unequalSettingText } from './groupSettings.ts';
 import { summaryOf } from './runSummary.ts';
 import { documentAfter, lostAfter, type SetUp } from './setUp.ts';
@@ -14,31 +15,29 @@ import { documentAfter, lostAfter, type SetUp } from './setUp.ts';
 function replayAfter(setUp: SetUp | null, { prepared, seed }: ArbitraryRun): Replay {
   const simulation = new Simulation(prepared, seed);
   simulation.runTo();
+  if (setUp === null) return replayOf(prepared, simulation, simulation.document());
   const document = documentAfter(setUp, simulation);
   const run = replayOf(prepared, simulation, document);
-  if (setUp === null) return run;
   const lost = document.clients.flatMap((client) => lostAfter(setUp, simulation, document, client));
   return { ...run, lostWrites: () => lost.toSorted((a, b) => a.t - b.t) };
 }
 
-function whyNaN({ document }: Replay, violation: string): string | undefined {
-  const { final } = document;
-  if (Number.isNaN(summaryOf(document).lostWrites)) {
-    const masters = final.flatMap((view) => ('role' in view && view.role === 'master' ? view.node : []));
-    const state = masters.length === 0 ? 'none runs' : `the running masters are ${formatList(masters)}`;
-    return `The figure lostWrites is NaN, because it needs exactly one master, and at the end ${state}`;
-  }
-  const down = final.flatMap((view) => ('down' in view ? view.node : []));
+function unknownLossNote({ document }: Replay): string | undefined {
+  if (!Number.isNaN(summaryOf(document).lostWrites)) return undefined;
+  const masters = document.final.flatMap((view) =>
+    'role' in view && view.role === 'master' ? view.node : [],
+  );
+  const state = masters.length === 0 ? 'none runs' : `the running masters are ${formatList(masters)}`;
+  return `The figure lostWrites is NaN, because it needs exactly one master, and at the end ${state}`;
+}
+
+function downNodesNote({ document }: Replay, violation: string): string | undefined {
+  const down = document.final.flatMap((view) => ('down' in view ? view.node : []));
   if (down.length === 0 || !/\bNaN\b/.test(violation)) return undefined;
   return `The figures of a node that is down are NaN. Down at the end: ${formatList(down)}`;
 }
 
-/** Simulates the run again. */
-export function failedRunLines(
-  failed: ArbitraryRun,
-  violation: string,
-  setUp: SetUp | null = null,
-): string[] {
+function describeRun(failed: ArbitraryRun, violation: string, setUp: SetUp | null): string[] {
   const run = replayAfter(setUp, failed);
   const { deployment } = failed.prepared.scenario;
   const { harm, cause, also } = observe(run, []);
@@ -52,11 +51,25 @@ export function failedRunLines(
     ],
     ['Cause', cause && capitalizeWord(cause.text)],
     ['Also', also && capitalizeWord(also)],
-    ['Note', whyNaN(run, violation)],
+    ['Note', unknownLossNote(run)],
+    ['Note', downNodesNote(run, violation)],
     ...unequalSettingsOf(deployment).map((name) => [
       'Note',
       `The nodes differ: ${unequalSettingText(deployment, name)}`,
     ]),
   ];
   return rows.flatMap(([label, text]) => (text === undefined ? [] : escapeLine(`${label}: ${text}.`)));
+}
+
+/** Simulates the run again. An error in that must not hide the violation, or keep the run from being saved. */
+export function failedRunLines(
+  failed: ArbitraryRun,
+  violation: string,
+  setUp: SetUp | null = null,
+): string[] {
+  try {
+    return describeRun(failed, violation, setUp);
+  } catch (error) {
+    return [escapeLine(maskKnownPasswords(`Note: The run could not be explained: ${String(error)}`))];
+  }
 }

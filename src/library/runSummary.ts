@@ -45,7 +45,7 @@ export function summaryOf(run: RunDocument, fromMs = 0): Required<RunSummary> {
     downtimeMs: writesResumed ? downtime.ms : Infinity,
     writesResumed,
     lostWrites: lostWritesOf(run.clients) ?? (run.clients.some(({ acked }) => acked > 0) ? Number.NaN : 0),
-    splitBrainMs: splitBrainMs(run, fromMs) ?? 0,
+    splitBrainMs: splitBrainMs(run, fromMs),
     reached: situationsOf(run, fromMs),
   };
 }

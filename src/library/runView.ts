@@ -81,6 +81,11 @@ export class RunView {
     view.#zeroUs = zeroUs;
   }
 
+  /** For the package's own use. */
+  static clusterOf(view: RunView): Cluster {
+    return view.#cluster;
+  }
+
   /** Simulated milliseconds since time zero. */
   get nowMs(): number {
     return (this.#cluster.world.nowUs - this.#zeroUs) / 1000;

@@ -46,7 +46,7 @@ test('it counts the situations of the runs that the property starts', () => {
 test.each([
   [
     { crash: ['redis-1', '@sentinels'] },
-    /Run: The downtime is .*\nCause: .*Sentinel.*lostWrites is NaN.*none runs/s,
+    /Run: The downtime is .*\nCause: .*Sentinel.*lostWrites is NaN.*none runs.*Down at the end: redis-1/s,
   ],
   [
     { partition: 'redis-1' },

@@ -50,3 +50,16 @@ test('the breakdown is that of the instant of the summary', () => {
   expect(summary.breakdown).toMatchObject({ ms: summary.downtimeMs, isOpen: false });
   expect(summary.breakdown.parts[0].condition).toBe('detection');
 });
+
+test('the writes that a replaced master acknowledged in the set-up do not count', () => {
+  const run = defineCluster({ downAfter: '1s', minReplicasToWrite: 0 }).start();
+  run.inject({ partition: 'redis-1' });
+  run.advance('10s');
+  run.endSetUp();
+  expect(run.summary()).toMatchObject({ lostWrites: NaN, writesResumed: true });
+  run.advance('1s');
+  run.inject({ crash: 'redis-1' });
+  run.advance('1s');
+  // The client beside it writes every 100 ms.
+  expect(run.summary().lostWrites).within(9, 11);
+});

@@ -53,10 +53,7 @@ test('an epoch has one vote for each Sentinel and at most one leader', TEST_TIME
     'lone-candidate-elected',
     'epochs-grow',
   ];
+  // A start script may rewrite the config file, in which a Sentinel keeps its votes.
   if (!own?.hasStartScripts) properties.push('restart-remembers');
   assertProperty(properties, clusters.randomRuns(['crash', 'partition']), { mustReach: ['second-election'] });
 });
-
-if (own?.hasStartScripts)
-  test('a restarted Sentinel keeps its votes', ({ skip }) =>
-    skip('a start script may rewrite its config file'));

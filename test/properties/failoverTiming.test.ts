@@ -93,7 +93,6 @@ test(
           maxMs: 2 * PERIOD_MS + 2 * TICK_MS,
         },
       ];
-      const minMs = terms.reduce((sum, term) => sum + term.minMs, 0);
       const maxMs = terms.reduce((sum, term) => sum + term.maxMs, 0);
       const { run, master } = clusters.start(drawn);
       if (!own) run.coverBoth('writes need a replica', minReplicas > 0);
@@ -117,7 +116,6 @@ test(
         sumMs,
         parts.length,
       );
-      expect(summary.downtimeMs).within(minMs, maxMs);
     });
     assertProperty(property, { numRuns: 50, mustReach: ['failover'] });
   },

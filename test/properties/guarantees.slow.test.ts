@@ -120,7 +120,6 @@ test.each(FILES)('the random runs of %s need their faults', (file) => {
 test('on the recommended deployment, each property passes or is skipped with the reason', () => {
   const outcomes = allTests(drawnClusters('examples/recommended'), { numRuns: 2 }).map(outcomeOf);
   expect(outcomes.filter((each) => each !== 'passed')).toEqual([
-    expect.stringMatching(/^skipped: a start script/),
     expect.stringMatching(/^skipped: the quorum is a majority/),
   ]);
 });
@@ -136,3 +135,36 @@ test.each(['writes are accepted', 'a partitioned master'])(
     expect(outcome).not.toContain('odoo19_redis_pass');
   },
 );
+
+test('a limit that only the first master lacks is a failure, with one warning', async () => {
+  const warnings = [];
+  const listener = ({ message }) => warnings.push(message);
+  process.on('warning', listener);
+  const target = defineCluster({
+    minReplicasToWrite: 1,
+    nodes: { 'redis-1': { 'min-replicas-to-write': 0 } },
+  });
+  drawnClusters(target);
+  const outcomes = testsOf('minReplicas', drawnClusters(target), FEW).map(outcomeOf);
+  await new Promise(setImmediate);
+  process.off('warning', listener);
+  expect(outcomes).toEqual(Array(3).fill(expect.stringContaining('the servers differ')));
+  expect(warnings.filter((text) => text.includes('min-replicas-to-write is 0 on redis-1'))).toHaveLength(1);
+});
+
+test("a quorum that needs the Sentinel in the master's pod is skipped", () => {
+  const clusters = drawnClusters(defineCluster({ from: 'examples/kubernetes', quorum: 3 }));
+  expect(outcomeByTitle('ODOWN ⇔', clusters, FEW)).toMatch(/^skipped: no partition can cut off a quorum/);
+});
+
+test('a saved run refers to the files of the target', () => {
+  const clusters = drawnClusters('examples/kubernetes');
+  const { run } = clusters.start({ ...clusters.own, afterFailover: false, seed: 1 });
+  expect(run.toScenario()).toMatch(/^deployment:.*examples\/kubernetes/m);
+});
+
+test('the set-up lasts until the Sentinels reach the new pod', () => {
+  const clusters = drawnClusters('examples/kubernetes');
+  const cases = () => fc.constant({ ...clusters.own, afterFailover: true, seed: 202294 });
+  expect(outcomeByTitle('the write downtime', { ...clusters, cases }, { numRuns: 1 })).toBe('passed');
+});

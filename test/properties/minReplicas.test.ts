@@ -16,13 +16,19 @@ const TEST_TIMEOUT = { timeout: 300_000 };
 const [EARLY_MS, LATE_MS] = [PERIOD_MS + TICK_MS, 2 * PERIOD_MS + TICK_MS];
 
 const isOff = own?.minReplicas === 0 || own?.maxLagSec === 0;
-const OFF = 'min-replicas-to-write is off, so the master refuses no write and nothing limits the loss';
+
+/** Fails unless the other servers agree with the first master, because any of them can become the master. */
+function confirmOff() {
+  const unequal = own?.unequal.filter((name) => name.startsWith('min-replicas-'));
+  expect(unequal, 'the limit is off on the first master, but the servers differ').toEqual([]);
+  return 'min-replicas-to-write is off, so the master refuses no write and nothing limits the loss';
+}
 
 test(
   'writes are accepted ⇔ replicas within min-replicas-max-lag ≥ min-replicas-to-write',
   TEST_TIMEOUT,
   ({ skip }) => {
-    skip(isOff, OFF);
+    if (isOff) skip(confirmOff());
     const cases = clusters.cases(({ minReplicas, replicas }) => ({ good: around(minReplicas, replicas) }));
     const property = fc.property(cases, (drawn) => {
       const { good, minReplicas } = drawn;
@@ -55,7 +61,7 @@ test(
 
 test('a partitioned master loses the writes of min-replicas-max-lag', TEST_TIMEOUT, ({ skip }) => {
   if (own?.sharesAddress) skip('no partition can separate servers that share an address');
-  skip(isOff, OFF);
+  if (isOff) skip(confirmOff());
   const cases = clusters.cases(({ replicas }) => ({ minReplicas: between(1, replicas) }));
   const property = fc.property(cases, (drawn) => {
     const [earliestMs, latestMs] = [1000 * drawn.maxLagSec - EARLY_MS, 1000 * drawn.maxLagSec + LATE_MS];
@@ -73,7 +79,7 @@ test('a partitioned master loses the writes of min-replicas-max-lag', TEST_TIMEO
 });
 
 test('a master refuses writes exactly while it lacks good replicas', TEST_TIMEOUT, ({ skip }) => {
-  skip(isOff, OFF);
+  if (isOff) skip(confirmOff());
   const properties = ['acknowledged-with-good-replicas', 'fenced-in-time', 'refused-for-a-reason'];
   assertProperty(properties, clusters.randomRuns(['partition', 'pause', 'config-set']), {
     mustReach: ['writes-refused'],

@@ -14,6 +14,8 @@ const TEST_TIMEOUT = { timeout: 300_000 };
 
 test('ODOWN ⇔ Sentinels cut off from the master ≥ quorum', TEST_TIMEOUT, ({ skip }) => {
   if (own?.sharesAddress) skip('no partition can separate servers that share an address');
+  if (own && own.quorum > own.maxRemoteSentinels)
+    skip("no partition can cut off a quorum: too few Sentinels are outside the master's pod or address");
   const cases = clusters.cases(({ quorum, sentinels }) => ({ cutOff: around(quorum, sentinels) }));
   const property = fc.property(cases, (drawn) => {
     const { quorum, downAfterMs } = drawn;
