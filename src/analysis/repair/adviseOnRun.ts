@@ -102,11 +102,10 @@ function withFixes(advice: RunAdvice, search: FixSearch): RunAdvice {
 function withReplayedCause(advice: RunAdvice, search: FixSearch, run: Replay, reload: Reload): RunAdvice {
   const { figure } = advice.harm!;
   const version = replayedCause(search, versionSuspectsOf(run.prepared), figure);
-  // The replayed options of a client are better advice than a general one.
-  const isClientFixed = bestFixOf(advice, 'lasting')?.client !== undefined;
-  const suspect = isClientFixed
-    ? undefined
-    : replayedCause(search, suspectsOf(run, reload), figure, advice.cause?.text);
+  // A replayed fix is better advice than a general one on the client's library.
+  const best = bestFixOf(advice, 'lasting');
+  const suspects = best?.client === undefined ? suspectsOf(run, reload, best === undefined) : [];
+  const suspect = replayedCause(search, suspects, figure, advice.cause?.text);
   const text = joinSentences([(suspect ?? advice.cause)?.text, version?.text]);
   return text === '' ? advice : { ...advice, cause: { text, fix: suspect?.fix } };
 }

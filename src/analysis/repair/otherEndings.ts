@@ -8,7 +8,7 @@ import { formatDowntime, pluralize } from '../../util/text/format.ts';
 import { lostMsOf } from '../explain/fixes/harms.ts';
 import { otherSeedsOf, type Replay } from '../explain/fixes/replay.ts';
 
-/** The other seeds together handle about so many events. */
+/** The other seeds together handle about so many events. One is always tried. */
 const BUDGET_EVENTS = 400_000;
 
 export interface OtherEndings {
@@ -47,7 +47,7 @@ export function otherEndingsOf(run: Replay): OtherEndings | null {
   const others: Replay[] = [];
   let events = 0;
   for (const next of otherSeedsOf(run)) {
-    if (events + run.events > BUDGET_EVENTS) break;
+    if (others.length > 0 && events + run.events > BUDGET_EVENTS) break;
     others.push(next());
     events += next().events;
   }

@@ -84,7 +84,7 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Suspe
 }
 
 /** The ideal parts concern the files, so they miss a setting that the timeline changes. */
-export function* suspectsOf(original: Replay, reload: Reload): Generator<Suspect> {
+export function* suspectsOf(original: Replay, reload: Reload, withLibrary = true): Generator<Suspect> {
   yield* clientLoginSuspectsOf(original);
   const { prepared } = original;
   const { scenario } = prepared;
@@ -99,7 +99,8 @@ export function* suspectsOf(original: Replay, reload: Reload): Generator<Suspect
   const revision = revisionOf(prepared, reload);
   if (revision === null) return;
   // The last set has the generic client. The options of a library are tried as fixes.
-  for (const part of [...clientPartsOf(scenario).slice(-1), ...candidatesOf(revision)].flat()) {
+  const libraryParts = withLibrary ? clientPartsOf(scenario).slice(-1) : [];
+  for (const part of [...libraryParts, ...candidatesOf(revision)].flat()) {
     const { cause, at, fix } = defectOfPart(part, revision);
     yield {
       at,

@@ -41,15 +41,13 @@ export function distinctEnds(ends: readonly BadEnd[]): BadEnd[] {
   return worstFirst(firstOfEach(bySeed, ({ outcome }) => outcome));
 }
 
-/** For a caller without the cluster. Simulates again if a fault outlasts the run and may have cut a replica off. */
+/** For a caller without the cluster. Simulates again if a fault may have cut a replica off. */
 export function badEndsOfResult(document: RunDocument, prepared: PreparedRun): BadEnd[] {
   const { actions, final, seed } = document;
   const ends = badEndsOf(document, prepared.scenario);
   const isDown = (name: string | null): boolean => final.some((view) => view.node === name && 'down' in view);
   const mayBeCutOff =
-    actions.filter(isPartition).length >
-      actions.filter((each) => ['heal', 'rejoin'].includes(each.do)).length ||
-    final.some((view) => 'link' in view && isDown(view.master));
+    actions.some(isPartition) || final.some((view) => 'link' in view && isDown(view.master));
   if (ends.length > 0 || !mayBeCutOff) return ends;
   const simulation = new Simulation(prepared, seed);
   simulation.runTo();

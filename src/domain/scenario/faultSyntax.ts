@@ -5,11 +5,13 @@ import { lazy } from '../../util/memoize.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import { placementOf } from '../deployment/placement.ts';
+import { groupsOf, placementOf } from '../deployment/placement.ts';
 import { type Action, actionValue, timeFields } from './actionSyntax.ts';
+import { isEndedByStart } from './actionTable.ts';
 import { FAULT_NAMES, FAULTS, type FaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';
 import type { Scenario, TimelineEntry } from './scenario.ts';
+import { actionDurationUs } from './scenario.ts';
 import { readGroups, readTarget, type ScenarioNames, type Target, validNames } from './targets.ts';
 import { groupPairSchema, optionalKey, targetSchema } from './valueSchemas.ts';
 
@@ -39,7 +41,9 @@ export const faultSchemas = lazy((): Record<FaultAlias, z.ZodType> => {
       at,
       failover: z
         .literal(true)
-        .describe('Send `SENTINEL FAILOVER` for the first master to its first Sentinel.'),
+        .describe(
+          'Send `SENTINEL FAILOVER` for the first master to its first Sentinel that the timeline has not stopped.',
+        ),
       ...waiting,
     }),
   };
@@ -56,10 +60,20 @@ function readHosts(value: YamlNode, names: ScenarioNames): { target: Target; who
   return { target: [...new Set(onHosts)], ...(hasRole && { wholeHost: true }) };
 }
 
+/** The commands that were written as `failover`. */
+const failovers = new WeakSet<Action>();
+
 function readFailover(value: YamlNode, { deployment, problems }: ScenarioNames): Action | null {
   for (const { name, config } of deployment.sentinels)
-    if (config.masters[0] !== undefined)
-      return { do: 'command', target: [name], words: ['SENTINEL', 'FAILOVER', config.masters[0].name] };
+    if (config.masters[0] !== undefined) {
+      const action: Action = {
+        do: 'command',
+        target: [name],
+        words: ['SENTINEL', 'FAILOVER', config.masters[0].name],
+      };
+      failovers.add(action);
+      return action;
+    }
   addError(problems, value.at, 'a failover needs a Sentinel', { hint: 'add a Sentinel' });
   return null;
 }
@@ -85,13 +99,41 @@ export function readFault(name: FaultAlias, entry: YamlNode, names: ScenarioName
   return action;
 }
 
-/** `heal: all` does not end `isolate`, so after a `partition` it needs a `rejoin` too. */
-export function withRejoin(
+function isStoppedAt(
+  atUs: number,
+  node: string,
+  timeline: readonly TimelineEntry[],
+  deployment: Deployment,
+): boolean {
+  const hits = ({ verb }: TimelineEntry): boolean =>
+    'target' in verb &&
+    verb.target.some((word) => word === node || groupsOf(deployment).get(word)?.includes(node));
+  const last = timeline
+    .filter((each) => each.atUs < atUs && each.after === undefined && hits(each))
+    .sort((a, b) => a.atUs - b.atUs)
+    .findLast(({ verb }) => isEndedByStart(verb.do) || ['start', 'remove-node'].includes(verb.do));
+  return (
+    last !== undefined &&
+    last.verb.do !== 'start' &&
+    last.atUs + (actionDurationUs(last.verb) ?? Infinity) > atUs
+  );
+}
+
+/** Completes an entry by the rest of its timeline. A `failover` needs a Sentinel that runs, and `heal: all` a `rejoin` to end a `partition`. */
+export function completeEntry(
   entry: TimelineEntry,
   timeline: readonly TimelineEntry[],
   names: Omit<ScenarioNames, 'problems'>,
 ): TimelineEntry[] {
   const { verb } = entry;
+  if (verb.do === 'command' && failovers.has(verb)) {
+    const running = names.deployment.sentinels.find(
+      ({ name, config }) =>
+        config.masters.some((each) => each.name === verb.words[2]) &&
+        !isStoppedAt(entry.atUs, name, timeline, names.deployment),
+    );
+    return [{ ...entry, verb: { ...verb, target: running ? [running.name] : verb.target } }];
+  }
   if (verb.do !== 'heal' || verb.groups !== null || !timeline.some((each) => partitions.has(each.verb)))
     return [entry];
   return [entry, { ...entry, verb: { do: 'rejoin', target: validNames(names, 'nodes') } }];
@@ -103,17 +145,19 @@ function isWholeHosts(target: Target, deployment: Deployment): boolean {
   return [...new Set(onHosts)].join() === target.join();
 }
 
-/** The word of the guides for an action, if `readFault` reads that as the same action. Otherwise its own name. */
-export function faultWordOf(
+/** The keys that say an action in the words of the guides, if `readFault` reads them as the same action. */
+export function faultValueOf(
   verb: Action,
-  { timeline, deployment }: Pick<Scenario, 'timeline' | 'deployment'>,
-): string {
+  { timeline, deployment }: Scenario,
+): Record<string, unknown> | undefined {
   const value = actionValue(verb);
-  if (typeof value === 'object' && !Array.isArray(value)) return verb.do;
-  if (verb.do === 'cut') return Array.isArray(value) && value.some(Array.isArray) ? 'partition' : verb.do;
-  if (verb.do === 'command') return verb.do;
-  if (verb.do === 'power-off' && !isWholeHosts(verb.target, deployment)) return verb.do;
+  if (verb.do === 'cut') return { partition: verb.groups.map((side) => [...side]) };
+  if (verb.do === 'power-off' && verb.wholeHost && verb.target.join() === '@master')
+    return { down: '@master' };
+  if (verb.do === 'command' || (typeof value === 'object' && !Array.isArray(value))) return undefined;
+  if (verb.do === 'power-off' && !isWholeHosts(verb.target, deployment)) return undefined;
   if (verb.do === 'isolate' && timeline.some((each) => each.verb.do === 'heal' && each.verb.groups === null))
-    return verb.do;
-  return FAULT_NAMES.find((name) => FAULTS[name].action === verb.do) ?? verb.do;
+    return undefined;
+  const word = FAULT_NAMES.find((name) => FAULTS[name].action === verb.do);
+  return word && { [word]: value };
 }

@@ -14,7 +14,7 @@ import {
   type PodActionName,
 } from './actionTable.ts';
 import { checkEventName } from './eventMatchers.ts';
-import { type FaultAlias, faultSchemas, faultWordOf, readFault, withRejoin } from './faultSyntax.ts';
+import { completeEntry, type FaultAlias, faultSchemas, faultValueOf, readFault } from './faultSyntax.ts';
 import { FAULT_NAMES, isFaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from './scenario.ts';
@@ -97,7 +97,7 @@ export function readTimeline(node: YamlNode | undefined, names: ScenarioNames): 
     const entry = readEntry(item, names);
     if (entry !== null) entries.push(entry);
   }
-  return entries.sort((a, b) => a.atUs - b.atUs).flatMap((entry) => withRejoin(entry, entries, names));
+  return entries.sort((a, b) => a.atUs - b.atUs).flatMap((entry) => completeEntry(entry, entries, names));
 }
 
 /** Serializes a timeline entry for a scenario file. */
@@ -116,6 +116,6 @@ export function entryValue({ atUs, verb, after }: TimelineEntry): Record<string,
 export function timelineValue(scenario: Scenario): Record<string, unknown>[] {
   return scenario.timeline.map((entry) => {
     const { at, [entry.verb.do]: value, ...rest } = entryValue(entry);
-    return { at, [faultWordOf(entry.verb, scenario)]: value, ...rest };
+    return { at, ...(faultValueOf(entry.verb, scenario) ?? { [entry.verb.do]: value }), ...rest };
   });
 }

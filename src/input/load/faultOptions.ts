@@ -9,7 +9,7 @@ import {
   isEndedByStart,
   MEMBERSHIP_ACTIONS,
 } from '../../domain/scenario/actionTable.ts';
-import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
+import { completeEntry } from '../../domain/scenario/faultSyntax.ts';
 import {
   ASSUMED_LOSS_PERCENT,
   FAULT_BY_WORD,
@@ -212,7 +212,7 @@ export function withFaults(scenario: Scenario, faults: readonly string[]): Scena
     ...scenario,
     timeline: [
       ...scenario.timeline,
-      ...added.flatMap((entry) => withRejoin(entry, [...scenario.timeline, ...added], names)),
+      ...added.flatMap((entry) => completeEntry(entry, [...scenario.timeline, ...added], names)),
     ].sort((a, b) => a.atUs - b.atUs),
     ...(hasDerivedDuration(scenario) || length.durationUs > scenario.durationUs ? asDerived(length) : length),
   };

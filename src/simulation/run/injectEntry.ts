@@ -3,7 +3,7 @@
 import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCommands.ts';
 import { absentAtStart } from '../../domain/scenario/absentNodes.ts';
 import { changesMembership, isActionName } from '../../domain/scenario/actionTable.ts';
-import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
+import { completeEntry } from '../../domain/scenario/faultSyntax.ts';
 import { isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -83,6 +83,6 @@ export function injectEntry(
   const current =
     restart && nowUs === 0 && changesMembership(verb.do) ? restart(absentWith(simulation, own)) : simulation;
   if (verb.do === 'add-node') assertWereAbsent(current, own, source);
-  for (const entry of withRejoin(own, timeline.entries, names)) current.add(entry);
+  for (const entry of completeEntry(own, timeline.entries, names)) current.add(entry);
   return verb;
 }

@@ -123,3 +123,8 @@ test('the last master starts first, and no action discards writes that waiting k
     ).now,
   ).toBeUndefined();
 });
+
+test('a planned failover goes to a Sentinel that runs', () => {
+  const { failovers } = diagnose(['crash sentinel-1', 'failover at 5s']).original().document;
+  expect(failovers).toMatchObject([{ leader: 'sentinel-2', outcome: 'completed' }]);
+});

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { runCli } from '../../support/cli.ts';
 
 test.each([
-  ['failover-timeout=10s,60s', /played no part .* After a split vote .* 20 s with 10 s and 2 min with 1 min/],
+  [
+    'failover-timeout=10s,60s',
+    /played no part .* After a split vote .* 20 s if set to 10000, and 2 min if set to 60000/,
+  ],
   [
     'down-after-milliseconds=9s',
     /differs most while the Sentinels wait for a reply .* 9\.\d s with .* 5\.\d s with the current/,

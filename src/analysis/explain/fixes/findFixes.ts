@@ -186,7 +186,7 @@ export class FixSearch {
             : clearlyImproves(name, now, old())),
       );
       if (figure)
-        return `it fails ${condition}: ${effectsText([{ figure, before: old()[figure], after: now[figure] }])}`;
+        return `it does not help ${condition}: ${effectsText([{ figure, before: old()[figure], after: now[figure] }])}`;
     }
     return undefined;
   }
