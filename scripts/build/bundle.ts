@@ -1,10 +1,10 @@
-/** Builds `dist/`, without declarations: `npm run build [-- part…]`. */
+/** Builds `dist/`, without the lab and the declarations: `npm run build [-- part…]`. */
 
 import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { parseRuleCatalogue } from '../rules/catalogue.ts';
 import { bundleLua } from './bundle/lua.ts';
 import { bundleCommonJsTesting, bundleModules } from './bundle/node.ts';
-import { noticesText } from './bundle/notices.ts';
+import { NOTICES_FILE, noticesText } from './bundle/notices.ts';
 import { shellExpressions } from './bundle/shell.ts';
 
 /** Scripts, because Windows lets few users create a symbolic link. */
@@ -25,7 +25,6 @@ function installCommand(): void {
   }
 }
 
-/** In build order: the lab loads its lessons with the shell. */
 const PARTS: Readonly<Record<string, (packages: Set<string>) => Promise<void>>> = {
   async node(packages) {
     await Promise.all([bundleModules(packages), bundleLua('dist/lua', packages)]);
@@ -39,10 +38,6 @@ const PARTS: Readonly<Record<string, (packages: Set<string>) => Promise<void>>> 
       writeFileSync(`dist/${name}.cjs`, `module.exports = ${expression};\n`);
   },
   jest: bundleCommonJsTesting,
-  async lab(packages) {
-    const { buildLab } = await import('./lab/build.ts');
-    for (const folder of await buildLab('dist/lab')) packages.add(folder);
-  },
 };
 
 const asked = process.argv.slice(2);
@@ -54,4 +49,4 @@ if (isWhole) rmSync('dist', { recursive: true, force: true });
 const packages = new Set<string>();
 for (const [name, buildPart] of Object.entries(PARTS))
   if (isWhole || asked.includes(name)) await buildPart(packages);
-if (isWhole) writeFileSync('dist/THIRD-PARTY-NOTICES.txt', noticesText(packages));
+if (isWhole) writeFileSync(NOTICES_FILE, noticesText(packages));

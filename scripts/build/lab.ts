@@ -1,4 +1,4 @@
-/** Builds the `sentinelsim lab` page as a static site: `tsx scripts/build/lab.ts [folder]`. */
+/** Builds the `sentinelsim lab` page for the package, or as a static site in a folder: `tsx scripts/build/lab.ts [folder]`. */
 import { buildLab } from './lab/build.ts';
 
 await buildLab(process.argv[2] ?? 'dist/lab');

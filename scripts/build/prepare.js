@@ -50,6 +50,19 @@ const isForAnotherProject =
   realpathSync(process.env.npm_config_local_prefix ?? '.') !== realpathSync('.');
 
 if (!existsSync('node_modules/tsx')) process.exitCode = npm('ci', '--include=dev', '--ignore-scripts');
-runIfOutdated('build', 'dist/THIRD-PARTY-NOTICES.txt');
-if (isForAnotherProject || process.argv.includes('--types'))
+const isForSlowTests = process.argv.includes('--slow-tests');
+if (isForSlowTests && !existsSync('node_modules/sentinelsim-slow-libraries'))
+  process.exitCode = npm(
+    'install',
+    '--workspaces',
+    '--include-workspace-root',
+    '--include=dev',
+    '--ignore-scripts',
+    '--no-save',
+  );
+runIfOutdated('build', 'dist/testing.cjs');
+// In a checkout, the command line builds the lab when it first needs it.
+if (isForAnotherProject || isForSlowTests) {
+  runIfOutdated('build:package-lab', 'dist/lab/index.html');
   runIfOutdated('build:types', 'dist/testing.d.cts');
+}

@@ -1,7 +1,7 @@
 /** The package as users get it: from `npm pack`, and from a git URL. */
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -59,6 +59,21 @@ describe('installed from a git URL', () => {
     const sentinelsim = (args) => runOnOldestNode(project, `npx --no-install sentinelsim ${args}`);
     expect(sentinelsim('run example:redis-ha')).toContain('Failover in');
     expect(sentinelsim('explain --glossary S-SDOWN-2')).toContain('S-SDOWN-2');
+  });
+
+  test('the command exports the lab, with the shell of the package', () => {
+    runOnOldestNode(project, 'npx --no-install sentinelsim lab example:kubernetes --export lab.html');
+    expect(
+      readFileSync(join(project, 'lab.html'), 'utf8').includes('globalThis.sentinelsimJustBash = function'),
+    ).toBe(true);
+  });
+
+  test('the package has at most 24 MB', () => {
+    const folder = join(project, 'node_modules/sentinelsim');
+    const files = readdirSync(folder, { recursive: true })
+      .map((name) => statSync(join(folder, name)))
+      .filter((each) => each.isFile());
+    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(24e6);
   });
 
   test('a strict TypeScript program compiles against every entry point, and runs', () => {

@@ -90,8 +90,16 @@ function noticesOf(folder: string): string[] {
   ];
 }
 
-export function noticesText(folders: ReadonlySet<string>): string {
-  const notices = new Set([...folders].flatMap(noticesOf));
+export const NOTICES_FILE = 'dist/THIRD-PARTY-NOTICES.txt';
+
+const SEPARATOR = `\n\n${'='.repeat(80)}\n`;
+
+/** `earlier` is a result of this function, whose notices are kept. */
+export function noticesText(folders: ReadonlySet<string>, earlier = ''): string {
+  const notices = new Set([
+    ...earlier.trimEnd().split(SEPARATOR).slice(1),
+    ...[...folders].flatMap(noticesOf),
+  ]);
   const heading = 'Third-party notices\n\nsentinelsim contains code of the following packages.';
-  return `${[heading, ...[...notices].sort()].join(`\n\n${'='.repeat(80)}\n`)}\n`;
+  return `${[heading, ...[...notices].sort()].join(SEPARATOR)}\n`;
 }

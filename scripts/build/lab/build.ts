@@ -3,7 +3,7 @@
  * scripts that are loaded on demand.
  */
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
 import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
@@ -11,10 +11,11 @@ import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { inputListScript, inputScript } from '../../../src/commands/lab/inputScripts.ts';
 import type { InputListEntry } from '../../../src/commands/lab/labInput.ts';
 import { loadLesson } from '../../../src/commands/lab/lesson.ts';
+import { codeScript, SHARED_SCRIPTS } from '../../../src/commands/lab/report/labFiles.ts';
 import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseRuleCatalogue } from '../../rules/catalogue.ts';
-import { collectPackages, noticesText } from '../bundle/notices.ts';
+import { collectPackages, NOTICES_FILE, noticesText } from '../bundle/notices.ts';
 import { shellExpressions } from '../bundle/shell.ts';
 
 const PAGE_FOLDER = 'src/commands/lab/page';
@@ -127,10 +128,6 @@ async function lazyModuleScript(entry: string, globalName: string): Promise<stri
   );
 }
 
-function codeScript(code: string): string {
-  return `globalThis.sentinelsimScript = ${JSON.stringify(code)};\n`;
-}
-
 /** A script that maps each protocol rule id to its text. */
 function rulesScript(): string {
   const { rules } = parseRuleCatalogue(readFileSync('docs/reference/protocol-rules.md', 'utf8'));
@@ -167,8 +164,8 @@ async function writeEditor(folder: string): Promise<void> {
 const escapeInlineScript = (code: string) =>
   code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--');
 
-/** Returns the folders of the packages that the lab contains. */
-export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
+/** The lab in `dist/lab` adds its notices to those of the package. */
+export async function buildLab(folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const plugins = [lazyModuleShims, nodeShims, unusedModules];
   const script = await bundle({ entryPoints: [`${PAGE_FOLDER}/main.tsx`], plugins });
@@ -203,9 +200,12 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
     `${folder}/containers.js`,
     await lazyModuleScript('src/commands/lab/containersBundle.ts', 'sentinelsimContainers'),
   );
-  const { liveShell, justBash } = await shellExpressions(labPackages);
-  writeFileSync(`${folder}/shell.js`, codeScript(`globalThis.sentinelsimShell = ${liveShell};`));
-  writeFileSync(`${folder}/just-bash.js`, codeScript(`globalThis.sentinelsimJustBash = ${justBash};`));
+  const expressions = await shellExpressions(labPackages);
+  for (const [file, shared] of Object.entries(SHARED_SCRIPTS))
+    writeFileSync(
+      `${folder}/${file}`,
+      codeScript(`globalThis.${shared.globalName} = ${expressions[shared.bundle]};`),
+    );
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({
     entryPoints: ['src/commands/lab/filesBundle.ts'],
@@ -223,5 +223,6 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
     `${folder}/index.html`,
     page.replace('/*notices*/', () => escapeInlineScript(noticesText(labPackages))),
   );
-  return labPackages;
+  if (resolve(folder) === resolve('dist/lab') && existsSync(NOTICES_FILE))
+    writeFileSync(NOTICES_FILE, noticesText(labPackages, readFileSync(NOTICES_FILE, 'utf8')));
 }

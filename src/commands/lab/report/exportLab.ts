@@ -1,12 +1,14 @@
 /** Implements `lab --export`: writes the lab as one HTML file that needs no server and no other file. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { writeFile } from '../../../util/files/writeFiles.ts';
 import { CONTAINER_SCRIPTS, EDITOR_SCRIPTS, inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
 import type { PageInput } from '../labInput.ts';
+import { ensureLabIsBuilt, readLabFile } from './labFiles.ts';
 
 function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLessons: boolean): string {
-  const read = (name: string) => readFileSync(new URL(name, labFolder), 'utf8');
+  ensureLabIsBuilt(labFolder);
+  const read = (name: string) => readLabFile(labFolder, name);
   const lessons = () => readdirSync(new URL('lessons', labFolder)).map((name) => `lessons/${name}`);
   const builtIn = withLessons
     ? ['start.js', 'example.js', 'lessons.js', ...CONTAINER_SCRIPTS, ...EDITOR_SCRIPTS, ...lessons().sort()]

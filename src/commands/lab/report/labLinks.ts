@@ -3,12 +3,12 @@
  * report.
  */
 
-import { readFileSync } from 'node:fs';
 import type { Markup } from '../../../util/html/markup.ts';
 import { inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
 import type { LabInput } from '../labInput.ts';
 import { encodeShareLink } from '../shareLink.ts';
 import { embedLab, runLink } from './embeddedLab.ts';
+import { readLabFile } from './labFiles.ts';
 
 interface LabLinks {
   /** Maps a run's scenario file to the URL that opens it in the lab. */
@@ -30,7 +30,7 @@ export async function hostedLabLinks(
 export function embeddedLabLinks(inputs: ReadonlyMap<string, LabInput>, labFolder: URL): LabLinks {
   if (inputs.size === 0) return { links: new Map(), lab: null };
   const files = ['index.html', ...scriptsNeededBy([...inputs.values()])].map(
-    (name) => [name, readFileSync(new URL(name, labFolder), 'utf8')] as const,
+    (name) => [name, readLabFile(labFolder, name)] as const,
   );
   const links = new Map([...inputs.keys()].map((file, index) => [file, runLink(index + 1)]));
   return {

@@ -1,11 +1,11 @@
 /** Serves the lab on the loopback interface until interrupted. */
 
-import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { type Output, printText } from '../../../cli/printing.ts';
 import { hasLocalHostHeader, listenOnLoopback } from '../../../util/loopback.ts';
 import { inputScriptsOf, type ScriptOverrides } from '../inputScripts.ts';
 import type { PageInput } from '../labInput.ts';
+import { ensureLabIsBuilt, readLabFile } from './labFiles.ts';
 
 const HOST = '127.0.0.1';
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
@@ -26,6 +26,7 @@ export async function serveLab(
   interrupted: AbortSignal,
 ): Promise<void> {
   if (interrupted.aborted) return;
+  ensureLabIsBuilt(labFolder);
   const scripts = inputScriptsOf(inputs);
   const server = createServer((request, response) => respond(request, response, labFolder, scripts));
   const boundPort = await (port === undefined
@@ -67,7 +68,7 @@ function respond(
   const path = (request.url ?? '/').replace(/^\/+|\?.*/g, '') || 'index.html';
   const [, extension] = ALLOWED_PATH.exec(path) ?? [];
   const body =
-    !isLocal || extension === undefined ? null : (scripts.get(path) ?? readLabFile(labFolder, path));
+    !isLocal || extension === undefined ? null : (scripts.get(path) ?? readIfPresent(labFolder, path));
   if (body === null) {
     response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found.\n');
     return;
@@ -77,9 +78,9 @@ function respond(
     .end(body);
 }
 
-function readLabFile(labFolder: URL, path: string): Buffer | null {
+function readIfPresent(labFolder: URL, path: string): string | null {
   try {
-    return readFileSync(new URL(path, labFolder));
+    return readLabFile(labFolder, path);
   } catch {
     return null;
   }
