@@ -74,6 +74,19 @@ function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): D
   };
 }
 
+/** An announced address and port on which another node listens is a mistake, and not NAT. */
+function withOwnAddress(each: DescribedNode, all: readonly DescribedNode[]): DescribedNode {
+  const { place, places } = each;
+  const bound = bindAddressOf(places.get('bind'));
+  const isTaken = all.some(
+    (other) =>
+      other !== each &&
+      other.place.port === place.port &&
+      bindAddressOf(other.places.get('bind')) === place.address,
+  );
+  return bound !== null && isTaken ? { ...each, place: { ...place, address: bound } } : each;
+}
+
 /** Fills in a Sentinel's unknown address from the `known-sentinel` line that a peer has for its id. */
 function withAddressFromPeers(each: DescribedNode, all: readonly DescribedNode[]): DescribedNode {
   const { node, place } = each;
@@ -132,7 +145,7 @@ export function draftFromNodes(
   hosts: Hosts,
   problems: Problems,
 ): DeploymentDraft {
-  const described = unplaced.map(describeNode);
+  const described = unplaced.map(describeNode).map((node, _, all) => withOwnAddress(node, all));
   warnOfAssumedNat(described, hosts, problems);
   const nodes = described.map((node) => withAddressFromPeers(node, described));
   const { machines, aliases } = placeNodes(

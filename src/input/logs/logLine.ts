@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { LogRole } from '../../domain/runResult/importedLogs.ts';
 import type { Instant } from '../../util/text/calendar.ts';
 import type { Entry } from './formats/entry.ts';
-import { type Prefix, readPrefix } from './formats/prefix.ts';
+import { bracketedNameIn, type Prefix, readPrefix } from './formats/prefix.ts';
 import { entriesOfJson, entryOfFields, parseJsonOrNull, parseLogfmt } from './formats/records.ts';
 import { findStamp, type Stamp } from './formats/stamp.ts';
 import { entryOfBareRow, entryOfRow, type TableHeader } from './formats/tables.ts';
@@ -135,7 +135,7 @@ function stampedLines({ text, origin, time }: Entry, first: Stamp): LogLine[] {
     before = next === null ? '' : (JOINED_PREFIX.exec(message)?.[0] ?? '');
     const outer = prefix.time ?? time;
     lines.push({
-      origin: prefix.origin || origin,
+      origin: prefix.origin || origin || bracketedNameIn(prefix.rest),
       originMs: outer?.zoneMin == null ? null : outer.localMs - outer.zoneMin * 60_000,
       tag: prefix.tag,
       isStamped: true,

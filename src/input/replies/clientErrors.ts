@@ -57,7 +57,10 @@ const OWN_FORMS: readonly Form[] = [
     'no-master',
     /No master found for (?:[^\w%{]{0,2}(?!None\b)(?<name>[\w.-]+))?|MasterNotFoundError(?!.*No master found)/,
   ],
-  ['no-replica', /No slave found for|SlaveNotFoundError/],
+  [
+    'no-replica',
+    /No slave found for (?:[^\w%{]{0,2}(?!None\b)(?<name>[\w.-]+))?|SlaveNotFoundError(?!.*No slave found)/,
+  ],
   // Redisson
   [
     'no-peers',

@@ -50,7 +50,7 @@ function meaningOf(
   const isFromSentinel = lookup !== undefined || address?.endsWith(':26379') === true;
 
   const symptom = (id: SymptomId, facts: readonly FactKind[] = []) => ({
-    symptom: { id, observer: APPLICATION, address, name: lookup?.name, facts },
+    symptom: { id, observer: APPLICATION, address, name: (lookup ?? error).name, facts },
   });
   const uses: FactKind[] = mode === undefined ? [] : [`client-uses-${mode}`];
   if (/^(?:NOAUTH|WRONGPASS)/.test(reply))

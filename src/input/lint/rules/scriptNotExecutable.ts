@@ -21,7 +21,12 @@ function findNonExecutableScript({ instance: { service }, image, server }: NodeO
   const first = (entrypoint?.words ?? image.entrypoint)[0];
   const second = (command?.words ?? (entrypoint === null ? image.command : []))[0];
   const program = first === undefined || posix.basename(first) === 'docker-entrypoint.sh' ? second : first;
-  if (program === undefined) return null;
+  // The official entrypoints put the server before a config file.
+  if (
+    program === undefined ||
+    (program !== first && entrypoint?.words.length !== 0 && program.endsWith('.conf'))
+  )
+    return null;
   const path = program.includes('/')
     ? posix.resolve(image.workingFolder, program)
     : posix.join('/usr/local/bin', program);

@@ -72,3 +72,11 @@ export function readPrefix(line: string): Prefix {
   }
   return prefix;
 }
+
+const LEVEL_OR_STREAM = /^(?:debug|info|notice|warn(?:ing)?|err(?:or)?|std(?:out|err))$/i;
+
+/** The name in a prefix of an unknown form, such as `… +0200 CEST [redis-0] `. Empty if it has none. */
+export function bracketedNameIn(prefix: string): string {
+  const names = prefix.match(/(?<=\[)[a-z][\w.-]*(?=\])/gi) ?? [];
+  return toOrigin(names.filter((name) => !LEVEL_OR_STREAM.test(name)).join('-'));
+}

@@ -305,3 +305,12 @@ test.each([
   const { out } = await runCli(['check', folder, '--json', '--change', `server=redis:${version}`]);
   expect(out.includes('loopback address first in bind')).toBe(isReported);
 });
+
+test('a client that finds no replica under another name than the monitored one has the wrong name', () => {
+  const files = {
+    'app.log': "redis.sentinel.SlaveNotFoundError: No slave found for 'shop'",
+    'info.txt':
+      '# Sentinel\nsentinel_masters:1\nmaster0:name=m,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3\n',
+  };
+  expect(causesOf(files)).toEqual(['client-master-name']);
+});

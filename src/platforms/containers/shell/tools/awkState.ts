@@ -30,11 +30,6 @@ function splitAt(text: string, separator: string | RegExp): string[] {
   return text === '' ? [] : [...parts, text.slice(end)];
 }
 
-const fieldsOf = (text: string, separator: string | RegExp): Value[] =>
-  (separator === ' ' ? (text.match(/[^ \t\n]+/g) ?? []) : splitAt(text, separator)).map((input) => ({
-    input,
-  }));
-
 export class AwkState {
   readonly variables = new Map<string, Value>(
     Object.entries({ FS: ' ', OFS: ' ', RS: '\n', ORS: '\n', NR: 0, NF: 0 }),
@@ -61,21 +56,18 @@ export class AwkState {
   variable(variable: string): Expression {
     const set = (value: Value) =>
       variable === 'NF' ? this.#resize(numberOf(value)) : this.variables.set(variable, value);
-    const get = () => {
-      if (variable === 'NF') this.#checkBlanks(this.#fields[0]);
-      return this.variables.get(variable);
-    };
+    const get = () => this.variables.get(variable);
     return Object.assign(get, { variable, set });
   }
 
-  /** Some versions of BusyBox take a carriage return for a blank. */
-  #checkBlanks(text: Value): void {
-    if (this.isBusybox && this.text('FS') === ' ' && textOf(text).includes('\r'))
-      refuse("a carriage return in a field of BusyBox's awk");
+  /** BusyBox 1.35 takes a carriage return for a blank, and mawk does not. */
+  #fieldsOf(text: string, separator: string | RegExp): Value[] {
+    const word = this.isBusybox ? /[^ \t\n\r]+/g : /[^ \t\n]+/g;
+    const fields = separator === ' ' ? (text.match(word) ?? []) : splitAt(text, separator);
+    return fields.map((input) => ({ input }));
   }
 
   #resize(count: number): void {
-    this.#checkBlanks(this.#fields[0]);
     checkLength(count);
     const fields = Array.from({ length: count }, (_, index) => this.#fields[index + 1]);
     this.#fields = [{ input: fields.map(textOf).join(this.text('OFS')) }, ...fields];
@@ -87,14 +79,14 @@ export class AwkState {
       index < 0 ? refuse('a negative field in awk') : Math.trunc(index);
     const set = (value: Value) => {
       const index = indexOf();
-      if (index === 0) this.#fields = [value, ...fieldsOf(textOf(value), this.text('FS'))];
+      if (index === 0) this.#fields = [value, ...this.#fieldsOf(textOf(value), this.text('FS'))];
       else this.#fields[index] = value;
       if (index === 0) this.variables.set('NF', this.#fields.length - 1);
       else this.#resize(this.#fields.length - 1);
     };
     const get = () => {
       const index = indexOf();
-      if (index > 0) this.#checkBlanks(this.#fields[index]);
+
       return this.#fields[index] ?? (this.isBusybox ? undefined : '');
     };
     return Object.assign(get, { set });
@@ -148,7 +140,7 @@ export class AwkState {
           .get('RSTART');
       },
       split: (text, array, separator = this.variable('FS')) => {
-        const parts = fieldsOf(
+        const parts = this.#fieldsOf(
           textOf(text()),
           separator.pattern ? patternOf(separator) : textOf(separator()),
         );
