@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: discovery
-about: s3 discovers the other nodes, and later misses a failover
+about: s1 discovers the other nodes, and later misses a failover
 topology:
   redis:
     r1: []
@@ -16,8 +16,8 @@ topology:
     s3: *sentinel
 duration: 50s
 timeline:
-  - { at: 0s, command: [s3, SENTINEL, RESET, mymaster] }
-  - { at: 10s, partition: [r1, s3], for: 12s }
+  - { at: 0s, command: [s1, SENTINEL, RESET, mymaster] }
+  - { at: 10s, partition: [r1, s1], for: 12s }
 expect:
   - { failover: true }
-  - { event: { name: +config-update-from, node: s3 } }
+  - { event: { name: +config-update-from, node: s1 } }

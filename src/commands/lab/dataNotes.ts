@@ -7,6 +7,7 @@ type ServersData = readonly (DataSnapshot & { readonly name: string })[];
 /** A shorter lead over the replicas is the ordinary delay of replication. */
 const MIN_LEAD_MS = 500;
 
+const isHeld = ({ status }: StreamPart) => status === 'held';
 const countOf = (parts: readonly StreamPart[]) => parts.reduce((sum, { count }) => sum + count, 0);
 const endOf = (parts: readonly StreamPart[]) => Math.max(...parts.map(({ to }) => to));
 
@@ -29,17 +30,18 @@ export function discardsOf({ initial, parts }: DataSnapshot): string[] {
 
 function unreplicatedNotes(servers: ServersData): string[] {
   return servers.flatMap((server) => {
-    const accepted = ({ parts }: DataSnapshot) =>
-      parts.filter(({ master, status }) => master === server.name && status === 'held');
-    const own = accepted(server);
-    const copies = servers.filter((each) => each !== server).map(accepted);
-    const copiedTo = endOf(copies.flat());
+    const isOffline = server.keys === null;
+    const accepted = ({ parts }: DataSnapshot) => parts.filter(({ master }) => master === server.name);
+    const own = accepted(server).filter(isHeld);
+    const copies = servers.filter((each) => each !== server).flatMap(accepted);
+    // The note on an offline server is about the past, so a discarded copy counts too.
+    const copiedTo = endOf(isOffline ? copies : copies.filter(isHeld));
     const later = own.filter(({ to }) => to > copiedTo);
     if (later.length === 0) return [];
     const from = Math.max(copiedTo, later[0]!.from);
     return endOf(later) - from < MIN_LEAD_MS
       ? []
-      : `Only ${server.name} ${server.keys === null ? 'had' : 'has'} the writes that it acknowledged from ${formatTimeRange(from, endOf(later))}.`;
+      : `Only ${server.name} ${isOffline ? 'had' : 'has'} the writes that it acknowledged from ${formatTimeRange(from, endOf(later))}.`;
   });
 }
 

@@ -216,9 +216,9 @@ export function sentinelViewModel(trace: Trace, name: string, master: string, t:
 const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], readonly [string, string]>>> =
   {
     wait_start: ['requests votes', 'candidate'],
-    select_slave: ['selects a replica', 'leader'],
-    send_slaveof_noone: ['promotes a replica', 'leader'],
-    wait_promotion: ['waits for the promotion', 'leader'],
+    select_slave: ['selects a replica', 'selects'],
+    send_slaveof_noone: ['promotes a replica', 'promotes'],
+    wait_promotion: ['waits for the promotion', 'promotes'],
   };
 
 function sentinelLabels(
@@ -231,7 +231,8 @@ function sentinelLabels(
   if (tilt) return labels('in TILT mode', 'TILT', 'bad');
   const stateLabels = FAILOVER_STATE_LABELS[state];
   if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
-  if (state !== 'none') return labels(`reports ${snapshot.reportedHost} as master`, 'leader');
+  if (state !== 'none')
+    return labels(`reports ${snapshot.reportedHost} as master`, `reports ${snapshot.reportedHost}`);
   if (sdown && vote !== null)
     return labels(`voted for ${vote.candidate}, epoch ${vote.epoch}`, `voted for ${vote.candidate}`);
   if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');
@@ -263,6 +264,8 @@ export function clientViewModel(trace: Trace, name: string, t: number): NodeView
   }
   if (failure === null) return labels('no write succeeds', 'writes fail', 'bad');
   if (failure === 'UNCONFIRMED') return labels('WAIT times out', 'WAIT times out', 'bad');
+  if (failure === 'REFUSED' || failure === 'UNREACHABLE') return labels('cannot connect', 'no link', 'bad');
+  if (failure === 'CLOSED') return labels('loses its connection', 'no link', 'bad');
   if (failure === 'NOMASTER') return labels('finds no master', 'no master', 'bad');
   return labels(failure === 'TIMEOUT' ? 'gets no reply' : `gets the error ${failure}`, failure, 'bad');
 }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { keyFigureLines } from '../../../src/cli/runScreen/keyFigures.ts';
+import { dataNotesOf } from '../../../src/commands/lab/dataNotes.ts';
 import { acceptedChoices, conditionsOf, withFigures } from '../../../src/commands/lab/lessonRun.ts';
 import { allHold, timeSteps } from '../../../src/commands/lab/lessonSteps.ts';
 import { compareOutcomes } from '../../../src/commands/lab/outcomeSummary.ts';
@@ -60,14 +61,20 @@ test.each([
   expect(trace.document.failovers[0].to).toBe(`r${3 + results.indexOf('✓ selected')}`);
 });
 
-test('step by step, s3 finds its peers, the replicas and the new master', () => {
+test('writes that replicas have discarded are not said to have been only on the failed master', () => {
+  const { data } = traceOf('Which replica').trace;
+  const servers = Object.entries(data).map(([name, track]) => ({ name, ...track.at(-1).snapshot }));
+  expect(dataNotesOf(servers)).toEqual([expect.stringContaining('r2, r3 and r4 discarded 20')]);
+});
+
+test('step by step, s1 finds its peers, the replicas and the new master', () => {
   const { trace, steps } = traceOf('share what they know');
-  const rows = steps.map(({ t }) => discoveryTableAt(trace, t + 0.02).rows[2].join(' | '));
+  const rows = steps.map(({ t }) => discoveryTableAt(trace, t + 0.02).rows[0].join(' | '));
   expect([...new Set(rows)]).toEqual([
-    's3 | r1 | none | none | 0',
-    's3 | r1 | none | s1, s2 | 0',
-    's3 | r1 | r2, r3 | s1, s2 | 0',
-    expect.stringMatching(/^s3 \| r2 .* 1$/),
+    's1 | r1 | none | none | 0',
+    's1 | r1 | none | s2, s3 | 0',
+    's1 | r1 | r2, r3 | s2, s3 | 0',
+    expect.stringMatching(/^s1 \| r2 .* 1$/),
   ]);
 });
 

@@ -159,7 +159,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   [/^writes to (\S+)$/, isWriting],
   [/^connected to (\S+)$/, isConnected],
   [
-    /^(?:no write succeeds|finds no master|gets no reply|WAIT times out)$/,
+    /^(?:no write succeeds|finds no master|gets no reply|cannot connect|loses its connection|WAIT times out)$/,
     (probe) => msSinceLastAck(probe) >= (recordOf(probe).writeUs ?? 0) / 1000,
   ],
   [

@@ -21,7 +21,7 @@ function firstReportWith(layout, isEnough = (report) => report.verdict !== null)
 
 function firstResultOf(layout, label) {
   const rowIn = ({ rows }) => rows.find((row) => row.label === label);
-  return rowIn(firstReportWith(layout, (report) => rowIn(report).isTried));
+  return rowIn(firstReportWith(layout, (report) => rowIn(report).worst !== null));
 }
 
 describe('the layouts of the Sentinel documentation', () => {
@@ -43,7 +43,7 @@ describe('the layouts of the Sentinel documentation', () => {
   test('on three hosts, min-replicas-to-write limits the writes that a partitioned master loses', () => {
     const lostWith = (minReplicasToWrite) =>
       firstResultOf(withSettings(PRESETS['Three hosts'], { minReplicasToWrite }), 'host-1 is partitioned')
-        .lostWrites;
+        .worst.lostWrites;
     // 10 writes a second, for min-replicas-max-lag in whole seconds and until the next check.
     const limit = 10 * (10 + 2);
     expect(lostWith(0)).toBeGreaterThan(limit);

@@ -19,12 +19,9 @@ import { domainLabel } from '../failureDomains.ts';
 /** One fault of one node, host or site, over all its durations and masters. */
 export interface FailureRow {
   readonly label: string;
-  /** False until its first run. */
-  readonly isTried: boolean;
   readonly violation: string | null;
-  /** The maximum over the runs, as is `lostWrites`. */
+  /** The maximum over the runs. */
   readonly downtimeMs: number;
-  readonly lostWrites: number;
   /** The first run that fails, or else the one with most lost writes, then downtime. Null before the first run. */
   readonly worst:
     | (SingleFaultResult & Pick<SingleFaultCase, 'master' | 'isAfterFailover'> & { readonly label: string })
@@ -70,8 +67,6 @@ function withResult(row: FailureRow, result: NonNullable<FailureRow['worst']>): 
     ...row,
     violation: row.violation ?? result.violation,
     downtimeMs: Math.max(row.downtimeMs, result.downtimeMs),
-    lostWrites: Math.max(row.lostWrites, result.lostWrites ?? 0),
-    isTried: true,
     worst: row.worst === null || isWorse(result, row.worst) ? result : row.worst,
   };
 }
@@ -103,8 +98,6 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
       label: labelOf(each),
       violation: null,
       downtimeMs: 0,
-      lostWrites: 0,
-      isTried: false,
       worst: null,
     }),
   );

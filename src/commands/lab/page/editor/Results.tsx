@@ -13,7 +13,7 @@ function headlineOf({ rows, verdict }: LayoutReport): string {
   const failed = rows.filter(hasFailed).length;
   if (failed > 0) return `${failed} of ${rows.length} failures not survived`;
   if (verdict !== null) return `Survives all ${rows.length} single failures`;
-  return rows.every(({ isTried }) => isTried)
+  return rows.every(({ worst }) => worst !== null)
     ? `Survives all ${rows.length} so far`
     : 'Simulating single failures …';
 }
@@ -122,7 +122,7 @@ type ResultsProps = Pick<PageServices, 'showRun'>;
 const showsPassed = signal(false);
 
 export function Results({ showRun }: ResultsProps): JSX.Element {
-  const rows = (report.value?.rows ?? []).filter(({ isTried }) => isTried);
+  const rows = (report.value?.rows ?? []).filter(({ worst }) => worst !== null);
   const passed = rows.filter((row) => !hasFailed(row));
   const longestMs = Math.max(0, ...passed.map(({ downtimeMs }) => downtimeMs));
   return (
