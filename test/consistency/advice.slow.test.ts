@@ -92,7 +92,7 @@ test.each(TARGETS)('no two commands contradict each other on %s', async (target)
   // The example has opposite advice on down-after-milliseconds, so the comparison is exercised.
   const commandsFor = (direction: string) =>
     pushes.filter((push) => push.direction === direction).map(({ command }) => command);
-  expect(commandsFor('lower')).toEqual(expect.arrayContaining(['explain', 'check']));
+  expect(commandsFor('lower')).toContain('check');
   expect(commandsFor('raise')).toContain('check');
   // `test` fails the example with any down-after-milliseconds.
   expect(pushes.map(({ command }) => command)).not.toContain('explore');

@@ -109,7 +109,7 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
     expect(result.out + result.err + textIn(out)).not.toMatch(/snt(?:\/|%2F)|srv-Pw|no reply/);
     const [, downtime] = /^✗ downtime within 1s of app$.*?failed writes in (\S+ s)/ms.exec(result.out);
     const [, replay] = /sentinelsim (run .*counterexample-downtime.*)/.exec(result.out);
-    expect((await runBuiltCli(replay.split(' '))).out).toContain(`${downtime} (app)`);
+    expect((await runBuiltCli(replay.split(' '))).out).toContain(`stopped for ${downtime}`);
   });
 
   test('a missing login and a server in the URL write nothing', async () => {
