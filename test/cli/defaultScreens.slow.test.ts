@@ -89,7 +89,7 @@ test('check shows each error with its fix, and first the one that blocks every f
 });
 
 test.each([
-  [['down-after-milliseconds=40000'], /^PASS .* detection, with down-after-milliseconds 40000 \(4\d\.\d s\)/],
+  [['down-after-milliseconds=40000'], /^PASS .* for 4\d\.\d s of it, .*down-after-milliseconds 40000/],
   [
     ['wait=2'],
     /Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. Fix Add 1 replica/,

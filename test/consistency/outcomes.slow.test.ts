@@ -112,7 +112,7 @@ test('the removal of a safety setting comes with alternatives, its measured cost
   expect(advice.repairs).toMatchObject([
     {
       fix: 'Remove min-replicas-to-write from every server',
-      cause: 'the client staying on the replaced master',
+      cause: 'the client stays on the old master',
     },
   ]);
   const { before, after } = advice.costs.find(({ figure }) => figure === 'lostWrites');

@@ -35,7 +35,7 @@ test('a master that returns empty is reported to lose the dataset', async () => 
 test('examples/kubernetes loses no write to a killed pod, a container crash or a deletion', async () => {
   const { status, out } = await runCli(['run', 'examples/kubernetes']);
   expect(status).toBe(0);
-  expect(out).toMatch(/Lost writes +0 of/);
+  expect(out).toMatch(/none was lost/);
   expect(out).not.toContain('Split brain');
   expect(out).toMatch(/Container crash +no failover, .* no lost writes/);
   expect(out).toMatch(/Pod deletion +failover .* no lost writes/);

@@ -8,6 +8,7 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
 import { runCli } from '../support/cli.ts';
+import { diagnosisOf } from '../support/diagnosis.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { judgeSurvive, searchTest } from '../support/judging.ts';
@@ -58,10 +59,14 @@ export async function adviceOf(path: string) {
       text: squeezed(text),
     };
   };
+  // Another Cause gives the line of a timer or limit, for which `check` may have no finding.
+  const { isDefect } = diagnosisOf([path]).advice();
   return {
     test: await read(CAUSE_AND_FIX, 'test', path),
-    run: await read(CAUSE_AND_FIX, 'run', path),
-    explain: await read(CAUSE_AND_FIX, 'explain', path),
+    ...(isDefect && {
+      run: await read(CAUSE_AND_FIX, 'run', path),
+      explain: await read(CAUSE_AND_FIX, 'explain', path),
+    }),
     findings: findingsOf(path)
       .filter(({ severity }) => severity !== 'note')
       .map((each) => ({

@@ -60,7 +60,7 @@ export function observe(run: Replay, missed: readonly FigureName[]): RunAdvice {
     ({ figure, needsFix }) =>
       LOSS_FIGURES.includes(figure) ||
       figure === 'unsyncedReplicas' ||
-      (figure === 'fullResyncs' && needsFix),
+      (figure === 'fullResyncs' && needsFix && !text.includes('full resync')),
   );
   const also = next && harmReasonOf(next.figure, run);
   return {
@@ -101,13 +101,20 @@ function withFixes(advice: RunAdvice, search: FixSearch): RunAdvice {
 /** A defect for which `check` has no rule comes before the mechanism too. */
 function withReplayedCause(advice: RunAdvice, search: FixSearch, run: Replay, reload: Reload): RunAdvice {
   const { figure } = advice.harm!;
-  const version = replayedCause(search, versionSuspectsOf(run.prepared), figure);
+
   // A replayed fix is better advice than a general one on the client's library.
   const best = bestFixOf(advice, 'lasting');
   const suspects = best?.client === undefined ? suspectsOf(run, reload, best === undefined) : [];
   const suspect = replayedCause(search, suspects, figure, advice.cause?.text);
-  const text = joinSentences([(suspect ?? advice.cause)?.text, version?.text]);
-  return text === '' ? advice : { ...advice, cause: { text, fix: suspect?.fix } };
+  return suspect === undefined ? advice : { ...advice, cause: suspect };
+}
+
+/** Says so if the harm goes away on another version than the assumed one. */
+function withVersion(advice: RunAdvice, search: FixSearch, run: Replay): RunAdvice {
+  const { harm, cause } = advice;
+  const version = replayedCause(search, versionSuspectsOf(run.prepared), harm!.figure);
+  if (version === undefined) return advice;
+  return { ...advice, cause: { ...cause, text: joinSentences([cause?.text, version.text]) } };
 }
 
 /** Without a confirmed fix, there may be a remedy that no replay can try. */
@@ -147,13 +154,13 @@ export function adviseOnRun(
 
   const search = new FixSearch(run, reload);
   const fixed = withFixes(observed, search);
-  if (observed.isDefect) return fixed;
+  if (observed.isDefect) return withVersion(fixed, search, run);
   const loopFix = LOSS_FIGURES.includes(observed.harm.figure) ? undefined : resyncLoopFixOf(run);
   if (fixed.cause && loopFix)
-    return { ...fixed, cause: { text: `${fixed.cause.text}. This repeats in a loop`, fix: loopFix } };
+    return { ...fixed, cause: { text: `${fixed.cause.text}. This is a resync loop`, fix: loopFix } };
   if (LESSER_HARMS.includes(observed.harm.figure)) return fixed;
   const explained = isSerious(observed.harm.figure, run)
-    ? withReplayedCause(fixed, search, run, reload)
+    ? withVersion(withReplayedCause(fixed, search, run, reload), search, run)
     : fixed;
   return withRemedy(explained, run, search.triedCount);
 }

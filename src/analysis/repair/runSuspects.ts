@@ -60,7 +60,7 @@ function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] |
       'the command that changes a password or a user',
       'Undo it, or change the login everywhere: requirepass and masterauth on each server, auth-pass on each Sentinel, and in the clients',
     ];
-  return command === '' ? undefined : [command, ''];
+  return command === '' ? undefined : [command, 'Undo that command'];
 }
 
 /** Ideal logins cure a client's wrong password too, and would blame the files for it. */

@@ -214,7 +214,8 @@ export function runVerdictSection(
   const sentences = [
     ...(verdict === null ? [] : expectationsText(document)),
     ...(podFailure === null ? [] : [capitalize(podFailure)]),
-    ...resultTexts(document, context, outcome),
+    // The verbose report of a failover test has the figures in its next paragraph.
+    ...(isVerbose && tests.length > 0 ? [outcome.text] : resultTexts(document, context, outcome)),
   ];
   const notes = [
     ...separateRunTexts(checks, context),

@@ -147,6 +147,7 @@ function footerOf(
     ],
     dependence: runDependenceOf(scenario.deployment, podRuns),
     next: [
+      ...(request.verbose || isExplainable ? [] : ['--verbose']),
       ...(isExplainable ? [command('explain', ...requireArgs(request), ...seed)] : []),
       ...(isDeployment ? [command('check')] : isExplainable ? [command('lab', ...seed)] : []),
     ],

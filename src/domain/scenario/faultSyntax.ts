@@ -132,7 +132,8 @@ export function completeEntry(
         config.masters.some((each) => each.name === verb.words[2]) &&
         !isStoppedAt(entry.atUs, name, timeline, names.deployment),
     );
-    return [{ ...entry, verb: { ...verb, target: running ? [running.name] : verb.target } }];
+    if (running === undefined || verb.target.includes(running.name)) return [entry];
+    return [{ ...entry, verb: { ...verb, target: [running.name] } }];
   }
   if (verb.do !== 'heal' || verb.groups !== null || !timeline.some((each) => partitions.has(each.verb)))
     return [entry];

@@ -66,7 +66,10 @@ test('the size that check gives for a resync loop ends it', async () => {
   ];
   const [, size] = /resync-loop.*limit replica (\d+mb)/s.exec((await runCli(['check', ...target])).out)!;
   const explained = async (...args: string[]) =>
-    (await runCli(['explain', ...target, '--fault', 'crash redis-2 for 1s', ...args])).out;
+    (await runCli(['explain', ...target, '--fault', 'crash redis-2 for 1s', ...args])).out.replace(
+      /\s+/g,
+      ' ',
+    );
   expect(await explained()).toMatch(new RegExp(`resync loop.*${size}`, 's'));
   expect(await explained('--change', `client-output-buffer-limit=${size}`)).not.toContain('resync loop');
   expect(await explained('--change', 'bandwidth=15mb/s')).toContain(

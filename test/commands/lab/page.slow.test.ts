@@ -203,7 +203,7 @@ timeline:
     const downloaded = await download(page, 'Download run result');
     const file = join(temporaryFolder(), 'changed.yaml');
     writeFileSync(file, text);
-    expect(text).toMatch(/\{ at: 5\.?\d+m?s, kill: s1 \}|kill: \[? ?s1/);
+    expect(text).toMatch(/\{ at: 5\.?\d+m?s, crash: s1 \}|crash: \[? ?s1/);
     const { events, failovers } = simulate(prepare(file), 1).document;
     expect(JSON.parse(downloaded)).toMatchObject({ events, failovers });
   });
@@ -215,7 +215,7 @@ timeline:
     await page.waitForSelector('#undo');
     await pickMenuItem(page, '#keep', 'View scenario');
     await page.waitForSelector('.pop pre');
-    expect(await textOf(page, '.pop pre')).toMatch(/kill: r3 \}\n.*start: r3 \}/);
+    expect(await textOf(page, '.pop pre')).toMatch(/crash: r3 \}\n.*start: r3 \}/);
   });
 
   test('a share link restores the run, its changes and the playback position', async () => {

@@ -188,10 +188,10 @@ describe('an incomplete or ambiguous configuration folder', () => {
 });
 
 test("a node that announces another node's address runs where it binds", () => {
-  const { wiring } = load({
+  const { addresses } = load({
     ...BASE_FILES,
     'redis-2.conf': `${REPLICA}bind 10.0.0.2\n`,
     'redis-3.conf': `${REPLICA}bind 10.0.0.3\nreplica-announce-ip 10.0.0.2\n`,
   });
-  expect(wiring.addresses.get('redis-3')).toBe('10.0.0.3');
+  expect(addresses.get('redis-3')).toBe('10.0.0.3');
 });

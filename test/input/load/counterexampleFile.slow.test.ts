@@ -65,7 +65,7 @@ describe('a counterexample for a deployment', () => {
         '  - { name: app, discover: sentinel, write: 100ms }',
         'duration: 60s',
         'timeline:',
-        '  - { at: 1500ms, isolate: redis-master, for: 20s }',
+        '  - { at: 1500ms, partition: redis-master, for: 20s }',
         '',
       ].join('\n'),
     );

@@ -28,7 +28,7 @@ test('nor does it meet a percentile, and summaries mark it', async () => {
     text: expect.stringContaining('p50 is over 8.'),
   });
   expect((await call('run', endless, '--runs', '2')).text).toMatch(
-    /had not resumed at the end of 2 runs.*downtime is over 8/,
+    /had not resumed at the end of 2 runs.*Write downtime over 8/,
   );
 });
 

@@ -123,8 +123,9 @@ export function rankTrials(trials: readonly Trial[], harm: FigureName): Trial[] 
     each.fix.isImmediate,
     !isSameHarm(each.aim, harm),
     weakensSafety(each),
+    // Only settings are tried on variants, so a moved action would win by having no limit.
+    each.fix.group === 'delay' && each.aim !== 'downtimeMs',
     each.limit,
     isNeedlessWait(each),
-    each.fix.entry,
   ]);
 }

@@ -20,15 +20,15 @@ function headline(setting: ClusterSetting): string {
   return text.split('\n\n  Write downtime')[0]!.replaceAll(/\n+ +/g, ' ');
 }
 
-it('1 master, 2 replicas, 3 sentinels: names the failover time and the downtime', () => {
+it('1 master, 2 replicas, 3 sentinels: names the promoted replica and the failover time', () => {
   expect(headline({})).toMatch(
-    /^PASS {2}Failover in 6\.\d s: writes stopped for 6\.\d s, and none was lost\.\s+Only 1 fault was tried/,
+    /^PASS {2}Failover in 6\.\d s: r1 crashed and r[23] was promoted\.\s+Only 1 fault was tried/,
   );
 });
 
 it('1 sentinel with quorum 2: reports that no failover happens, with the reason, location and fix', () => {
   expect(headline({ sentinels: 1 })).toMatch(
-    /^FAIL {2}No failover is possible when r1 crashes: the quorum is 2, but only one Sentinel monitors mymaster\. Writes stopped .* Fix \(explained\.yaml:\d+\): Run three Sentinels on three separate hosts, with quorum 2\.$/,
+    /^FAIL {2}No failover is possible when r1 crashes: the quorum is 2, but only one Sentinel monitors mymaster\. Fix \(explained\.yaml:\d+\): Run three Sentinels on three separate hosts, with quorum 2\.$/,
   );
 });
 
