@@ -13,6 +13,7 @@ export type { FaultConstraints } from '../src/experiment/arbitraries/faultTimeli
 export type { PhaseConstraints } from '../src/experiment/arbitraries/phases.ts';
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
 export type { TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
+export { coverBoth, endSetUp, recordEvents } from '../src/library/clusterRun.ts';
 export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
 export type { Arbitrary, FastCheckArbitrary, FastCheckProperty } from '../src/library/fastCheckTypes.ts';
 export {

@@ -7,6 +7,7 @@ import type { RunConstraints } from '../../src/experiment/arbitraries/clusters.t
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printableRun.ts';
 import { type ClusterTarget, loadTarget } from '../../src/input/load/clusterTarget.ts';
 import type { ClusterRun } from '../../src/library/clusterRun.ts';
+import { endSetUp } from '../../src/library/clusterRun.ts';
 import {
   type ClusterDefinition,
   type DefinedCluster,
@@ -86,7 +87,7 @@ function startCase(cluster: DefinedCluster, drawn: DrawnCase): StartedCase {
   const run = cluster.start({ seed: drawn.seed });
   if (drawn.afterFailover) {
     failOver(run, group, eventually);
-    run.endSetUp();
+    endSetUp(run);
   }
   const master = run.currentMaster() ?? group.master;
   const replicas = group.servers.filter((name) => name !== master);

@@ -163,24 +163,17 @@ export class ClusterRun extends RunView {
     return () => void this.#subscriptions.delete(subscription);
   }
 
-  /** A list that grows with each such event from now on. */
-  record<Name extends EventName>(event: Name | readonly Name[]): readonly ClusterEvent<Name>[] {
-    const events: ClusterEvent<Name>[] = [];
-    this.on(event, (each) => events.push(each));
-    return events;
-  }
-
   /** Marks where the subject of a test begins. `summary`, `waitFor` and `mustReach` count from here. */
-  endSetUp(): void {
-    this.#setUp = setUpOf(this.#simulation);
-    this.#unexamined.length = 0;
+  static endSetUp(run: ClusterRun): void {
+    run.#setUp = setUpOf(run.#simulation);
+    run.#unexamined.length = 0;
   }
 
   /** Makes `assertProperty` inconclusive unless `condition` is true in one run and false in another. Returns it. */
-  coverBoth(label: string, condition: boolean): boolean {
-    aString(label, 'run.coverBoth: the label');
-    aBoolean(condition, 'run.coverBoth: the condition');
-    this.#covered.push([label, condition]);
+  static coverBoth(run: ClusterRun, label: string, condition: boolean): boolean {
+    aString(label, 'coverBoth: the label');
+    aBoolean(condition, 'coverBoth: the condition');
+    run.#covered.push([label, condition]);
     return condition;
   }
 
@@ -306,4 +299,17 @@ export class ClusterRun extends RunView {
       this.#isInHandler = false;
     }
   }
+}
+
+// These are functions, because a released type gains no required member.
+export const { endSetUp, coverBoth } = ClusterRun;
+
+/** A list that grows with each such event from now on. */
+export function recordEvents<Name extends EventName>(
+  run: ClusterRun,
+  event: Name | readonly Name[],
+): readonly ClusterEvent<Name>[] {
+  const events: ClusterEvent<Name>[] = [];
+  run.on(event, (each) => events.push(each));
+  return events;
 }

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { defineCluster } from '../../src/index.ts';
+import { endSetUp } from '../../src/library/clusterRun.ts';
 
 test('the summary counts from the end of the set-up', () => {
   const run = defineCluster({ downAfter: '1s' }).start();
   run.inject({ partition: '@master', for: '6s' });
   run.advance('40s');
   expect(run.summary().reached).toEqual(expect.arrayContaining(['failover', 'two-masters', 'lost-writes']));
-  run.endSetUp();
+  endSetUp(run);
   run.advance('1s');
   expect(run.summary()).toEqual({
     failovers: 0,
@@ -25,7 +26,7 @@ test('a write of the set-up counts if it is lost later', () => {
   const run = defineCluster({ downAfter: '1s' }).start();
   run.inject({ partition: '@master', from: '@replicas' });
   run.advance('2s');
-  run.endSetUp();
+  endSetUp(run);
   run.inject({ crash: '@master' });
   run.waitFor('+switch-master');
   expect(run.summary().lostWrites).toBeGreaterThan(30);
@@ -35,7 +36,7 @@ test('a set-up can end within a failover', () => {
   const run = defineCluster({ downAfter: '1s' }).start();
   run.inject({ crash: '@master' });
   run.waitFor('+elected-leader');
-  run.endSetUp();
+  endSetUp(run);
   run.advance('5s');
   expect(run.summary()).toMatchObject({ elections: 0, failovers: 1 });
 });
@@ -55,7 +56,7 @@ test('the writes that a replaced master acknowledged in the set-up do not count'
   const run = defineCluster({ downAfter: '1s', minReplicasToWrite: 0 }).start();
   run.inject({ partition: 'redis-1' });
   run.advance('10s');
-  run.endSetUp();
+  endSetUp(run);
   expect(run.summary()).toMatchObject({ lostWrites: NaN, writesResumed: true });
   run.advance('1s');
   run.inject({ crash: 'redis-1' });

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { around, assertProperty, drawnClusters } from 'sentinelsim/properties';
+import { around, assertProperty, coverBoth, drawnClusters, recordEvents } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
 
 // To test your own deployment, pass its path.
@@ -18,15 +18,15 @@ test('a leader ⇔ running Sentinels ≥ max(quorum, ⌊Sentinels / 2⌋ + 1)', 
   const property = fc.property(cases, (drawn) => {
     const { votesNeeded, quorum, downAfterMs } = drawn;
     const { run, master, sentinels, eventually } = clusters.start(drawn);
-    const [votes, leaders] = [run.record('+vote-for-leader'), run.record('+elected-leader')];
+    const [votes, leaders] = [recordEvents(run, '+vote-for-leader'), recordEvents(run, '+elected-leader')];
     run.inject({ crash: [master, ...sentinels.slice(drawn.running)] });
     run.advance('1ms');
     // A Sentinel in the master's pod has crashed with it.
     const running = sentinels.filter((name) => run.sentinel(name).status === 'running').length;
-    run.coverBoth('running ≥ votes needed', running >= votesNeeded);
+    coverBoth(run, 'running ≥ votes needed', running >= votesNeeded);
     if (!own) {
-      run.coverBoth('only the majority is missed', running >= quorum && running < votesNeeded);
-      run.coverBoth('only the quorum is missed', running > sentinels.length / 2 && running < quorum);
+      coverBoth(run, 'only the majority is missed', running >= quorum && running < votesNeeded);
+      coverBoth(run, 'only the quorum is missed', running > sentinels.length / 2 && running < quorum);
     }
     if (running >= votesNeeded) run.waitFor('+elected-leader', eventually);
     else if (running >= quorum) run.waitFor(['+elected-leader', '-failover-abort-not-elected']);

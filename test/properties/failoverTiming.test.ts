@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { assertProperty, between, drawnClusters } from 'sentinelsim/properties';
+import { assertProperty, between, coverBoth, drawnClusters } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
 
 // To test your own deployment, pass its path.
@@ -46,7 +46,7 @@ test(
     const property = fc.property(cases, (drawn) => {
       const [electionMs, retryMs] = [Math.min(drawn.failoverTimeoutMs, 10_000), 2 * drawn.failoverTimeoutMs];
       const { run, master, sentinels } = clusters.start(drawn);
-      if (!own) run.coverBoth('failover-timeout < 10 s', drawn.failoverTimeoutMs < 10_000);
+      if (!own) coverBoth(run, 'failover-timeout < 10 s', drawn.failoverTimeoutMs < 10_000);
       run.inject({ crash: [master, ...sentinels.slice(drawn.quorum)] });
       const first = run.waitFor('+try-failover');
       const aborted = run.waitFor('-failover-abort-not-elected', { node: first.node });
@@ -95,7 +95,7 @@ test(
       ];
       const maxMs = terms.reduce((sum, term) => sum + term.maxMs, 0);
       const { run, master } = clusters.start(drawn);
-      if (!own) run.coverBoth('writes need a replica', minReplicas > 0);
+      if (!own) coverBoth(run, 'writes need a replica', minReplicas > 0);
       run.inject({ crash: master });
       run.advance(maxMs);
       const summary = run.summary();

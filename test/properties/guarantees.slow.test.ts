@@ -2,7 +2,15 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { around, assertProperty, between, drawnClusters } from '../../properties/index.ts';
+import {
+  around,
+  assertProperty,
+  between,
+  coverBoth,
+  drawnClusters,
+  endSetUp,
+  recordEvents,
+} from '../../properties/index.ts';
 import { defineCluster } from '../../src/index.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
@@ -14,13 +22,16 @@ function skip(condition, reason = condition) {
 
 /** The files have no type annotations, so they are also JavaScript. */
 function testsOf(file, clusters, options) {
-  const source = readFileSync(`test/properties/${file}.test.ts`, 'utf8').replace(/^import .*/gm, '');
+  const source = readFileSync(`test/properties/${file}.test.ts`, 'utf8').replace(/^import [^;]*;/gm, '');
   const tests = [];
   const scope = {
     fc,
     expect,
     around,
     between,
+    coverBoth,
+    endSetUp,
+    recordEvents,
     drawnClusters: () => clusters,
     test: (title, ...rest) => tests.push({ title, body: rest.at(-1) }),
     assertProperty(property, ...rest) {

@@ -1,5 +1,12 @@
 import * as fc from 'fast-check';
-import { around, assertProperty, between, drawnClusters } from 'sentinelsim/properties';
+import {
+  around,
+  assertProperty,
+  between,
+  coverBoth,
+  drawnClusters,
+  recordEvents,
+} from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
 
 // To test your own deployment, pass its path.
@@ -40,8 +47,8 @@ test(
         run.advance('1s');
         return run.server(master).keys > keys;
       };
-      if (minReplicas > 0) run.coverBoth('good replicas ≥ min-replicas-to-write', good >= minReplicas);
-      const refusals = run.record('writes-refused');
+      if (minReplicas > 0) coverBoth(run, 'good replicas ≥ min-replicas-to-write', good >= minReplicas);
+      const refusals = recordEvents(run, 'writes-refused');
       run.inject({ pause: replicas.slice(good) });
       run.advance(latestMs);
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { assertProperty, between, drawnClusters } from 'sentinelsim/properties';
+import { assertProperty, between, drawnClusters, recordEvents } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
 
 const clusters = drawnClusters();
@@ -36,7 +36,7 @@ function checkPartition(drawn) {
   const expected = expectedOf(drawn);
   const { run, master, replicas, eventually } = clusters.start(drawn);
   const [odowns, leaders, promotions] = ['+odown', '+elected-leader', '+promoted-slave'].map((name) =>
-    run.record(name),
+    recordEvents(run, name),
   );
   run.inject({
     partition: [master, ...replicas.slice(drawn.farReplicas), ...run.sentinels.slice(drawn.farSentinels)],

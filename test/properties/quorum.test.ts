@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { around, assertProperty, drawnClusters } from 'sentinelsim/properties';
+import { around, assertProperty, coverBoth, drawnClusters, recordEvents } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
 
 // To test your own deployment, pass its path.
@@ -21,14 +21,14 @@ test('ODOWN ⇔ Sentinels cut off from the master ≥ quorum', TEST_TIMEOUT, ({ 
     const { quorum, downAfterMs } = drawn;
     const { run, master, remoteSentinels, startMs } = clusters.start(drawn);
     const cutOff = Math.min(drawn.cutOff, remoteSentinels.length);
-    const odowns = run.record('+odown');
+    const odowns = recordEvents(run, '+odown');
     // A Sentinel waits for its next PING, for down-after, and for its next question to the peers.
     const latestMs = downAfterMs + 2 * PERIOD_MS + 4 * TICK_MS;
     for (const sentinel of remoteSentinels.slice(0, cutOff))
       run.inject({ partition: master, from: sentinel });
     run.advance(latestMs + PERIOD_MS);
 
-    expect(odowns.length > 0).toBe(run.coverBoth('cut off ≥ quorum', cutOff >= quorum));
+    expect(odowns.length > 0).toBe(coverBoth(run, 'cut off ≥ quorum', cutOff >= quorum));
     if (cutOff < quorum) return;
     expect(odowns[0].reports).within(quorum, cutOff);
     expect(odowns[0].atMs - startMs).within(downAfterMs - TICK_MS, latestMs);

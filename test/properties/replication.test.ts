@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { assertProperty, between, drawnClusters } from 'sentinelsim/properties';
+import { assertProperty, between, coverBoth, drawnClusters, recordEvents } from 'sentinelsim/properties';
 import { expect, test } from 'vitest';
 
 // To test your own deployment, pass its path.
@@ -22,10 +22,10 @@ test(
     const property = fc.property(cases, (drawn) => {
       const { run, master, replicas, eventually } = clusters.start(drawn);
       const behind = replicas.filter((_, index) => index !== drawn.ahead);
-      if (behind.length > 0) run.coverBoth('the first replica is ahead', drawn.ahead === 0);
+      if (behind.length > 0) coverBoth(run, 'the first replica is ahead', drawn.ahead === 0);
       if (!own && behind.length > 0)
-        run.coverBoth('parallel-syncs < other replicas', drawn.parallelSyncs < behind.length);
-      const leaders = run.record('+elected-leader');
+        coverBoth(run, 'parallel-syncs < other replicas', drawn.parallelSyncs < behind.length);
+      const leaders = recordEvents(run, '+elected-leader');
       const syncing = new Set();
       let mostSyncing = 0;
       run.on(
@@ -69,7 +69,7 @@ test('a resync is partial ⇔ missed bytes ≤ repl-backlog-size', TEST_TIMEOUT,
     const missedAtFirst = missedBytes();
     const { event } = run.waitFor(['partial-resync', 'full-resync-needed']);
 
-    if (run.coverBoth('the resync is partial', event === 'partial-resync'))
+    if (coverBoth(run, 'the resync is partial', event === 'partial-resync'))
       expect(missedAtFirst).toBeLessThanOrEqual(backlogBytes + BLOCK_BYTES);
     else expect(missedBytes()).toBeGreaterThan(backlogBytes);
   });
