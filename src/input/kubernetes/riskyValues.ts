@@ -62,13 +62,15 @@ const isForUnknownTool = (key: string): boolean =>
   /\..*\//.test(key) && !INERT_PREFIX.test(key) && !INERT_KEY.test(key);
 
 /** Labels mostly serve selectors, so an unknown one is not reported. */
+export function isForController(key: string, value: string, section: 'labels' | 'annotations'): boolean {
+  if (key.startsWith('checksum/')) return false;
+  return CONTROLLER_KEY.test(key)
+    ? !/^(?:false|disabled|none|unconfined|runtime\/default)$/i.test(value)
+    : section === 'annotations' && isForUnknownTool(key);
+}
+
 export function addressesController(metadata: Field, section: 'labels' | 'annotations'): boolean {
-  return [...labelsAt(metadata, section)].some(([key, value]) => {
-    if (key.startsWith('checksum/')) return false;
-    return CONTROLLER_KEY.test(key)
-      ? !/^(?:false|disabled|none|unconfined|runtime\/default)$/i.test(value)
-      : section === 'annotations' && isForUnknownTool(key);
-  });
+  return [...labelsAt(metadata, section)].some(([key, value]) => isForController(key, value, section));
 }
 
 /** Assumed bounds, outside which a quantity is more likely a mistake than a choice. */

@@ -83,6 +83,28 @@ test.each([
     [podField('imagePullSecrets: [{ name: hub }]')],
     /pull its image/,
   ],
+  ['basic', [['del yes', 'del no']], [directive('lazyfree-lazy-user-del yes')], /block the master/],
+  ['basic', [directive('maxmemory-eviction-tenacity 100')], [], /block the master/],
+  ['basic', [['a.pid', 'b.pid']], [directive('pidfile /run/a.pid')], /service manager/],
+  ['kubernetes', [podField('hostUsers: false')], [], /^hostUsers.*not start/],
+  ['kubernetes', [['fsGroup: 7', '']], [podField('securityContext: { fsGroup: 7 }')], /former group/],
+  [
+    'kubernetes',
+    [[/^( +)image: .*/gm, '$&\n$1securityContext: { privileged: true, allowPrivilegeEscalation: false }']],
+    [],
+    /may refuse/,
+  ],
+  [
+    'kubernetes',
+    [['name: gate', 'name: other']],
+    [
+      [
+        'apiVersion: policy',
+        'apiVersion: gateway.networking.k8s.io/v1alpha2\nkind: TCPRoute\nmetadata: { name: in }\nspec: { parentRefs: [{ name: gate }], rules: [{ backendRefs: [{ name: redis }] }] }\n---\napiVersion: policy',
+      ],
+    ],
+    /lose their route/,
+  ],
   ['kubernetes', [podField('priority: 5')], [], /priority class/],
   ['ci', [key('user: "1234"')], [], /former user @ user/],
   ['ci', [['1g', '128m']], [key('mem_limit: 1g')], /memory limit.*@ mem_limit/],
@@ -168,6 +190,12 @@ test.each([
     ],
     [],
   ],
+  ['basic', [directive('lazyfree-lazy-expire yes\ntcp-keepalive 60\nmaxmemory-eviction-tenacity 20')], []],
+  [
+    'kubernetes',
+    [['fsGroup: 7', 'fsGroup: 8, supplementalGroups: [9]']],
+    [podField('securityContext: { fsGroup: 7 }')],
+  ],
   ['kubernetes', [['minAvailable: 3', 'minAvailable: 2']], [['maxUnavailable: 1', 'minAvailable: 3']]],
   ['recommended', [['set -eu', 'set -eu\necho starting']], [[/\$\{REDIS_PASSWORD.*/g, 's3cret']]],
   [
@@ -216,6 +244,10 @@ test('a new user that the saved configs lack is a warning', () => {
 test.each([
   ['replica: { persistence: { size: 16Gi } }', /refuses.*16Gi/],
   ['replica: { pdb: { create: false } }', /disruption budget/],
+  ['replica: { priorityClassName: high }', /not start/],
+  ['serviceAccount: { create: false, name: own }', /not start/],
+  ['serviceAccount: { name: own }', /^$/],
+  ['replica: { podAnnotations: { sidecar.istio.io/inject: "true" } }', /controller/],
   ['global: { storageClass: fast }', /refuses/],
   ['replica: { persistence: { subPath: a } }', /former folder/],
   ['auth: { existingSecret: other }', /Secret/],

@@ -5,7 +5,8 @@ import { whyNotChecked } from '../../../../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../../../../domain/deployment/deploymentDraft.ts';
 import { TOP_LEVEL_KEYS } from '../../../../../input/helm/helmChart.ts';
 import { SELECTED_LABEL, VALUE_COVERAGE } from '../../../../../input/helm/valueCoverage.ts';
-import { isTrueAt, textAt } from '../../../../../input/kubernetes/fields.ts';
+import { type Field, field, isTrueAt, textAt } from '../../../../../input/kubernetes/fields.ts';
+import { isForController } from '../../../../../input/kubernetes/riskyValues.ts';
 import { readText } from '../../../../../util/parsing/readFiles.ts';
 import { readGoYaml, toPlain, type YamlNode } from '../../../../../util/parsing/yamlTree.ts';
 import { type Comparison, changeOf, REASONS, type UncheckedChange } from './comparison.ts';
@@ -26,7 +27,12 @@ const RULES: readonly (readonly [RegExp, string])[] = [
   [/^(?:replica|sentinel)\..*\.runAsUser$/, REASONS.owner],
   [/^auth\.existingSecret/, REASONS.secret],
   [/^(?:tls\.|clusterDomain|sentinel\.service\.clusterIP)/, REASONS.unknown],
+  [/^global\.compatibility\./, REASONS.owner],
 ];
+/** Patterns of `path=value`. The chart passes these on to the pods, which then need something of the cluster. */
+const DEMANDING_VALUE =
+  /^replica\.priorityClassName=(?!system-(?:cluster|node)-critical$).|^(?:replica|sentinel)\.(?:extraVolumes\..*claimName=.|\w+SecurityContext\.(?:sysctls\.name=.|privileged=true|\w+Profile\.type=Localhost))/;
+const POD_METADATA = /^(?:commonLabels|(?:replica|metrics)\.pod(?:Labels|(Annotations)))\.(.+)/;
 const STATELESS_VALUE = /^(?:extraDeploy|networkPolicy\.|\w+\.extraEnvVars$)/;
 const DEFAULT_VALUE =
   /=false$|revisionHistoryLimit=10$|podManagementPolicy=OrderedReady$|persistence\.path=\/data$/;
@@ -59,7 +65,24 @@ const asInRedisChart = (path: string): string =>
     .replace(/Primary/g, 'Master')
     .replace(/valkey/g, 'redis');
 
-function whyValue(edit: TreeEdit, { old, uncheckedItems }: Comparison): string | null {
+function whyPodsDiffer(path: string, { before, after }: TreeEdit, values: Field): string | null {
+  if (DEMANDING_VALUE.test(`${path}=${after ?? ''}`)) return REASONS.refused;
+  const account = field(values, 'serviceAccount');
+  if (
+    /^serviceAccount\.(?:create|name)$/.test(path) &&
+    !isTrueAt(account, 'create') &&
+    textAt(account, 'name')
+  )
+    return REASONS.refused;
+  if (/^sysctl\.(?:enabled|command)$/.test(path) && isTrueAt(values, 'sysctl', 'enabled')) return REASONS.job;
+  const [, isAnnotation, key] = POD_METADATA.exec(path) ?? [];
+  const section = isAnnotation ? 'annotations' : 'labels';
+  return key && [before, after].some((value) => value !== undefined && isForController(key, value, section))
+    ? 'it may make a controller change the pods or their traffic'
+    : null;
+}
+
+function whyValue(edit: TreeEdit, { old, next, uncheckedItems }: Comparison): string | null {
   const path = asInRedisChart(edit.path);
   if (!TOP_LEVEL_KEYS.includes(path.split('.')[0]!)) return null;
   const claim = CLAIM_VALUE.exec(path);
@@ -69,8 +92,10 @@ function whyValue(edit: TreeEdit, { old, uncheckedItems }: Comparison): string |
       : null;
   const rule = RULES.find(([pattern]) => pattern.test(path));
   if (rule) return rule[1];
+  const ofPods = whyPodsDiffer(path, edit, next.draft.chartValues);
+  if (ofPods) return ofPods;
   const reliedOn = whyReliedOn(edit, old.draft.chartValues);
-  if (reliedOn && /^(?:sentinel|global|image)\./.test(path)) return reliedOn;
+  if (reliedOn && /^(?:sentinel|global|image|replica\.\w+SecurityContext)\./.test(path)) return reliedOn;
   if (path.startsWith('replica.') && narrowsPlacement(edit)) return REASONS.placement;
   const leadsThere = (key: string): boolean => `${path}.`.startsWith(`${key}.`);
   const [key = path] = [...VALUE_COVERAGE.keys()].filter(leadsThere).sort((a, b) => b.length - a.length);

@@ -35,6 +35,8 @@ export const REASONS = {
   secret: 'the files do not show whether the Secret holds the same',
   installation: 'that installs a second cluster, with empty volumes',
   route: 'applications outside the cluster may lose their route',
+  refused: 'Kubernetes may refuse the object, or not start its pods',
+  group: 'the files may be open only to the former group',
   history: 'Kubernetes 1.31, for one, refuses to update it',
   immutable: 'Kubernetes refuses to update an immutable field',
 } as const;

@@ -46,12 +46,46 @@ export const narrowsPlacement = ({ path, before, after }: TreeEdit): boolean =>
       after !== 'linux' &&
       (after !== undefined || path.endsWith('.values'));
 
+/** Patterns of `path=value`. These values work only in some clusters, or only with certain other fields. */
+const DEMANDING_VALUES: readonly (readonly [RegExp, string])[] = [
+  [
+    /\.(?:hostUsers=false|procMount=Unmasked|hostProcess=true|supplementalGroupsPolicy=Strict)$/,
+    REASONS.refused,
+  ],
+  [/\.(?:recursiveReadOnly=Enabled|mountPropagation=Bidirectional|medium=HugePages.*)$/, REASONS.refused],
+  [/\.(?:ipFamilyPolicy=RequireDualStack|fieldRef\.apiVersion=(?!v1$).+)$/, REASONS.refused],
+  [/\.(?:loadBalancerClass|healthCheckNodePort)=./, REASONS.refused],
+  [/\.nodeAffinityPolicy=Ignore$/, REASONS.placement],
+  [/\.(?:externalTrafficPolicy=Local|hostIP=(?!0\.0\.0\.0).+)$/, REASONS.route],
+  [/\.sessionAffinity=ClientIP$/, 'a client that reconnects returns to the same pod, whatever its role'],
+  [/\.fsGroup=$/, REASONS.group],
+];
+
+/** Whether the API server refuses a workload for fields that are harmless alone. */
+function hasConflict({ path, items: [container] }: TreeEdit, root: Field): boolean {
+  if (/^spec\.(?:progressDeadline|minReady)Seconds$/.test(path))
+    return (
+      Number(textAt(root, 'spec', 'progressDeadlineSeconds')) <=
+      Number(textAt(root, 'spec', 'minReadySeconds') ?? 0)
+    );
+  const context = field(container, 'securityContext');
+  return (
+    /\.(?:allowPrivilegeEscalation|privileged)$/.test(path) &&
+    isTrueAt(context, 'privileged') &&
+    textAt(context, 'allowPrivilegeEscalation') === 'false'
+  );
+}
+
 /** For manifests and Helm values alike: fields that a new cluster can do without, but a running one may rely on. */
-export function whyReliedOn({ path, keys, before }: TreeEdit, oldRoot: Field): string | null {
+export function whyReliedOn({ path, keys, before, after = '' }: TreeEdit, oldRoot: Field): string | null {
+  const demanding = DEMANDING_VALUES.find(([pattern]) => pattern.test(`${path}=${after}`));
+  if (demanding) return demanding[1];
   // An empty list admits every address.
   if (path.endsWith('.loadBalancerSourceRanges') && (before || listAt(oldRoot, ...keys).length === 0))
     return REASONS.route;
   if (before === undefined) return null;
+  if (path.endsWith('.supplementalGroups')) return REASONS.group;
+  if (path.endsWith('.nodeTaintsPolicy') && before === 'Honor') return REASONS.placement;
   if (/\.(?:nodePorts?|externalIPs|loadBalancer(?:IP|Class)|hostIP)\b/.test(path)) return REASONS.route;
   return /\.(?:imageP|p)ullSecrets\b/.test(path) ? 'a new pod may be unable to pull its image' : null;
 }
@@ -98,6 +132,7 @@ function whyPodField(
     return isCommand && (writesClaim || uncheckedItems.has(name)) ? REASONS.job : null;
   }
   if (path.endsWith('.runAsUser')) return REASONS.owner;
+  if (path.endsWith('.runAsGroup') && before !== undefined) return REASONS.group;
   if (kind === 'StatefulSet' && path === 'spec.revisionHistoryLimit') return REASONS.history;
   if (narrowsPlacement(edit)) return REASONS.placement;
   if (/\.secret\w*\.(?:name|secretName|key)$/.test(path) && before && after) {
@@ -113,8 +148,8 @@ function whyPodField(
   return isCommand && uncheckedItems.has(SCRIPT_ITEM) ? REASONS.script : whyField(kind, edit, comparison);
 }
 
-/** `used`: the pods depend on it. `unchecked`: it may act on them in a way that is not simulated. */
-type Role = 'workload' | 'used' | 'unchecked';
+/** `used`: the pods depend on it. `unchecked`: it may act on them in a way that is not simulated. `route`: it leads to them. */
+type Role = 'workload' | 'route' | 'used' | 'unchecked';
 
 function rolesOf({
   draft: { objects = [], kubernetes: own },
@@ -136,7 +171,7 @@ function rolesOf({
     const names = users.flatMap(({ root }) => sourcesBelow(root));
     return objects.filter(
       ({ kind, name, root }) =>
-        /^(?:ConfigMap|\w*Secret|Certificate)$/.test(kind) &&
+        /^(?:ConfigMap|\w*Secret(?:Store)?|Certificate)$/.test(kind) &&
         names.includes(textAt(root, 'spec', 'target', 'name') ?? textAt(root, 'spec', 'secretName') ?? name),
     );
   };
@@ -146,11 +181,18 @@ function rolesOf({
       ? own?.services.some((each) => each.name === name)
       : kind === 'PersistentVolumeClaim' && words.includes(name),
   );
+  const routes = objects.filter(
+    ({ kind, root }) =>
+      /^(?:(?:TCP|TLS)?Route|IngressRouteTCP)$/.test(kind) &&
+      scalarsBelow(field(root, 'spec')).some(({ text }) => own?.services.some(({ name }) => name === text)),
+  );
+  const sources = sourcesOf(workloads);
   const as = (role: Role, all: readonly KubernetesObject[]): [KubernetesObject, Role][] =>
     all.map((each) => [each, role]);
   return new Map([
     ...as('unchecked', [...unchecked, ...sourcesOf(unchecked)]),
-    ...as('used', [...used, ...sourcesOf(workloads)]),
+    ...as('used', [...used, ...sources, ...sourcesOf(sources)]),
+    ...as('route', routes),
     ...as('workload', workloads),
   ]);
 }
@@ -173,6 +215,7 @@ function editChange(
       kind === 'ConfigMap' ? keys[1] : path.endsWith('.env.value') && textAt(items.at(-1), 'name');
     return variable ? report(whyApplicationVariable(variable, before, after, comparison), variable) : [];
   }
+  if (role === 'route') return report(keys[0] === 'spec' && before !== undefined ? REASONS.route : null);
   const isDefault = [before, after].every(
     (value) => value === undefined || DEFAULT_VALUE.test(`${path}=${value}`),
   );
@@ -239,6 +282,7 @@ export function manifestChanges(comparison: Comparison): UncheckedChange[] {
       const { kind, name, at } = before;
       const after = pairIn(nexts, before);
       const role = roles.get(before) ?? (after && roles.get(after));
+      if (after === undefined && role === 'route') return changeOf(`the ${kind} ${name}`, REASONS.route, at);
       if (after === undefined)
         return role === 'used' && (kind === 'PersistentVolumeClaim' || sources.includes(name))
           ? [{ text: `the ${kind} ${name} is removed, and the pods may need it`, at: [at] }]
@@ -250,7 +294,9 @@ export function manifestChanges(comparison: Comparison): UncheckedChange[] {
           (field(after.root, 'metadata', 'namespace') ?? after).at,
         );
       return treeEditsOf(before.root, after.root).flatMap((edit) =>
-        editChange(before, role, edit, comparison),
+        role === 'workload' && edit.after !== undefined && hasConflict(edit, after.root)
+          ? changeOf(`${edit.keys.at(-1)} of the ${kind} ${name}`, REASONS.refused, edit.at)
+          : editChange(before, role, edit, comparison),
       );
     }),
     ...added.map(({ kind, name, at }) => ({

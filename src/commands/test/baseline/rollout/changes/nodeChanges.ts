@@ -25,6 +25,7 @@ type Rule<Subject = RedisNode> = (
 
 const PUBSUB_GRANT = /^\+(?:@(?:all|pubsub|fast|slow)|s?publish|[ps]?subscribe)$/i;
 const LOWER_LIMIT = 'the present data or load may exceed the lower limit';
+const BLOCKS = 'freeing much data at once may block the master until it is failed over';
 
 /** Zero is no limit. */
 function unlessRaised(before: string, after: string): string | null {
@@ -64,6 +65,11 @@ const PROCESS_RULES: Readonly<Record<string, Rule<unknown>>> = {
   unixsocket: (before) => (before ? 'an application may use the former socket' : null),
   unixsocketperm: (before, after) =>
     Number.parseInt(before, 8) & ~Number.parseInt(after, 8) ? 'an application may lose its access' : null,
+  pidfile: (before, _, __, { next }) =>
+    before && platformOf(next.deployment) === 'hosts'
+      ? 'the service manager may look for the former file'
+      : null,
+  'tcp-keepalive': (_, after) => (after === '0' ? 'dead clients may then fill maxclients' : null),
   supervised: (before, after, _, { next }) =>
     platformOf(next.deployment) === 'hosts' && before !== 'no' && !/auto|systemd/.test(after)
       ? 'the service manager may wait in vain for the server to report'
@@ -101,7 +107,25 @@ const RULES: Readonly<Record<string, Rule>> = {
   ...ruleFor('stream-idmp-duration stream-idmp-maxsize', (before, after) =>
     unlessRaised(before || '100', after || '100'),
   ),
+  'tracking-table-max-keys': encodingRule((before, after) => isRaised(after || Infinity, before || Infinity)),
   ...PROCESS_RULES,
+  ...ruleFor(
+    'lazyfree-lazy-eviction lazyfree-lazy-expire lazyfree-lazy-server-del lazyfree-lazy-user-del lazyfree-lazy-user-flush',
+    (before) => (before === 'yes' ? BLOCKS : null),
+  ),
+  // From 60, one eviction may take over half a second.
+  'maxmemory-eviction-tenacity': (before, after, { config }) =>
+    config.maxmemoryBytes > 0 && Number(after) >= Math.max(60, Number(before)) ? BLOCKS : null,
+  'aof-use-rdb-preamble': (_, after, { config, addedModules }) =>
+    after === 'no' && config.appendonly && (config.unmodelled.loadmodule || addedModules?.length)
+      ? 'a module may be unable to rewrite its data as commands'
+      : null,
+  'aof-load-corrupt-tail-max-size': (_, __, { config }) =>
+    config.appendonly ? 'it decides whether a damaged AOF loses writes or stops the start' : null,
+  'enable-module-command': (before, after) =>
+    before === 'no' || after === 'yes' ? null : 'the present data may need a module that a command loads',
+  'shutdown-on-sigint': (_, __, ___, { uncheckedItems }) =>
+    uncheckedItems.has('stop_signal') || uncheckedItems.has('stopSignal') ? REASONS.unknown : null,
   'maxmemory-policy': (before, after, { config }) =>
     config.maxmemoryBytes === 0 || before.split('-')[0] === after.split('-')[0]
       ? null
