@@ -45,6 +45,7 @@ const scenario = (timeline) => ({ 's.yaml': `deployment: .\nduration: 10s\ntimel
 const RESTART = scenario('{ at: 1s, kill: r3 }, { at: 2s, start: r3 }');
 const project = (service, files = {}) =>
   composeProject({ r3: { image: 'redis:7.0', ...service } }, { ...RESTART, ...files });
+const eventsIn = (folder) => simulate(prepare(join(folder, 's.yaml')), 1).document.events;
 const PLACES = {
   script: (text) => project({ command: 'sh /in/a.sh' }, { 'in/a.sh': text + START }),
   command: (text) => project({ command: ['bash', '-c', (text + START).replaceAll('$', '$$$$')] }),
@@ -130,7 +131,6 @@ test.each(shareOf(cases, 12))('%s with %s', async (place, text, name) => {
   }
   const saved = scenarioText(prepare(join(cwd, 's.yaml')), 1);
   expect(saved.match(LEAK)?.[0]).toBeUndefined();
-  const eventsIn = (folder) => simulate(prepare(join(folder, 's.yaml')), 1).document.events;
   expect(eventsIn(writeFiles({ 's.yaml': saved }))).toEqual(eventsIn(cwd));
 });
 
@@ -159,3 +159,29 @@ test.each(shareOf(['walnut', 'WALNUT', 'walnut-quince'], 12))(
     }
   },
 );
+
+test.each([
+  ['/tmp/walnut', 'echo "$DB_PASSWORD" > /tmp/walnut; sed "/$DB_PASSWORD/d" /tmp/walnut || exit 1'],
+  ['/in/walnut/a.txt', 'echo "$DB_PASSWORD" > f; cat /in/walnut/a.txt || exit 1'],
+  ['/opt/walnut', 'echo "$DB_PASSWORD" > f; [ -d /opt/walnut ] || true'],
+])('a password of .env is masked although %s has the same word', (path, script) => {
+  const files = { '.env': 'DB_PASSWORD=walnut', ...(path.startsWith('/in') && { [path.slice(1)]: 'a' }) };
+  const cwd = project({ command: ['sh', '-c', script + START] }, files);
+  const saved = scenarioText(prepare(join(cwd, 's.yaml')), 1);
+  expect(saved).toContain(path);
+  expect(saved.replace(/(?:in\/|tmp\/|opt\/|- )walnut|walnut\/a/g, '').match(LEAK)).toBeNull();
+  expect(eventsIn(writeFiles({ 's.yaml': saved }))).toEqual(eventsIn(cwd));
+});
+
+test('a command that fails is quoted without the password that Compose has put into it', async () => {
+  const command = ['sh', '-c', `echo "no $DB_PASSWORD"; exit 1${START}`];
+  const cwd = project({ command }, { '.env': 'DB_PASSWORD=walnut' });
+  for (const args of [
+    ['run', 's.yaml'],
+    ['check', '.', '--verbose'],
+  ]) {
+    const { out, err } = await runCli(args, { cwd });
+    expect(out + err).toContain('exits with status 1');
+    expect((out + err).match(LEAK)).toBeNull();
+  }
+});

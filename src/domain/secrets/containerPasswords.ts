@@ -1,6 +1,7 @@
 /** Gives the passwords in containers the stand-ins that they have in the nodes' settings, so that scripts still log in. */
 import { sha256 } from '../../../models/acl/sha256.ts';
 import {
+  isName,
   isOrdinary,
   knownPasswords,
   likelyPasswordsIn,
@@ -32,6 +33,9 @@ const LITERAL = /^[^\s$`*\\%{}()[\]|<>/"';&]{4,}$/;
 const VARIABLE_OR_FILE = /\$\{?(\w+)|(?:\$\(|`)(?:cat|<) *[\w./-]*?([\w.-]+)[)`]/g;
 /** Code that ends with `$A`, `${A}` or `"$(…)"`. */
 const ENDS_WITH_EXPANSION = /(?:\$\w+|[})])"?$/;
+/** Captures the first folder. */
+const ENDS_WITH_PATH = /(?:^|[\s=<>])["']?(\/[\w.-]+)[\w./-]*$/;
+const IMAGE_FOLDERS = ['/bitnami', '/dev', '/etc', '/opt', '/proc', '/run', '/usr', '/var'];
 const MIN_PART_LENGTH = 6;
 
 function offsetsOf(part: string, text: string): number[] {
@@ -48,10 +52,18 @@ const isNamedAsPassword = (name: string, value: string, code: string): boolean =
 const isLiteralPassword = (text: string, all: string): boolean =>
   LITERAL.test(text) && offsetsOf(text, all).every((at) => isPasswordPosition(all, at));
 
-/** A stand-in in a path would no longer lead to the file. */
-const isWordOfPath = (text: string, all: string): boolean =>
-  isOrdinary(text) &&
-  new RegExp(String.raw`(?:^|[\s=<>])["']?\.*/[\w./-]*${spellingPattern(text)}`).test(all);
+/** Whether an ordinary word at this offset is part of a path of the image or the deployment, unlike that of `sed /word/d`. */
+function isInPath(word: string, text: string, at: number, settings: readonly string[]): boolean {
+  if (!isOrdinary(word)) return false;
+  const folder = ENDS_WITH_PATH.exec(text.slice(0, at) + word)?.[1];
+  return folder !== undefined && [...IMAGE_FOLDERS, ...settings].some((path) => path.startsWith(folder));
+}
+
+/** Even an ordinary word is replaced, because a script may compare or copy it. But a path must still lead to its file. */
+function replaceWord(text: string, word: string, standIn: string, settings: readonly string[]): string {
+  const pattern = new RegExp(String.raw`(?<!(?<!\\)\w)${spellingPattern(word)}(?!\.?\w|-\d|=\S)`, 'g');
+  return text.replace(pattern, (match, at: number) => (isInPath(word, text, at, settings) ? match : standIn));
+}
 
 /** The variables and file names that scripts use where a password belongs, such as `KEY` in `redis-cli -a $KEY`. */
 function passwordSourcesIn(code: string): Set<string> {
@@ -112,21 +124,24 @@ export function containerPasswordReplacer(
     if ((isNamedAsPassword(name, text, code) && !isPublic(text)) || isHashedInAcl) standIns.add(text);
   }
   const scripts = [...new Set(texts.filter(mayBeScript).map(({ text }) => text))];
+  /** A path that the scripts spell out is not built from the password. */
+  const isInSpelledPath = (text: string): boolean =>
+    text !== '' && !isName(text) && offsetsOf(text, all).some((at) => isInPath(text, all, at, settings));
   const given = [
     ...values.filter(({ name }) => SECRET_NAME.test(name) && !name.includes('/')),
     // Compose may have put a password of `.env` into a command, without its name.
     ...knownPasswords()
-      .filter((text) => LITERAL.test(text) && code.includes(text) && !isWordOfPath(text, all))
+      .filter((text) => LITERAL.test(text) && code.includes(text))
       .sort()
       .map((text) => ({ name: EMBEDDED, text })),
   ]
-    .filter(({ text }) => !isPublic(text) && !replacements.has(text))
+    .filter(({ text }) => (!isPublic(text) || isInSpelledPath(text)) && !replacements.has(text))
     .map(({ name, text }) => [name, text] as const);
   const controlValues = controlValuesIn(scripts, given);
   for (const text of new Set(likelyPasswordsIn(all)))
     if (!isPublic(text) && !controlValues.has(text) && isLiteralPassword(text, all)) standIns.add(text);
   const spelled = [...passwordsInScripts(scripts, given)].filter(
-    ([, password]) => !settings.some((setting) => setting.includes(password)),
+    ([, password]) => !settings.some((setting) => setting.includes(password)) || isInSpelledPath(password),
   );
   const passwords = spelled.map(([, password]) => password);
   for (const password of passwords) standIns.add(password);
@@ -138,17 +153,10 @@ export function containerPasswordReplacer(
   for (const [spelling, password] of spelled) standIns.set(spelling, replacements.get(password)!);
 
   const replaceKnown = passwordReplacer(replacements);
-  // Even an ordinary word is replaced everywhere, because a script may compare it, or copy it into a file.
-  const words = spelled
-    .map(([spelling]) => spelling)
-    .sort((a, b) => b.length - a.length)
-    .map(
-      (word) =>
-        [new RegExp(String.raw`(?<!(?<!\\)\w)${spellingPattern(word)}(?!\.?\w|-\d|=\S)`, 'g'), word] as const,
-    );
+  const words = spelled.map(([spelling]) => spelling).sort((a, b) => b.length - a.length);
   const replace = (text: string) =>
     words.reduce(
-      (result, [pattern, word]) => result.replace(pattern, () => replacements.get(word)!),
+      (result, word) => replaceWord(result, word, replacements.get(word)!, settings),
       replaceKnown(text),
     );
   const sources = passwordSourcesIn(code);

@@ -1,4 +1,4 @@
-import { isName, MASK, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
+import { isName, knownPasswords, MASK, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
 import { SECRET_NAME } from '../../util/text/passwordSyntax.ts';
 import { isPlainSetting, lowerWordsOf } from './publicWords.ts';
 
@@ -28,4 +28,10 @@ export function quotedLine(line: string, message: string): string {
       );
       return isKey || isPublic || SYNTAX.test(token) || isName(token) ? token : MASK;
     });
+}
+
+/** For a user's command or its output, where even a password that is an ordinary word can stand anywhere. */
+export function maskPasswordWords(text: string): string {
+  const passwords = knownPasswords().filter((each) => !isName(each) && !isPlainSetting(each));
+  return text.replace(/[\w./-]*\w/g, (word) => (passwords.includes(word) ? MASK : word));
 }

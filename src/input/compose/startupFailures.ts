@@ -1,6 +1,7 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
 
 import { dirname, relative } from 'node:path';
+import { maskPasswordWords } from '../../domain/secrets/quotedLine.ts';
 import type { AwaitedServer, Container, StartFailure } from '../../platforms/containers/container.ts';
 import { findDockerfile, MISSING_CONTEXT_HINT } from '../../platforms/containers/images/dockerfile.ts';
 import { encodingNamedIn } from '../../platforms/containers/scriptEncoding.ts';
@@ -23,7 +24,7 @@ import { looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
 
 function commandOf(service: ComposeService): string {
-  return serviceArgs(service).join(' ');
+  return maskPasswordWords(serviceArgs(service).join(' '));
 }
 
 /** After a syntax error, nothing tells which words of a command are passwords. */
@@ -179,7 +180,7 @@ function reportEndlessStartup(
     addError(problems, at, `${name} never starts its server: ${reason}`, { found, hint });
     return;
   }
-  const detail = message ? `: ${message}` : '';
+  const detail = message ? `: ${maskPasswordWords(message)}` : '';
   const reason = `its start script runs too long to emulate, or never finishes${detail}`;
   addLimit(problems, at, name, reason, { found, hint: overrideHint(name) });
 }
@@ -201,7 +202,7 @@ function reportEarlyExit(
     awaited === undefined || awaited.why === 'answers'
       ? ''
       : `it queried ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
-  const reason = [message, failedRequest].filter((text) => text !== '').join('; ');
+  const reason = [maskPasswordWords(message), failedRequest].filter((text) => text !== '').join('; ');
   const fix = fixForOutput(message);
   addError(
     problems,

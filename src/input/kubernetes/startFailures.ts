@@ -1,6 +1,7 @@
 /** Diagnostics that explain why a container of a pod starts no server. */
 
 import { posix } from 'node:path';
+import { maskPasswordWords } from '../../domain/secrets/quotedLine.ts';
 import type {
   AwaitedServer,
   StartedServer,
@@ -127,7 +128,9 @@ function reportExit(
 ): void {
   const query =
     awaited === undefined || awaited.why === 'answers' ? null : describeAwaited(awaited, container, network);
-  const reasons = [message, query === null ? '' : `it queried ${query.text}`].filter(Boolean).join('; ');
+  const reasons = [maskPasswordWords(message), query === null ? '' : `it queried ${query.text}`]
+    .filter(Boolean)
+    .join('; ');
   const exits = `${subjectOf(container)} exits with status ${status}${container.isInit ? '' : ' before a server starts'}`;
   addError(problems, container.commandAt, reasons === '' ? exits : `${exits}: ${reasons}`, {
     hint: FIXES.find(([pattern]) => pattern.test(message))?.[1] ?? query?.hint ?? '',
@@ -165,7 +168,7 @@ export function reportFailedStart(
       { hint },
     );
   } else {
-    const reason = `its script runs too long, or never finishes${failure.message ? `: ${failure.message}` : ''}`;
+    const reason = `its script runs too long, or never finishes${failure.message ? `: ${maskPasswordWords(failure.message)}` : ''}`;
     addLimit(problems, at, subject, reason, { hint: SNAPSHOT_HINT });
   }
 }
