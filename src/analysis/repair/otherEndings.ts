@@ -1,4 +1,4 @@
-/** Finds out whether the result of one seed is luck. */
+/** Finds out whether other seeds end otherwise. */
 
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';

@@ -17,7 +17,7 @@ export function designFlawOf(layout: ClusterLayout): string | null {
     const shared = layout.hosts.find((host) => nodesOf({ hosts: [host] }, kind).length > 1);
     if (shared !== undefined) return `the ${NODE_KINDS[kind].noun}s on ${shared.name} fail together`;
   }
-  if (quorum < majority(sentinels)) return 'with this quorum, a minority can start a needless failover';
+  if (quorum < majority(sentinels)) return 'with this quorum, a minority can start a false failover';
   if (quorum > majority(sentinels)) return 'with this quorum, a majority is not enough for a failover';
   if (downAfterMs < DOWN_AFTER_MS.min)
     return `a pause of under ${formatExactMs(DOWN_AFTER_MS.min)} can cause a failover`;
