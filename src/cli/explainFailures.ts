@@ -7,7 +7,8 @@ import { generateRun } from '../analysis/search/generateRuns.ts';
 import type { SearchPlan } from '../analysis/search/searchPlan.ts';
 import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
 import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
-import type { JudgedTest, TestSetup } from '../analysis/verdict/testDeployment.ts';
+import { type JudgedTest, type TestSetup, testDeployment } from '../analysis/verdict/testDeployment.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { BadOutcome } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { asSentence } from './causeAndFix.ts';
@@ -19,6 +20,8 @@ interface FailureSources {
     | (OperationAdvice & { readonly state: string; readonly replay: string | null })
     | undefined;
   readonly libraries?: { readonly tests: JudgedTest['ownLibraries']; readonly setup: TestSetup };
+  /** The test that another command has seen fail. */
+  readonly test?: { readonly base: PreparedRun; readonly setup: TestSetup };
   readonly splitVoteReplay?: string | null | undefined;
   readonly search?: Pick<JudgedTest, 'plan' | 'summary'>;
 }
@@ -43,7 +46,7 @@ async function adviceOnBadEnd({ seed, outcome }: BadEnd, plan: SearchPlan): Prom
 
 async function adviceOn(
   failure: KnownFailure,
-  { operation, libraries, splitVoteReplay, search }: FailureSources,
+  { operation, libraries, splitVoteReplay, search, test }: FailureSources,
 ): Promise<Partial<KnownFailure>> {
   const badEnd = search?.summary.figures.badEnds?.find(({ outcome }) => outcome === failure.code);
   if (search && badEnd) return adviceOnBadEnd(badEnd, search.plan);
@@ -53,6 +56,10 @@ async function adviceOn(
     const { cause, fix } = operationAdviceTexts(operation);
     const at = remedies[0]?.at;
     return { cause: `${cause} In the end, ${state}.`, fix, ...(at && { at }), ...(replay && { replay }) };
+  }
+  if (failure.code === 'test-fails' && test) {
+    const failed = await testDeployment(test.base, test.setup, { stopsAtFirstFailure: true });
+    return failed.summary.interrupted ? {} : diagnosisTexts(test.base, failed, test.setup);
   }
   if (failure.source !== 'library' || libraries === undefined) return {};
   const own = libraries.tests.find((each) => isResultBehind(failure, each));

@@ -11,6 +11,7 @@ import { clientArgs, requestedApplications } from '../../cli/options/deploymentO
 import { printConfigWarnings, printText, printToStderr, startProgress } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import { DEFAULT_TEST, testSetupOf } from '../../cli/testSetup.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
@@ -101,9 +102,12 @@ export async function runSurvive(
     const printed = judged.knownFailures.slice(0, request.verbose ? undefined : 1);
     const [failed] = printed.some(isOperationFailure) ? failedOperationsOf(operations) : [];
     const advice = failed && (await interruptibly(() => adviseOnOperations(prepared, operations, seed)));
-    const knownFailures = await explainFailures(judged.knownFailures, {
+    const settings = { ...DEFAULT_TEST, seed, client: request.client ?? [], workers: 1 };
+    const explained = await explainFailures(printed, {
+      test: { base: prepared, setup: testSetupOf(settings, worker, () => {}, interrupted) },
       operation: advice && { ...advice, state: failed.failure!.state, replay: null },
     });
+    const knownFailures = [...explained, ...judged.knownFailures.slice(printed.length)];
     const survivals: Survival[] = [];
     if (!interrupted.aborted) {
       const { lines } = surviveHeadline(stages, knownFailures, createPaint(output.colour));

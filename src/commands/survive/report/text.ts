@@ -123,10 +123,11 @@ function tableLines(
   operations: readonly OperationRow[],
   maxLines: number,
   paint: Paint,
+  showsFix: boolean,
 ): string[] {
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const isInFooter = survival.assumptions.placement?.hosts.every(({ site }) => site === null) === true;
-  const suggestion = isVerbose || !curesSingleFailure(survival) ? suggestionText(survival) : null;
+  const suggestion = isVerbose || !showsFix ? suggestionText(survival) : null;
   const fatal = isVerbose ? undefined : fatalRowOf(survival);
   // The Cause above the table has this reason.
   const rows = tableRowsOf(survival, isVerbose).map((row) =>
@@ -171,9 +172,9 @@ export function surviveHeadline(
 const MAX_OPERATION_ROWS = 3;
 
 /** Leaves room for the failures. An operation that was survived gives way to any other. */
-function briefOperationRows(rows: readonly OperationRow[]): OperationRow[] {
+function briefOperationRows(rows: readonly OperationRow[], maxRows: number): OperationRow[] {
   const worst = rows.toSorted((a, b) => Number(a.mark === '✓') - Number(b.mark === '✓'));
-  const hidden = worst.slice(MAX_OPERATION_ROWS);
+  const hidden = worst.slice(maxRows);
   const failing = hidden.filter(({ mark }) => mark !== '✓');
   const shown = rows.filter((row) => !hidden.includes(row));
   return failing.length === 0
@@ -190,18 +191,27 @@ export function surviveText(
   const { lines, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const worst = survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
-  const advice = [
-    ...worst.map(causeAndFixOfSurvival).flatMap(causeAndFixLines),
-    ...knownAdviceLines({ verdict: survivalVerdictOf(survivals, knownFailures), knownFailures }, isVerbose),
-  ];
+  const known = knownAdviceLines(
+    { verdict: survivalVerdictOf(survivals, knownFailures), knownFailures },
+    isVerbose,
+  );
+  const advice = [...worst.map(causeAndFixOfSurvival).flatMap(causeAndFixLines), ...known];
+  // The advice on a warning takes the room of lesser matters, and not that of the table.
+  const isBrief = !isVerbose && known.length > 0;
   const verdict = [...lines, ...(advice.length > 0 ? ['', ...advice] : [])];
   const method = labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE);
   const tail = [
     ...noteLines(rest),
     ...(isVerbose ? method : []),
-    ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
+    ...footerLines({
+      ...surviveAssumptions(survivals),
+      isBrief,
+      next: [next],
+    }),
   ];
-  const operations = isVerbose ? operationRows : briefOperationRows(operationRows);
+  const operations = isVerbose
+    ? operationRows
+    : briefOperationRows(operationRows, isBrief ? 1 : MAX_OPERATION_ROWS);
   const shown = isVerbose ? survivals : worst;
   const tables = shown.flatMap((survival) => {
     const scope = isVerbose ? '' : ` (the worst of ${survivals.length}; --verbose shows all)`;
@@ -214,6 +224,7 @@ export function surviveText(
         survival === shown.at(-1) ? operations : [],
         maxLines - verdict.length - head.length - tail.length,
         paint,
+        isBrief || curesSingleFailure(survival),
       ),
     ];
   });
