@@ -156,8 +156,6 @@ async function writeEditor(folder: string): Promise<void> {
     plugins: [nodeShims, unusedModules],
   });
   writeFileSync(`${folder}/editor.js`, editor);
-  const worker = await bundle({ entryPoints: [`${PAGE_FOLDER}/editor/worker.ts`], plugins: [nodeShims] });
-  writeFileSync(`${folder}/editor-worker.js`, codeScript(worker));
 }
 
 /** Escapes code so that it cannot end the inline script element. */
@@ -208,11 +206,11 @@ export async function buildLab(folder: string): Promise<void> {
     );
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({
-    entryPoints: ['src/commands/lab/filesBundle.ts'],
-    globalName: 'sentinelsimFiles',
+    entryPoints: [`${PAGE_FOLDER}/files.ts`],
+    globalName: 'files',
     plugins: [nodeShims],
   });
-  writeFileSync(`${folder}/files.js`, files);
+  writeFileSync(`${folder}/files.js`, `globalThis.sentinelsimFiles = function () {${files}return files};\n`);
   // Without an input in start.js, the lab opens on its start page.
   writeFileSync(`${folder}/start.js`, '');
   writeFileSync(

@@ -1,7 +1,4 @@
-/**
- * Entry point of `files.js`, which the page loads on demand to read dropped files and to export scenarios.
- * The page calls it through the global `sentinelsimFiles`, so the exports must match `FileSupport`.
- */
+/** Reads dropped files and exports scenarios. The page loads this on demand, in `files.js`. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -12,18 +9,6 @@ import type { LabInput } from './labInput.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 import { mount } from './shims/fs.ts';
 import { missingScriptOf } from './shims/lazyBundle.ts';
-
-export { withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
-
-export interface FileSupport {
-  withoutSecrets(input: LabInput): LabInput;
-  scenarioText(run: PreparedRun, seed: number): string;
-  /**
-   * Loads a lab input from file contents keyed by path. Returns an error message if that fails.
-   * @throws MissingScriptError if it needs the shell for start scripts.
-   */
-  read(files: ReadonlyMap<string, Uint8Array>): LabInput | string;
-}
 
 /** Matches the placeholders that `withoutSecrets` puts in place of passwords. */
 const SECRET_PLACEHOLDER = /\bsecret[-_]\d+\b/;
@@ -54,6 +39,10 @@ function targetPathOf(paths: readonly string[]): string {
   return paths.every((path) => path.startsWith(`${top}/`)) ? top : '.';
 }
 
+/**
+ * Loads a lab input from file contents keyed by path. Returns an error message if that fails.
+ * @throws MissingScriptError if it needs the shell for start scripts.
+ */
 export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string {
   mount(files);
   try {

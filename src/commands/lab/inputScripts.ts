@@ -16,7 +16,7 @@ const ON_DEMAND_SCRIPTS = ['simulator.js', 'libraries.js', 'typed.js', 'rules.js
 export const CONTAINER_SCRIPTS = ['containers.js', 'shell.js', 'just-bash.js'];
 
 /** The layout editor, which a page embeds only for lessons and exercises. */
-export const EDITOR_SCRIPTS = ['editor.js', 'editor-worker.js'];
+export const EDITOR_SCRIPTS = ['editor.js'];
 
 /** The on-demand scripts that a page with these inputs must embed. */
 export function scriptsNeededBy(inputs: readonly PageInput[]): string[] {

@@ -2,11 +2,10 @@
 
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { runResultJson } from '../embeddedScenario.ts';
-import type { FileSupport } from '../filesBundle.ts';
 import type { LabInput } from '../labInput.ts';
 import { download } from './download.ts';
 import { isExploring, lessonStepIndex } from './lessonProgress.ts';
-import { loadScript } from './loadScript.ts';
+import { type FileSupport, loadFileSupportFactory } from './loadScript.ts';
 import { now } from './playback.ts';
 import type { Place } from './savedPlace.ts';
 import { changes, labInput, prepared, quizChoice, seed, shownRun, shownView, whileLoading } from './store.ts';
@@ -29,9 +28,7 @@ export const currentInput = (): LabInput => ({ ...labInput.value!, ...currentPro
 let fileSupport: Promise<FileSupport> | null = null;
 
 export function loadFileSupport(): Promise<FileSupport> {
-  fileSupport ??= whileLoading(loadScript('files.js')).then(
-    () => (globalThis as unknown as { sentinelsimFiles: FileSupport }).sentinelsimFiles,
-  );
+  fileSupport ??= whileLoading(loadFileSupportFactory()).then((create) => create());
   return fileSupport;
 }
 

@@ -37,3 +37,11 @@ export async function loadCode(file: string): Promise<string> {
   await loadScript(file);
   return (globalThis as unknown as { sentinelsimScript: string }).sentinelsimScript;
 }
+
+export type FileSupport = typeof import('./files.ts');
+
+/** `files.js` is one function without free variables, so a worker can start from its source text. */
+export async function loadFileSupportFactory(): Promise<() => FileSupport> {
+  await loadScript('files.js');
+  return (globalThis as unknown as { sentinelsimFiles: () => FileSupport }).sentinelsimFiles;
+}

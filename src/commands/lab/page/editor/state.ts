@@ -5,7 +5,7 @@ import type { LayoutInput, SimulatedInput } from '../../labInput.ts';
 import { type ClusterLayout, layoutProblems } from '../../layout/clusterLayout.ts';
 import { layoutScenarioText } from '../../layout/layoutScenario.ts';
 import type { LayoutReport } from '../../layout/testLayout.ts';
-import { loadCode, startWorker } from '../loadScript.ts';
+import { loadFileSupportFactory, startWorker } from '../loadScript.ts';
 import type { TestRequest, TestResponse } from './worker.ts';
 
 export interface PageServices {
@@ -39,7 +39,7 @@ function showError({ message }: { readonly message: string }): void {
 }
 
 async function createWorker(): Promise<Worker> {
-  const created = startWorker(await loadCode('editor-worker.js'));
+  const created = startWorker(`(${await loadFileSupportFactory()})().serveLayoutTests()`);
   created.onerror = showError;
   created.onmessage = ({ data }: MessageEvent<TestResponse>) => {
     if (data.id !== request.id) return;

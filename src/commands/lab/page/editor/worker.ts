@@ -1,4 +1,4 @@
-/** Entry point of `editor-worker.js`, which tests the editor's layout. A new request cancels the previous one. */
+/** The worker that tests the editor's layout. A new request cancels the previous one. */
 import { prepare } from '../../../../input/load/prepare.ts';
 import { LAYOUT_FILE } from '../../layout/layoutScenario.ts';
 import { type LayoutReport, testLayout } from '../../layout/testLayout.ts';
@@ -19,7 +19,7 @@ const REPORT_INTERVAL_MS = 100;
 const respond = (response: TestResponse) => postMessage(response);
 let latestId = 0;
 
-addEventListener('message', async ({ data: { id, text } }: MessageEvent<TestRequest>) => {
+async function handleRequest({ data: { id, text } }: MessageEvent<TestRequest>): Promise<void> {
   latestId = id;
   const isSuperseded = () => new Promise<boolean>((resolve) => setTimeout(() => resolve(id !== latestId)));
   if (text === null || (await isSuperseded())) return;
@@ -35,4 +35,6 @@ addEventListener('message', async ({ data: { id, text } }: MessageEvent<TestRequ
   } catch (error) {
     respond({ id, message: error instanceof Error ? error.message : String(error) });
   }
-});
+}
+
+export const serveLayoutTests = (): void => addEventListener('message', handleRequest);
