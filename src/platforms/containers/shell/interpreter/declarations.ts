@@ -100,7 +100,7 @@ function setOption({ state }: Shell, name: string, isOn: boolean): void {
 function checkOption({ dialect, process }: Shell, name: string): void {
   if (name !== 'pipefail' && ![...OPTION_LETTERS.values()].includes(name))
     refuse(`set with the option ${name}`);
-  if (dialect === 'dash' && name === 'errtrace') refuse('errtrace in dash');
+  if (dialect === 'dash' && name === 'errtrace') throw new ShellError('set: Illegal option -o errtrace');
   if (dialect !== 'dash' || name !== 'pipefail') return;
   const { product, version = [] } = process.host.container.placement.version ?? {};
   if (!(product === 'redis' && version[0]! < 8)) refuse('pipefail in a dash that may lack it');
@@ -117,6 +117,8 @@ export const set: Builtin = (args, shell) => {
     if (/\r/.test(letters.includes('o') ? `${words[0]}` : letters.join('')))
       throw new ShellError('set: bad option');
     for (const letter of letters) {
+      // In dash, this chooses the line editor.
+      if (letter === 'E' && shell.dialect === 'dash') continue;
       const name = (letter === 'o' ? words.shift() : OPTION_LETTERS.get(letter)) ?? `-${letter}`;
       checkOption(shell, name);
       setOption(shell, name, sign === '-');

@@ -59,8 +59,10 @@ async function expandPart(shell: Shell, part: WordPart, kind: Piece['kind']): Pr
     case 'ParameterExpansion':
       return expandParameter(shell, part.parameter, part.operation ?? NO_OPERATION, kind);
     case 'ArithmeticExpansion':
-      if (!shell.isBash && part.parts.some(({ type }) => type === 'DoubleQuoted'))
+      if (!shell.isBash && part.parts.some(({ type }) => type === 'DoubleQuoted')) {
+        if (shell.dialect === 'dash') throw new ShellError('arithmetic expression: expecting primary');
         refuse('quotes in the arithmetic of sh');
+      }
       return [pieceOf(String(await expandNumber(shell, part.parts)), kind)];
     case 'CommandSubstitution':
       return [pieceOf((await shell.ctx.executeScript(part.body)).stdout.replace(/\0|\n+$/g, ''), kind)];

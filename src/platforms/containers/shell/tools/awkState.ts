@@ -2,7 +2,7 @@
 import { allMatches, longestMatch } from '../common/patterns.ts';
 import { refuse } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
-import { format, numberOf, regexOf, textOf, type Value } from './awkValues.ts';
+import { type AwkDialect, format, numberOf, regexOf, textOf, type Value } from './awkValues.ts';
 import type { Input } from './toolCalls.ts';
 
 export interface Expression {
@@ -13,15 +13,16 @@ export interface Expression {
   readonly variable?: string;
 }
 
-export const patternOf = (expression: Expression): RegExp => regexOf(expression.pattern ?? expression());
+export const patternOf = (expression: Expression, dialect: AwkDialect): RegExp =>
+  regexOf(expression.pattern ?? expression(), dialect);
 
-function splitAt(text: string, separator: string | RegExp): string[] {
+function splitAt(text: string, separator: string | RegExp, dialect: AwkDialect): string[] {
   if (typeof separator === 'string' && separator.length === 1)
     return text === '' ? [] : text.split(separator);
   const parts: string[] = [];
   let end = 0;
   for (const { 0: found, index } of allMatches(
-    typeof separator === 'string' ? regexOf(separator) : separator,
+    typeof separator === 'string' ? regexOf(separator, dialect) : separator,
     text,
   )) {
     parts.push(text.slice(end, index));
@@ -37,12 +38,14 @@ export class AwkState {
   readonly arrays = new Map<string, Map<string, Value>>();
   readonly output = { stdout: '', stderr: '', exitCode: 0 };
   readonly isBusybox: boolean;
+  readonly dialect: AwkDialect;
   inputs: Input[] = [];
   #records: string[] = [];
   #fields: Value[] = [''];
 
-  constructor(isBusybox: boolean) {
-    this.isBusybox = isBusybox;
+  constructor(dialect: AwkDialect) {
+    this.dialect = dialect;
+    this.isBusybox = dialect.name === 'busybox';
   }
 
   text(name: string): string {
@@ -63,7 +66,7 @@ export class AwkState {
   /** BusyBox 1.35 takes a carriage return for a blank, and mawk does not. */
   #fieldsOf(text: string, separator: string | RegExp): Value[] {
     const word = this.isBusybox ? /[^ \t\n\r]+/g : /[^ \t\n]+/g;
-    const fields = separator === ' ' ? (text.match(word) ?? []) : splitAt(text, separator);
+    const fields = separator === ' ' ? (text.match(word) ?? []) : splitAt(text, separator, this.dialect);
     return fields.map((input) => ({ input }));
   }
 
@@ -97,7 +100,7 @@ export class AwkState {
     while (this.#records.length === 0) {
       const { path, text } = this.inputs.shift() ?? {};
       if (text === undefined) return false;
-      this.#records = splitAt(text, this.text('RS'));
+      this.#records = splitAt(text, this.text('RS'), this.dialect);
       if (this.#records.at(-1) === '') this.#records.pop();
       this.variables.set('FILENAME', path).set('FNR', 0);
     }
@@ -108,9 +111,9 @@ export class AwkState {
 
   #replace(limit: number, pattern: Expression, replacement: Expression, target = this.field()): number {
     const [text, template] = [textOf(target()), textOf(replacement())];
-    const matches = allMatches(patternOf(pattern), text).slice(0, limit);
+    const matches = allMatches(patternOf(pattern, this.dialect), text).slice(0, limit);
     if (
-      /\\(?!&)/.test(template) ||
+      /\\(?![&"])/.test(template) ||
       (this.isBusybox && matches.length > 1 && matches.some(([found]) => found === ''))
     )
       refuse('this replacement in awk');
@@ -133,7 +136,9 @@ export class AwkState {
       length: (value = this.field()) => this.arrays.get(value.variable ?? '')?.size ?? textOf(value()).length,
       match: (text, pattern, ...rest) => {
         const found =
-          rest.length > 0 ? refuse("gawk's match") : longestMatch(patternOf(pattern), textOf(text()));
+          rest.length > 0
+            ? refuse("gawk's match")
+            : longestMatch(patternOf(pattern, this.dialect), textOf(text()));
         return this.variables
           .set('RLENGTH', found?.[0].length ?? -1)
           .set('RSTART', (found?.index ?? -1) + 1)
@@ -142,7 +147,7 @@ export class AwkState {
       split: (text, array, separator = this.variable('FS')) => {
         const parts = this.#fieldsOf(
           textOf(text()),
-          separator.pattern ? patternOf(separator) : textOf(separator()),
+          separator.pattern ? patternOf(separator, this.dialect) : textOf(separator()),
         );
         this.arrays.set(array.variable ?? '', new Map(parts.map((part, index) => [`${index + 1}`, part])));
         return parts.length;
@@ -150,9 +155,13 @@ export class AwkState {
       sprintf: (...args) => format(args.map((each) => each())),
       substr: (text, from, length = () => Infinity) => {
         const start = numberOf(from()) - 1;
-        return start < 0
-          ? refuse('substr before the start in awk')
-          : textOf(text()).slice(start, start + Math.max(0, numberOf(length())));
+        const doubt = 'substr before the start in awk';
+        if (start < 0 && start !== -1) refuse(doubt);
+        // mawk and BusyBox take position 0 for 1. In POSIX, it counts toward the length.
+        const first = Math.max(0, start);
+        const base =
+          start < 0 && this.dialect.name === 'unknown' ? this.dialect.choose(doubt, [0, -1]) : first;
+        return textOf(text()).slice(first, Math.max(first, base + numberOf(length())));
       },
       tolower: (text) => textOf(text()).toLowerCase(),
       toupper: (text) => textOf(text()).toUpperCase(),

@@ -1,9 +1,21 @@
 /** The awk of one-liners: without functions of its own, pipes, or output to files. */
+import { inEveryReading } from '../common/readings.ts';
 import { Scanner } from '../common/scanner.ts';
 import { refuse } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
+import type { ShellProcess } from '../scriptHost.ts';
 import { AwkState, type Expression, patternOf } from './awkState.ts';
-import { format, isNumeric, isTrue, numberOf, regexOf, textOf, unescaped, type Value } from './awkValues.ts';
+import {
+  type AwkDialect,
+  format,
+  isNumeric,
+  isTrue,
+  numberOf,
+  regexOf,
+  textOf,
+  unescaped,
+  type Value,
+} from './awkValues.ts';
 import { isBusybox, type OptionTool, readInputs } from './toolCalls.ts';
 
 /** Returns `next`, `exit`, `break` or `continue` to leave the enclosing statements. */
@@ -96,13 +108,16 @@ class AwkCompiler extends Scanner {
       let keys: string[] = [];
       const start = () => {
         keys = [...this.#state.array(array).keys()];
-        return keys.length > 1 ? refuse("the order of an array's keys in awk") : 0;
+        return 0;
       };
-      return this.#loop(
-        start,
-        () => keys.length && this.#state.variables.set(key, keys.pop()).size,
-        () => 0,
-      );
+      const next = (): number => {
+        if (keys.length === 0) return 0;
+        const chosen = this.#state.dialect.choose("the order of an array's keys in awk", keys);
+        keys = keys.filter((each) => each !== chosen);
+        this.#state.variables.set(key, chosen);
+        return 1;
+      };
+      return this.#loop(start, next, () => 0);
     }
     if (keyword?.startsWith('for'))
       return this.#loop(this.#until(/;/y), this.#until(/;/y), this.#until(/\)/y));
@@ -195,7 +210,9 @@ class AwkCompiler extends Scanner {
       if (operator === 'in')
         return Number(this.#state.array(right.variable ?? this.fail()).has(textOf(left())));
       if (operator.endsWith('~'))
-        return Number((textOf(left()).search(patternOf(right)) === -1) === (operator === '!~'));
+        return Number(
+          (textOf(left()).search(patternOf(right, this.#state.dialect)) === -1) === (operator === '!~'),
+        );
       return compute(left(), operator, right());
     });
   }
@@ -225,10 +242,11 @@ class AwkCompiler extends Scanner {
   #primary(): Expression {
     const state = this.#state;
     const literal = this.take(/(?!0\w)\d*\.?\d+(?:e[-+]?\d+)?|"(?:\\.|[^"\\\n])*"/y);
-    if (literal) return () => (literal[0] === '"' ? unescaped(literal.slice(1, -1)) : Number(literal));
+    if (literal)
+      return () => (literal[0] === '"' ? unescaped(literal.slice(1, -1), state.dialect) : Number(literal));
     const pattern = this.take(/\/(?:\\.|[^/\\\n])+\//y)?.slice(1, -1);
     if (pattern) {
-      const [record, regex] = [state.field(), regexOf(pattern)];
+      const [record, regex] = [state.field(), regexOf(pattern, state.dialect)];
       return Object.assign(() => Number(textOf(record()).search(regex) !== -1), { pattern });
     }
     if (this.take(/\$/y)) return state.field(this.#primary());
@@ -255,25 +273,36 @@ class AwkCompiler extends Scanner {
   }
 }
 
+/** Images of Redis 7 are built on Debian 11 or 12, which have the same mawk. */
+function dialectNameOf(process: ShellProcess): AwkDialect['name'] {
+  if (isBusybox(process, 'awk')) return 'busybox';
+  const { placement, installed } = process.host.container;
+  const { product, version = [] } = placement.version ?? {};
+  return product === 'redis' && version[0] === 7 && !installed.includes('gawk') ? 'mawk' : 'unknown';
+}
+
 export const awk: OptionTool = async ({ all, rest: [text = '', ...paths] }, context, process) => {
-  const state = new AwkState(isBusybox(process, 'awk'));
   if (paths.some((path) => /^\w+=|^-./.test(path))) refuse('an assignment or an option after an awk program');
-  for (const [option, given] of all) {
-    const [name = '', value = ''] = option === 'F' ? ['FS', given] : given.split(/=(.*)/s);
-    if (/^(?:OFMT|CONVFMT|IGNORECASE)$/.test(name)) refuse(`${name} in awk`);
-    state.variables.set(name, { input: unescaped(value) });
-  }
-  if (text.includes('ENVIRON'))
-    for (const [name, input] of Object.entries(context.exportedEnv))
-      state.array('ENVIRON').set(name, { input });
-  const { BEGIN, main, END } = new AwkCompiler(text, state).program();
-  if (main.length + END.length > 0 || text.includes('getline')) {
-    const [inputs, stderr] = await readInputs(paths, context);
-    if (stderr !== '' && inputs.length + BEGIN.length > 0) refuse('awk with a missing file');
-    if (stderr !== '') return { stdout: '', stderr, exitCode: state.isBusybox ? 1 : 2 };
-    state.inputs = inputs;
-  }
-  for (let jump = inOrder(BEGIN)(); jump !== 'exit' && state.readRecord(); ) jump = inOrder(main)();
-  inOrder(END)();
-  return state.output;
+  const name = dialectNameOf(process);
+  const outline = new AwkCompiler(text, new AwkState({ name, choose: (_, [first]) => first! })).program();
+  const readsInput = outline.main.length + outline.END.length > 0 || text.includes('getline');
+  const [inputs, stderr] = readsInput ? await readInputs(paths, context) : [[], ''];
+  if (stderr !== '' && inputs.length + outline.BEGIN.length > 0) refuse('awk with a missing file');
+  if (stderr !== '') return { stdout: '', stderr, exitCode: name === 'busybox' ? 1 : 2 };
+  return inEveryReading((choose) => {
+    const state = new AwkState({ name, choose });
+    for (const [option, given] of all) {
+      const [variable = '', value = ''] = option === 'F' ? ['FS', given] : given.split(/=(.*)/s);
+      if (/^(?:OFMT|CONVFMT|IGNORECASE)$/.test(variable)) refuse(`${variable} in awk`);
+      state.variables.set(variable, { input: unescaped(value, state.dialect) });
+    }
+    if (text.includes('ENVIRON'))
+      for (const [variable, input] of Object.entries(context.exportedEnv))
+        state.array('ENVIRON').set(variable, { input });
+    state.inputs = [...inputs];
+    const { BEGIN, main, END } = new AwkCompiler(text, state).program();
+    for (let jump = inOrder(BEGIN)(); jump !== 'exit' && state.readRecord(); ) jump = inOrder(main)();
+    inOrder(END)();
+    return state.output;
+  });
 };

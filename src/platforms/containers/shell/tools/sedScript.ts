@@ -52,7 +52,8 @@ export class SedParser extends Scanner {
         flags: '',
         target: 0,
       };
-      if (this.#isBusybox && (from === '0' || /[QD]/.test(command.name)))
+      if (this.#isBusybox && command.name === 'Q') throw new CommandError('unsupported command Q');
+      if (this.#isBusybox && (command.name === 'D' || (from === '0' && !(to instanceof RegExp))))
         refuse("GNU's extensions in BusyBox's sed");
       if (to !== undefined && (this.#isBusybox ? /[aiqr=]/ : /[qQ]/).test(command.name)) this.fail();
       this.#arguments(command);
@@ -82,9 +83,10 @@ export class SedParser extends Scanner {
   }
 
   #regex(pattern: string, ignoresCase: boolean): RegExp {
-    const source = pattern.replace(/\\(?:x[01][\da-fA-F]|.)/gs, (found) => {
+    const source = pattern.replace(/\\(?:x[01][\da-fA-F]|x2[027]|.)/gs, (found) => {
       if ((this.#isBusybox ? /^\\[xafv]/ : /^\\[xoc]$/).test(found) || /\\d\d/.test(pattern))
         refuse('this escape in sed');
+      if (found === '\\d' && !this.#isBusybox && !pattern.includes('[')) return 'd';
       return withoutEscapes(found, /\\(?:x..|[afnrtv])/);
     });
     if (pattern !== '') this.#lastRegex = posixRegex([source], this.#syntax, ignoresCase);
@@ -128,6 +130,8 @@ export class SedParser extends Scanner {
       (command.flags.includes('g') || pattern[0] === '^' || ''.search(command.regex) === 0)
     )
       this.fail();
+    if (!this.#isBusybox)
+      command.text = command.text.replace(/\\(?:x2[027]|.)/gs, (found) => withoutEscapes(found, /\\x../));
     const groups = new RegExp(`|${command.regex.source}`).exec('')!.length;
     for (const [, code = ''] of command.text.matchAll(/\\(d\d|.)/gs))
       if (Number(code) >= groups || /[acfvoxul]|d\d/.test(code)) refuse('this escape in sed');

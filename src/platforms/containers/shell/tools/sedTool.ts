@@ -52,11 +52,7 @@ class SedRun {
     this.#settings = settings;
     this.#lines = linesOf(text, settings.lineEnd);
     this.#isTerminated = text.endsWith(settings.lineEnd);
-    if (
-      !this.#isTerminated &&
-      text !== '' &&
-      commands.some(({ name }) => /[xgG]/.test(name) || (settings.isBusybox && /[N=]/.test(name)))
-    )
+    if (!this.#isTerminated && text !== '' && commands.some(({ name }) => /[xgG]/.test(name)))
       refuse('this sed script on a last line without an end');
     for (const command of commands) if (command.from === '0') this.#ranges.set(command, 0);
     while (!this.#isAtEnd && this.status === null) {
@@ -98,6 +94,8 @@ class SedRun {
   #selects(command: SedCommand): boolean {
     const { from, to } = command;
     if (from === undefined || to === undefined) return from === undefined || this.#matches(from);
+    // BusyBox waits for a line 0.
+    if (from === '0' && this.#settings.isBusybox) return false;
     const began = this.#ranges.get(command);
     // A range from a line number also begins if that line itself was skipped. It begins only once.
     const isNumbered = Number(from) > 0;
@@ -137,8 +135,11 @@ class SedRun {
     if (name === 's') this.#substitute(command);
     else if (name === 'y')
       this.#space = this.#space.replace(/./gs, (letter) => text[flags.indexOf(letter)] ?? letter);
-    else if (name === 'p') this.#printSpace(this.#settings.isBusybox);
+    else if (name === 'p' || (name === 'P' && !this.#space.includes('\n')))
+      this.#printSpace(this.#settings.isBusybox);
     else if (name === 'P') this.#print(`${this.#space.split('\n')[0]}\n`);
+    // BusyBox does not end an open line before a number.
+    else if (name === '=' && this.#settings.isBusybox) this.output += `${this.#number}\n`;
     else if (name === 'i' || name === '=') this.#print(`${text || this.#number}\n`);
     else if (name === 'a' || name === 'r') this.#appended += name === 'a' ? `${text}\n` : text;
     else if (name === 'h' || name === 'H') this.#hold = (name === 'H' ? `${this.#hold}\n` : '') + this.#space;
