@@ -70,9 +70,13 @@ function splitToFit(text: string, width: number, maxLines: number): [lines: stri
   return [lines.with(-1, lines.at(-1)!.replace(/,?$/, ' …')), text];
 }
 
-/** The text if it fits `width`, or else its start without the remarks in brackets. */
+/** The text if it fits `width`, or else its start without the remarks in brackets. A version keeps the one that makes it true. */
 export function briefLine(text: string, width: number): string {
-  return splitToFit(text.length <= width ? text : text.replace(/ \([^()]*\)/g, ''), width, 1)[0].join('');
+  return splitToFit(
+    text.length <= width ? text : text.replace(/ \((?!nearest to )[^()]*\)/g, ''),
+    width,
+    1,
+  )[0].join('');
 }
 
 interface HeadlineParts {

@@ -104,15 +104,16 @@ function withAddressFromPeers(each: DescribedNode, all: readonly DescribedNode[]
  * Groups the nodes that share a machine. The machine is named after their common folder, or else its host.
  */
 function sharedMachines(machines: readonly ConfMachine[]): Wiring['shared'] {
-  return new Map(
-    machines
-      .filter(({ nodes }) => nodes.length > 1)
-      .map(({ host, nodes }) => {
-        const [{ folder }] = nodes as [ConfNode];
-        const isFolder = nodes.every((node) => node.folder === folder);
-        return [isFolder ? folder : (host ?? 'machine'), nodes.map(({ name }) => name)] as const;
-      }),
-  );
+  const shared = new Map<string, string[]>();
+  for (const { host, nodes } of machines.filter(({ nodes }) => nodes.length > 1)) {
+    const [{ folder }] = nodes as [ConfNode];
+    const label = nodes.every((node) => node.folder === folder) ? folder : (host ?? 'machine');
+    shared.set(
+      shared.has(label) ? `${label}-${shared.size + 1}` : label,
+      nodes.map(({ name }) => name),
+    );
+  }
+  return shared;
 }
 
 /** The files cannot show whether an announced address that the node does not listen on is NAT or a mistake. */

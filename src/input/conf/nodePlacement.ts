@@ -176,6 +176,16 @@ function placeWithLocalMaster(state: PlacementState, node: ConfNode, reference: 
   else reportUnresolvedMaster(state, reference, others);
 }
 
+/** A Sentinel may monitor several masters on its own machine. Moves those that fit there. */
+function gatherLocalMasters(state: PlacementState, node: ConfNode): void {
+  const own = state.machines.find(({ nodes }) => nodes.includes(node))!;
+  const isFree = ({ port }: ConfNode): boolean => own.nodes.every((each) => each.port !== port);
+  for (const reference of node.mentions.filter(({ host, isMaster }) => isMaster && isLoopback(host))) {
+    const [only, further] = serversFor(state.machines, reference);
+    if (!further && only?.nodes.every(isFree)) mergeMachines(state, own, only);
+  }
+}
+
 function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, problems: Problems): void {
   const names = [...new Set(nodes.flatMap((node) => [node.name, node.folder]))];
   for (const [name, host] of hosts) {
@@ -256,6 +266,7 @@ export function placeNodes(
     const localMaster = node.mentions.find(({ host, isMaster }) => isMaster && isLoopback(host));
     if (localMaster !== undefined) placeWithLocalMaster(state, node, localMaster);
   }
+  for (const node of nodes) gatherLocalMasters(state, node);
   checkPorts(state);
   notePlacement(state, hosts, folder);
   return state;

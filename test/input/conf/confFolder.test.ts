@@ -31,6 +31,20 @@ function notesOf({ notes }: Deployment): readonly string[] {
 }
 
 describe('a folder of configuration files', () => {
+  test.each([
+    ['', [3, 2]],
+    ['sentinel monitor b 127.0.0.1 7003 1', [5]],
+  ])('several masters on loopback keep their replicas and Sentinels: %s', (line, sizes) => {
+    const { wiring } = load({
+      'redis-1.conf': 'port 7001',
+      'redis-2.conf': 'port 7002\nreplicaof 127.0.0.1 7001',
+      'redis-3.conf': 'port 7003',
+      'redis-4.conf': 'port 7004\nreplicaof 127.0.0.1 7003',
+      'sentinel.conf': `sentinel monitor a 127.0.0.1 7001 1\n${line}`,
+    });
+    expect([...wiring.shared.values()].map(({ length }) => length)).toEqual(sizes);
+  });
+
   test('each file is a node, and the only master gets the address that the others refer to', () => {
     const deployment = load(BASE_FILES);
     expect(deployment.redis.map(({ name }) => name)).toEqual(['redis-1', 'redis-2', 'redis-3']);

@@ -8,6 +8,7 @@ test.each([
   ['public.ecr.aws/docker/library/redis:6@sha256:abc', 'official', 'redis', [6]],
   ['registry.example.org:5000/redis:7.4', 'official', 'redis', [7, 4]],
   ['valkey/valkey:8.1-alpine', 'official', 'valkey', [8, 1]],
+  ['redis/redis-stack', 'official', 'redis', [7, 4]],
   ['redis/redis-stack-server:7.4.0-v0', 'official', 'redis', [7, 4, 0]],
   ['bitnami/redis:7.4', 'bitnami', 'redis', [7, 4]],
   ['docker.io/bitnamilegacy/redis-sentinel:latest', 'bitnami', 'redis', []],

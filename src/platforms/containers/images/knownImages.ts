@@ -68,14 +68,16 @@ export function imageFromName(image: string): Image {
 function nonBitnamiImage(image: string): Image {
   const { name, tag } = splitReference(image);
   const { product, ...defaults } = IMAGES.find(([pattern]) => pattern.test(name))?.[1] ?? OTHER;
-  const server = product === null ? null : { product, version: parseTagVersion(tag) };
+  const isStack = name.includes('redis/redis-stack');
+  const tagged = parseTagVersion(tag);
+  // Redis Stack ended with 7.4.
+  const server =
+    product === null ? null : { product, version: isStack && tagged.length === 0 ? [7, 4] : tagged };
   return {
     name: image,
     ...defaults,
     server,
-    ...(server &&
-      !name.includes('redis/redis-stack') &&
-      declaresDataVolume(server) && { volumes: ['/data'] }),
+    ...(server && !isStack && declaresDataVolume(server) && { volumes: ['/data'] }),
     isAlpine: tag.includes('alpine') || /(?:^|\/)(?:alpine|busybox)$/.test(name),
     environment: new Map(),
     steps: [],
