@@ -41,7 +41,7 @@ describe('unreachable addresses', () => {
       severity: 'warning',
       at: { file: 's.yaml', line: 8 },
       message:
-        "no Redis listens on port 6379 of 127.0.0.1 (s's own container), so s cannot reach the master and never starts a failover",
+        "no Redis listens on port 6379 of 127.0.0.1 (s's own loopback address), so s cannot reach the master and never starts a failover",
       found: 'sentinel monitor jobs 127.0.0.1 6379 1',
       hint: 'use sentinel monitor jobs m 6379 1, with sentinel resolve-hostnames yes above it',
     });

@@ -86,9 +86,7 @@ export function explainUnreachable(
   if (unknown !== undefined) return unknown;
   if (isLoopback(host)) {
     const own =
-      machineOf(from, draft.wiring) === HOST_NETWORK
-        ? 'the host'
-        : `${from}'s own ${draft.kubernetes ? 'pod' : 'container'}`;
+      machineOf(from, draft.wiring) === HOST_NETWORK ? 'the host' : `${from}'s own loopback address`;
     return { why: `no Redis listens on port ${port} of ${host} (${own})`, hint };
   }
   if (lacksCommonNetwork(draft, reference))
