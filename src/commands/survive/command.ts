@@ -103,11 +103,11 @@ export async function runSurvive(
     const [failed] = printed.some(isOperationFailure) ? failedOperationsOf(operations) : [];
     const advice = failed && (await interruptibly(() => adviseOnOperations(prepared, operations, seed)));
     const settings = { ...DEFAULT_TEST, seed, client: request.client ?? [], workers: 1 };
-    const explained = await explainFailures(printed, {
-      test: { base: prepared, setup: testSetupOf(settings, worker, () => {}, interrupted) },
+    const test = { base: prepared, setup: testSetupOf(settings, worker, () => {}, interrupted) };
+    const knownFailures = await explainFailures(judged.knownFailures, {
+      ...(printed.some(({ code }) => code === 'test-fails') && { test }),
       operation: advice && { ...advice, state: failed.failure!.state, replay: null },
     });
-    const knownFailures = [...explained, ...judged.knownFailures.slice(printed.length)];
     const survivals: Survival[] = [];
     if (!interrupted.aborted) {
       const { lines } = surviveHeadline(stages, knownFailures, createPaint(output.colour));
