@@ -61,12 +61,12 @@ export class RealShells {
   }
 }
 
-function containerOf(script: string, shell: ShellName): Container {
+function containerOf(script: string, shell: ShellName, tag: string): Container {
   const files: ContainerFiles = { image: new Map(), mounts: [], written: new Map(), read: new Set() };
   makeFolder(files, '/work/data', true);
   for (const [name, text] of Object.entries(FILES)) writeFile(files, `/work/data/${name}`, text);
   writeFile(files, '/work/start.sh', script);
-  const { server, isAlpine } = imageFromName(shell === 'ash' ? 'redis:7.2-alpine' : 'redis:7.2');
+  const { server, isAlpine } = imageFromName(shell === 'ash' ? `redis:${tag}-alpine` : `redis:${tag}`);
   const [name, empty] = [HOSTNAME, new Map<never, never>()];
   const words = [shell === 'bash' ? shell : 'sh', '../start.sh', ...SCRIPT_ARGS];
   return {
@@ -100,8 +100,12 @@ function containerOf(script: string, shell: ShellName): Container {
 }
 
 /** A string is the reason why the script could not be simulated. The container has no network and no servers. */
-export async function runSimulated(script: string, shell: ShellName): Promise<Outcome | string> {
-  const container = containerOf(script, shell);
+export async function runSimulated(
+  script: string,
+  shell: ShellName,
+  tag = '7.2.4',
+): Promise<Outcome | string> {
+  const container = containerOf(script, shell, tag);
   let reason: string | undefined;
   const host = offlineHost(container, async (why) => {
     reason ??= why;

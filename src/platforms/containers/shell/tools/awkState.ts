@@ -63,9 +63,8 @@ export class AwkState {
     return Object.assign(get, { variable, set });
   }
 
-  /** BusyBox 1.35 takes a carriage return for a blank, and mawk does not. */
   #fieldsOf(text: string, separator: string | RegExp): Value[] {
-    const word = this.isBusybox ? /[^ \t\n\r]+/g : /[^ \t\n]+/g;
+    const word = this.dialect.splitsAtReturn ? /[^ \t\n\r]+/g : /[^ \t\n]+/g;
     const fields = separator === ' ' ? (text.match(word) ?? []) : splitAt(text, separator, this.dialect);
     return fields.map((input) => ({ input }));
   }

@@ -1,4 +1,5 @@
 /** The awk of one-liners: without functions of its own, pipes, or output to files. */
+import { isAtLeast } from '../../../../domain/deployment/versions/versions.ts';
 import { inEveryReading } from '../common/readings.ts';
 import { Scanner } from '../common/scanner.ts';
 import { refuse } from '../common/shellErrors.ts';
@@ -281,16 +282,28 @@ function dialectNameOf(process: ShellProcess): AwkDialect['name'] {
   return product === 'redis' && version[0] === 7 && !installed.includes('gawk') ? 'mawk' : 'unknown';
 }
 
+/** BusyBox 1.37 came with Alpine 3.21, on which Redis 6.2.17, 7.2.7 and 7.4.2 are built. Other images are assumed to be current. */
+function predatesBusybox137({ host }: ShellProcess): boolean {
+  const { product, version = [] } = host.container.placement.version ?? {};
+  if (product !== 'redis') return false;
+  if (isAtLeast(version, '7.4')) return !isAtLeast(version, '7.4.2');
+  return !isAtLeast(version, version[0] === 7 ? '7.2.7' : '6.2.17');
+}
+
 export const awk: OptionTool = async ({ all, rest: [text = '', ...paths] }, context, process) => {
   if (paths.some((path) => /^\w+=|^-./.test(path))) refuse('an assignment or an option after an awk program');
   const name = dialectNameOf(process);
-  const outline = new AwkCompiler(text, new AwkState({ name, choose: (_, [first]) => first! })).program();
+  const dialect = { name, splitsAtReturn: name === 'busybox' && predatesBusybox137(process) };
+  const outline = new AwkCompiler(
+    text,
+    new AwkState({ ...dialect, choose: (_, [first]) => first! }),
+  ).program();
   const readsInput = outline.main.length + outline.END.length > 0 || text.includes('getline');
   const [inputs, stderr] = readsInput ? await readInputs(paths, context) : [[], ''];
   if (stderr !== '' && inputs.length + outline.BEGIN.length > 0) refuse('awk with a missing file');
   if (stderr !== '') return { stdout: '', stderr, exitCode: name === 'busybox' ? 1 : 2 };
   return inEveryReading((choose) => {
-    const state = new AwkState({ name, choose });
+    const state = new AwkState({ ...dialect, choose });
     for (const [option, given] of all) {
       const [variable = '', value = ''] = option === 'F' ? ['FS', given] : given.split(/=(.*)/s);
       if (/^(?:OFMT|CONVFMT|IGNORECASE)$/.test(variable)) refuse(`${variable} in awk`);

@@ -11,6 +11,8 @@ export type Value = number | string | { readonly input: string } | undefined;
 export interface AwkDialect {
   /** `mawk` is that of Debian 12. `unknown` is another mawk, or gawk. */
   readonly name: 'busybox' | 'mawk' | 'unknown';
+  /** Whether a carriage return counts as a blank between fields. */
+  readonly splitsAtReturn: boolean;
   readonly choose: Choose;
 }
 
