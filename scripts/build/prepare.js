@@ -5,7 +5,8 @@
  * Written in plain JavaScript, because `npm install --global` from a git repository (which pre-commit uses)
  * runs this file before any dependency is installed.
  */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -28,20 +29,26 @@ function newestMs(path) {
   return Math.max(modifiedMs(path), ...entries.map((name) => newestMs(join(path, name))));
 }
 
-const env = { ...process.env, npm_config_global: 'false' };
+// esbuild is written in Go, whose default of 100 makes it spend much of a build collecting garbage.
+const env = { GOGC: '400', ...process.env, npm_config_global: 'false' };
 
-/** @param {string[]} args */
-const npm = (...args) =>
-  spawnSync(`npm ${args.join(' ')}`, { stdio: 'inherit', shell: true, env }).status ?? 1;
+/**
+ * Does nothing after a failure.
+ * @param {string[]} args
+ */
+async function npm(...args) {
+  if (process.exitCode) return;
+  const [status] = await once(spawn(`npm ${args.join(' ')}`, { stdio: 'inherit', shell: true, env }), 'exit');
+  process.exitCode ||= status ?? 1;
+}
 
 /**
  * Each script's last output marks its completion.
  * @param {string} script
  * @param {string} lastOutput
  */
-function runIfOutdated(script, lastOutput) {
-  if (!process.exitCode && modifiedMs(lastOutput) < Math.max(...SOURCES.map(newestMs)))
-    process.exitCode = npm('run', script);
+async function runIfOutdated(script, lastOutput) {
+  if (modifiedMs(lastOutput) < Math.max(...SOURCES.map(newestMs))) await npm('run', script);
 }
 
 // npm does not run `prepack` for an install from git, so that script cannot emit the declarations.
@@ -49,10 +56,10 @@ const isForAnotherProject =
   ['pack', 'publish', 'link'].includes(process.env.npm_command ?? '') ||
   realpathSync(process.env.npm_config_local_prefix ?? '.') !== realpathSync('.');
 
-if (!existsSync('node_modules/tsx')) process.exitCode = npm('ci', '--include=dev', '--ignore-scripts');
+if (!existsSync('node_modules/tsx')) await npm('ci', '--include=dev', '--ignore-scripts');
 const isForSlowTests = process.argv.includes('--slow-tests');
 if (isForSlowTests && !existsSync('node_modules/sentinelsim-slow-libraries'))
-  process.exitCode = npm(
+  await npm(
     'install',
     '--workspaces',
     '--include-workspace-root',
@@ -60,9 +67,10 @@ if (isForSlowTests && !existsSync('node_modules/sentinelsim-slow-libraries'))
     '--ignore-scripts',
     '--no-save',
   );
-runIfOutdated('build', 'dist/testing.cjs');
+await runIfOutdated('build', 'dist/testing.cjs');
 // In a checkout, the command line builds the lab when it first needs it.
-if (isForAnotherProject || isForSlowTests) {
-  runIfOutdated('build:package-lab', 'dist/lab/index.html');
-  runIfOutdated('build:types', 'dist/testing.d.cts');
-}
+if (isForAnotherProject || isForSlowTests)
+  await Promise.all([
+    runIfOutdated('build:package-lab', 'dist/lab/index.html'),
+    runIfOutdated('build:types', 'dist/testing.d.cts'),
+  ]);
