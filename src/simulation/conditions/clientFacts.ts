@@ -38,9 +38,9 @@ export interface ClientFacts {
 const RECENT_ERROR_US = 2_000_000;
 
 function connectionsOf(cluster: Cluster, process: string): ClientConnection[] {
-  return processOf(cluster, process).ends.flatMap((end) => {
-    if (end === null || !end.open) return [];
-    const { connection, peer, retransmission } = end;
+  const openEnds = processOf(cluster, process).ends.filter((end) => end?.open);
+  return openEnds.map((end) => {
+    const { connection, peer, retransmission } = end!;
     return {
       node: listenerAt(cluster, peer.machine, connection.port),
       isEstablished: connection.state === 'open',

@@ -21,8 +21,9 @@ export interface NodeSetting {
   readonly value: string | null;
 }
 
-const linesOf = (node: Node): string[] =>
-  node.kind === 'redis' ? formatRedisConf(node) : formatSentinelConf(node);
+const linesOf = memoize((node: Node): readonly string[] =>
+  node.kind === 'redis' ? formatRedisConf(node) : formatSentinelConf(node),
+);
 
 function settingNameOf(line: string): string {
   const words = line.split(' ');

@@ -3,6 +3,7 @@
 import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { secondConnectionOf } from '../../../../models/redis/replication/secondConnection.ts';
 import type { RdbSupport, ServerTraits } from '../../../../models/serverTraits.ts';
+import { memoizeText } from '../../../util/memoize.ts';
 import type { Deployment, RedisNode } from '../deployment.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import {
@@ -16,9 +17,11 @@ import {
   SERIES_WITH_KNOWN_DIRECTIVES,
 } from './versionTable.ts';
 
+const numbersOf = memoizeText((version): readonly number[] => version.split('.').map(Number));
+
 /** Whether `version` is `from` or later. Missing parts count as the latest: `7` means 7.4. */
 export function isAtLeast(version: readonly number[], from: string): boolean {
-  for (const [index, wanted] of from.split('.').map(Number).entries()) {
+  for (const [index, wanted] of numbersOf(from).entries()) {
     const part = version[index];
     if (part === undefined || part > wanted) return true;
     if (part < wanted) return false;
