@@ -12,6 +12,7 @@ import { DESKTOP, layoutProblems, PHONE } from '../support/pageLayout.ts';
 import { findChromium } from '../support/programs.ts';
 import { shareOf } from '../support/share.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { exampleSurvival } from './exampleSurvival.ts';
 import { savedOutput } from './savedOutput.ts';
 
 const chromiumPath = findChromium();
@@ -125,12 +126,16 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
     await expectClearReport();
   });
 
+  test('the report of survive', async () => {
+    await page.goto(pathToFileURL((await exampleSurvival()).pageFile).href);
+    await expectClearReport();
+  });
+
   const GRID =
     '--vary down-after-milliseconds=1s,2s,5s --vary failover-timeout=10s,60s --vary min-replicas-to-write=0,1';
 
   test.each([
     ...shareOf([`explore examples/redis-ha --runs 1 ${GRID} --html`], 2),
-    'survive examples/redis-ha --runs 1 --html',
     'rehearse examples/redis-ha/RUNBOOK.md --html',
     'rehearse examples/redis-ha/test_redis_failover.sh --html',
   ])('the report of %s', async (command) => {

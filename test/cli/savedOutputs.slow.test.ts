@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
 import { runInFormats } from '../support/stages.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
+import { exampleSurvival, SURVIVE_CALL } from './exampleSurvival.ts';
 import { expectScreen } from './savedOutput.ts';
 
 const EXAMPLE = 'examples/redis-ha';
@@ -22,7 +23,7 @@ const WITH_JSON = {
   check: `check ${EXAMPLE}`,
   'check-invalid': 'check examples/redis-ha-as-written',
   test: `test ${EXAMPLE} --runs 40 --workers 1`,
-  survive: `survive ${EXAMPLE} --runs 1`,
+  survive: SURVIVE_CALL,
   explore: `explore ${EXAMPLE} --vary down-after-milliseconds=2s --runs 1 --workers 1`,
   alerts: `alerts examples/alerts/six-triggers.yml ${EXAMPLE} --runs 1`,
   explain: 'explain examples/scenarios/sentinels-lost-quorum.yaml',
@@ -54,7 +55,10 @@ beforeAll(async () => {
 
 test.each(CALLS)('the output of %s equals the saved one', async (name, line) => {
   const formats = name in WITH_JSON ? [[], ['--json']] : [[]];
-  const outputs = await runInFormats(line.split(' '), formats, { cwd: folder, input: SHELL_INPUT });
+  const outputs =
+    line === SURVIVE_CALL
+      ? (await exampleSurvival()).outputs
+      : await runInFormats(line.split(' '), formats, { cwd: folder, input: SHELL_INPUT });
   for (const [index, output] of outputs.entries())
     expectScreen(index === 0 ? name : `${name}-json`, [line, ...formats[index]], output);
 });

@@ -46,7 +46,7 @@ const [mainExample, ...kinds] = new Set([...EXAMPLES, ...bySettings.values()]);
 const TARGETS = [mainExample, ...shareOf(kinds, kinds.length)];
 
 /** The saved outputs of examples/redis-ha. */
-const SAVED = { test: 'test', survive: 'survive-json' };
+const SAVED = { run: 'run', check: 'check-json', test: 'test', survive: 'survive-json' };
 
 function studyPushes({ advice, variants }) {
   const recommended = variants.find(({ isRecommended }) => isRecommended);

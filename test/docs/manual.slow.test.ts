@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { expectGoldenFile } from '../support/golden.ts';
-import { installedProject, runInProcess, USER_ENV } from '../support/installedPackage.ts';
+import { installedProject, runInProcess, tuneVitest, USER_ENV } from '../support/installedPackage.ts';
 
 const CODE_BLOCK = /(?:Save\sthis\sas\s`([^`]+)`:\n\n)?^```(\w+)\n(.*?)^```$/gms;
 
@@ -40,8 +40,7 @@ test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md', 'docs
     const project = await installedProject();
     const text = readFileSync(page, 'utf8');
     expect(text).toMatch(/^```(sh|console)$/m);
-    // The test files of a page then load and warm up the package only once.
-    writeFileSync(join(project, 'vitest.config.mjs'), 'export default { test: { isolate: false } };');
+    tuneVitest(project);
     let current = text;
     for (const [, file, language, code] of text.matchAll(CODE_BLOCK)) {
       if (file !== undefined) writeFileSync(join(project, file), code);

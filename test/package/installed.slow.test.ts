@@ -7,7 +7,13 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
-import { installedProject, npmInstall, runInProcess, USER_ENV } from '../support/installedPackage.ts';
+import {
+  installedProject,
+  npmInstall,
+  runInProcess,
+  tuneVitest,
+  USER_ENV,
+} from '../support/installedPackage.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 
 const TSC = resolve('node_modules/typescript/bin/tsc');
@@ -114,11 +120,15 @@ test('the package, an exported lab and a report with the lab have the third-part
 test('the workflow of examples/ci passes, and the replay of a counterexample fails', async () => {
   const project = await installedProject();
   cpSync('examples/ci', project, { recursive: true });
+  tuneVitest(project);
   const { jobs } = parse(readFileSync(join(project, '.github/workflows/failover.yml'), 'utf8'));
+  const { scripts } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
   for (const step of Object.values(jobs).flatMap(({ steps }) => steps)) {
     if (step.run === undefined || step.run === 'npm install') continue;
-    const command = step.run.replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532');
-    await (command.includes(' sentinelsim ') ? runInProcess(command, project) : run(project, command));
+    const command = step.run
+      .replace(/^npm run (\w+) --/, (_, name) => scripts[name])
+      .replace(/\$\{\{ github\.run_id \}\}|\$GITHUB_RUN_NUMBER/, '15838347532');
+    await (command.includes('sentinelsim ') ? runInProcess(command, project) : run(project, command));
   }
   expect(readFileSync(join(project, 'several.xml'), 'utf8')).toContain('<testcase');
   expect(readFileSync(join(project, 'failover.xml'), 'utf8')).toContain('<testcase');

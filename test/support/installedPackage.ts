@@ -1,11 +1,11 @@
 /** The packed package, installed outside the checkout once for all test files of a run. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, inject } from 'vitest';
+import { expect } from 'vitest';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
 import { runCli } from './cli.ts';
+import { sharedFolder } from './sharedFolder.ts';
 import { temporaryFolder } from './temporaryFolder.ts';
 
 /** The environment without what npm and vitest add, which would lead a nested call back to the checkout. */
@@ -29,31 +29,12 @@ export function npmInstall(folder, ...packages) {
   npm(folder, 'install', '--no-audit', '--no-fund', '--prefer-offline', ...packages);
 }
 
-/** Returns the error, or '' on success. */
-function install(folder) {
-  try {
+const sharedInstallation = () =>
+  sharedFolder('installed', (folder) => {
     const tarball = npm('.', 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder).trim();
     // The optional peers must not conflict with the versions that a project already has.
     npmInstall(folder, `./${tarball}`, 'vitest@4', 'fast-check@4', 'ioredis@5', 'bullmq@5', '@types/node@20');
-    return '';
-  } catch (error) {
-    return String(error);
-  }
-}
-
-async function sharedInstallation(): Promise<string> {
-  const folder = join(inject('sharedFolder'), 'installed');
-  const [errorFile, doneFile] = [join(folder, 'error'), join(folder, 'done')];
-  const isFirst = mkdirSync(folder, { recursive: true }) !== undefined;
-  if (isFirst) {
-    writeFileSync(errorFile, install(folder));
-    writeFileSync(doneFile, '');
-  }
-  while (!existsSync(doneFile)) await sleep(200);
-  const error = readFileSync(errorFile, 'utf8');
-  if (error !== '') throw new Error(error);
-  return folder;
-}
+  });
 
 /** Returns the path of the tarball. */
 export async function packedProduct(): Promise<string> {
@@ -71,6 +52,13 @@ export async function installedProject(): Promise<string> {
   writeFileSync(join(project, 'package.json'), '{}');
   symlinkSync(join(folder, 'node_modules'), join(project, 'node_modules'));
   return project;
+}
+
+/** The project's test files then share one warm process, with the garbage collection of our own tests. */
+export function tuneVitest(project) {
+  const execArgv = ['--max-semi-space-size=64', '--no-allocation-site-pretenuring', '--no-parallel-scavenge'];
+  const test = { isolate: false, maxWorkers: 1, execArgv };
+  writeFileSync(join(project, 'vitest.config.mjs'), `export default ${JSON.stringify({ test })};`);
 }
 
 /** Runs a line that calls sentinelsim. The installed command would spend most of a long call warming up. */
