@@ -19,6 +19,7 @@ import { type DraftFinding, isSupplied, type OpenPoint, pointText } from './diag
 import { inTermsOfVersion } from './diagnosis/versions.ts';
 import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
 import { coverageOf, isImported, logViewOf } from './logs/logView.ts';
+import { withMixedLogs, withoutMixedHistory } from './logs/mixedLogs.ts';
 import { logFindings } from './outages/logFindings.ts';
 import { rolePeriodFindings } from './periods/rolePeriods.ts';
 import { sentinelPeriodFindings } from './periods/sentinelPeriods.ts';
@@ -117,7 +118,7 @@ function diagnoseWith(
   { run, states = [], ruleFindings }: IncidentEvidence,
   answers: readonly Facts[],
 ): Explanation {
-  const view = run === undefined ? null : logViewOf(run);
+  const view = run === undefined ? null : logViewOf(withoutMixedHistory(run));
   const logs = view === null ? [] : nodeLogsOf(view.logs);
   const matches = matchSignatures(logs);
   const read = combined([
@@ -166,7 +167,7 @@ function diagnoseWith(
     };
   return {
     ...explanationWith(evidence, []),
-    ...concluded(findings, view.run.durationMs, isAnswered),
+    ...concluded(withMixedLogs(findings, view), view.run.durationMs, isAnswered),
     logs: coverageOf(view),
     ...(states.length > 0 && { replies }),
   };

@@ -55,7 +55,7 @@ export interface LogExtent {
   readonly gaps: readonly (readonly [number, number])[];
   /** Such as `valkey 9.1.0`. Empty if the excerpt does not say. */
   readonly version: string;
-  /** Whether several Sentinels wrote these lines, and nothing tells them apart. */
+  /** Whether several processes wrote these lines, and nothing tells them apart. */
   readonly isMixed: boolean;
 }
 

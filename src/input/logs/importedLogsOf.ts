@@ -152,7 +152,11 @@ function assumptionsOf({ parsed, names, timeline }: ImportState): string[] {
       const minutes = timeline.movedMin.get(source);
       return [
         ...(assumedFromLine === null ? [] : [`the excerpt at ${file}:${assumedFromLine} is also of ${name}`]),
-        ...(isMixed ? [`${name} has the lines of several Sentinels`] : []),
+        ...(isMixed
+          ? [
+              `${name} has the lines of several ${source.kind === 'sentinel' ? 'Sentinels' : 'servers'}, which cannot be told apart`,
+            ]
+          : []),
         ...(minutes === undefined
           ? []
           : [`${name} is in another time zone, moved by ${formatNumber(minutes / 60)} h`]),

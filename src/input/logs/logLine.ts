@@ -2,8 +2,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { LogRole } from '../../domain/runResult/importedLogs.ts';
 import type { Instant } from '../../util/text/calendar.ts';
-import type { Entry } from './formats/entry.ts';
-import { bracketedNameIn, type Prefix, readPrefix } from './formats/prefix.ts';
+import type { Entry, Fields } from './formats/entry.ts';
+import { type Prefix, readPrefix, timeIn } from './formats/prefix.ts';
 import { entriesOfJson, entryOfFields, parseJsonOrNull, parseLogfmt } from './formats/records.ts';
 import { findStamp, type Stamp } from './formats/stamp.ts';
 import { entryOfBareRow, entryOfRow, type TableHeader } from './formats/tables.ts';
@@ -11,6 +11,9 @@ import { entryOfBareRow, entryOfRow, type TableHeader } from './formats/tables.t
 export interface LogLine {
   /** The container, pod or host named in the line's prefix. Empty if there is none. */
   readonly origin: string;
+  /** All that stands before the line, and the other fields of its record. */
+  readonly prefix: string;
+  readonly fields: Fields | undefined;
   /** The container runtime's timestamp in the prefix, in Unix ms. Null if there is none. */
   readonly originMs: number | null;
   /** The program and pid that syslog names. Empty for other lines. */
@@ -68,7 +71,13 @@ export function linesOfEntry(entry: Entry, depth = 0): LogLine[] {
         .split(/\r?\n/)
         .flatMap((line) =>
           linesOfEntry(
-            { text: withoutMarkup(line), origin: each.origin || entry.origin, time: each.time ?? entry.time },
+            {
+              text: withoutMarkup(line),
+              origin: each.origin || entry.origin,
+              time: each.time ?? entry.time,
+              prefix: `${entry.prefix ?? ''} ${each.prefix ?? ''}`,
+              fields: new Map([...(entry.fields ?? []), ...(each.fields ?? [])]),
+            },
             depth + 1,
           ),
         ),
@@ -82,9 +91,15 @@ function unwrap({ text }: Entry, stamp: Stamp | null): Entry[] | null {
   if (stamp?.start === 0 && !/[|\t]/.test(text)) return null;
   const before = stamp === null ? text : text.slice(0, stamp.start);
   const withPrefix = (entries: readonly Entry[], start: number) => {
-    const { origin, time, hasYear } = readPrefix(text.slice(0, start));
+    const prefix = text.slice(0, start);
+    const { origin, time, hasYear } = readPrefix(prefix);
     const outer = hasYear ? time : null;
-    return entries.map((each) => ({ ...each, origin: each.origin || origin, time: each.time ?? outer }));
+    return entries.map((each) => ({
+      ...each,
+      prefix,
+      origin: each.origin || origin,
+      time: each.time ?? outer,
+    }));
   };
   const jsonAt = before.search(/\[?\{ ?"/);
   if (jsonAt >= 0) {
@@ -103,10 +118,12 @@ function unwrap({ text }: Entry, stamp: Stamp | null): Entry[] | null {
   return row === null || row.text === text.trim() ? null : [row];
 }
 
-function unstampedLine({ text, origin, time }: Entry): LogLine {
+function unstampedLine({ text, origin, time, fields, prefix: around = '' }: Entry): LogLine {
   const prefix = readPrefix(text.slice(0, MAX_TEXT_LENGTH));
   return {
     origin: prefix.origin || origin,
+    prefix: `${around} ${text.slice(0, Math.min(text.length, MAX_TEXT_LENGTH) - prefix.rest.length)}`,
+    fields,
     originMs: null,
     tag: prefix.tag,
     isStamped: false,
@@ -123,19 +140,22 @@ const NO_PREFIX: Prefix = { origin: '', time: null, hasYear: true, tag: '', rest
 /** The prefix of the next line, at the end of a message that it was joined to. */
 const JOINED_PREFIX = /(?<= )(?:[\w.-]{1,120} +\| +|\[pod\/\S+\] )?(?:\d{4}-\d\d-\d\dT\S+ )?$/;
 
-function stampedLines({ text, origin, time }: Entry, first: Stamp): LogLine[] {
+function stampedLines({ text, origin, time, fields, prefix: around = '' }: Entry, first: Stamp): LogLine[] {
   const lines: LogLine[] = [];
   let before = text.slice(0, first.start);
   for (let stamp: Stamp | null = first; stamp !== null; ) {
     const next = nextStamp(text, stamp);
     const prefix = before === '' ? NO_PREFIX : readPrefix(before.slice(-MAX_TEXT_LENGTH));
+    const wholePrefix = `${around} ${before}`.slice(-MAX_TEXT_LENGTH);
     let message = text.slice(stamp.end, Math.min(next?.start ?? text.length, stamp.end + MAX_TEXT_LENGTH));
     // The line is a string in JSON that is cut off or otherwise invalid.
     if (before.endsWith('"')) message = message.replace(/(?:\\n)?(?<!\\)".*/, '');
     before = next === null ? '' : (JOINED_PREFIX.exec(message)?.[0] ?? '');
-    const outer = prefix.time ?? time;
+    const outer = prefix.time ?? time ?? timeIn(prefix.rest);
     lines.push({
-      origin: prefix.origin || origin || bracketedNameIn(prefix.rest),
+      origin: prefix.origin || origin,
+      prefix: wholePrefix,
+      fields,
       originMs: outer?.zoneMin == null ? null : outer.localMs - outer.zoneMin * 60_000,
       tag: prefix.tag,
       isStamped: true,

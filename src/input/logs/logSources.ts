@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { bareMessageOf } from './bareMessages.ts';
+import { isMixed } from './contradictions.ts';
 import { EventCompleter } from './cutEvents.ts';
 import { DEFAULT_YEAR } from './formats/prefix.ts';
 import type { BufferedLine } from './lineBuffer.ts';
@@ -40,7 +41,7 @@ export interface LogSource extends ProcessLog {
   port: string | null;
   /** The product and version that the process logged, such as `valkey 9.1.0`; empty if it logged none. */
   version: string;
-  /** Whether several Sentinels wrote these lines, and nothing tells them apart. */
+  /** Whether several processes wrote these lines, and nothing tells them apart. */
   isMixed: boolean;
 }
 
@@ -178,25 +179,8 @@ function sourceOf(file: string, log: ProcessLog, tally: Tally): LogSource {
     else tally.unrecognised.push(unrecognisedLine(file, each));
     if (event === null && logged !== null) source.gaps.push([localMs, localMs]);
   }
-  source.isMixed = log.kind === 'sentinel' && isMixed(source);
+  source.isMixed = isMixed(source, source.events);
   return source;
-}
-
-/** One Sentinel enters an epoch once, and marks a master as down only if it has not marked it yet. */
-function isMixed({ events, gaps, clockWentBack }: LogSource): boolean {
-  const seen = new Set<string>();
-  for (const { event, message } of clockWentBack === null ? events : []) {
-    if (/^(?:[+-]monitor|\+reset-master|\+switch-master)$/.test(event)) seen.clear();
-    else if (event === '-sdown') seen.delete(message);
-    else if (
-      event === '+new-epoch' ||
-      (event === '+sdown' && gaps.length === 0 && message.startsWith('master'))
-    ) {
-      if (seen.has(message)) return true;
-      seen.add(message);
-    }
-  }
-  return false;
 }
 
 function recordIdentity(source: LogSource, text: string): void {

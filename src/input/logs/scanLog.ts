@@ -8,6 +8,7 @@ import { type LogLine, linesOfEntry, parseLogLines } from './logLine.ts';
 import { classifyPastedLine, FATAL_ERROR, legendOf, type PastedLine, SIGNAL_HANDLER } from './pastedText.ts';
 import { isSentinelEvent, parseSentinelLine } from './sentinelLines.ts';
 import { parseServerLine } from './serverLines.ts';
+import { type SourceNamer, sourceNamerOf } from './sourceNames.ts';
 import { type LogFile, textLines } from './textLines.ts';
 import { continueLine, type WrappedLine } from './wrappedLines.ts';
 
@@ -61,7 +62,6 @@ class Scanner {
   readonly loose: LooseLine[] = [];
   isLog = false;
   droppedLines = 0;
-  private header: TableHeader | null = null;
   private section = 0;
   private sectionCount = 0;
   private heading = '';
@@ -81,14 +81,6 @@ class Scanner {
 
   constructor(isWanted: (localMs: number) => boolean) {
     this.isWanted = isWanted;
-  }
-
-  read(raw: string, number: number): void {
-    if (raw.trim() === '') return;
-    const lines = parseLogLines(raw, this.header);
-    const header = lines[0]?.isStamped ? null : parseHeader(raw);
-    if (header !== null) this.header = header;
-    else for (const line of lines) this.add(line, number, raw.length);
   }
 
   add(line: LogLine, number: number, length: number): void {
@@ -242,17 +234,55 @@ function zoneBetween(localMs: number, originMs: number): number | null {
     : null;
 }
 
+interface NumberedLine {
+  readonly line: LogLine;
+  readonly number: number;
+  /** Its length in the file. */
+  readonly length: number;
+}
+
+function* parsedLines(file: LogFile): Generator<NumberedLine> {
+  let header: TableHeader | null = null;
+  for (const each of textLines(file)) {
+    const { number } = each;
+    if ('json' in each) {
+      for (const entry of entriesOfJson(each.json))
+        for (const line of linesOfEntry({ ...entry, text: entry.text.trimEnd() }))
+          yield { line, number, length: 0 };
+      continue;
+    }
+    if (each.raw.trim() === '') continue;
+    const lines = parseLogLines(each.raw, header);
+    const next: TableHeader | null = lines[0]?.isStamped ? null : parseHeader(each.raw);
+    if (next !== null) header = next;
+    else for (const line of lines) yield { line, number, length: each.raw.length };
+  }
+}
+
+/** So many lines are held back to learn what names their sources. */
+const SAMPLE_LINES = 10_000;
+
+function scanLines(file: LogFile, scanner: Scanner): void {
+  const held: NumberedLine[] = [];
+  let sourceOf: SourceNamer | null = null;
+  const release = (): void => {
+    sourceOf ??= sourceNamerOf(held.map(({ line }) => line));
+    for (const { line, number, length } of held.splice(0)) {
+      const origin = sourceOf(line);
+      scanner.add(origin === line.origin ? line : { ...line, origin }, number, length);
+    }
+  };
+  for (const each of parsedLines(file)) {
+    held.push(each);
+    if (sourceOf !== null || held.length === SAMPLE_LINES) release();
+  }
+  release();
+}
+
 /** `isWanted` says at which logged times a long log must not be summarised. */
 export function scanLog(file: LogFile, isWanted: (localMs: number) => boolean = () => false): ScannedLog {
   const scanner = new Scanner(isWanted);
-  for (const each of textLines(file)) {
-    if ('raw' in each) scanner.read(each.raw, each.number);
-    else {
-      for (const entry of entriesOfJson(each.json))
-        for (const line of linesOfEntry({ ...entry, text: entry.text.trimEnd() }))
-          scanner.add(line, each.number, 0);
-    }
-  }
+  scanLines(file, scanner);
   scanner.endWrapping();
   const { blocks, loose, isLog, droppedLines } = scanner;
   // With their level `#`, errors look like comments. A file that has nothing else is no configuration.

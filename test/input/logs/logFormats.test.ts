@@ -30,7 +30,6 @@ describe('log line prefixes', () => {
       Date.UTC(2026, 0, 12, 9, 0, 0, 124),
     ],
     ['kubectl logs --prefix', '[pod/redis-node-0/sentinel] ', 'redis-node-0', null],
-    ['an unknown exporter', '12/01/26 10:00 +0200 CEST [INFO] [cache-2] ', 'cache-2', null],
     ['syslog', 'Jan 12 10:00:00 box-3 redis-sentinel[812]: ', 'box-3', null],
   ])('%s', (_label, prefix, origin, originMs) => {
     const line = parseLogLine(prefix + SDOWN);

@@ -1,12 +1,18 @@
 /** A message as a log collector stores it: the text that the process wrote, and what the collector added. */
 import { type Instant, monthIndex, parseInstant } from '../../../util/text/calendar.ts';
 
+/** Values by the lower-case path of their key, such as `kubernetes.pod_name`. */
+export type Fields = ReadonlyMap<string, string>;
+
 export interface Entry {
   readonly text: string;
   /** The container, pod or host. Empty if unknown. */
   readonly origin: string;
   /** When the collector received the line. Null if unknown. */
   readonly time: Instant | null;
+  /** The text around it, and the other fields of its record. */
+  readonly prefix?: string;
+  readonly fields?: Fields | undefined;
 }
 
 const KIBANA_TIME = /^([A-Z][a-z]{2}) (\d{1,2}), (\d{4}) @ (\d\d:\d\d:\d\d(?:\.\d{1,3})?)$/;

@@ -1,4 +1,4 @@
-/** Reads what Docker, Compose, kubectl, stern, grep, journald or syslog put in front of a line. */
+/** Reads the prefixes whose end is known even without Redis's stamp: Docker, Compose, kubectl, grep and syslog. */
 import { type Instant, parseInstant } from '../../../util/text/calendar.ts';
 import { toOrigin } from './entry.ts';
 
@@ -33,8 +33,6 @@ const NAMES = [
   /^([\w.-]+?)(?:\.[a-z0-9]{12,25}@[\w.-]+)? *\|(?: |$)/,
   /^\[(?:pod\/)?([a-z][\w.-]*)(?:\/[^\]]*)?\](?: |$)/,
 ];
-/** stern's `pod container `, with or without a namespace. Too like prose to be trusted unless it is all there is. */
-const STERN = new RegExp(String.raw`^(?:[a-z0-9-]+ )?([a-z][\w.]*[-\d][\w.-]*) [a-z][\w.-]* (?=$|${ISO} $)`);
 
 function readSyslog(text: string): Prefix | null {
   const classic = CLASSIC_SYSLOG.exec(text);
@@ -54,6 +52,14 @@ function readSyslog(text: string): Prefix | null {
   return { origin: toOrigin(host!), time: parseInstant(time!), hasYear: true, tag: tag!, rest };
 }
 
+const ANY_TIME = new RegExp(ISO);
+
+/** The timestamp anywhere in a prefix of another form. */
+export function timeIn(prefix: string): Instant | null {
+  const match = ANY_TIME.exec(prefix);
+  return match === null ? null : parseInstant(match[0]);
+}
+
 export function readPrefix(line: string): Prefix {
   let text = line.trimStart();
   const file = GREP.exec(text);
@@ -64,19 +70,11 @@ export function readPrefix(line: string): Prefix {
   for (let round = 0; round < 2; round++) {
     const { rest } = prefix;
     const time = TIME.exec(rest);
-    const name = time === null ? (NAMES[0]!.exec(rest) ?? NAMES[1]!.exec(rest) ?? STERN.exec(rest)) : null;
+    const name = time === null ? (NAMES[0]!.exec(rest) ?? NAMES[1]!.exec(rest)) : null;
     if (time !== null)
       prefix = { ...prefix, time: parseInstant(time[1]!), hasYear: true, rest: rest.slice(time[0].length) };
     else if (name !== null) prefix = { ...prefix, origin: name[1]!, rest: rest.slice(name[0].length) };
     else break;
   }
   return prefix;
-}
-
-const LEVEL_OR_STREAM = /^(?:debug|info|notice|warn(?:ing)?|err(?:or)?|std(?:out|err))$/i;
-
-/** The name in a prefix of an unknown form, such as `… +0200 CEST [redis-0] `. Empty if it has none. */
-export function bracketedNameIn(prefix: string): string {
-  const names = prefix.match(/(?<=\[)[a-z][\w.-]*(?=\])/gi) ?? [];
-  return toOrigin(names.filter((name) => !LEVEL_OR_STREAM.test(name)).join('-'));
 }

@@ -4,10 +4,8 @@
  */
 import { basename } from 'node:path';
 import { lookUp } from '../../../../models/lookUp.ts';
-import { type Entry, parseCollectorTime, toOrigin } from './entry.ts';
-
-/** Values by the lower-case path of their key, such as `kubernetes.pod_name`. */
-export type Fields = ReadonlyMap<string, string>;
+import { type Entry, type Fields, parseCollectorTime, toOrigin } from './entry.ts';
+import { findStamp } from './stamp.ts';
 
 /** In order of preference. */
 const MESSAGE_KEYS = [
@@ -59,11 +57,13 @@ function classicLine(fields: Fields, message: string): string {
 
 /** Null if no field is a message. */
 export function entryOfFields(fields: Fields): Entry | null {
-  const message = valueFor(fields, MESSAGE_KEYS);
+  const message =
+    valueFor(fields, MESSAGE_KEYS) ?? [...fields.values()].find((value) => findStamp(value) !== null);
   if (message === undefined) return null;
   const text = classicLine(fields, message);
   const time = text === message ? parseCollectorTime(valueFor(fields, TIME_KEYS) ?? '') : null;
-  return { text, origin: originOf(fields), time };
+  const others = new Map([...fields].filter(([, value]) => !value.includes(message)));
+  return { text, origin: originOf(fields), time, fields: others };
 }
 
 const MAX_DEPTH = 12;
@@ -79,22 +79,27 @@ function flatten(value: unknown, path: string, fields: Map<string, string>, list
   else lists.push(value);
 }
 
-/** The messages in a JSON value. `origin` comes from the labels of an enclosing stream. */
-export function* entriesOfJson(value: unknown, origin = '', depth = 0): Generator<Entry> {
+/** The messages in a JSON value. `outer` has the labels of an enclosing stream. */
+export function* entriesOfJson(value: unknown, outer: Fields = new Map(), depth = 0): Generator<Entry> {
   if (depth > MAX_DEPTH || typeof value !== 'object' || value === null) return;
   if (Array.isArray(value)) {
     const [first, second] = value;
     const time = typeof first === 'string' && typeof second === 'string' ? parseCollectorTime(first) : null;
-    if (time !== null) yield { text: second, origin, time };
-    else for (const item of value) yield* entriesOfJson(item, origin, depth + 1);
+    if (time !== null) yield { text: second, origin: originOf(outer), time, fields: outer };
+    else for (const item of value) yield* entriesOfJson(item, outer, depth + 1);
     return;
   }
   const fields = new Map<string, string>();
   const lists: unknown[] = [];
   flatten(value, '', fields, lists, 0);
   const entry = entryOfFields(fields);
-  if (entry !== null) yield { ...entry, origin: entry.origin || origin };
-  else for (const list of lists) yield* entriesOfJson(list, originOf(fields) || origin, depth + 1);
+  if (entry !== null)
+    yield {
+      ...entry,
+      origin: entry.origin || originOf(outer),
+      fields: new Map([...outer, ...entry.fields!]),
+    };
+  else for (const list of lists) yield* entriesOfJson(list, new Map([...outer, ...fields]), depth + 1);
 }
 
 export function parseJsonOrNull(text: string): unknown {

@@ -1,5 +1,5 @@
 /** Reads the rows of CSV files and of tables copied from Grafana, Kibana or Markdown. */
-import { type Entry, parseCollectorTime, toOrigin } from './entry.ts';
+import { type Entry, parseCollectorTime } from './entry.ts';
 import { entryOfFields, isMessageKey } from './records.ts';
 
 export interface TableHeader {
@@ -57,8 +57,6 @@ export function entryOfRow(row: string, { delimiter, columns }: TableHeader): En
   return entryOfFields(new Map(columns.map((name, index) => [name, cells[index] ?? ''])));
 }
 
-const NOT_A_NAME = /^(stdout|stderr|info|notice|warn(ing)?|error|debug|unknown|default|[0-9a-f-]{20,})$/;
-
 function delimiterOf(row: string, stampAt: number): string | null {
   const before = row.slice(0, stampAt).trimStart();
   if (before.startsWith('|') || row.includes(' |', stampAt) || row.trimEnd().endsWith('|')) return '|';
@@ -75,11 +73,10 @@ export function entryOfBareRow(row: string, stampAt: number): Entry | null {
   const stamp = row.slice(stampAt, stampAt + 12);
   const text = cells.find((cell) => cell.includes(stamp));
   if (text === undefined) return null;
-  const names = cells.filter((cell) => /^[a-z][a-z0-9._-]*$/.test(cell) && !NOT_A_NAME.test(cell));
-  const pod = /\bpod(?:_name)?"?[=:] ?"?([\w.-]+)/.exec(row)?.[1];
   return {
     text,
-    origin: toOrigin(pod ?? names.find((name) => /\d/.test(name)) ?? names.join('-')),
+    origin: '',
+    prefix: cells.filter((cell) => cell !== text).join(' '),
     time: cells.map(parseCollectorTime).find((time) => time !== null) ?? null,
   };
 }
