@@ -3,7 +3,7 @@
  * reach each other.
  */
 
-import { isNumeric } from '../../../models/network/address.ts';
+import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { tlsOf } from '../../../models/tls.ts';
 import { bindAddressOf } from '../../domain/deployment/config/bindDirective.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
@@ -11,6 +11,7 @@ import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { locate, type StatedAddresses } from './announcedAddresses.ts';
 import { type ConfMachine, type ConfNode, type HostReference, placeNodes } from './nodePlacement.ts';
 
 /** A node and its folder. Nodes in the same folder run on the same machine. */
@@ -35,12 +36,11 @@ function referenceTo(
 function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): DescribedNode {
   const { node, places } = draft;
   const { name, at } = node;
-  const bound = bindAddressOf(places.get('bind'));
   if (node.kind === 'redis') {
     const { port, replicaof, replicaAnnounceIp } = node.config;
     const fromConfig = replicaof === null ? [] : [referenceTo(replicaof, true, places.get('replicaof')!)];
     const role = replicaof === null ? 'master' : 'replica';
-    const address = replicaAnnounceIp || bound;
+    const address = replicaAnnounceIp || null;
     const mentions = [...fromConfig, ...others];
     return {
       node,
@@ -56,7 +56,7 @@ function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): D
       ...master.knownReplicas.map((each) => referenceTo(each, false, line)),
     ];
   });
-  const address = announceIp || bound;
+  const address = announceIp || null;
   const mentions = [...fromConfig, ...others];
   return {
     node,
@@ -74,17 +74,24 @@ function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): D
   };
 }
 
-/** An announced address and port on which another node listens is a mistake, and not NAT. */
-function withOwnAddress(each: DescribedNode, all: readonly DescribedNode[]): DescribedNode {
-  const { place, places } = each;
-  const bound = bindAddressOf(places.get('bind'));
-  const isTaken = all.some(
-    (other) =>
-      other !== each &&
-      other.place.port === place.port &&
-      bindAddressOf(other.places.get('bind')) === place.address,
+function statedAddressesOf({ place, places }: DescribedNode): StatedAddresses {
+  const line = places.get('bind');
+  const announced = place.address;
+  const bindsIt = line?.words.some(
+    ({ text }) => text.replace(/^-/, '') === announced && !leadsBack(announced),
   );
-  return bound !== null && isTaken ? { ...each, place: { ...place, address: bound } } : each;
+  return { ...place, announced, bound: bindsIt ? announced : bindAddressOf(line) };
+}
+
+function withOwnAddresses(nodes: readonly DescribedNode[], hosts: Hosts): DescribedNode[] {
+  const stated = nodes.map((node) => {
+    const host = hosts.get(node.place.name) ?? hosts.get(node.place.folder);
+    return host === undefined ? statedAddressesOf(node) : { ...node.place, bound: host, announced: null };
+  });
+  return nodes.map((node, index) => ({
+    ...node,
+    place: { ...node.place, ...locate(stated[index]!, stated) },
+  }));
 }
 
 /** Fills in a Sentinel's unknown address from the `known-sentinel` line that a peer has for its id. */
@@ -118,7 +125,9 @@ function sharedMachines(machines: readonly ConfMachine[]): Wiring['shared'] {
 
 /** The files cannot show whether an announced address that the node does not listen on is NAT or a mistake. */
 function warnOfAssumedNat(nodes: readonly DescribedNode[], hosts: Hosts, problems: Problems): void {
-  const forwarded = nodes.flatMap(({ places, place: { name, folder, address } }) => {
+  const forwarded = nodes.flatMap(({ places, place }) => {
+    const { name, folder } = place;
+    const address = place.alias ?? place.address;
     const line = places.get('bind');
     const bound = bindAddressOf(line);
     if (line === undefined || bound === null || address === null || hosts.has(name) || hosts.has(folder))
@@ -146,7 +155,7 @@ export function draftFromNodes(
   hosts: Hosts,
   problems: Problems,
 ): DeploymentDraft {
-  const described = unplaced.map(describeNode).map((node, _, all) => withOwnAddress(node, all));
+  const described = withOwnAddresses(unplaced.map(describeNode), hosts);
   warnOfAssumedNat(described, hosts, problems);
   const nodes = described.map((node) => withAddressFromPeers(node, described));
   const { machines, aliases } = placeNodes(

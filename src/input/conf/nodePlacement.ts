@@ -35,8 +35,10 @@ export interface ConfNode extends Listener {
   readonly folder: string;
   readonly file: string;
   readonly role: 'master' | 'replica' | 'sentinel';
-  /** The address that the node announces or binds. Null if unknown. */
+  /** The address that the node binds, or else announces. Null if unknown. */
   readonly address: string | null;
+  /** An announced address that is assumed to reach it too. */
+  readonly alias?: string;
   readonly mentions: readonly HostReference[];
 }
 
@@ -162,7 +164,11 @@ function placeReferencedHost(state: PlacementState, reference: HostReference): v
     return;
   }
   const [only] = all;
-  const isAlias = all.length === 1 && isIP(only!.host ?? '') !== isIP(host);
+  const isAlias =
+    all.length === 1 &&
+    [only!.host ?? '', ...only!.nodes.flatMap(({ alias }) => alias ?? [])].some(
+      (own) => isIP(own) !== isIP(host),
+    );
   if (isAlias) state.aliases.set(host, nodeAt(only!, port)!.name);
   else if (isMaster) reportUnresolvedMaster(state, reference, free);
 }
@@ -252,7 +258,12 @@ export function placeNodes(
     host: hosts.get(node.name) ?? hosts.get(node.folder) ?? node.address,
     nodes: [node],
   }));
-  const state: PlacementState = { machines, aliases: new Map(), problems, reported: new Set() };
+  const aliases = new Map(
+    nodes
+      .toReversed()
+      .flatMap(({ alias, name }) => (alias === undefined || alias === name ? [] : [[alias, name] as const])),
+  );
+  const state: PlacementState = { machines, aliases, problems, reported: new Set() };
   mergeMatching(state, (one, other) => one.nodes[0]!.folder === other.nodes[0]!.folder);
   const mentions = nodes.flatMap((node) => node.mentions);
   for (const isMaster of [true, false]) {

@@ -209,3 +209,17 @@ test("a node that announces another node's address runs where it binds", () => {
   });
   expect(addresses.get('redis-3')).toBe('10.0.0.3');
 });
+
+test.each([
+  ['10.0.0.1', false],
+  ['127.0.0.1', false],
+  ['203.0.113.7', true],
+  ['cache.example', true],
+])('a replica that announces %s runs where it binds', (announced, reachesIt) => {
+  const { addresses, aliases } = load({
+    ...BASE_FILES,
+    'redis-2.conf': `${REPLICA}bind 10.0.0.2\nreplica-announce-ip ${announced}\n`,
+  });
+  expect(addresses.get('redis-2')).toBe('10.0.0.2');
+  expect(aliases.get(announced) === 'redis-2').toBe(reachesIt);
+});
