@@ -13,6 +13,7 @@ import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.t
 import type { FileMount, RedisNode, ServerResources } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { BUNDLED } from '../../domain/deployment/versions/addedModules.ts';
+import { readNamingVersion } from '../../domain/deployment/versions/assumedVersion.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import type { StartedServer } from '../../platforms/containers/container.ts';
 import { entryOf, mountOf } from '../../platforms/containers/containerFiles.ts';
@@ -130,12 +131,14 @@ function redisOf(
   { lines, ...rest }: NodeInput,
   problems: Problems,
 ): UnnamedNode {
-  const { config: read, places } = readAsIntended(lines, problems, (each, found) => {
-    const config = defaultRedisConfig();
-    // The official images are built with protected mode off.
-    config.protectedMode = image.vendor !== 'official';
-    return { config, places: applyRedisLines(config, each, found, rest.server) };
-  });
+  const { config: read, places } = readAsIntended(lines, problems, (each, all) =>
+    readNamingVersion(rest.server, all, (found, version) => {
+      const config = defaultRedisConfig();
+      // The official images are built with protected mode off.
+      config.protectedMode = image.vendor !== 'official';
+      return { config, places: applyRedisLines(config, each, found, version) };
+    }),
+  );
   const config = withSentSettings(read, server);
   const told = toldBy(server, read, config);
   const modules = addedModulesOf(server, rest, config);
@@ -180,8 +183,8 @@ function sentinelOf(
   { lines, ...rest }: NodeInput,
   problems: Problems,
 ): UnnamedNode {
-  const { config: read, places } = readAsIntended(lines, problems, (each, found) =>
-    readSentinelLines(each, found, rest.server),
+  const { config: read, places } = readAsIntended(lines, problems, (each, all) =>
+    readNamingVersion(rest.server, all, (found, version) => readSentinelLines(each, found, version)),
   );
   const config = withSentSettings(read, server);
   return {

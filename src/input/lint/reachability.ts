@@ -26,6 +26,7 @@ import {
   type RedisDraft,
 } from '../../domain/deployment/deploymentDraft.ts';
 import { maxAgreeingSentinels } from '../../domain/deployment/reachableQuorum.ts';
+import { assumedVersionNote } from '../../domain/deployment/versions/assumedVersion.ts';
 import { capitalize, formatList } from '../../util/text/format.ts';
 import { faultRelyingOnReplicas, faultRelyingOnSentinels } from './findingFault.ts';
 import {
@@ -83,10 +84,12 @@ export function findLocalOnlyServers(context: LintContext, group: ReplicationGro
     );
     if (restricted.length === 0) return [];
     const message = `${formatList(restricted.map(nameOf))} ${restricted.length === 1 ? 'accepts' : 'accept'} ${text}. Replicas and Sentinels at other addresses cannot reach ${restricted.length === 1 ? 'it' : 'them'}.`;
+    // Before 7.0, a bind line turns protected mode off.
+    const versioned = restricted.filter(({ places }) => directive !== 'bind' && places.has('bind'));
     return [
       {
         at: directivePosition(restricted[0]!, directive),
-        message,
+        message: message + assumedVersionNote(...versioned.map(({ node }) => node)),
         fix,
         cause: directive === 'bind' ? nodeUnreachable : protectedMode,
         consequence: { breaks: remoteLinksTo(restricted.map(nameOf), draft) },

@@ -1,6 +1,7 @@
 import { isNumeric } from '../../../../models/network/address.ts';
 import { nameNotResolved } from '../../../domain/causes/sentinelCauses.ts';
 import { findNodeName } from '../../../domain/deployment/deploymentDraft.ts';
+import { assumedVersionNote } from '../../../domain/deployment/versions/assumedVersion.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions/versions.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
@@ -41,7 +42,7 @@ export const announcedHostnameRejected: SimulatedRule = {
       const rejected = linksOf(context, group).filter((link) => isRejected(link, group, context));
       return [...groupBy(rejected, ({ to }) => to)].map(([node, links]) => ({
         at: directivePosition(node, 'replica-announce-ip', 'announce-ip'),
-        message: `${nameOf(node)} announces the hostname ${links[0]!.host}, but resolve-hostnames is off on ${formatList(links.map(({ from }) => nameOf(from)))}. Sentinel then ignores ${nameOf(node)}.`,
+        message: `${nameOf(node)} announces the hostname ${links[0]!.host}, but resolve-hostnames is off on ${formatList(links.map(({ from }) => nameOf(from)))}. Sentinel then ignores ${nameOf(node)}.${assumedVersionNote(links[0]!.from.node)}`,
         ...outcomeOf(links, group),
       }));
     }),

@@ -2,6 +2,7 @@ import { isNumeric } from '../../../../models/network/address.ts';
 import { hostnameAtStart } from '../../../domain/causes/processCauses.ts';
 import { CONTAINER_ADDRESS_ADVICE, HOSTNAME_CAVEAT } from '../../../domain/deployment/addressAdvice.ts';
 import { isPlaceholder, PLACEHOLDER_HINT } from '../../../domain/deployment/config/hostPlaceholders.ts';
+import { assumedVersionNote } from '../../../domain/deployment/versions/assumedVersion.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions/versions.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
@@ -51,7 +52,7 @@ export const hostnameNotResolved: SimulatedRule = {
     return [
       {
         at: first.at,
-        message,
+        message: isPlaceholder(host) ? message : message + assumedVersionNote(first.sentinel.node),
         ...fix,
         fault,
       },

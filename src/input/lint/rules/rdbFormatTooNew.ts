@@ -1,6 +1,7 @@
 import { canLoadRdb } from '../../../../models/serverTraits.ts';
 import { rdbVersion } from '../../../domain/causes/replicationCauses.ts';
 import type { RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
+import { assumedVersionNote } from '../../../domain/deployment/versions/assumedVersion.ts';
 import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
 import { rdbSupportOf, seriesOf } from '../../../domain/deployment/versions/versions.ts';
 import { effectOf, linksOf, type NodeLink, outcomeOf } from '../nodeLinks.ts';
@@ -31,7 +32,7 @@ export const rdbFormatTooNew: SimulatedRule = {
       if (first === undefined) return [];
       return {
         at: first.to.node.at,
-        message: `${versionOf(first.from.node)} rejects the RDB format of ${versionOf(first.to.node)}, so ${effectOf(first)}.`,
+        message: `${versionOf(first.from.node)} rejects the RDB format of ${versionOf(first.to.node)}, so ${effectOf(first)}.${assumedVersionNote(first.to.node, first.from.node)}`,
         ...outcomeOf(broken, group),
       };
     }),
