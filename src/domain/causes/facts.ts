@@ -41,7 +41,7 @@ export const FACTS = {
   'login-refused': link('the reply is NOAUTH or WRONGPASS', 'PING', FOR_CLIENT),
   denied: link('the reply is DENIED', 'PING', FOR_CLIENT),
   'no-connection': partial(link('the connection is refused or times out', 'PING', FOR_CLIENT)),
-  'no-handshake': link('no TCP connection comes about'),
+  'no-handshake': lasting(link('no TCP connection comes about')),
   'connection-closed': link('the connection is closed without a reply', 'PING', FOR_CLIENT),
   'certificate-error': link('the error names a certificate', 'PING'),
   'too-many-clients': link('the reply is ERR max number of clients reached', 'PING'),

@@ -99,6 +99,8 @@ export interface ClientError extends SourceLine {
   readonly isFromSentinel: boolean;
   /** The earlier line of the file in which the client got `address` from Sentinel. */
   readonly givenAt?: number;
+  /** Set if `name` comes from this line of the settings. */
+  readonly namedAt?: SourceLine;
   readonly text: string;
 }
 
@@ -138,6 +140,12 @@ export interface BareAnswer {
   readonly kind: 'empty' | 'error' | 'unread';
 }
 
+/** A TCP connection that nc or telnet could not open. */
+export interface FailedProbe extends SourceLine {
+  readonly address: string;
+  readonly reason: string;
+}
+
 export interface LiveState {
   /**
    * When the snapshot was taken, in ISO 8601. Null for pasted replies, which may come from different times
@@ -164,6 +172,7 @@ export interface LiveState {
       readonly time: string | null;
     })[];
   };
+  readonly failedProbes?: readonly FailedProbe[];
   readonly clientErrors?: readonly ClientError[];
   /** How the client finds the master, as far as its stack frames or settings show. */
   readonly clientMode?: 'sentinel' | 'address' | undefined;

@@ -34,7 +34,13 @@ export function identifySources(
   const servers = sources.filter(({ kind }) => kind === 'server');
   return new Map([
     ...identifySentinels(sentinels, mentioned),
-    ...identifyServers(sentinels, servers, mentioned, userNames, loose),
+    ...identifyServers(
+      sentinels,
+      servers.filter(({ isMixed }) => !isMixed),
+      mentioned,
+      userNames,
+      loose,
+    ),
   ]);
 }
 

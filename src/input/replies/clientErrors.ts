@@ -79,7 +79,7 @@ const OWN_FORMS: readonly Form[] = [
   // ioredis, go-redis and Lettuce say this for an unknown name too.
   [
     'no-master',
-    /all sentinels (?:specified in configuration )?are unreachable|Cannot provide redisAddress using sentinel/i,
+    /all sentinels (?:specified in configuration )?are unreachable|Cannot provide redisAddress using sentinel(?: for masterId \W?(?<name>[\w.-]*\w))?/i,
   ],
   // Jedis; Lettuce; redis-client; node-redis
   ['no-sentinel', /All sentinels down, cannot determine where is (?<name>\S+) master/],
@@ -142,6 +142,17 @@ const DIRECT_CLIENT =
 /** Python and Ruby give timeouts in seconds, Node.js in milliseconds. */
 const SHORT_TIMEOUT =
   /\b(?:socket_|connect_|read_){1,2}timeout['"]? ?[=:] ?0?\.\d+|\b(?:connect|command|sentinelCommand)Timeout['"]? ?[=:] ?[1-9]\d{1,2}(?=[,}]| \}|$)/;
+/** How settings, calls and URLs name the master. In code, only a quoted word is no variable. */
+const NAME_SETTINGS: readonly RegExp[] = [
+  /(?:master_?(?:name|set|id)|sentinel_?(?:master|service|name))["']? ?(?:=>|[:=(]) ?["']([\w.-]+)["']/i,
+  /(?:\.(?:master_for|slave_for|discover_master|discover_slaves)|JedisSentinelPool)\(["']([\w.-]+)["']/,
+  /(?:redis\.sentinel\.master|SENTINEL_MASTER(?:_NAME)?|REDIS_MASTER_NAME) ?[:=] ?([\w-]+)$/,
+  /(?:sentinelMasterId=|,serviceName=|-sentinel:\/\/[^\s#]{1,500}#)([\w.-]*\w)/,
+];
+/** These keys mean the master only near a list of Sentinels. */
+const NAME_KEY = /\bname["']?: ?["']([\w.-]+)["']|^master: ?["']?([\w-]+)["']?$/;
+const SENTINELS_KEY = /\bsentinels["']?: ?\[|^sentinel:$/;
+const OPTIONS_LINES = 8;
 const ADDRESS = /((?:\d{1,3}\.){3}\d{1,3}|\b[a-z][\w.-]*)(?:\/<unresolved>)?:(\d{4,5})\b/gi;
 const SOURCE_FILE = /\.(?:[cm]?[jt]s|py|go|java|rb|kt|cs)$/;
 /** The lines of one stack trace, with its causes. */
@@ -164,9 +175,34 @@ export class ClientErrorReader {
   shortTimeout: LiveState['shortTimeout'];
   /** The last file that showed how the client connects. */
   settingsFile: string | undefined;
+  /** The master names in the settings of the application. */
+  private readonly masterNames = new Map<string, SourceLine>();
+  private sentinelsKey: SourceLine | undefined;
   private givenMaster: (SourceLine & { readonly address: string }) | undefined;
   private readonly seen = new Set<string>();
   private lastOfRedis: { readonly file: string; readonly line: number } | null = null;
+
+  private readMasterName(text: string, file: string, line: number): void {
+    if (/^(?:#|\/\/)/.test(text)) return;
+    if (SENTINELS_KEY.test(text)) this.sentinelsKey = { file, line };
+    const isNear = this.sentinelsKey?.file === file && line - this.sentinelsKey.line < OPTIONS_LINES;
+    for (const pattern of isNear ? [...NAME_SETTINGS, NAME_KEY] : NAME_SETTINGS) {
+      const name = pattern.exec(text)?.slice(1).join('');
+      if (name === undefined) continue;
+      this.masterNames.set(name, { file, line });
+      this.settingsFile = file;
+    }
+  }
+
+  /** The errors. A failed lookup that names no master gets the name in the settings, if they have just one. */
+  namedErrors(): ClientError[] {
+    const [only, other] = this.masterNames;
+    if (only === undefined || other !== undefined || this.errors.some(({ name }) => name)) return this.errors;
+    const [name, namedAt] = only;
+    return this.errors.map((error) =>
+      /^(?:no-master|no-replica|unknown-name)$/.test(error.kind) ? { ...error, name, namedAt } : error,
+    );
+  }
 
   /** Whether the line is an error of a Redis client. Of errors that repeat, the first is kept. */
   read(whole: string, file: string, line: number): boolean {
@@ -178,6 +214,7 @@ export class ClientErrorReader {
     const isOfRedis = OF_REDIS.test(text) || isCause || (given !== undefined && text.includes(given.address));
     if (SENTINEL_CLIENT.test(text)) this.mode = 'sentinel';
     else if (DIRECT_CLIENT.test(text)) this.mode ??= 'address';
+    this.readMasterName(text, file, line);
     const setting = SHORT_TIMEOUT.exec(text)?.[0];
     if (setting !== undefined) this.shortTimeout ??= { setting, file, line };
     if (setting !== undefined || SENTINEL_CLIENT.test(text) || DIRECT_CLIENT.test(text))

@@ -6,10 +6,14 @@ import { type LogFile, rawLines } from '../logs/textLines.ts';
 import { ClientErrorReader } from './clientErrors.ts';
 import { ConfigReader } from './configExcerpts.ts';
 import { HostOutputReader } from './hostOutput.ts';
+import { ProbeReader } from './portProbes.ts';
 import { RemarkReader } from './remarks.ts';
 import { plainLine } from './replyLines.ts';
 
-export type OtherEvidence = Pick<LiveState, 'lookups' | 'kernelLog' | 'clientErrors' | 'configs'>;
+export type OtherEvidence = Pick<
+  LiveState,
+  'lookups' | 'kernelLog' | 'clientErrors' | 'configs' | 'failedProbes'
+>;
 
 /** The stamp of Redis, or what a collector leaves of it. */
 const REDIS_LOG_LINE = /\d:[XMSC] \d|\d\.\d{3} [#*] |\b(?:redis|valkey)(?:-server|-sentinel)?\[\d+\]: |^>>> /;
@@ -19,6 +23,7 @@ const LOGGED_EVENT = /(?<![a-z] [`"'])(?<![a-z])[+-][a-z-]{4,40} (?:master|slave
 
 export class OtherEvidenceReader {
   private readonly host = new HostOutputReader();
+  private readonly probes = new ProbeReader();
   readonly client = new ClientErrorReader();
   readonly remarks = new RemarkReader();
   private readonly config = new ConfigReader();
@@ -31,6 +36,7 @@ export class OtherEvidenceReader {
       if (skipped.has(++number) || REDIS_LOG_LINE.test(raw) || raw.trim() === '') continue;
       const text = plainLine(raw);
       const isRead =
+        this.probes.read(text, file.path, number) ||
         this.config.read(text, file.path, number) ||
         this.host.read(text, file.path, number) ||
         (bareMessageOf(text) === null && this.client.read(text, file.path, number));
@@ -44,11 +50,12 @@ export class OtherEvidenceReader {
   /** Has only the kinds that were found. */
   evidence(): OtherEvidence {
     const { lookups, oomKills, isConclusive } = this.host;
-    const [clientErrors, configs] = [this.client.errors, this.config.excerpts()];
+    const [clientErrors, configs] = [this.client.namedErrors(), this.config.excerpts()];
     return {
       ...(lookups.length > 0 && { lookups }),
       ...(oomKills !== null && { kernelLog: { oomKills, isConclusive } }),
       ...(clientErrors.length > 0 && { clientErrors }),
+      ...(this.probes.failures.length > 0 && { failedProbes: this.probes.failures }),
       ...(configs.length > 0 && { configs }),
     };
   }

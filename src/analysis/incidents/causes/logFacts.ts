@@ -1,5 +1,6 @@
 /** The facts in imported logs: the causes that they show, and when each server ran, stopped and started. */
 
+import { leadsBack } from '../../../../models/network/address.ts';
 import { outsideControl, sentinelStateLost } from '../../../domain/causes/sentinelCauses.ts';
 import { parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
@@ -8,6 +9,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { MemberEntry, SentinelId } from '../diagnosis/fact.ts';
 import { combined, type Fact, type Facts, type Subject } from '../diagnosis/fact.ts';
+import { splitAddress } from '../diagnosis/notes.ts';
 import { factsIf } from '../diagnosis/sentinelFacts.ts';
 import { versionFacts } from '../diagnosis/versions.ts';
 import { isSinceStart, MASTER_NAMED, type SentinelEvent, STARTING, spansOf } from '../history/history.ts';
@@ -15,6 +17,7 @@ import { downAfterFacts } from './downAfterFacts.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import {
   addressOf,
+  countOf,
   eventsOf,
   hasGap,
   lastEventsOf,
@@ -23,6 +26,7 @@ import {
   linesMatching,
   type NodeLog,
   quorumOf,
+  recoveryAfter,
 } from './nodeLogs.ts';
 import { BY_OTHER_CLIENT } from './operatorSignatures.ts';
 import { LOGGED_END, silentRestartsOf } from './processSignatures.ts';
@@ -128,6 +132,29 @@ function closedPortFacts({ node, history }: NodeLog): Fact[] {
     const period = [line.t, toT + (endedBy ? 0 : RECONNECT_MS)] as const;
     return { node, address, isSecondHand: true, ...placeOf(line), kind: 'port-closed', text, period };
   });
+}
+
+const NO_CONNECTION = /for SYNC: (Connection refused|No route to host|\w+ is unreachable|\w+ timed out)/;
+
+/** A replica that fails to connect until its log ends shows that no login and no TLS handshake was tried. */
+function failedConnectionFacts(log: NodeLog): Fact[] {
+  const master = spansOf(log.history, 'master').at(-1);
+  if (log.isSentinel || master === undefined || master.endedBy) return [];
+  const connected = log.lines.findLastIndex(({ text }) => /^Non blocking connect|replied to PING/.test(text));
+  const failures = log.lines
+    .slice(connected + 1)
+    .filter(({ t, text }) => t >= master.line.t && NO_CONNECTION.test(text));
+  const address = master.value;
+  if (countOf(failures) < 2 || leadsBack(splitAddress(address).host) || recoveryAfter(log, failures))
+    return [];
+  const first = failures[0]!;
+  const text = `cannot connect to ${address}: "${NO_CONNECTION.exec(first.text)![1]}"`;
+  const period = [first.t - RECONNECT_MS, lastTimeOf(failures) + RECONNECT_MS] as const;
+  const fact = { node: log.node, address, isSecondHand: true, ...placeOf(first), text, period } as const;
+  return [
+    { ...fact, kind: 'no-connection' },
+    { ...fact, kind: 'no-handshake' },
+  ];
 }
 
 /** The Sentinels that one has found since it began to monitor a master. */
@@ -297,6 +324,7 @@ export function logFacts(
         ...loggedCauses(found, subjects),
         ...quorumLogFacts(logs),
         ...logs.flatMap(closedPortFacts),
+        ...logs.flatMap(failedConnectionFacts),
         ...logs.flatMap(loggedVersionFacts),
       ],
       answers: [],

@@ -1,7 +1,7 @@
 /** Words the evaluation of a symptom. */
 
 import { type Cause, type CauseNames, fixFor, withNames } from '../../../domain/causes/cause.ts';
-import { FACTS } from '../../../domain/causes/facts.ts';
+import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
@@ -82,6 +82,8 @@ function candidateFix(cause: Cause, { question, causes }: Evaluation): string {
   return `if ${FACTS[kind].text}${isShared ? ', one possibility' : ''}: ${cause.title}. ${fixFor(cause, false)}`;
 }
 
+/** Each produces the symptom whatever else is wrong. */
+const SUFFICIENT_FACTS: readonly FactKind[] = ['name-unknown', 'no-connection'];
 const MAX_NAMED_OTHERS = 2;
 
 function othersNotes(others: readonly Cause[]): string[] {
@@ -126,7 +128,9 @@ export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
       questionId: question,
     },
   };
-  const rest = othersNotes(others);
+  const kinds = [...(symptom.facts ?? []), ...facts.map(({ kind }) => kind)];
+  const isSettled = certainty === 'likely' && kinds.some((kind) => SUFFICIENT_FACTS.includes(kind));
+  const rest = isSettled ? [] : othersNotes(others);
   if (certainty !== 'open')
     return {
       ...base,

@@ -243,10 +243,28 @@ function ofHosts({ lookups = [], kernelLog }: LiveState, zeroMs: number): Facts 
   return { facts, answers };
 }
 
+function ofProbes({ failedProbes = [] }: LiveState): Facts {
+  const facts = failedProbes.map(
+    ({ address, reason, file, line }): Fact => ({
+      node: address,
+      address,
+      isSentinel: /:26\d{3}$/.test(address),
+      kind: 'no-connection',
+      text: `accepts no connection: "${reason}"`,
+      source: { file, line },
+    }),
+  );
+  return {
+    facts: facts.flatMap((fact): Fact[] => [fact, { ...fact, kind: 'no-handshake' }]),
+    answers: facts.map((fact) => ({ ...fact, question: 'PING' })),
+  };
+}
+
 /** `zeroMs` is time zero of the logs that came with the replies, as Unix ms. */
 export function replyFacts(state: LiveState, zeroMs = 0): Facts {
   return combined([
     ofHosts(state, zeroMs),
+    ofProbes(state),
     ofUnreadCommands(state),
     ofClientTimeout(state),
     configFacts(state.configs ?? []),

@@ -20,7 +20,8 @@ import { certainCause, type StateFinding } from './stateFinding.ts';
 /** The lines of one stack trace, with its causes. */
 const TRACE_LINES = 80;
 
-const isLookupFailure = ({ kind }: ClientError) => /^(?:no-sentinel|no-master|unknown-name)$/.test(kind);
+const isLookupFailure = ({ kind }: ClientError) =>
+  /^(?:no-sentinel|no-master|no-replica|unknown-name)$/.test(kind);
 
 /** Lettuce and Redisson are also "unable to connect" if a login fails. */
 const isNetworkFailure = ({ kind, text }: ClientError) =>
@@ -31,7 +32,7 @@ const isNetworkFailure = ({ kind, text }: ClientError) =>
 function detailOf(error: ClientError): number {
   if (error.kind === 'no-reason') return 0;
   return isNetworkFailure(error) ||
-    !/^(?:no-sentinel|no-master|no-connection|timeout|closed)$/.test(error.kind)
+    !/^(?:no-sentinel|no-master|no-replica|no-connection|timeout|closed)$/.test(error.kind)
     ? 2
     : 1;
 }
@@ -165,6 +166,9 @@ export function clientFindings({ clientErrors: errors = [], clientMode }: LiveSt
       node: `${file}:${line}`,
       text: `has "${shorten(text)}"`,
     }));
+    const { name, namedAt } = lookup ?? error;
+    if (namedAt !== undefined)
+      shown.push({ node: `${namedAt.file}:${namedAt.line}`, text: `has the master name ${name}` });
     return meaning === null ? [] : [{ severity: 'error', topic: 'access', shown, ...meaning }];
   });
 }
