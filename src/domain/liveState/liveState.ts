@@ -143,6 +143,7 @@ export interface BareAnswer {
 /** A TCP connection that nc or telnet could not open. */
 export interface FailedProbe extends SourceLine {
   readonly address: string;
+  readonly isSentinel: boolean;
   readonly reason: string;
 }
 

@@ -14,6 +14,9 @@ export type SourceNamer = (line: LogLine) => string;
 
 const NODE_WORD = /redis|valkey|sentinel|master|primary|replica|slave/i;
 const NUMBERED_NAME = /^[a-z][a-z_.-]*\d{1,2}$|^\d+(?:\.\d+){3}$/i;
+/** It keeps its name when it moves to another host. */
+const STATEFUL_POD = /(?:redis|valkey|sentinel)[a-z-]*-\d{1,2}$/;
+const CONTAINER_NAME = /^[a-z].*-(?:\d+|master|primary|replica|slave)$|(?:redis|valkey|sentinel).*\d/;
 const HEX_ID = /[\da-f]{12}/i;
 /** More labels than this that hardly repeat are a counter. */
 const MAX_RARE_NAMES = 6;
@@ -59,7 +62,7 @@ function overlaps(rows: readonly Row[], column: string): boolean {
   return spans.some(({ fromMs }, index) => index > 0 && fromMs < spans[index - 1]!.toMs);
 }
 
-/** Names come before IDs and numbers, and then the column that tells the most sources apart. */
+/** Pods come before other names, those before IDs and numbers, and then the column that tells the most sources apart. */
 function rankedColumns(rows: readonly Row[]): string[] {
   return [...new Set(rows.flatMap(({ labels }) => [...labels.keys()]))]
     .slice(0, MAX_COLUMNS)
@@ -68,9 +71,17 @@ function rankedColumns(rows: readonly Row[]): string[] {
       const share = (pattern: RegExp): number => Number(values.every((value) => pattern.test(value)));
       const opacity = values.every(isNumber) ? 2 : share(HEX_ID);
       const likeness = 2 * share(/\d/) + share(NODE_WORD);
-      return { column, opacity, likeness, sources: sourcesOf(rows, [column]).length };
+      return {
+        column,
+        opacity,
+        pods: share(STATEFUL_POD),
+        likeness,
+        sources: sourcesOf(rows, [column]).length,
+      };
     })
-    .sort((a, b) => a.opacity - b.opacity || b.sources - a.sources || b.likeness - a.likeness)
+    .sort(
+      (a, b) => a.opacity - b.opacity || b.pods - a.pods || b.sources - a.sources || b.likeness - a.likeness,
+    )
     .map(({ column }) => column);
 }
 
@@ -79,7 +90,7 @@ function isName(rows: readonly Row[], column: string): boolean {
   const values = valuesOf(rows, column);
   if (values.every(isNumber)) return false;
   if (countDistinct(values) > 1) return true;
-  return column.startsWith('word') && /^[a-z].*-\d+$|(?:redis|valkey|sentinel).*\d/.test(values[0]!);
+  return column.startsWith('word') && CONTAINER_NAME.test(values[0]!);
 }
 
 function namingColumns(rows: readonly Row[], hasOrigin: boolean): string[] {

@@ -59,3 +59,13 @@ test.each<[string, Format]>([
   expect(findings[0]!.title).toContain('cannot be told apart');
   expect(findings.flatMap(({ toChange, causes = [] }) => [...toChange, ...causes])).toEqual([]);
 });
+
+test.each([
+  ['redis-master', 'redis-master redis', 'redis-master redis'],
+  ['redis-0', 'ip-10-0-1-5 redis-0', 'ip-10-0-2-7 redis-0'],
+])('%s is the one source of "%s" and later "%s"', (name, first, later) => {
+  const lines = [first, first, later, later].map(
+    (prefix, index) => `${prefix} 1:M 09 Apr 2026 03:0${index}:00.000 * DB saved on disk`,
+  );
+  expect(namesOf({ 'all.log': lines.join('\n') })).toEqual([name]);
+});

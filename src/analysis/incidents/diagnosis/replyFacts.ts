@@ -245,10 +245,10 @@ function ofHosts({ lookups = [], kernelLog }: LiveState, zeroMs: number): Facts 
 
 function ofProbes({ failedProbes = [] }: LiveState): Facts {
   const facts = failedProbes.map(
-    ({ address, reason, file, line }): Fact => ({
+    ({ address, isSentinel, reason, file, line }): Fact => ({
       node: address,
       address,
-      isSentinel: /:26\d{3}$/.test(address),
+      isSentinel,
       kind: 'no-connection',
       text: `accepts no connection: "${reason}"`,
       source: { file, line },

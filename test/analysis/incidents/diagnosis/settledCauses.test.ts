@@ -30,6 +30,11 @@ test.each([
   ['telnet', '$ telnet 10.0.0.1 6379\ntelnet: Unable to connect to remote host: Connection refused', false],
   ['nc to another node', 'nc: connect to 10.0.0.2 port 6379 (tcp) failed: Connection refused', true],
   [
+    'nc that succeeds in the end',
+    'nc: connect to 10.0.0.1 port 6379 (tcp) failed: Connection refused\nConnection to 10.0.0.1 6379 port [tcp/*] succeeded!',
+    true,
+  ],
+  [
     'a replica that got through',
     REFUSED + replicaLine(4, 'Non blocking connect for SYNC fired the event.'),
     true,
@@ -38,4 +43,11 @@ test.each([
   const { findings } = explainPastes({ 's.log': SDOWN, 'other.txt': text });
   const { causes } = findings.find(({ diagnosis }) => diagnosis?.symptom === 'master-silent')!;
   expect(causes!.includes('protected-mode')).toBe(remains);
+});
+
+test('a Sentinel that refuses is no evidence if another accepts', () => {
+  const refused = '$ nc -zv s1 26379\nnc: connect to s1 port 26379 (tcp) failed: Connection refused';
+  const causesWith = (text) => explainPastes({ 'a.txt': `${UNREACHABLE}\n${text}` }).findings[0]!.causes;
+  expect(causesWith(refused)).not.toEqual(causesWith(''));
+  expect(causesWith(`${refused}\n$ telnet s2 26379\nConnected to s2.`)).toEqual(causesWith(''));
 });
