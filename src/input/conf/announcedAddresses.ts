@@ -1,5 +1,5 @@
 /** Decides where a node runs if its file has a `bind` address, an announced address, or both. */
-import { isIPv4 } from 'node:net';
+import { isIP } from 'node:net';
 import { leadsBack } from '../../../models/network/address.ts';
 import type { ConfNode } from './nodePlacement.ts';
 
@@ -62,6 +62,6 @@ export function locate(
     const isTaken = all.some((other) => other !== node && other.bound === bound && other.port === node.port);
     return { address: isTaken ? announced : bound };
   }
-  if (!isIPv4(bound) || isAmbiguous(node, all)) return { address: announced };
+  if (isIP(bound) !== 4 || isAmbiguous(node, all)) return { address: announced };
   return { address: bound, alias: announced };
 }
