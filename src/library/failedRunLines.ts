@@ -3,6 +3,7 @@
 import { type Replay, replayOf } from '../analysis/explain/fixes/replay.ts';
 import { observe } from '../analysis/repair/adviseOnRun.ts';
 import { harmText } from '../analysis/repair/harmText.ts';
+import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { Simulation } from '../simulation/run/simulation.ts';
 import { escapeLine } from '../util/text/escapes.ts';
@@ -18,7 +19,9 @@ function replayAfter(setUp: SetUp | null, { prepared, seed }: ArbitraryRun): Rep
   if (setUp === null) return replayOf(prepared, simulation, simulation.document());
   const document = documentAfter(setUp, simulation);
   const run = replayOf(prepared, simulation, document);
-  const lost = document.clients.flatMap((client) => lostAfter(setUp, simulation, document, client));
+  const lost = clientsWithCountedLoss(document.clients).flatMap((client) =>
+    lostAfter(setUp, simulation, document, client),
+  );
   return { ...run, lostWrites: () => lost.toSorted((a, b) => a.t - b.t) };
 }
 

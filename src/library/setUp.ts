@@ -3,10 +3,9 @@
 import { type LostWrite, summarizeLostWrites } from '../domain/runResult/lostWrites.ts';
 import type { RunClient, RunDocument, RunFailover } from '../domain/runResult/runDocument.ts';
 import type { ClientPlan } from '../domain/scenario/scenario.ts';
-import { replicationRootOf } from '../experiment/faults/testClients.ts';
 import { findClientLostWrites } from '../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
-import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
+import { masterGroupsOf, replicationRootOf } from '../simulation/run/masterGroups.ts';
 import { currentMaster, masterForClient, runningRedis } from '../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../simulation/run/simulation.ts';
 

@@ -1,5 +1,6 @@
 /** The sentence of a headline that gives the write downtime and the loss. */
 
+import { lostWritesClause } from '../../domain/metrics/countedLoss.ts';
 import { lostKeysOf } from '../../domain/metrics/lostDataset.ts';
 import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
@@ -37,7 +38,7 @@ function lossClause(document: RunDocument, datasetKeys: number, hasDowntime: boo
   if (storing.length === 0) return null;
   const lost = lostWritesOf(storing);
   if (lost === null) return 'the loss is unknown';
-  if (lost > 0) return `${pluralize(lost, 'acknowledged write was', 'acknowledged writes were')} lost`;
+  if (lost > 0) return lostWritesClause(storing);
   const [keys, load] = [lostKeysOf(document, datasetKeys), lostLoadOf(document)];
   if (keys) return `${pluralize(keys, 'earlier key was', 'earlier keys were')} lost`;
   if (load?.bytes) return `${formatBytes(load.bytes)} of the load was lost`;

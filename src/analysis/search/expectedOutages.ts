@@ -10,12 +10,11 @@ import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, recoveryMs, runLengthOf } from '../../domain/scenario/timeSpans.ts';
 import { REPAIR_KINDS } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { replicationRootOf } from '../../experiment/faults/testClients.ts';
 import { monitorsOf } from '../../experiment/runner/elections.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import { OUTAGE_CHECKS, type Outage, outagesUntilRepairOf } from '../../simulation/run/builtInChecks.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
-import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { type MasterGroup, masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import type { JudgedRun, RunChecks } from './judgeRun.ts';
 

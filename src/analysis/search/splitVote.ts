@@ -5,7 +5,6 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { replicationRootOf } from '../../experiment/faults/testClients.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import type { ElectionCounts } from '../../experiment/runner/elections.ts';
 import {
@@ -16,7 +15,7 @@ import {
   sampleElections,
 } from '../../experiment/runner/elections.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
-import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { memoize } from '../../util/memoize.ts';
 import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../util/text/format.ts';
 import { judgeRun } from './judgeRun.ts';

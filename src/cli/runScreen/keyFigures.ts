@@ -1,6 +1,7 @@
 /** The key figures of a run: write downtime, lost writes, split brain and replication. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { clientsWithCountedLoss, storesWrites, whoseLossText } from '../../domain/metrics/countedLoss.ts';
 import {
   countResyncs,
   fullResyncReasonOf,
@@ -95,16 +96,18 @@ function downtimeText(document: RunDocument): string {
 }
 
 function lostWritesFigure(writers: readonly RunClient[], tests: readonly MasterVerdict[]): Figure[] {
-  // Pub/sub messages are not stored, so they cannot count as lost.
-  const storing = writers.filter(({ sends }) => sends !== 'message');
+  const storing = writers.filter(storesWrites);
   if (storing.length === 0) return [];
   const lost = lostWritesOf(storing);
   if (lost === null)
     return [['Lost writes', 'unknown: the run does not end with exactly one running master']];
-  const acked = storing.reduce((sum, client) => sum + client.acked, 0);
+  const named = clientsWithCountedLoss(storing).filter((client) => lost === 0 || client.lost?.count);
+  const whose = whoseLossText(storing);
+  const noun = whose === '' ? '' : ` writes${whose}`;
+  const acked = named.reduce((sum, client) => sum + client.acked, 0);
   const missing = tests.reduce((sum, test) => sum + test.missing, 0);
   const testKeys = missing === 0 ? '' : `, and ${pluralize(missing, 'key')} of the test data`;
-  return [['Lost writes', `${formatNumber(lost)} of ${formatNumber(acked)} acknowledged${testKeys}`]];
+  return [['Lost writes', `${formatNumber(lost)} of ${formatNumber(acked)} acknowledged${noun}${testKeys}`]];
 }
 
 function finalSyncText(document: RunDocument, deployment: Deployment | undefined): string {

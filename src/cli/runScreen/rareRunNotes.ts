@@ -4,6 +4,7 @@
  */
 
 import { type EventContext, eventsOf, findMonitoredMaster } from '../../analysis/explain/eventContext.ts';
+import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
@@ -134,7 +135,7 @@ export function laggingReplicaPromotedNote(context: EventContext): RunNote | nul
     ({ message, node, t }) =>
       node === failover.to && t >= failover.tryAt && message.startsWith('Requested offset for second ID'),
   );
-  const lost = context.document.clients.reduce(
+  const lost = clientsWithCountedLoss(context.document.clients).reduce(
     (sum, { lost }) => sum + (lost?.reasons['not-replicated'] ?? 0),
     0,
   );

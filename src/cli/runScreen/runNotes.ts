@@ -14,6 +14,7 @@ import {
 } from '../../analysis/explain/eventContext.ts';
 import { deniedRightsOf } from '../../analysis/explain/handoverSteps.ts';
 import { POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
+import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { addRightsText, missingFailoverRights } from '../../input/lint/failoverRights.ts';
@@ -45,7 +46,7 @@ function findCompletedFailover(context: EventContext): RunFailover | undefined {
 /** The writes that were lost because replication is asynchronous, and not by a restart or an eviction. */
 function unreplicatedWrites(clients: readonly RunClient[]): number {
   const reasons = ['not-replicated', 'isolated-master', 'old-master-still-writable', 'demoted'];
-  return clients
+  return clientsWithCountedLoss(clients)
     .flatMap(({ lost }) => reasons.map((reason) => lost?.reasons[reason] ?? 0))
     .reduce((sum, count) => sum + count, 0);
 }

@@ -3,6 +3,7 @@
 import { formatNumber, pluralize } from '../../util/text/format.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { RunDocument } from '../runResult/runDocument.ts';
+import { countedLossOf } from './countedLoss.ts';
 import { hasLostEarlierWrites } from './earlierWrites.ts';
 
 type Run = Pick<RunDocument, 'final' | 'events'>;
@@ -43,7 +44,7 @@ export function lostDatasetText(
   const lostKeys = lostKeysOf(run, datasetKeys) ?? 0;
   if (lostKeys > datasetKeys / 2) return missingKeysText(run, datasetKeys);
   // New writes can hide a loss of initial keys, but not if these outnumber them.
-  const lostWrites = affected.reduce((sum, { lost }) => sum + lost!.count, 0);
+  const lostWrites = countedLossOf(affected);
   if (affected.length === 0 || (datasetKeys > lostWrites && lostKeys === 0)) return null;
   if (deployment?.redis.every(({ config }) => !config.appendonly && config.save.length === 0))
     return 'a server without persistence restarted, and is the master';

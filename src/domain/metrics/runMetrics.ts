@@ -4,6 +4,7 @@ import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
 import { isPowerLoss } from '../scenario/actionTable.ts';
+import { countedLossOf } from './countedLoss.ts';
 import { firstSdownAt, lastFaultAt, outageStartAt, type PhaseName, phasesOf } from './failoverPhases.ts';
 import { splitBrainMs } from './splitBrain.ts';
 import { applicationClientsOf, isWriter, totalOutageMs, writeDowntimeOf } from './writeOutage.ts';
@@ -107,13 +108,13 @@ export function promotionsOf({ failovers }: Pick<RunDocument, 'failovers'>): Run
   return failovers.filter(({ promotedAt }) => promotedAt !== null);
 }
 
-/** Returns the number of lost writes, summed over the clients. Null if the writes of any cannot be counted. */
+/** The lost writes of `clientsWithCountedLoss`. Null if the writes of any client cannot be counted. */
 export function lostWritesOf(clients: readonly RunClient[]): number | null {
   // Pub/sub messages are not stored, so they cannot be lost.
   if (clients.some(({ lost, acked, sends }) => lost === null && acked > 0 && sends !== 'message'))
     return null;
-  const counts = clients.flatMap(({ lost }) => (lost === null ? [] : [lost.count]));
-  return counts.length === 0 ? null : sumOf(counts);
+  if (clients.every(({ lost }) => lost === null)) return null;
+  return countedLossOf(clients);
 }
 
 function sumOf(counts: readonly number[]): number {

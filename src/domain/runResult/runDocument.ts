@@ -95,8 +95,10 @@ export interface RunConnections {
 
 export interface RunClient {
   readonly name: string;
-  /** Set if the client's gaps do not count as the run's write downtime. */
+  /** Set if the client's gaps do not count as the run's write downtime, and its loss only if it is the larger one. */
   readonly measuresLossOnly?: true;
+  /** The configured master of the servers that it writes to. Only set if the clients write to several masters. */
+  readonly initialMaster?: string;
   readonly acked: number;
   readonly refused: Readonly<Record<string, number>>;
   readonly refusedAt: Readonly<Record<string, readonly [number, number]>>;

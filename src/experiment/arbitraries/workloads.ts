@@ -14,7 +14,7 @@ export interface ClientWorkload {
   readonly rediscover: ClientPlan['rediscover'];
   /** If true, the client asks only the last Sentinel for the master's address, instead of any of them. */
   readonly narrow: boolean;
-  /** Adds a second client on the first server's machine that connects only to that server. */
+  /** Adds a second client on the first server's machine that connects only to that server, to measure loss. */
   readonly pinned: boolean;
   readonly keys: number;
 }
@@ -46,13 +46,14 @@ export function buildClients(deployment: Deployment, load: ClientWorkload): Clie
     subscribe: load.subscribe,
     ...applicationCredentials(first.config),
   };
-  const pinned = {
+  const pinned: ClientPlan = {
     ...app,
     name: 'pinned',
     at: first.name,
     discover: null,
     connect: first.name,
     subscribe: false,
+    measuresLossOnly: true,
   };
   return load.pinned ? [app, pinned] : [app];
 }

@@ -1,12 +1,10 @@
 /** The clients whose writes `sentinelsim test` measures. */
 
-import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
-import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type ClientPlan, type Scenario, startsNodes } from '../../domain/scenario/scenario.ts';
 import { clientBesideMaster, failoverTestScenario, proxyClients } from '../../simulation/run/failoverTest.ts';
-import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 /** A slower writer could miss an outage. */
@@ -22,16 +20,6 @@ function genericClients({ deployment }: Scenario): ClientPlan[] {
     const suffix = client.master === undefined ? '' : `-${client.master}`;
     return hasSentinels ? [client, clientBesideMaster(client, `neighbour${suffix}`, deployment)] : [client];
   });
-}
-
-/** The configured master of the servers that a client writes to. */
-export function replicationRootOf(
-  { deployment }: Scenario,
-  { connect, master }: ClientPlan,
-): string | undefined {
-  return replicationRootsOf(deployment).get(
-    serverBehind(deployment, connect) ?? firstMaster(deployment, master),
-  );
 }
 
 /** Generic clients for the masters and proxies that none of `writers` writes to. */

@@ -20,14 +20,13 @@ import {
   isWritable,
 } from '../../simulation/run/clusterHealth.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
-import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { type MasterGroup, masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { nextMasterNameOf } from '../../simulation/run/nextClients.ts';
 import { currentMaster, isPresent } from '../../simulation/run/nodeRoles.ts';
 import { finalViews } from '../../simulation/run/nodeViews.ts';
 import { loopDetectorOf } from '../../simulation/run/resyncWait.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { replicationRootOf } from '../faults/testClients.ts';
 import type { Experiment } from './experiment.ts';
 import { isSteady } from './steadyState.ts';
 

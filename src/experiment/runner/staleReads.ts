@@ -8,10 +8,10 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
+import { replicationRootOf } from '../../simulation/run/masterGroups.ts';
 import { processOf, rootsByServer, runningRedis } from '../../simulation/run/nodeRoles.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatDowntime, formatMs } from '../../util/text/format.ts';
-import { replicationRootOf } from '../faults/testClients.ts';
 
 export interface StaleReads {
   /** The age of the oldest of the latest acknowledged writes that the replica lacked. */

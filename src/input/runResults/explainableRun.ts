@@ -66,6 +66,7 @@ const clientSchema = z.object({
   gaps: z.array(spanSchema).default([]),
   hasOpenOutage: z.boolean().optional(),
   measuresLossOnly: z.boolean().optional(),
+  initialMaster: z.string().optional(),
   firstAckAt: z.number().optional(),
   ...refusalFields,
   lost: lostSchema.nullish(),
@@ -236,6 +237,7 @@ function clientOf(client: RawRun['clients'][number], index: number): RunClient {
     gaps: client.gaps,
     ...(client.hasOpenOutage && { hasOpenOutage: true }),
     ...(client.measuresLossOnly && { measuresLossOnly: true }),
+    ...(client.initialMaster !== undefined && { initialMaster: client.initialMaster }),
     lost: client.lost == null ? null : lostOf(client.lost),
   };
 }

@@ -19,6 +19,7 @@ import type { HealthProblem } from './clusterHealth.ts';
 import { unfinishedWorkOf } from './clusterHealth.ts';
 import { evaluateExpectations } from './evaluateExpectations.ts';
 import { createEventConverter, type NodeNaming, toRunEvents } from './eventRecorder.ts';
+import { replicationRootOf } from './masterGroups.ts';
 import { processOf } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
 import { supervisorOf } from './platform.ts';
@@ -208,6 +209,8 @@ function measureClients(
   const { world, scenario } = cluster;
   const recordsOfEach = scenario.clients.map((client) => writeRecordsOf(cluster, client));
   const all = recordsOfEach.flat();
+  const roots = scenario.clients.map((client) => replicationRootOf(scenario, client));
+  const hasSeveralMasters = new Set(roots).size > 1;
   return scenario.clients.flatMap((client, index) => {
     const records = recordsOfEach[index]!;
     if (records.length === 0) return [];
@@ -216,6 +219,11 @@ function measureClients(
     const measured = measureClient(records, lost === null ? null : summarizeLostWrites(lost), times, all);
     const { connections: _, ...asOne } = measured;
     const own = client.followsMaster ? { ...asOne, name: client.name } : measured;
-    return [client.measuresLossOnly ? { ...own, measuresLossOnly: true } : own];
+    const initialMaster = roots[index];
+    return {
+      ...own,
+      ...(client.measuresLossOnly && { measuresLossOnly: true }),
+      ...(hasSeveralMasters && initialMaster !== undefined && { initialMaster }),
+    };
   });
 }

@@ -2,7 +2,9 @@
 /** A master, its replicas and the Sentinels that monitor it. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { replicationRootsOf, serverAt } from '../../domain/deployment/replicationRoots.ts';
+import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { memoize } from '../../util/memoize.ts';
 
 export interface MasterGroup {
@@ -95,4 +97,14 @@ export function masterGroupOf(deployment: Deployment, masterName?: string): Mast
 export function firstMaster(deployment: Deployment, masterName?: string): string {
   const group = masterGroupOf(deployment, masterName);
   return group?.master ?? configuredMastersOf(deployment)[0] ?? deployment.redis[0]!.name;
+}
+
+/** The configured master of the servers that a client writes to. */
+export function replicationRootOf(
+  { deployment }: Scenario,
+  { connect, master }: ClientPlan,
+): string | undefined {
+  return replicationRootsOf(deployment).get(
+    serverBehind(deployment, connect) ?? firstMaster(deployment, master),
+  );
 }

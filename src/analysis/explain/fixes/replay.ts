@@ -1,6 +1,7 @@
 /** Simulates an incident again, and counts the work. */
 
-import type { LostWrite } from '../../../domain/runResult/lostWrites.ts';
+import { clientsWithCountedLoss, countedLossOf } from '../../../domain/metrics/countedLoss.ts';
+import { type LostWrite, summarizeLostWrites } from '../../../domain/runResult/lostWrites.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
@@ -81,15 +82,18 @@ function runUntilKnown(simulation: Simulation, maxOutageMs: number): void {
 function countStrandedWrites({ cluster, zeroUs }: Simulation, document: RunDocument): number {
   const { clients, deployment } = cluster.scenario;
   if (!hasExtraMaster(document, deployment)) return 0;
-  const counts = clients.map((client) => {
+  const stranded = document.clients.flatMap((measured) => {
+    const client = clients.find(({ name }) => name === measured.name)!;
     const master = currentMaster(cluster, client.master);
     const isUp = document.final.some(
       (view) => view.node === master && 'role' in view && view.role === 'master',
     );
     const isUncounted = client.connect === null && masterForClient(cluster, client) === null;
-    return isUp && isUncounted ? findClientLostWrites(cluster, zeroUs, document, client, master)!.length : 0;
+    if (!isUp || !isUncounted) return [];
+    const lost = findClientLostWrites(cluster, zeroUs, document, client, master)!;
+    return { ...measured, lost: summarizeLostWrites(lost) };
   });
-  return counts.reduce((sum, count) => sum + count, 0);
+  return countedLossOf(stranded);
 }
 
 /** A replay whose outage exceeds `maxOutageMs` may end in it. */
@@ -118,7 +122,8 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
         : breakdownOf(prepared, document, client),
     unsynced: () => unsyncedServersOf({ cluster, document, nowMs: document.durationMs }),
     lostWrites: () =>
-      prepared.scenario.clients
+      clientsWithCountedLoss(document.clients)
+        .map(({ name }) => cluster.scenario.clients.find((plan) => plan.name === name)!)
         .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? [])
         .sort((a, b) => a.t - b.t),
   };

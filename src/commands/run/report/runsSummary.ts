@@ -19,6 +19,7 @@ import { unmetCheckLines } from '../../../cli/runScreen/unmetChecks.ts';
 import { unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
 import { warningsSection } from '../../../cli/runScreen/warnings.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
+import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
   type MetricName,
@@ -86,7 +87,7 @@ export function summarizeRun(
       scenario && worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario))?.outcome,
     promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
     refusals: clients.map(({ refused }) => refused),
-    losses: clients.map(({ lost }) => lost?.reasons ?? {}),
+    losses: clientsWithCountedLoss(clients).map(({ lost }) => lost?.reasons ?? {}),
     unmet: unmetChecksOf(runChecksOf(document, tests)),
   };
 }
