@@ -1,6 +1,6 @@
 /** Gives the known failures of `test` and `survive` their cause, fix and replay. */
 
-import type { FigureName } from '../analysis/explain/fixes/figures.ts';
+import type { FigureName } from '../analysis/explain/figures.ts';
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
 import type { BadEnd } from '../analysis/search/badEnds.ts';
 import { generateRun } from '../analysis/search/generateRuns.ts';
@@ -33,8 +33,8 @@ const FIGURE_BY_OUTCOME: Partial<Record<BadOutcome, FigureName>> = {
 
 /** The advice of `run` on the seed that ends badly, without its search for fixes. */
 async function adviceOnBadEnd({ seed, outcome }: BadEnd, plan: SearchPlan): Promise<Partial<KnownFailure>> {
-  const { replay } = await import('../analysis/explain/fixes/replay.ts');
-  const { harmReasonOf, harmRemedyOf } = await import('../analysis/repair/harmReasons.ts');
+  const { replay } = await import('../analysis/diagnosis/replay.ts');
+  const { harmReasonOf, harmRemedyOf } = await import('../analysis/diagnosis/harmReasons.ts');
   const run = replay(generateRun(plan, seed - plan.seed).prepared, seed);
   const figure = FIGURE_BY_OUTCOME[outcome] ?? 'unsyncedReplicas';
   const [cause, remedy] = [harmReasonOf(figure, run), harmRemedyOf(figure, run)];

@@ -1,6 +1,6 @@
 /** The cause and the fix of a failed test, as the record that reports print and as JSON. */
 
-import type { Diagnosis, diagnose, FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
+import type { Diagnosis, diagnose, FailureAdvice } from '../analysis/diagnosis/adviseOnFailure.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
@@ -134,7 +134,7 @@ function versionText({ parts: [part], cured, replayed }: NonNullable<FailureAdvi
 export async function diagnosisTexts(
   ...args: Parameters<typeof diagnose>
 ): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
-  const diagnosis = await (await import('../analysis/repair/adviseOnFailure.ts')).diagnose(...args);
+  const diagnosis = await (await import('../analysis/diagnosis/adviseOnFailure.ts')).diagnose(...args);
   const cause = causeText(diagnosis);
   return {
     ...(cause && { cause: asSentence(cause) }),

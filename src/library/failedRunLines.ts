@@ -1,8 +1,8 @@
 /** What happened in the run of a failed property, and why. */
 
-import { type Replay, replayOf } from '../analysis/explain/fixes/replay.ts';
-import { observe } from '../analysis/repair/adviseOnRun.ts';
-import { harmText } from '../analysis/repair/harmText.ts';
+import { observe } from '../analysis/diagnosis/adviseOnRun.ts';
+import { harmText } from '../analysis/diagnosis/harmText.ts';
+import { type Replay, replayOf } from '../analysis/diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
 import type { ArbitraryRun } from '../experiment/arbitraries/printableRun.ts';
 import { Simulation } from '../simulation/run/simulation.ts';

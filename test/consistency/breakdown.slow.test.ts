@@ -1,10 +1,10 @@
 /** The laws of the breakdown of downtime, and of the fixes that come from it. namedCauses has one more. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/analysis/explain/fixes/figures.ts';
-import { lostMsOf } from '../../src/analysis/explain/fixes/harms.ts';
-import { replay } from '../../src/analysis/explain/fixes/replay.ts';
-import { bestFixOf } from '../../src/analysis/repair/adviseOnRun.ts';
+import { bestFixOf } from '../../src/analysis/diagnosis/adviseOnRun.ts';
+import { lostMsOf } from '../../src/analysis/diagnosis/harms.ts';
+import { replay } from '../../src/analysis/diagnosis/replay.ts';
+import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/analysis/explain/figures.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { breakDownGap, breakdownOf } from '../../src/simulation/conditions/breakdown.ts';

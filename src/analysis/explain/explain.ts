@@ -12,7 +12,7 @@ import { type Evidence, evidenceOfDocument, evidenceOfRun, monitoredMasterNames 
 import type { Explanation, Finding, NoFailover } from './explanation.ts';
 import { attemptSteps, failoverFinding } from './failoverFinding.ts';
 import { isAttemptInProgress } from './failoverObstacle.ts';
-import { notSimulated } from './fixes/fixText.ts';
+import { notSimulated } from './fixText.ts';
 import { deniedRightsOf } from './handoverSteps.ts';
 import { type Incident, incidentsOf } from './incidents.ts';
 import { lostWritesFindings } from './lostWritesFinding.ts';

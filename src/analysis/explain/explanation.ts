@@ -9,7 +9,7 @@ import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { formatList } from '../../util/text/format.ts';
-import type { Effect, FigureName } from './fixes/figures.ts';
+import type { Effect, FigureName } from './figures.ts';
 
 /** `high` for a cause of the outcome, `medium` for a milestone on the way, `low` for any other detail. */
 export type Importance = 'high' | 'medium' | 'low';

@@ -8,7 +8,7 @@ import { downAfterOf, type Evidence, eventsIn, failoverTimeoutOf, quorumOf } fro
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { attemptSteps } from './failoverFinding.ts';
 import { obstacleOf } from './failoverObstacle.ts';
-import { notSimulated } from './fixes/fixText.ts';
+import { notSimulated } from './fixText.ts';
 import type { Incident } from './incidents.ts';
 import { podSteps } from './podSteps.ts';
 import { predictFailover } from './predictions.ts';

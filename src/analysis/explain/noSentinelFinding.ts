@@ -6,7 +6,7 @@ import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
 import { actionStep } from './downDetectionSteps.ts';
 import { concernsNode, type Evidence } from './evidence.ts';
 import { type Finding, withImportance } from './explanation.ts';
-import { notSimulated } from './fixes/fixText.ts';
+import { notSimulated } from './fixText.ts';
 
 export function noSentinelFindings({ context: { deployment }, document }: Evidence): Finding[] {
   if (deployment === undefined || deployment.sentinels.length > 0) return [];

@@ -6,7 +6,7 @@ import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, step } from './explanation.ts';
-import { notSimulated } from './fixes/fixText.ts';
+import { notSimulated } from './fixText.ts';
 
 /** Null unless a rollout has given the client a login or a master name that the nodes lack. */
 export function lockoutFindings({ run }: Evidence, { name, gaps }: RunClient): Finding[] | null {

@@ -17,7 +17,7 @@ import { capitalize, formatBytes, pluralize } from '../../util/text/format.ts';
 import { eventsOf, findRedisNode } from './eventContext.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step, withImportance } from './explanation.ts';
-import { notSimulated } from './fixes/fixText.ts';
+import { notSimulated } from './fixText.ts';
 import { outputLimitFix } from './outputLimitFix.ts';
 
 const DEFAULTS = { until: null, ahead: null, toChange: [], unknown: [] };

@@ -10,8 +10,8 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import type { FigureName } from '../explain/fixes/figures.ts';
-import { FIGURE_BY_THRESHOLD } from '../explain/fixes/figures.ts';
+import type { FigureName } from '../explain/figures.ts';
+import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
 import type { Check } from './searchPlan.ts';
 
 /** Empty unless pods are pinned together, or a whole host or site fails in the scenario, and the placement cannot survive that. */

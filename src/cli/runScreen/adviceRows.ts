@@ -1,8 +1,8 @@
 /** The parts of the downtime, the Cause and the Fix of one run. */
 
+import { bestFixOf, type RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
-import { triedFixText } from '../../analysis/explain/fixes/fixText.ts';
-import { bestFixOf, type RunAdvice } from '../../analysis/repair/adviseOnRun.ts';
+import { triedFixText } from '../../analysis/explain/fixText.ts';
 import {
   type DowntimeBreakdown,
   type DowntimePart,

@@ -1,10 +1,10 @@
 /** What the reports of a run need besides its run result. */
 
 import type { Forecasts } from '../../analysis/clients/libraryForecasts.ts';
+import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
+import type { LikelyCause } from '../../analysis/diagnosis/likelyCause.ts';
+import type { OtherEndings } from '../../analysis/diagnosis/otherEndings.ts';
 import type { NoFailover, Step } from '../../analysis/explain/explanation.ts';
-import type { RunAdvice } from '../../analysis/repair/adviseOnRun.ts';
-import type { OtherEndings } from '../../analysis/repair/otherEndings.ts';
-import type { LikelyCause } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { StaleReads } from '../../experiment/runner/staleReads.ts';

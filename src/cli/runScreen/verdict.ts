@@ -1,7 +1,7 @@
 /** The first paragraph of a run report: the verdict, what happened, and what qualifies that result. */
 
+import { harmText } from '../../analysis/diagnosis/harmText.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
-import { harmText } from '../../analysis/repair/harmText.ts';
 import { BROKEN_CLUSTER } from '../../analysis/verdict/brokenCluster.ts';
 import { overallVerdictOf, type VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';

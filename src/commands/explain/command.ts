@@ -1,11 +1,11 @@
 /** `sentinelsim explain`: explains logs, a run result, a scenario or a deployment, or looks up an event or a rule. */
 
 import { isatty } from 'node:tty';
+import { diagnoseRun, type RunDiagnosis } from '../../analysis/diagnosis/diagnoseRun.ts';
+import { explainWithFixes } from '../../analysis/diagnosis/explainWithFixes.ts';
+import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
-import type { Reload } from '../../analysis/explain/fixes/fix.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
-import { diagnoseRun, type RunDiagnosis } from '../../analysis/repair/diagnoseRun.ts';
-import { explainWithFixes } from '../../analysis/repair/explainWithFixes.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';

@@ -2,10 +2,10 @@
 
 import { findWorkingFailover, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
 import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
+import { diagnoseRun, hasFailover } from '../../analysis/diagnosis/diagnoseRun.ts';
+import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
-import type { Reload } from '../../analysis/explain/fixes/fix.ts';
-import { diagnoseRun, hasFailover } from '../../analysis/repair/diagnoseRun.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';
 import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import { type Footer, unreadOptionItems } from '../../cli/footer.ts';

@@ -2,10 +2,10 @@
 
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
+import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
+import { likelyCauseOfRun } from '../../analysis/diagnosis/likelyCause.ts';
+import { outlookAfterDuration } from '../../analysis/diagnosis/outlook.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
-import type { Reload } from '../../analysis/explain/fixes/fix.ts';
-import { outlookAfterDuration } from '../../analysis/explain/fixes/outlook.ts';
-import { likelyCauseOfRun } from '../../analysis/verdict/likelyCause.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';

@@ -1,9 +1,9 @@
 /** The notes of a run report that need more than its run result. */
 
+import type { Replay } from '../../analysis/diagnosis/replay.ts';
 import { ignoredSwitchesOf } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { stepSentence } from '../../analysis/explain/explanation.ts';
-import type { Replay } from '../../analysis/explain/fixes/replay.ts';
 import { lossParagraphs } from '../../analysis/explain/lostWritesFinding.ts';
 import { type RunNote, warning } from '../../cli/runScreen/runNote.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';

@@ -1,11 +1,11 @@
 /** The Cause and the fixes of one run. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { figuresOf } from '../../../src/analysis/explain/fixes/figures.ts';
-import { rankTrials } from '../../../src/analysis/explain/fixes/rankTrials.ts';
-import { replay } from '../../../src/analysis/explain/fixes/replay.ts';
-import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/explain/fixes/variants.ts';
-import { bestFixOf } from '../../../src/analysis/repair/adviseOnRun.ts';
+import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
+import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
+import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
+import { replay } from '../../../src/analysis/diagnosis/replay.ts';
+import { figuresOf } from '../../../src/analysis/explain/figures.ts';
 import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { notableFigureLines } from '../../../src/cli/runScreen/keyFigures.ts';
 import { splitBrainMs } from '../../../src/domain/metrics/splitBrain.ts';

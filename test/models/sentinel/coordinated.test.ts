@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
+import { plannedFailoverFixes } from '../../../src/analysis/diagnosis/fixes/timelineFixes.ts';
+import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
-import { replay } from '../../../src/analysis/explain/fixes/replay.ts';
-import { plannedFailoverFixes } from '../../../src/analysis/explain/fixes/timelineFixes.ts';
 import { knownViolationOf } from '../../../src/domain/deployment/versions/versions.ts';
 import {
   eventsNamed,

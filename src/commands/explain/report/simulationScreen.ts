@@ -1,9 +1,9 @@
 /** The screens of `explain` for a simulation. The default is that of `run`, with the steps of the protocol. */
 
+import type { RunDiagnosis } from '../../../analysis/diagnosis/diagnoseRun.ts';
+import { explainWithDefects, resultTexts } from '../../../analysis/diagnosis/explainWithFixes.ts';
 import type { Explanation, Step } from '../../../analysis/explain/explanation.ts';
 import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
-import type { RunDiagnosis } from '../../../analysis/repair/diagnoseRun.ts';
-import { explainWithDefects, resultTexts } from '../../../analysis/repair/explainWithFixes.ts';
 import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';

@@ -3,11 +3,11 @@
 import { resolve } from 'node:path';
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
-import type { FigureName } from '../../../analysis/explain/fixes/figures.ts';
-import { FixSearch } from '../../../analysis/explain/fixes/findFixes.ts';
-import { type Replay, replay } from '../../../analysis/explain/fixes/replay.ts';
-import { harmReasonOf } from '../../../analysis/repair/harmReasons.ts';
-import { replayedCause, suspectsOf } from '../../../analysis/repair/runSuspects.ts';
+import { FixSearch } from '../../../analysis/diagnosis/fixes/findFixes.ts';
+import { harmReasonOf } from '../../../analysis/diagnosis/harmReasons.ts';
+import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
+import { replayedCause, suspectsOf } from '../../../analysis/diagnosis/runSuspects.ts';
+import type { FigureName } from '../../../analysis/explain/figures.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';

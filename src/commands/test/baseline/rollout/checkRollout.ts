@@ -1,6 +1,6 @@
 /** What the rollout of a change means for the gate, in words. */
 
-import { notSimulated } from '../../../../analysis/explain/fixes/fixText.ts';
+import { notSimulated } from '../../../../analysis/explain/fixText.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
 import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
 import type { CauseAndFix } from '../../../../cli/causeAndFix.ts';

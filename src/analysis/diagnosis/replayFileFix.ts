@@ -11,11 +11,11 @@ import {
   figuresOf,
   LOSS_FIGURES,
   sizeOf,
-} from '../explain/fixes/figures.ts';
-import { endsWorse } from '../explain/fixes/findFixes.ts';
-import type { Reload } from '../explain/fixes/fix.ts';
-import { type Replay, replay } from '../explain/fixes/replay.ts';
-import { deploymentSource, Revision } from './revision.ts';
+} from '../explain/figures.ts';
+import { deploymentSource, Revision } from '../repair/revision.ts';
+import { endsWorse } from './fixes/findFixes.ts';
+import type { Reload } from './fixes/fix.ts';
+import { type Replay, replay } from './replay.ts';
 
 /** Null if the run has no files. */
 export function revisionOf(prepared: PreparedRun, reload: Reload): Revision | null {

@@ -13,9 +13,9 @@ import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { durationText } from '../../../util/text/durations.ts';
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
+import { harmedGroupOf, mainConditionOf } from '../harms.ts';
+import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
-import { harmedGroupOf, mainConditionOf } from './harms.ts';
-import type { Replay } from './replay.ts';
 import { lowering } from './settingFixes.ts';
 
 /** After down-after-milliseconds, an operator waits this long for Sentinel before acting. */

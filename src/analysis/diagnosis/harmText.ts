@@ -13,8 +13,8 @@ import {
 } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { asLowerBound, formatBytes, formatDowntime, pluralize } from '../../util/text/format.ts';
-import { LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import type { Harm } from '../explain/fixes/harms.ts';
+import { LOSS_FIGURES } from '../explain/figures.ts';
+import type { Harm } from './harms.ts';
 
 function downtimeClause(document: RunDocument, { ms, isOpen, client }: WriteDowntime): string {
   const writers = applicationClientsOf(document).filter(isWriter);

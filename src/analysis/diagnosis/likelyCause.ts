@@ -14,7 +14,7 @@ import type { PermanentProblem } from '../explain/explanation.ts';
 import { findingFor } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
-import { symptomsOfTest } from './testSymptoms.ts';
+import { symptomsOfTest } from '../verdict/testSymptoms.ts';
 
 export interface LikelyCause extends PermanentProblem {
   readonly symptom: string;

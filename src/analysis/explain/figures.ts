@@ -1,15 +1,15 @@
 /** The figures by which a fix is judged, and the text of its effect. */
 
-import { failedServersOf } from '../../../domain/metrics/failedServers.ts';
-import { lostKeysOf } from '../../../domain/metrics/lostDataset.ts';
-import { compareFigure, type Difference, type FigureUnit } from '../../../domain/metrics/pairedComparison.ts';
-import { countResyncs, lostLoadOf } from '../../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
-import { longestGap, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import type { ThresholdName } from '../../../domain/scenario/thresholdTable.ts';
-import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { asLowerBound, formatBytes, formatDowntime, formatNumber } from '../../../util/text/format.ts';
+import { failedServersOf } from '../../domain/metrics/failedServers.ts';
+import { lostKeysOf } from '../../domain/metrics/lostDataset.ts';
+import { compareFigure, type Difference, type FigureUnit } from '../../domain/metrics/pairedComparison.ts';
+import { countResyncs, lostLoadOf } from '../../domain/metrics/resyncs.ts';
+import { countFalseFailovers, lostWritesOf } from '../../domain/metrics/runMetrics.ts';
+import { longestGap, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { ThresholdName } from '../../domain/scenario/thresholdTable.ts';
+import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
+import { asLowerBound, formatBytes, formatDowntime, formatNumber } from '../../util/text/format.ts';
 
 /** The most important first. */
 const FIGURES = {

@@ -15,20 +15,20 @@ import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { simulateCost } from '../check/simulateCost.ts';
-import { replay } from '../explain/fixes/replay.ts';
+import { type FoundCause, findDecidingVersion } from '../repair/findCause.ts';
+import { findPlan, findRepairs } from '../repair/findRepairs.ts';
+import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from '../repair/remainingCause.ts';
+import { type RepairCost, repairCostsOf } from '../repair/repairCosts.ts';
+import { deploymentSource, Revision } from '../repair/revision.ts';
+import { RepairSelector } from '../repair/selection.ts';
+import { startErrorsOf } from '../repair/startErrors.ts';
+import { failedChecksOf, Trials } from '../repair/trials.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
-import { type FoundCause, findDecidingVersion } from './findCause.ts';
-import { findPlan, findRepairs } from './findRepairs.ts';
 import { harmReasonOf } from './harmReasons.ts';
-import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from './remainingCause.ts';
-import { type RepairCost, repairCostsOf } from './repairCosts.ts';
-import { deploymentSource, Revision } from './revision.ts';
-import { RepairSelector } from './selection.ts';
-import { startErrorsOf } from './startErrors.ts';
-import { failedChecksOf, Trials } from './trials.ts';
+import { replay } from './replay.ts';
 
 interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps'> {
   /** What is wrong in the files as written. Null if only the other repairs make this one necessary. */

@@ -13,7 +13,7 @@ import {
 } from '../../../domain/scenario/timeSpans.ts';
 import { withFaults } from '../../../input/load/faultOptions.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
-import type { FigureName } from './figures.ts';
+import type { FigureName } from '../../explain/figures.ts';
 
 export interface Fix {
   /** An instruction in lower case. */

@@ -1,27 +1,27 @@
 /** Simulates an incident again, and counts the work. */
 
-import { clientsWithCountedLoss, countedLossOf } from '../../../domain/metrics/countedLoss.ts';
-import { type LostWrite, summarizeLostWrites } from '../../../domain/runResult/lostWrites.ts';
-import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
-import { hasDataOrLoad } from '../../../domain/scenario/snapshotCosts.ts';
-import { breakdownOf, type DowntimeBreakdown } from '../../../simulation/conditions/breakdown.ts';
-import { type UnsyncedServer, unsyncedServersOf } from '../../../simulation/conditions/replicaFacts.ts';
-import { findClientLostWrites } from '../../../simulation/run/clientLostWrites.ts';
+import { clientsWithCountedLoss, countedLossOf } from '../../domain/metrics/countedLoss.ts';
+import { type LostWrite, summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
+import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
+import { breakdownOf, type DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
+import { type UnsyncedServer, unsyncedServersOf } from '../../simulation/conditions/replicaFacts.ts';
+import { findClientLostWrites } from '../../simulation/run/clientLostWrites.ts';
 import {
   clusterStateOf,
   hasExtraMaster,
   healthProblemsOf,
   isServing,
   isWritable,
-} from '../../../simulation/run/clusterHealth.ts';
-import { currentMaster, masterForClient } from '../../../simulation/run/nodeRoles.ts';
-import { Simulation } from '../../../simulation/run/simulation.ts';
-import { timelineEndUs } from '../../../simulation/run/timeline.ts';
-import { lazy, memoize } from '../../../util/memoize.ts';
-import { SECOND_US } from '../../../util/time.ts';
-import type { MeasuredRun } from './figures.ts';
+} from '../../simulation/run/clusterHealth.ts';
+import { currentMaster, masterForClient } from '../../simulation/run/nodeRoles.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
+import { timelineEndUs } from '../../simulation/run/timeline.ts';
+import { lazy, memoize } from '../../util/memoize.ts';
+import { SECOND_US } from '../../util/time.ts';
+import type { MeasuredRun } from '../explain/figures.ts';
 
 export interface Replay extends MeasuredRun {
   readonly prepared: PreparedRun;

@@ -7,11 +7,11 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
-import { type FigureName, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import { falseFailoverOf, harmedGroupOf, minorityFailoverOf } from '../explain/fixes/harms.ts';
-import type { Replay } from '../explain/fixes/replay.ts';
-import { quorumOf } from '../explain/fixes/settingFixes.ts';
+import { type FigureName, LOSS_FIGURES } from '../explain/figures.ts';
 import { lossParagraphs } from '../explain/lostWritesFinding.ts';
+import { quorumOf } from './fixes/settingFixes.ts';
+import { falseFailoverOf, harmedGroupOf, minorityFailoverOf } from './harms.ts';
+import type { Replay } from './replay.ts';
 
 function lossReason(run: Replay): string | undefined {
   const [largest] = lossParagraphs(run.lostWrites());

@@ -11,10 +11,10 @@ import {
   isSameHarm,
   LOSS_FIGURES,
   sizeOf,
-} from './figures.ts';
+} from '../../explain/figures.ts';
+import { hasLoss, lostMsOf, MINOR_LOSS_WRITES } from '../harms.ts';
+import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
-import { hasLoss, lostMsOf, MINOR_LOSS_WRITES } from './harms.ts';
-import type { Replay } from './replay.ts';
 
 const MAX_FIXES = 3;
 

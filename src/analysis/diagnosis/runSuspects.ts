@@ -11,14 +11,14 @@ import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { lineText, type Position } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
-import { effectsText, type FigureName } from '../explain/fixes/figures.ts';
-import type { FixSearch } from '../explain/fixes/findFixes.ts';
-import type { Reload } from '../explain/fixes/fix.ts';
-import type { Replay } from '../explain/fixes/replay.ts';
+import { effectsText, type FigureName } from '../explain/figures.ts';
+import { candidatesOf } from '../repair/findCause.ts';
+import { assumedVersionPartsOf, clientPartsOf } from '../repair/idealParts.ts';
+import { defectOfPart } from '../repair/remainingCause.ts';
 import { withDeployment } from '../search/replayRun.ts';
-import { candidatesOf } from './findCause.ts';
-import { assumedVersionPartsOf, clientPartsOf } from './idealParts.ts';
-import { defectOfPart } from './remainingCause.ts';
+import type { FixSearch } from './fixes/findFixes.ts';
+import type { Reload } from './fixes/fix.ts';
+import type { Replay } from './replay.ts';
 import { revisionOf } from './replayFileFix.ts';
 
 interface Suspect {

@@ -6,14 +6,14 @@ import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
 import type { PermanentProblem, TriedFix } from '../explain/explanation.ts';
-import { type FigureName, isSameHarm, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import { FixSearch, STOPS_WRITES } from '../explain/fixes/findFixes.ts';
-import type { Reload } from '../explain/fixes/fix.ts';
-import { notSimulated } from '../explain/fixes/fixText.ts';
-import { type Harm, harmsOf, isSerious, mainConditionOf } from '../explain/fixes/harms.ts';
-import type { Replay } from '../explain/fixes/replay.ts';
+import { type FigureName, isSameHarm, LOSS_FIGURES } from '../explain/figures.ts';
+import { notSimulated } from '../explain/fixText.ts';
 import { outputLimitFix } from '../explain/outputLimitFix.ts';
+import { FixSearch, STOPS_WRITES } from './fixes/findFixes.ts';
+import type { Reload } from './fixes/fix.ts';
 import { harmReasonOf, harmRemedyOf, minorityFailoverReason } from './harmReasons.ts';
+import { type Harm, harmsOf, isSerious, mainConditionOf } from './harms.ts';
+import type { Replay } from './replay.ts';
 import { type RunCause, replayedCause, suspectsOf, versionSuspectsOf } from './runSuspects.ts';
 
 export interface RunAdvice {

@@ -10,13 +10,13 @@ import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { asLowerBound, formatDowntime, formatList } from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
-import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/fixes/figures.ts';
-import { triedFixText } from '../explain/fixes/fixText.ts';
-import type { Replay } from '../explain/fixes/replay.ts';
+import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/figures.ts';
+import { triedFixText } from '../explain/fixText.ts';
 import { rankFindings } from '../explain/ranking.ts';
-import type { LikelyCause } from '../verdict/likelyCause.ts';
 import { joinSentences, type RunAdvice } from './adviseOnRun.ts';
 import type { RunDiagnosis } from './diagnoseRun.ts';
+import type { LikelyCause } from './likelyCause.ts';
+import type { Replay } from './replay.ts';
 
 const CAUSE_DEFAULTS = { kind: 'cause', at: 0, until: null, steps: [], ahead: null, unknown: [] } as const;
 

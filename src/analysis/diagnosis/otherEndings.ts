@@ -5,8 +5,8 @@ import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { OUTCOME_TEXTS, outcomeRankOf, type StatedOutcome } from '../../domain/verdict/outcomes.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { formatDowntime, pluralize } from '../../util/text/format.ts';
-import { lostMsOf } from '../explain/fixes/harms.ts';
-import { otherSeedsOf, type Replay } from '../explain/fixes/replay.ts';
+import { lostMsOf } from './harms.ts';
+import { otherSeedsOf, type Replay } from './replay.ts';
 
 /** The other seeds together handle about so many events. One is always tried. */
 const BUDGET_EVENTS = 400_000;

@@ -12,10 +12,10 @@ import { clientFixesOf } from '../../../domain/scenario/clientFixes.ts';
 import { outputLimitMegabytesOf } from '../../../input/lint/repairs/replicationBuffers.ts';
 import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
 import { formatExactMs, pluralize } from '../../../util/text/format.ts';
-import { figuresOf, sizeOf } from './figures.ts';
+import { figuresOf, sizeOf } from '../../explain/figures.ts';
+import { failoversWhileServing, harmedGroupOf } from '../harms.ts';
+import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
-import { failoversWhileServing, harmedGroupOf } from './harms.ts';
-import type { Replay } from './replay.ts';
 
 /** `values` has the setting that names the group first. */
 export function setting(text: string, values: Record<string, string | number>, rest: Partial<Fix> = {}): Fix {

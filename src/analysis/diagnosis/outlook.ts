@@ -1,18 +1,18 @@
 /** Finds out whether the end of a run has cut a write outage short. */
 
-import { applicationClientsOf, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
-import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
+import { applicationClientsOf, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
+import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import {
   asDerived,
   defaultDurationUs,
   extendedRunLength,
   hasDerivedDuration,
-} from '../../../domain/scenario/timeSpans.ts';
-import { WAITING_AFTER_US } from '../../../simulation/run/outageWait.ts';
-import { simulateLazily } from '../../../simulation/run/simulate.ts';
-import { formatExactMs, formatRoughTime } from '../../../util/text/format.ts';
+} from '../../domain/scenario/timeSpans.ts';
+import { WAITING_AFTER_US } from '../../simulation/run/outageWait.ts';
+import { simulateLazily } from '../../simulation/run/simulate.ts';
+import { formatExactMs, formatRoughTime } from '../../util/text/format.ts';
 
 /** A wait for a reply can end after the run, as when TCP gives up after about 15 minutes. */
 function waitingClientText(document: RunDocument): string | null {

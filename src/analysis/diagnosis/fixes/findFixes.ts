@@ -9,7 +9,7 @@ import { largePartsOf } from '../../../simulation/conditions/breakdown.ts';
 import { hasExtraMaster } from '../../../simulation/run/clusterHealth.ts';
 import { lazy } from '../../../util/memoize.ts';
 import { formatDowntime } from '../../../util/text/format.ts';
-import type { TriedFix } from '../explanation.ts';
+import type { TriedFix } from '../../explain/explanation.ts';
 import {
   clearlyImproves,
   differenceIn,
@@ -22,12 +22,12 @@ import {
   LOSS_FIGURES,
   sizeOf,
   unitOf,
-} from './figures.ts';
+} from '../../explain/figures.ts';
+import { hasLoss, isSerious, lostMsOf, mainConditionOf } from '../harms.ts';
+import { otherSeedsOf, type Replay, replay } from '../replay.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
-import { hasLoss, isSerious, lostMsOf, mainConditionOf } from './harms.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
 import { MINOR_LOSS_MS, rankTrials, selectTrials, type Trial } from './rankTrials.ts';
-import { otherSeedsOf, type Replay, replay } from './replay.ts';
 import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from './settingFixes.ts';
 import { outageFixes, plannedFailoverFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
 import { nextMasterRunsOf, type Variant, variantsOf, withSharedFaults } from './variants.ts';

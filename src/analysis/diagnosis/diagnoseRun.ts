@@ -12,15 +12,15 @@ import { lintContextOf } from '../check/loadLintContext.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
-import type { FigureName } from '../explain/fixes/figures.ts';
-import { FIGURE_BY_THRESHOLD } from '../explain/fixes/figures.ts';
-import type { Reload } from '../explain/fixes/fix.ts';
-import { outlookAfterDuration } from '../explain/fixes/outlook.ts';
-import { type Replay, replay } from '../explain/fixes/replay.ts';
+import type { FigureName } from '../explain/figures.ts';
+import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
-import { type LikelyCause, likelyCauseOfRun } from '../verdict/likelyCause.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
+import type { Reload } from './fixes/fix.ts';
+import { type LikelyCause, likelyCauseOfRun } from './likelyCause.ts';
 import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
+import { outlookAfterDuration } from './outlook.ts';
+import { type Replay, replay } from './replay.ts';
 import { withReplayedFix } from './replayFileFix.ts';
 
 export interface RunDiagnosis {

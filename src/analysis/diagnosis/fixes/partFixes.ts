@@ -8,9 +8,9 @@ import { type DowntimePart, largePartsOf } from '../../../simulation/conditions/
 import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatExactMs, spellCount } from '../../../util/text/format.ts';
+import { harmedGroupOf, isSerious } from '../harms.ts';
+import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
-import { harmedGroupOf, isSerious } from './harms.ts';
-import type { Replay } from './replay.ts';
 import { lowering, quorumOf, raising, replicaCountOf, setting } from './settingFixes.ts';
 
 type Candidates = (deployment: Deployment, part: DowntimePart, run: Replay) => Iterable<Fix>;

@@ -1,7 +1,7 @@
 /** The sentences of a fix. */
 
-import { capitalize } from '../../../util/text/format.ts';
-import type { TriedFix } from '../explanation.ts';
+import { capitalize } from '../../util/text/format.ts';
+import type { TriedFix } from './explanation.ts';
 import { effectsText } from './figures.ts';
 
 /** For advice that no replay has tried. It goes before a trade-off. */

@@ -1,19 +1,19 @@
 /** The harms of a run, the gravest first. The headline, the Cause and the Fix all concern the first. */
 
-import { majority } from '../../../../models/sentinel/quorum.ts';
-import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
-import { lostLoadOf, mainFullResyncOf } from '../../../domain/metrics/resyncs.ts';
-import { countFalseFailovers, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
-import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
-import { endsProcess } from '../../../domain/runResult/actions/classifyActions.ts';
-import type { RunDocument, RunFailover } from '../../../domain/runResult/runDocument.ts';
-import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
-import { mainPartOf } from '../../../simulation/conditions/breakdown.ts';
-import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
-import { masterGroupOf, masterGroupsOf, replicationRootOf } from '../../../simulation/run/masterGroups.ts';
-import { worstOutcomeOf } from '../../../simulation/run/runOutcome.ts';
-import { firstOfEach } from '../../../util/sorted.ts';
-import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf, unitOf } from './figures.ts';
+import { majority } from '../../../models/sentinel/quorum.ts';
+import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { lostLoadOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import { countFalseFailovers, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
+import { mainPartOf } from '../../simulation/conditions/breakdown.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
+import { masterGroupOf, masterGroupsOf, replicationRootOf } from '../../simulation/run/masterGroups.ts';
+import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
+import { firstOfEach } from '../../util/sorted.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf, unitOf } from '../explain/figures.ts';
 import type { Replay } from './replay.ts';
 
 export interface Harm {
