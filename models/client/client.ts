@@ -164,6 +164,8 @@ function forgetConnection(state: ClientState): void {
 function scheduleWake(state: ClientState, host: Host): void {
   let dueUs = state.nextWriteUs;
   if (state.startedUs >= 0 && dueUs <= host.nowUs) dueUs = state.replyDeadlineUs;
+  // The timeout of a client that writes rarely comes before its next write.
+  if (state.replyDeadlineUs < dueUs) dueUs = state.replyDeadlineUs;
   if (state.discovery !== null && state.discovery.deadlineUs < dueUs) dueUs = state.discovery.deadlineUs;
   if (state.resubscribeUs < dueUs) dueUs = state.resubscribeUs;
   if (state.reader !== null) dueUs = Math.min(dueUs, readerDueUs(state.reader));

@@ -15,13 +15,13 @@ export interface RunSummary {
   readonly elections: number;
   /**
    * The longest time without an acknowledged write, for any client without `measuresLossOnly`. Pauses of up to 300 ms
-   * do not count. `Infinity` while writes have not resumed.
+   * do not count, nor does idle time in which a write would have succeeded. `Infinity` while writes have not resumed.
    */
   readonly downtimeMs: number;
   readonly writesResumed: boolean;
   /**
-   * The acknowledged writes of all clients that the master does not have. `NaN`, which meets no limit, while there
-   * is no master or more than one.
+   * The acknowledged writes that the master does not have: those of the application's clients, or of one with
+   * `measuresLossOnly` if it lost more. `NaN`, which meets no limit, while there is no master or more than one.
    */
   readonly lostWrites: number;
   /** How long two masters accepted writes at the same time. */

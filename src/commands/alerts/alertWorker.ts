@@ -4,9 +4,9 @@
  */
 
 import { gapsEndingAfter, longestOutageMs } from '../../domain/metrics/writeOutage.ts';
-import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { gapsSoFar } from '../../simulation/run/idleTime.ts';
 import { scriptAssumptionsOf } from '../../simulation/run/scriptAssumptions.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { evaluateRules, type FiredAlert, metricsUsedBy } from './firings.ts';
@@ -61,7 +61,7 @@ function downtimeOf(
   const [record] = client === undefined || client.writeUs === null ? [] : writeRecordsOf(cluster, client);
   if (record?.ackedAtUs === undefined) return { waitMs: null, isOpen: false };
   const endUs = cluster.world.nowUs;
-  const gaps = gapsEndingAfter(gapsOf(record.ackedAtUs, zeroUs, zeroUs, endUs), 0);
+  const gaps = gapsEndingAfter(gapsSoFar(cluster, record, zeroUs), 0);
   const waitMs = longestOutageMs.wholeGap(gaps);
   return { waitMs, isOpen: (gaps.at(-1)?.[1] ?? 0) >= (endUs - zeroUs) / 1000 };
 }

@@ -78,6 +78,7 @@ export function runMetricsOf(run: RunDocument): RunMetrics {
   const spans = applicationClientsOf(run)
     .filter(isWriter)
     .map(({ gaps }) => totalOutageMs.wholeGap(gaps));
+  const refusals = applicationClientsOf(run).flatMap(({ refused }) => Object.values(refused));
   return {
     downtime: writeDowntimeOf(run)?.ms ?? null,
     withoutWrites: spans.length === 0 ? null : Math.max(...spans),
@@ -92,7 +93,7 @@ export function runMetricsOf(run: RunDocument): RunMetrics {
     needless: countFalseFailovers(run),
     twoMasters: splitBrainMs(run),
     lost: lostWritesOf(clients),
-    refused: clients.length === 0 ? null : sumOf(clients.flatMap(({ refused }) => Object.values(refused))),
+    refused: clients.length === 0 ? null : sumOf(refusals),
   };
 }
 

@@ -10,10 +10,32 @@ import type { LostWrites, RunClient, RunConnections, RunReceived } from './runDo
 /** A period without an acknowledged write counts as a gap if it is longer than this. */
 export const MIN_GAP_US = 300_000;
 
+/** Up to this interval, the wait between two writes stays well below `MIN_GAP_US`. */
+const MAX_FREQUENT_WRITE_US = 200_000;
+
+/** How often a simulation checks whether the write of an idle client would succeed. */
+export const IDLE_SAMPLE_US = 100_000;
+
+export const writesRarely = (writeUs: number | null): boolean =>
+  writeUs !== null && writeUs > MAX_FREQUENT_WRITE_US;
+
+/** How long before its outage the gap of a simulated client can begin. */
+export function gapResolutionUs(writeUs: number): number {
+  return writesRarely(writeUs) ? IDLE_SAMPLE_US : writeUs;
+}
+
+/** A time in which a client had nothing to send, and a write would have succeeded. */
+export interface IdleSpan {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
 interface ClientTimes {
   readonly zeroUs: number;
   readonly startUs: number;
   readonly endUs: number;
+  /** Absent for a recording of real Redis, which shows only the writes that were sent. */
+  readonly idleSpansOf?: (record: WriteRecord) => readonly IdleSpan[];
 }
 
 /**
@@ -38,15 +60,40 @@ export function gapsOf(
   return gaps;
 }
 
+/** The parts of the gaps outside the idle spans that are still long enough to be gaps. */
+export function withoutIdleTime(
+  gaps: [number, number][],
+  idle: readonly IdleSpan[],
+  zeroUs: number,
+): [number, number][] {
+  if (idle.length === 0) return gaps;
+  const spans = idle.toSorted((a, b) => a.fromUs - b.fromUs);
+  const parts: [number, number][] = [];
+  let next = 0;
+  let fromMs = -Infinity;
+  for (const [startMs, endMs] of gaps) {
+    fromMs = Math.max(fromMs, startMs);
+    for (; next < spans.length && toMs(spans[next]!.fromUs - zeroUs) < endMs; next++) {
+      const { fromUs, toUs } = spans[next]!;
+      parts.push([fromMs, toMs(fromUs - zeroUs)]);
+      fromMs = Math.max(fromMs, toMs(toUs - zeroUs));
+    }
+    parts.push([fromMs, endMs]);
+  }
+  return parts.filter(([from, to]) => Math.round(1000 * (to - from)) > MIN_GAP_US);
+}
+
 /** The time that a client takes to connect before time zero is no gap, unless a write fails meanwhile. */
 function writeGapsOf(
   ackedAtUs: readonly number[],
   refused: readonly Refusals[],
+  idle: readonly IdleSpan[],
   { zeroUs, startUs, endUs }: ClientTimes,
 ): [number, number][] {
   const firstAckUs = ackedAtUs[0] ?? Number.POSITIVE_INFINITY;
   const hasStartedCleanly = firstAckUs <= zeroUs && refused.every(({ firstUs }) => firstUs > firstAckUs);
-  return gapsOf(ackedAtUs, zeroUs, hasStartedCleanly ? firstAckUs : startUs, endUs);
+  const gaps = gapsOf(ackedAtUs, zeroUs, hasStartedCleanly ? firstAckUs : startUs, endUs);
+  return withoutIdleTime(gaps, idle, zeroUs);
 }
 
 const ITEM_KIND_BY_COMMAND = { RPUSH: 'job', PUBLISH: 'message' } as const;
@@ -87,10 +134,11 @@ export function measureClient(
   const ackedAtUs = mergeTimes(records.map((record) => record.ackedAtUs));
   const writes = writeUs !== null && receivedKindOf(task) === null;
   const { zeroUs } = times;
-  const gaps = writes ? writeGapsOf(ackedAtUs, refused, times) : [];
+  const idle = records.flatMap((record) => times.idleSpansOf?.(record) ?? []);
+  const gaps = writes ? writeGapsOf(ackedAtUs, refused, idle, times) : [];
   const firstAckAt = ackedAtUs.length === 0 ? null : toMs(ackedAtUs[0]! - zeroUs);
-  // The wait between two writes of a slow client is no outage.
-  const hasOpenOutage = writes && times.endUs - (ackedAtUs.at(-1) ?? times.startUs) > writeUs + MIN_GAP_US;
+  const writableUs = Math.max(ackedAtUs.at(-1) ?? times.startUs, maxOf(idle.map(({ toUs }) => toUs)));
+  const hasOpenOutage = writes && isOverdue(writableUs, writeUs, times);
   return {
     name,
     acked: ackedAtUs.length,
@@ -108,6 +156,12 @@ export function measureClient(
     ...(first!.received === null ? {} : { received: receivedOf(records, times, all) }),
     ...(records.length === 1 ? {} : { connections: connectionsOf(records, times) }),
   };
+}
+
+/** True if the run should have shown once more since `writableUs` that writes succeed. */
+function isOverdue(writableUs: number, writeUs: number, { endUs, idleSpansOf }: ClientTimes): boolean {
+  const intervalUs = idleSpansOf === undefined ? writeUs : gapResolutionUs(writeUs);
+  return endUs - writableUs > intervalUs + MIN_GAP_US;
 }
 
 function mergeTimes(times: readonly (readonly number[])[]): readonly number[] {
@@ -186,9 +240,11 @@ function countDuplicateJobs({ task, received }: WriteRecord, all: readonly Write
 
 function connectionsOf(records: readonly WriteRecord[], times: ClientTimes): RunConnections {
   const { zeroUs, endUs } = times;
-  const gaps = records.map(({ ackedAtUs, refused, received }) =>
-    received === null ? writeGapsOf(ackedAtUs, refused, times) : receiveGapsOf(received.atUs, times),
-  );
+  const gaps = records.map((record) => {
+    const { ackedAtUs, refused, received } = record;
+    if (received !== null) return receiveGapsOf(received.atUs, times);
+    return writeGapsOf(ackedAtUs, refused, times.idleSpansOf?.(record) ?? [], times);
+  });
   const endMs = toMs(endUs - zeroUs);
   const ended = gaps.flat().filter(([, until]) => until < endMs);
   return {

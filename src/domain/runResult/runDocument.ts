@@ -102,7 +102,7 @@ export interface RunClient {
   readonly acked: number;
   readonly refused: Readonly<Record<string, number>>;
   readonly refusedAt: Readonly<Record<string, readonly [number, number]>>;
-  /** Periods of over 300 ms without an acknowledged write. */
+  /** Periods of over 300 ms without an acknowledged write, except idle time in which one would have succeeded. */
   readonly gaps: readonly (readonly [number, number])[];
   /** Set if writes had not resumed when the run ended, so that the last gap is only a lower bound. */
   readonly hasOpenOutage?: true;

@@ -132,7 +132,7 @@ export const clientSchema = lazy(() =>
     ),
     measuresLossOnly: optionalKey(
       z.boolean(),
-      'Count its lost writes, but its downtime only where it is named. For a client that is partitioned with the master on purpose.',
+      'Count its lost writes in place of those of the other clients if it loses more, and its downtime and errors only where it is named. For a client that is partitioned with the master on purpose.',
       false,
     ),
     ...libraryFields(),

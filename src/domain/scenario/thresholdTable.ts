@@ -98,7 +98,7 @@ export const THRESHOLDS = {
     bounds: 'range',
     takesClient: true,
     description:
-      'The total number of acknowledged writes that were lost. Fails if the run does not end with exactly one master.',
+      'The number of acknowledged writes that were lost. Fails if the run does not end with exactly one master.',
     example: '{ atMost: 0 }',
     witness: 'writes succeed and one master is left at the end',
     causes: ['lost-writes'],

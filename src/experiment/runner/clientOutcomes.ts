@@ -6,11 +6,11 @@
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
 import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
-import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { RECENT_ACK_US } from '../../simulation/run/clusterHealth.ts';
+import { gapsSoFar } from '../../simulation/run/idleTime.ts';
 import { processOf, runningRedis } from '../../simulation/run/nodeRoles.ts';
 import { crash, type Fault, pause, powerOff } from '../faults/catalogue.ts';
 import { machineWith } from '../faults/machines.ts';
@@ -173,7 +173,7 @@ function observeClients(
       const end = clientStateOf(cluster, record, master, elapsedUs >= promptMs * 1000);
       const isTooSlow = dropsIfSlow && elapsedUs - lastAckUs(record, zeroUs) > promptMs * 1000;
       if (end === 'waits' && !isTooSlow && elapsedUs < simulation.endUs) continue;
-      const writes = measureWrites(record, master, zeroUs, cluster.world.nowUs, returnUs);
+      const writes = measureWrites(cluster, record, master, zeroUs, returnUs);
       const waitMs = Math.max(writes.waitMs, (leavingAtUs.get(name) ?? 0) / 1000);
       outcomes.set(name, { end, ...writes, waitMs });
       cluster.world.kill(cluster.processByName.get(name)!);
@@ -191,15 +191,15 @@ function lastAckUs({ ackedAtUs }: WriteRecord, zeroUs: number): number {
 }
 
 function measureWrites(
+  cluster: Cluster,
   record: WriteRecord,
   master: RedisState | null,
   zeroUs: number,
-  nowUs: number,
   returnUs: number | null,
 ): Omit<ClientOutcome, 'end'> {
   const lostAtUs = master === null ? [] : lostWriteTimesUs(record, master);
   return {
-    waitMs: longestOutageMs.bridgingLoneAck(gapsOf(record.ackedAtUs, zeroUs, zeroUs, nowUs)),
+    waitMs: longestOutageMs.bridgingLoneAck(gapsSoFar(cluster, record, zeroUs)),
     lost: lostAtUs.length,
     wroteToOldMaster: lostAtUs.some(
       (atUs) => atUs > zeroUs && (returnUs === null || atUs < zeroUs + returnUs),

@@ -19,7 +19,7 @@ import {
   longestOutageMs,
   totalOutageMs,
 } from '../../domain/metrics/writeOutage.ts';
-import { gapsOf } from '../../domain/runResult/measureClient.ts';
+import { gapResolutionUs } from '../../domain/runResult/measureClient.ts';
 import { podRepairMs } from '../../domain/scenario/podActionTime.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
@@ -30,6 +30,7 @@ import {
   isWritable,
 } from '../../simulation/run/clusterHealth.ts';
 import { isLoadingOrSyncing } from '../../simulation/run/clusterStartup.ts';
+import { gapsSoFar } from '../../simulation/run/idleTime.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, processOf, runningRedis, singleMaster } from '../../simulation/run/nodeRoles.ts';
 import { lostInitialKeysOf } from '../../simulation/run/nodeViews.ts';
@@ -295,7 +296,7 @@ export class FaultMeasurement {
 
   #hasGapWithin(windowUs: number, minLengthUs = 0): boolean {
     const { zeroUs, nowUs } = this.#simulation;
-    const gaps = gapsOf(this.#writer.ackedAtUs, zeroUs, zeroUs, zeroUs + nowUs);
+    const gaps = gapsSoFar(this.#simulation.cluster, this.#writer, zeroUs);
     return gapsEndingAfter(gaps, (nowUs - windowUs) / 1000).some(
       ([from, to]) => 1000 * (to - from) > minLengthUs,
     );
@@ -355,9 +356,10 @@ export class FaultMeasurement {
 
   #computeOutcome(hasRecovered: boolean): Outcome {
     const { zeroUs, nowUs } = this.#simulation;
-    const { ackedAtUs } = this.#writer;
-    const measured = gapsEndingAfter(gapsOf(ackedAtUs, zeroUs, zeroUs, zeroUs + nowUs), 0);
-    const gaps = measured.map((gap) => this.#skipped.withoutOverlap(gap, (2 * this.#writer.writeUs!) / 1000));
+    const measured = gapsEndingAfter(gapsSoFar(this.#simulation.cluster, this.#writer, zeroUs), 0);
+    const gaps = measured.map((gap) =>
+      this.#skipped.withoutOverlap(gap, (2 * gapResolutionUs(this.#writer.writeUs!)) / 1000),
+    );
     const manualRecoveryMs = this.#isWriting() ? 0 : MANUAL_RECOVERY_MS;
     const extrapolate = (cost: CostFunction) => this.#skipped.totalCost(nowUs / 1000, cost);
     const withoutWrites = manualRecoveryMs + extrapolate((from, to) => totalOutageMs.within(gaps, from, to));

@@ -9,7 +9,7 @@ import { hasKey, type RedisState, redisView } from '../../../models/redis/index.
 import { memoryBytes } from '../../../models/redis/memory/keyMemory.ts';
 import { MASTER, SENTINEL, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, linkOf, masterOf, type SentinelState } from '../../../models/sentinel/state.ts';
-import { gapsOf } from '../../domain/runResult/measureClient.ts';
+import { gapsOf, writesRarely } from '../../domain/runResult/measureClient.ts';
 import { resourceShortagesOf } from '../../domain/scenario/resourceShortages.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
@@ -37,8 +37,6 @@ import { arePeriodicChecksSteady } from './periodicChecks.ts';
 
 /** Every client must have written without a gap for this long. */
 const WRITING_US = 2 * SECOND_US;
-/** At a slower pace, a small delay would count as write downtime. */
-const MAX_WRITE_INTERVAL_US = 200_000;
 /** With more latency or shorter timeouts, a healthy node can miss a deadline now and then. */
 const MAX_LATENCY_US = 20_000;
 const MIN_SPARE_BYTES_PER_SECOND = 100_000;
@@ -229,8 +227,7 @@ function isSentinelSteady(
 
 /** True if the client has gone down with its host, or its writes reach the master at a steady pace. */
 function isClientSteady({ cluster, zeroUs }: Simulation, client: ClientPlan): boolean {
-  if (client.writeUs === null || client.writeUs > MAX_WRITE_INTERVAL_US || client.busy !== undefined)
-    return false;
+  if (client.writeUs === null || writesRarely(client.writeUs) || client.busy !== undefined) return false;
   const master = masterForClient(cluster, client);
   if (master === null) return false;
   const server = processOf(cluster, master).state as RedisState;

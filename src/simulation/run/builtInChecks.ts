@@ -13,6 +13,7 @@ import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import { gapResolutionUs } from '../../domain/runResult/measureClient.ts';
 import type { RunAction, RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf, isEndedByStart } from '../../domain/scenario/actionTable.ts';
 import { CHECK_STATEMENTS } from '../../domain/scenario/checkNames.ts';
@@ -133,7 +134,7 @@ function outagesAt(atMs: number, { run, writers, faultAt, overAt, scenario }: Ru
   return writers
     .flatMap((client) => client.gaps.map(([from, to]) => ({ client, from, to })))
     .filter(({ client, from, to }) => {
-      const nextWriteAt = from + (planOf(client, scenario).writeUs ?? 0) / 1000;
+      const nextWriteAt = from + gapResolutionUs(planOf(client, scenario).writeUs ?? 0) / 1000;
       return to >= atMs && atMs - Math.max(nextWriteAt, faultAt) > toleratedMs;
     });
 }

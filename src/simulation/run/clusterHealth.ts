@@ -6,6 +6,7 @@ import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
+import { lastWritableUs } from './idleTime.ts';
 import type { MasterGroup } from './masterGroups.ts';
 import { configuredMastersOf, isChainedReplica } from './masterGroups.ts';
 import { runningRedis, runningSentinels } from './nodeRoles.ts';
@@ -145,18 +146,18 @@ export function hasExtraMaster({ final }: ClusterState, deployment: Deployment):
   );
 }
 
-/** A client counts as writing if a write was acknowledged within this time, or within two of its own intervals. */
+/** A client counts as writing if a write has succeeded within this time, or would have. */
 export const RECENT_ACK_US = SECOND_US;
 
-/** True if each of the application's clients that writes has had a write acknowledged just now. */
+/** True if each of the application's clients that writes could do so just now. */
 export function isWritable(
   cluster: Cluster,
   clients: readonly ClientPlan[] = cluster.scenario.clients,
 ): boolean {
   return clients.every((client) => {
     if (client.writeUs === null || client.measuresLossOnly) return true;
-    const sinceUs = cluster.world.nowUs - Math.max(RECENT_ACK_US, 2 * client.writeUs);
-    return writeRecordsOf(cluster, client).some(({ ackedAtUs }) => (ackedAtUs.at(-1) ?? -Infinity) > sinceUs);
+    const sinceUs = cluster.world.nowUs - RECENT_ACK_US;
+    return writeRecordsOf(cluster, client).some((record) => lastWritableUs(cluster, record) > sinceUs);
   });
 }
 

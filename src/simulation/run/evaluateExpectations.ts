@@ -8,7 +8,7 @@ import {
   resyncLoopOf,
 } from '../../domain/metrics/resyncs.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
-import { isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import { applicationClientsOf, isWriter, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
 import type { EventMatcher, Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
@@ -84,7 +84,9 @@ function missingEvidenceOf(expectation: Expectation, run: EvaluatedRun, scenario
   if (expectation.kind === 'fullResyncs' && canBreakLater(expectation) && isResyncPending(run, scenario))
     return `a run that ends in sync, but ${describeUnhealthyState(run, scenario.deployment)}`;
   if (expectation.kind === 'refused') {
-    const kinds = clientsOf(run, expectation.client).flatMap(({ refused }) => Object.keys(refused));
+    const kinds = applicationClientsOf(run, expectation.client).flatMap(({ refused }) =>
+      Object.keys(refused),
+    );
     const meant = nearestWord(expectation.refusal, kinds);
     const isMisspelt = meant !== null && meant.toUpperCase() !== expectation.refusal.toUpperCase();
     return isMisspelt ? `the exact kind of error: clients got ${meant}, not ${expectation.refusal}` : null;
@@ -197,7 +199,7 @@ function evaluateInSync(withinUs: number, run: EvaluatedRun, scenario: Scenario)
 }
 
 function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: EvaluatedRun): Evaluation {
-  const clients = clientsOf(run, expectation.client);
+  const clients = applicationClientsOf(run, expectation.client);
   if (!clients.some(hasSentRequests)) return NO_WRITER;
   const spans = clients.flatMap(({ refusedAt, hasOpenOutage: isDown, gaps }) => {
     const at = lookUp(refusedAt, expectation.refusal) ?? lookUp(refusedAt, expectation.refusal.toUpperCase());

@@ -172,7 +172,7 @@ export class FailoverTest {
 
   /** Returns one verdict per master. Call it after the run has ended. */
   verdicts(run: RunDocument): MasterVerdict[] {
-    // A scenario may bring its own clients. The gaps of one that writes rarely are no outages.
+    // A scenario may bring its own clients. One that writes rarely may send nothing during a step.
     const writers = this.#scenario.clients.filter(({ writeUs }) => writeUs !== null && writeUs <= WRITE_US);
     const clients = run.clients.filter((client) => writers.some(({ name }) => name === client.name));
     return this.#plans.map((plan, index) => {

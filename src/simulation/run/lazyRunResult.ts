@@ -1,5 +1,6 @@
 /** Builds the run result of a simulation. */
 
+import type { WriteRecord } from '../../../models/client/state.ts';
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { fullResyncsOf } from '../../domain/metrics/resyncs.ts';
@@ -19,6 +20,7 @@ import type { HealthProblem } from './clusterHealth.ts';
 import { unfinishedWorkOf } from './clusterHealth.ts';
 import { evaluateExpectations } from './evaluateExpectations.ts';
 import { createEventConverter, type NodeNaming, toRunEvents } from './eventRecorder.ts';
+import { idleSpansOf } from './idleTime.ts';
 import { replicationRootOf } from './masterGroups.ts';
 import { processOf } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
@@ -215,7 +217,12 @@ function measureClients(
     const records = recordsOfEach[index]!;
     if (records.length === 0) return [];
     const lost = findClientLostWrites(cluster, zeroUs, document, client);
-    const times = { zeroUs, startUs: clientStartUs(context, client), endUs: world.nowUs };
+    const times = {
+      zeroUs,
+      startUs: clientStartUs(context, client),
+      endUs: world.nowUs,
+      idleSpansOf: (record: WriteRecord) => idleSpansOf(cluster, record),
+    };
     const measured = measureClient(records, lost === null ? null : summarizeLostWrites(lost), times, all);
     const { connections: _, ...asOne } = measured;
     const own = client.followsMaster ? { ...asOne, name: client.name } : measured;

@@ -29,6 +29,7 @@ import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup
 import { dataHistoryOf } from './dataHistory.ts';
 import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
+import { recordIdleTime } from './idleTime.ts';
 import { LazyDocument } from './lazyRunResult.ts';
 import { connectionNamesOf } from './machineLayout.ts';
 import { setAbsent } from './membership.ts';
@@ -98,6 +99,7 @@ export class Simulation implements SimulationContext {
     if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));
     this.timeline = new Timeline(this);
     this.#startClients();
+    recordIdleTime(this);
     startWriteLoad(this);
     this.test = isDeployment || scenario.failoverTest ? new FailoverTest(this) : null;
   }
@@ -211,6 +213,16 @@ export class Simulation implements SimulationContext {
   at(atUs: number, act: () => void): void {
     this.#callbacks.push(act);
     this.cluster.world.scheduleAction(this.zeroUs + atUs, this.#callbacks.length - 1);
+  }
+
+  /** Like `at`, and then again after each interval. */
+  every(fromUs: number, intervalUs: number, act: () => void): void {
+    const { world } = this.cluster;
+    const index = this.#callbacks.length;
+    this.at(fromUs, () => {
+      act();
+      world.scheduleAction(world.nowUs + intervalUs, index);
+    });
   }
 
   /**

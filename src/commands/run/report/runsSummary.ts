@@ -19,7 +19,7 @@ import { unmetCheckLines } from '../../../cli/runScreen/unmetChecks.ts';
 import { unexercisedTexts, verdictSection } from '../../../cli/runScreen/verdict.ts';
 import { warningsSection } from '../../../cli/runScreen/warnings.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
-import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
+import { clientsWithCountedLoss, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
   type MetricName,
@@ -29,7 +29,7 @@ import {
   runMetricsOf,
   sumByName,
 } from '../../../domain/metrics/runMetrics.ts';
-import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import { applicationClientsOf, writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import {
   FAILOVER_OUTCOMES,
   type FailoverOutcome,
@@ -67,6 +67,8 @@ export interface RunSummary {
   readonly promoted: readonly string[];
   readonly refusals: readonly RunClient['refused'][];
   readonly losses: readonly LostWrites['reasons'][];
+  /** Such as " of app". */
+  readonly whoseLoss: string;
   /** The expectations and test steps that failed or could not be measured. */
   readonly unmet: readonly RunCheck[];
 }
@@ -86,8 +88,9 @@ export function summarizeRun(
     worstOutcome:
       scenario && worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario))?.outcome,
     promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
-    refusals: clients.map(({ refused }) => refused),
+    refusals: applicationClientsOf(document).map(({ refused }) => refused),
     losses: clientsWithCountedLoss(clients).map(({ lost }) => lost?.reasons ?? {}),
+    whoseLoss: whoseLossText(clients),
     unmet: unmetChecksOf(runChecksOf(document, tests)),
   };
 }
@@ -182,9 +185,10 @@ function leadingTexts(runs: readonly RunSummary[], { problemWithoutFaults }: Sum
 function headlineText(runs: readonly RunSummary[], context: SummaryContext): string {
   const total = `${pluralize(runs.length, 'run')} of ${escapeLine(context.scenario)}`;
   const mostLost = runs.reduce((most, { figures }) => Math.max(most, figures.lost ?? 0), 0);
+  const whose = runs.find(({ figures }) => figures.lost === mostLost)?.whoseLoss;
   const result =
     context.verdict === null
-      ? `${total}.${mostLost === 0 ? '' : ` The largest loss was ${pluralize(mostLost, 'write')}.`}`
+      ? `${total}.${mostLost === 0 ? '' : ` The largest loss was ${pluralize(mostLost, 'write')}${whose}.`}`
       : countText(runs, total);
   const downtimeMs = worstRunOf(runs).figures.downtime;
   const open = runs.filter((run) => run.hasOpenOutage).length;

@@ -6,6 +6,7 @@ import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
+import { whoseLossText } from '../../../domain/metrics/countedLoss.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
@@ -70,13 +71,20 @@ function downtimeDetails({ counterexample }: SearchFinding, hasLimit: boolean): 
   ];
 }
 
+/** Names the clients that lost the writes of the worst run. Empty for another figure. */
+function losingClientsText({ check, counterexample }: SearchFinding): string {
+  if (check.name !== 'lost-writes' || counterexample === null) return '';
+  const whose = whoseLossText(simulate(counterexample.prepared, counterexample.seed).document.clients);
+  return whose === '' ? '' : `; writes${whose}`;
+}
+
 function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
   const threshold = thresholdOn(figure, search);
   const limit = threshold ? ` (limit ${limitText(threshold.check.requirement!.expectation)})` : '';
   const text =
     figure.worst!.value === 0
       ? `none in any run${limit}`
-      : worstText(figure) + limit + whenText(figure, plan);
+      : worstText(figure) + limit + whenText(figure, plan) + losingClientsText(figure);
   return {
     mark: threshold ? markOf(threshold, search) : ' ',
     label: displayOf(figure.check).label,

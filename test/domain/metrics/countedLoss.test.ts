@@ -1,0 +1,90 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { lostWritesClause } from '../../../src/domain/metrics/countedLoss.ts';
+import { lostWritesOf } from '../../../src/domain/metrics/runMetrics.ts';
+import { buildClients } from '../../../src/experiment/arbitraries/workloads.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { summaryOf } from '../../../src/library/runSummary.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { APP, prepareTimeline, simulateTimeline } from '../../support/simulateTimeline.ts';
+
+const client = (name, count, more = {}) => ({ name, acked: 900, gaps: [], lost: { count }, ...more });
+const LOSS_ONLY = { measuresLossOnly: true };
+
+test('the loss lies between that of any client and that of all, and a copy that only measures adds none', () => {
+  const anyClient = fc
+    .tuple(fc.nat(5), fc.record({ measuresLossOnly: fc.boolean(), initialMaster: fc.constantFrom('a', 'b') }))
+    .map(([count, more]) => client('c', count, more));
+  fc.assert(
+    fc.property(fc.array(anyClient, { minLength: 1 }), (clients) => {
+      const counts = clients.map(({ lost }) => lost.count);
+      const lost = lostWritesOf(clients);
+      expect(lost).toBeGreaterThanOrEqual(Math.max(...counts));
+      expect(lost).toBeLessThanOrEqual(counts.reduce((a, b) => a + b));
+      expect(lostWritesOf([...clients.map((each) => ({ ...each, ...LOSS_ONLY })), ...clients])).toBe(lost);
+    }),
+  );
+});
+
+test.each([
+  ['1 acknowledged write was lost', [client('app', 1)]],
+  ['7 acknowledged writes of app were lost', [client('local', 7, LOSS_ONLY), client('app', 7)]],
+  ['8 acknowledged writes of local were lost', [client('app', 7), client('local', 8, LOSS_ONLY)]],
+  [
+    '9 acknowledged writes of a and c were lost',
+    [client('a', 4), client('b', 0), client('c', 5), client('local', 8, LOSS_ONLY)],
+  ],
+])('%s', (text, clients) => {
+  expect(lostWritesClause(clients)).toBe(text);
+});
+
+test('the losses of two masters add up', () => {
+  const text = JSON.stringify({
+    topology: {
+      redis: { a: ['save ""'], b: ['save ""'] },
+      sentinels: {
+        s: [
+          'sentinel resolve-hostnames yes',
+          'sentinel monitor one a 6379 1',
+          'sentinel monitor two b 6379 1',
+        ],
+      },
+    },
+    clients: [
+      { name: 'app', connect: 'a', write: '100ms' },
+      { name: 'local', connect: 'b', write: '100ms', ...LOSS_ONLY },
+    ],
+    timeline: [{ at: '2s', kill: ['a', 'b'], for: '1s' }],
+    duration: '5s',
+  });
+  const { clients } = simulate({ scenario: parseScenario(text, 'two.yaml'), path: '' }, 1).document;
+  const [ofApp, ofLocal] = clients.map(({ lost }) => lost.count);
+  expect(Math.min(ofApp, ofLocal)).toBeGreaterThan(0);
+  expect(lostWritesOf(clients)).toBe(ofApp + ofLocal);
+});
+
+test('a client beside a partitioned master fails a limit on loss, and other limits only by name', () => {
+  const limits = [
+    [{ lostWrites: { atMost: 0 } }, false],
+    [{ downtime: { atMost: '20s' } }, true],
+    [{ downtime: { atMost: '20s', client: 'local' } }, false],
+    [{ refused: { kind: 'READONLY', atMost: '1s' } }, true],
+    [{ refused: { kind: 'READONLY', atMost: '1s', client: 'local' } }, false],
+  ];
+  const run = simulateTimeline({
+    clients: [APP, { name: 'local', at: 'r1', connect: 'r1', write: '100ms', ...LOSS_ONLY }],
+    timeline: [{ at: '0s', isolate: 'r1', for: '15s' }],
+    durationS: 50,
+    settings: { expect: limits.map(([limit]) => limit) },
+  });
+  expect(run.expectations.map(({ held }) => held)).toEqual(limits.map(([, held]) => held));
+});
+
+test('writes resume in a random run, although its pinned client stays on the old master', () => {
+  const prepared = prepareTimeline({ timeline: [{ at: '0s', kill: 'r1' }] });
+  const load = { writeMs: 200, timeoutMs: 1000, rediscover: 'on-error', pinned: true };
+  const clients = buildClients(prepared.scenario.deployment, load);
+  const { document } = simulate({ ...prepared, scenario: { ...prepared.scenario, clients } }, 1);
+  expect(document.clients[1].hasOpenOutage).toBe(true);
+  expect(summaryOf(document).writesResumed).toBe(true);
+});
