@@ -70,6 +70,7 @@ function loadDataset(state: RedisState, spec: RedisSpec): void {
 /** Reads the AOF if it is on, else the RDB; with AOF on the RDB is ignored even if there is no AOF (R-AOF-7, R-RST-6). */
 function startLoad(state: RedisState, host: Host): void {
   const { disk, config } = state;
+  disk.loaded = config.appendonly ? 'aof' : disk.rdb;
   const format = (config.appendonly ? disk.aof : disk.rdb)?.format;
   if (!canLoadRdb(state.traits.rdb, format)) {
     abortStart(state, host, rdbFormatError(format!));

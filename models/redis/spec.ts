@@ -82,6 +82,8 @@ export interface RedisDisk {
   /** Earlier RDB files, newest first. */
   backups: RdbFile[];
   aof: AofFiles | null;
+  /** What the last start has read. */
+  loaded?: RdbFile | 'aof' | null;
   /** Policy in force when the AOF was last written, and wall clock minus monotonic clock, in microseconds. */
   appendfsync: 'always' | 'everysec' | 'no';
   wallOffsetUs: number;

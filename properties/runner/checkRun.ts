@@ -172,6 +172,6 @@ function evaluateExperiment(experiment: Experiment, properties: readonly Propert
     judgements,
     simulatedMs: world.nowUs / 1000,
     handledEvents: world.handled,
-    knownFailures: notCheckedIn(simulation.cluster),
+    knownFailures: notCheckedIn(simulation),
   };
 }

@@ -82,7 +82,7 @@ export function briefLine(text: string, width: number): string {
 interface HeadlineParts {
   readonly verdict: Verdict | null;
   readonly result: string;
-  /** In a WARN, the first of these always gets the second line. A failed start, operation or application comes before the result. */
+  /** In a WARN, the first of these always gets the second line. A failed start, action, operation or application comes before the result. */
   readonly knownFailures?: readonly KnownFailure[] | undefined;
   /** Gets the second line if that is free, in brief if necessary. */
   readonly reason?: string | undefined;
@@ -105,6 +105,16 @@ export function headlineOf(
   const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
   const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
   const width = PAGE_WIDTH - indent.length;
+  const actions = knownFailures.filter(({ ineffectiveAction }) => ineffectiveAction);
+  if (actions.length > 0 && !knownFailures.some((each) => isStartFailure(each) || each.required)) {
+    const [first, ...others] = actions.map(({ text }) => text);
+    const further = verdict === 'WARN' ? knownFailureTexts([...actions, ...knownFailures]).slice(1) : others;
+    const [[second], cut] = splitToFit(result, width, 1);
+    return headlineOf(
+      { verdict, result: first!, reason: second, notes: [cut, reason, further.join(' '), ...notes] },
+      paint,
+    );
+  }
   const operation = knownFailures
     .slice(0, 1)
     .find(

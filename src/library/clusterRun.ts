@@ -118,9 +118,9 @@ export class ClusterRun extends RunView {
     return this.#simulation.seed;
   }
 
-  /** What is not checked: parts of the input, and scripts that the run could not simulate. */
+  /** What is not checked: parts of the input, scripts that the run could not simulate, and actions without effect. */
   get knownFailures(): readonly KnownFailure[] {
-    return notCheckedIn(this.#simulation.cluster);
+    return notCheckedIn(this.#simulation);
   }
 
   /** Adds a fault or any other timeline entry. It takes effect when the run advances. */

@@ -170,6 +170,7 @@ export function deploymentPropertiesOf(
   const operations = lazy(() => runOperations(target, 1, { failovers: failoversIn(singleFaults.plan()!) }));
   const knownFailures = lazy(() => {
     for (const runs of allRuns) runs.all(runs.checks[0]!);
+    for (const check of singleFaults.checks) if (check.requirement?.faults) singleFaults.all(check);
     const plain = withoutFaultOptions(target);
     // A library is not to blame for what fails with the generic client too.
     const libraries = plain.isDeployment
@@ -185,6 +186,7 @@ export function deploymentPropertiesOf(
       })),
       operations: operations(),
       unboundedFigures: [...singleFaults.unboundedFigures],
+      ineffectiveActions: allRuns.flatMap((runs) => runs.ineffectiveActions),
       badEnds: allRuns.flatMap((runs) => runs.badEnds),
       unmeasuredMasters: allRuns.flatMap((runs) => [...runs.unmeasuredMasters]),
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),

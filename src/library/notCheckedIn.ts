@@ -1,13 +1,19 @@
 import { gatherEvidence } from '../analysis/verdict/evidence.ts';
+import { intendedActionsOf } from '../domain/runResult/actions/ineffectiveActions.ts';
 import { prepareScenario } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
-import type { Cluster } from '../simulation/run/cluster.ts';
 import { scriptAssumptionsOf } from '../simulation/run/scriptAssumptions.ts';
+import type { Simulation } from '../simulation/run/simulation.ts';
 
-/** What is not checked in the input, and the scripts that the run has not simulated so far. */
-export function notCheckedIn({ scenario, world }: Cluster): KnownFailure[] {
+/** What is not checked in the input, the scripts that the run has not simulated so far, and its actions without effect. */
+export function notCheckedIn(
+  { cluster, said, prepared }: Simulation,
+  hasRandomFaults = false,
+): KnownFailure[] {
+  const { scenario, world } = cluster;
   return gatherEvidence('assertions', {
     prepared: prepareScenario(scenario),
+    ineffectiveActions: hasRandomFaults ? [] : intendedActionsOf(said, prepared.scenario),
     scriptAssumptions: scriptAssumptionsOf(world),
   });
 }

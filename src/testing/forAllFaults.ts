@@ -151,7 +151,7 @@ async function search(
     if (smallest !== null && shrinkRuns === MAX_SHRINK_RUNS) return true;
     if (smallest !== null) shrinkRuns++;
     const { run, failed } = await attempt(prepared, replay, body);
-    for (const each of notCheckedIn(run.simulation.cluster)) notChecked.set(each.text, each);
+    for (const each of notCheckedIn(run.simulation, run.isPartOfSearch)) notChecked.set(each.text, each);
     if (mustReach && smallest === null) for (const name of testSummaryOf(run).reached) reached[name]++;
     // A smaller run in which something else fails would hide the failure that was found.
     const counts =

@@ -34,7 +34,7 @@ export function lostWritesByHost(
   return new Map([...writes.acknowledged].map(([name, acked]) => [name, writes.lostAmong(acked, document)]));
 }
 
-export function testResultOf(run: RunningTest): TestResult {
+export function testResultOf(run: RunningTest & { readonly isPartOfSearch?: boolean }): TestResult {
   const document = run.simulation.document();
   const apps = [...lostWritesByHost(run, document)].map(([name, lost]) => ({
     name,
@@ -44,7 +44,7 @@ export function testResultOf(run: RunningTest): TestResult {
   return {
     ...document,
     apps,
-    knownFailures: notCheckedIn(run.simulation.cluster),
+    knownFailures: notCheckedIn(run.simulation, run.isPartOfSearch),
     connections: run.connections.map(({ record }) => ({ ...record })),
   };
 }

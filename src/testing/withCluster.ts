@@ -68,7 +68,7 @@ export async function runTest<Value>(
   const undo = [reserveEndpoints(run, invented), patchDateConstructor()];
   const outcome = await run.execute(home, () => body(createTestCluster(run, home)));
   for (const each of undo) each();
-  warnOfKnownFailures(notCheckedIn(run.simulation.cluster));
+  warnOfKnownFailures(notCheckedIn(run.simulation, run.isPartOfSearch));
   warnOfRejectedCommands(run.simulation);
   return { run, outcome };
 }

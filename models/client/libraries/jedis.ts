@@ -27,7 +27,7 @@ import {
   stopTimer,
 } from './application.ts';
 import { credential, credentialsOr } from './credentials.ts';
-import { ignoredOption, milliseconds, type OptionsOf, resolveOptions } from './options.ts';
+import { DATABASE, LABEL, milliseconds, notChecked, type OptionsOf, resolveOptions } from './options.ts';
 
 const CLIENT = {
   user: credential,
@@ -35,14 +35,17 @@ const CLIENT = {
   connectionTimeoutMillis: milliseconds(2000),
   socketTimeoutMillis: milliseconds(2000),
   blockingSocketTimeoutMillis: milliseconds(0),
-  clientName: ignoredOption,
-  database: ignoredOption,
+  clientName: LABEL,
+  database: DATABASE,
 };
 
 /** The options of the builder and of the `SentineledConnectionProvider` constructor. */
 const OPTIONS = {
   clientConfig: CLIENT,
-  sentinelClientConfig: CLIENT,
+  sentinelClientConfig: {
+    ...CLIENT,
+    blockingSocketTimeoutMillis: notChecked('it may end the subscription to a Sentinel', 0),
+  },
   subscribeRetryWaitTimeMillis: milliseconds(5000),
 };
 

@@ -6,6 +6,10 @@ export interface Option<T> {
   readonly expected: string;
   /** Parses a value from a scenario. Null if the value is invalid. */
   read(input: unknown): { readonly value: T } | null;
+  /** Set if the model leaves the option out: why no value of it changes an outage. */
+  readonly irrelevance?: string;
+  /** What the model misses with this value, which is then reported as not checked. Null if nothing. */
+  riskOf?(input: unknown): string | null;
 }
 
 /** A library's options by name, possibly in nested groups. */
@@ -115,12 +119,29 @@ export function oneOf<Word extends string>(known: readonly [Word, ...Word[]]): O
   };
 }
 
-/** An option that the model accepts with any value and ignores, because it does not affect an outage. */
-export const ignoredOption: Option<null> = {
-  fallback: null,
-  expected: 'anything',
-  read: () => ({ value: null }),
-};
+const ANY_VALUE: Option<null> = { fallback: null, expected: 'anything', read: () => ({ value: null }) };
+
+export const irrelevant = (irrelevance: string): Option<null> => ({ ...ANY_VALUE, irrelevance });
+
+/** An option that may matter, and has no model. With one of `modelledValues`, the library does what the model does. */
+export const notChecked = (risk: string, ...modelledValues: unknown[]): Option<null> => ({
+  ...ANY_VALUE,
+  riskOf: (input) => (input === null || modelledValues.includes(input) ? null : risk),
+});
+
+export const LABEL = irrelevant('it only labels the connection');
+export const DATABASE = irrelevant('all databases and keys fail over together');
+export const ENCODING = irrelevant('it only changes the form of values and replies');
+export const BUFFERING = irrelevant('it only changes how commands and replies are buffered');
+export const WRITE_TIMEOUT = irrelevant(
+  'a small command fits the socket buffer, so sending it does not wait',
+);
+export const FIRST_CONNECTION = irrelevant(
+  'it concerns only the first connection, which the application repeats until it succeeds',
+);
+
+export const POOL_RISK = 'the pool may run out, or keep dead connections';
+export const ROUTING_RISK = 'the model sends everything to the master';
 
 /** Returns the effective options: the given values, completed with the defaults. */
 export function resolveOptions<Table extends OptionTable>(table: Table, input: unknown): OptionsOf<Table> {

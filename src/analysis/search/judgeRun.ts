@@ -196,6 +196,7 @@ export function judgeCase(base: PreparedRun, faultCase: SingleFaultCase, checks:
 }
 
 export interface SingleFaultResult extends Pick<JudgedCase, 'run' | 'outcome' | 'scriptAssumptions'> {
+  readonly ineffectiveActions: RunDocument['ineffectiveActions'];
   /** The first built-in check that fails, as `what: detail`. */
   readonly violation: string | null;
   readonly downtimeMs: number;
@@ -218,12 +219,17 @@ export function judgeSingleFault(
   seed = faultCase.seed,
 ): SingleFaultResult {
   const checks = builtInChecksOf(base);
-  const { run, outcome, verdicts, scriptAssumptions } = judgeCase(base, { ...faultCase, seed }, checks);
+  const { run, outcome, verdicts, scriptAssumptions, document } = judgeCase(
+    base,
+    { ...faultCase, seed },
+    checks,
+  );
   const measured = (name: string) => verdicts[checks.questions.indexOf(name)]!.value;
   return {
     run,
     outcome,
     scriptAssumptions,
+    ineffectiveActions: document.ineffectiveActions,
     violation: verdicts.find(({ violation }) => violation !== null)?.violation ?? null,
     downtimeMs: measured('takes-over') ?? 0,
     lostWrites: measured('lost-writes') ?? null,

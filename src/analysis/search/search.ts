@@ -5,6 +5,7 @@
 
 import type { TimingDependence } from '../../domain/deployment/changes/timingCorners.ts';
 import type { SituationCounts } from '../../domain/metrics/situations.ts';
+import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
 import { Workers } from '../../experiment/pool/workers.ts';
@@ -68,6 +69,7 @@ export interface SearchSummary {
   readonly scriptAssumptions: readonly string[];
   /** The old masters whose lost writes a threshold has missed. */
   readonly unmeasuredMasters?: readonly string[];
+  readonly ineffectiveActions?: readonly IneffectiveAction[];
   readonly interrupted: boolean;
   /** Set if `maxFailingEvents` has ended it. */
   readonly isStoppedByFailures?: true;
@@ -301,6 +303,7 @@ export async function search(
       timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
       unmeasuredMasters: [...tallies.unmeasuredMasters].sort(),
+      ineffectiveActions: tallies.ineffectiveActions,
       interrupted: stop.aborted,
       ...(isOverLimit() && { isStoppedByFailures: true }),
     };

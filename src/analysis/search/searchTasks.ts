@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { situationsOf } from '../../domain/metrics/situations.ts';
+import { intendedActionsOf } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
@@ -103,9 +104,11 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
     const { run, outcome, verdicts, document, simulatedMs, events, scriptAssumptions, hasExpectedOutage } =
       judged;
     latestRuns.set(plan, { index, run, verdicts });
+    const ineffectiveActions = intendedActionsOf(document, run.prepared.scenario);
     if (isNamedFaultRun(index))
       return {
         index,
+        ineffectiveActions,
         faults: 1,
         verdicts,
         simulatedMs,
@@ -123,6 +126,7 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
     };
     return {
       index,
+      ineffectiveActions,
       faults,
       verdicts,
       simulatedMs,

@@ -1,6 +1,8 @@
 /** The default runs of `test`, with its seeds. Each is simulated once, for all checks. */
 
 import { quantile } from '../../domain/metrics/quantile.ts';
+import { distinctActions, intendedActionsOf } from '../../domain/runResult/actions/ineffectiveActions.ts';
+import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import { isAsLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
@@ -45,6 +47,7 @@ export class SharedRuns {
   readonly unboundedFigures = new Set<string>();
   readonly unmeasuredMasters = new Set<string>();
   readonly scriptAssumptions = new Set<string>();
+  ineffectiveActions: readonly IneffectiveAction[] = [];
   badEnds: readonly BadEnd[] = [];
   /** Null for the runs of a scenario's own timeline. */
   readonly plan: () => SingleFaultPlan | null;
@@ -145,6 +148,10 @@ export class SharedRuns {
         this.unboundedFigures.add(figure);
     if (plan === null && !isNamedFaultRun(index))
       this.badEnds = distinctEnds([...this.badEnds, ...badEnds()]);
+    this.ineffectiveActions = distinctActions([
+      ...this.ineffectiveActions,
+      ...intendedActionsOf(document, run.prepared.scenario),
+    ]);
     for (const { unmeasuredMaster } of verdicts)
       if (unmeasuredMaster) this.unmeasuredMasters.add(unmeasuredMaster);
     for (const text of scriptAssumptions) this.scriptAssumptions.add(text);

@@ -4,6 +4,8 @@
 
 import { quantile } from '../../domain/metrics/quantile.ts';
 import { type Situation, zeroSituationCounts } from '../../domain/metrics/situations.ts';
+import { distinctActions } from '../../domain/runResult/actions/ineffectiveActions.ts';
+import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { compareMeasured, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
@@ -21,6 +23,7 @@ export interface RunOutcome {
   readonly simulatedMs: number;
   readonly events: number;
   readonly scriptAssumptions?: readonly string[];
+  readonly ineffectiveActions?: readonly IneffectiveAction[];
   readonly reached?: readonly Situation[];
   /** Set for random faults. */
   readonly masterFault?: MasterFault;
@@ -87,6 +90,7 @@ export class Tallies {
   readonly scriptAssumptions = new Set<string>();
   readonly reached = zeroSituationCounts();
   readonly masterFaults = new Set<MasterFault>();
+  ineffectiveActions: readonly IneffectiveAction[] = [];
   unfinishedPart: string | null = null;
   missedSelection: string | null = null;
   readonly #tallies: CheckTally[];
@@ -119,6 +123,10 @@ export class Tallies {
       if (unmeasuredMaster) this.unmeasuredMasters.add(unmeasuredMaster);
     for (const text of outcome.scriptAssumptions ?? []) this.scriptAssumptions.add(text);
     for (const name of outcome.reached ?? []) this.reached[name]++;
+    this.ineffectiveActions = distinctActions([
+      ...this.ineffectiveActions,
+      ...(outcome.ineffectiveActions ?? []),
+    ]);
     this.masterFaults.add(outcome.masterFault ?? 'none');
     this.unfinishedPart ??= outcome.unfinishedPart ?? null;
     this.missedSelection ??= outcome.missedSelection ?? null;

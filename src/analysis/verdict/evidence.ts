@@ -1,6 +1,6 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
-import { notCheckedOf, startFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { notCheckedOf, startFailuresOf, uncheckedOptionFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { capitalize } from '../../util/text/format.ts';
@@ -11,6 +11,7 @@ import { applicationFailures } from './applicationFailures.ts';
 import { pinnedApplicationFailures, slowLibraryFailures, testedLibraryFailures } from './clientFailures.ts';
 import { shortageFailures } from './exhaustedResources.ts';
 import { type Facts, factsOf, type KnownFacts } from './facts.ts';
+import { ineffectiveActionFailures } from './ineffectiveActionFailures.ts';
 import { lintFailures } from './lintFailures.ts';
 import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
@@ -69,6 +70,17 @@ const OWN_CHECKS: Skip = ['Their own checks fail instead.', 'test', 'propertiesO
 
 /** Of two rows that report one thing, the earlier is more exact, and is kept. */
 export const EVIDENCE = {
+  ineffectiveActions: {
+    when: 'A drain, restore or planned failover [does not take effect](#actions-without-effect).',
+    find: ({ ineffectiveActions, deployment }) => ineffectiveActionFailures(ineffectiveActions, deployment),
+    rank: () => 'leading',
+    isPerRun: true,
+    skippedBy: [
+      [NO_RECOVERY, 'check', 'alerts'],
+      [OTHER_ROW, 'survive'],
+      [OWN_FINDINGS[0], 'rehearse'],
+    ],
+  },
   uncoveredOutcome: {
     when: 'A run of your faults meets its checks or `--require`, but [ends in a bad state](#the-state-at-the-end).',
     find: ({ run, hasThresholds, prepared, badEnds = [] }) =>
@@ -120,10 +132,11 @@ export const EVIDENCE = {
     skippedBy: [OWN_FINDINGS, OWN_CODE],
   },
   singleFaults: {
-    when: 'The first run of one of the [faults of `test`](#faults-of-test) fails.',
-    find({ singleFaults }) {
-      const { failure } = singleFaults();
-      return failure ? [{ source: 'run', code: 'test-fails', text: `${failure}.` }] : [];
+    when: 'The first run of one of the [faults of `test`](#faults-of-test) fails, or the fault does not take effect.',
+    find({ singleFaults, deployment }) {
+      const { failure, ineffectiveActions = [] } = singleFaults();
+      if (failure) return [{ source: 'run', code: 'test-fails', text: `${failure}.` }];
+      return ineffectiveActionFailures(ineffectiveActions, deployment);
     },
     skippedBy: [...NO_SEARCH, OWN_CHECKS],
   },
@@ -168,7 +181,16 @@ export const EVIDENCE = {
   // Last, because the runs of the other rows can meet scripts that are not simulated.
   uncheckedInput: {
     when: 'A part of the input is [not checked](not-checked.md).',
-    find: ({ deployment, scriptAssumptions }) => notCheckedOf(deployment, scriptAssumptions()),
+    find: ({
+      prepared,
+      deployment,
+      scriptAssumptions,
+      namedLibraries = [],
+      otherClients = namedLibraries,
+    }) => [
+      ...uncheckedOptionFailuresOf(prepared.scenario, otherClients),
+      ...notCheckedOf(deployment, scriptAssumptions()),
+    ],
     rank: () => 'unchecked',
     skippedBy: [OWN_FINDINGS],
   },
@@ -202,6 +224,8 @@ export const COMMAND_EVIDENCE = {
 };
 
 export const ROWS: readonly Row[] = Object.values(EVIDENCE);
+/** What a report tells with any verdict, or without one. */
+export const LEADING_ROWS: readonly Row[] = [EVIDENCE.ineffectiveActions, EVIDENCE.failedStarts];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
 const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>

@@ -1,6 +1,9 @@
 /** What the rows of `evidence.ts` judge. A fact that the caller has not measured is measured when a row reads it. */
 
+import { intendedActionsOf } from '../../domain/runResult/actions/ineffectiveActions.ts';
+import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { withTestClients } from '../../experiment/faults/testClients.ts';
 import type { Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { withoutFaultOptions } from '../../experiment/requirements/namedFaults.ts';
@@ -28,11 +31,14 @@ export interface KnownFacts {
   readonly requiresRestarts?: boolean | undefined;
   readonly unboundedFigures?: readonly string[];
   readonly badEnds?: readonly BadEnd[] | undefined;
+  readonly ineffectiveActions?: readonly IneffectiveAction[] | undefined;
   readonly unmeasuredMasters?: readonly string[];
   readonly scriptAssumptions?: readonly string[];
   readonly podRestarts?: readonly PodRestart[];
   /** The libraries of `--client`, which the caller's own runs have had in place of the project's. */
   readonly namedLibraries?: readonly Application[];
+  /** The clients that the caller has simulated besides those of `prepared`. Default: `namedLibraries`. */
+  readonly otherClients?: readonly Pick<ClientPlan, 'library'>[];
   readonly ownLibraries?: readonly OwnLibraryResult[];
   readonly singleFaults?: TriedFaults;
   /** Null, as for the next two, if there is nothing to measure. */
@@ -64,6 +70,7 @@ export function factsOf(known: KnownFacts) {
     seed,
     deployment,
     requirements,
+    ineffectiveActions: known.ineffectiveActions ?? intendedActionsOf(run?.document ?? {}, prepared.scenario),
     /** Grows with the runs that the rows cause. */
     scriptAssumptions: () => [...(run ? scriptAssumptionsIn(run.document, deployment) : []), ...assumed],
     failoverTest,

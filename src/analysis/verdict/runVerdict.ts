@@ -1,7 +1,6 @@
 /** The verdict of `run`, and the further runs that it rests on. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { CheckOutcome, KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
@@ -9,7 +8,7 @@ import type { RunResult } from '../../simulation/run/simulate.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import { type CornerTest, simulateCornerTests } from '../pods/cornerTests.ts';
 import { type PodRestart, podRestartChecksOf, simulatePodRestarts } from '../pods/podRestarts.ts';
-import { EVIDENCE, gatherEvidence, ROWS } from './evidence.ts';
+import { EVIDENCE, gatherEvidence, LEADING_ROWS, ROWS } from './evidence.ts';
 
 export interface FurtherEvidence {
   readonly podRestarts: readonly PodRestart[];
@@ -34,7 +33,7 @@ export function overallVerdictOf(
 
 const CAUTIONS = [EVIDENCE.podRestarts, EVIDENCE.directConnections];
 
-/** Known failures only qualify a PASS, so they are not gathered if the only run does not pass. */
+/** Most known failures only qualify a PASS, so they are not gathered if the only run does not pass. */
 export function furtherEvidenceOf(
   prepared: PreparedRun,
   run: RunResult,
@@ -51,13 +50,14 @@ export function furtherEvidenceOf(
     prepared,
     run,
     podRestarts,
+    otherClients: requested,
     hasThresholds: require !== undefined,
     ...(forecasts && { forecasts }),
   };
   const mayPass = verdict === 'PASS' || (verdict !== null && runs > 1);
   // Each run of a batch adds its own.
   const rows = ROWS.filter(({ isPerRun }) => runs === 1 || !isPerRun);
-  const knownFailures = mayPass ? gatherEvidence('run', facts, rows) : startFailuresOf(deployment);
+  const knownFailures = gatherEvidence('run', facts, mayPass ? rows : LEADING_ROWS);
   const isUnjudged = verdict === null && prepared.isDeploymentWithFaults;
   const cautions = gatherEvidence('run', facts, isUnjudged ? [EVIDENCE.applications] : CAUTIONS);
   return { podRestarts, cornerTests, forecasts, knownFailures, cautions };

@@ -1,6 +1,7 @@
 /** Tries the faults of `test` in this process, so that other callers do not pass what `test` fails. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { notCheckedInRun } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
@@ -20,6 +21,7 @@ import { neededCases } from '../search/neededCases.ts';
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   /** A clause. */
   readonly failure?: string;
+  readonly ineffectiveActions?: readonly IneffectiveAction[];
   readonly scriptAssumptions?: readonly string[];
 }
 
@@ -40,6 +42,7 @@ export function trySingleFaults(
   const plan = singleFaultCases(base, seed, turnsFor(checks.requirements));
   const outcomes = new Map<number, CaseOutcome>();
   const scriptAssumptions: string[] = [];
+  const ineffectiveActions: IneffectiveAction[] = [];
   for (const round of neededCases(
     plan,
     base.scenario.deployment,
@@ -51,13 +54,14 @@ export function trySingleFaults(
       const run = judgeCase(base, faultCase, checks);
       outcomes.set(index, run.outcome);
       scriptAssumptions.push(...run.scriptAssumptions);
+      ineffectiveActions.push(...(run.document.ineffectiveActions ?? []));
       const violation = run.verdicts.find((each) => each.violation)?.violation;
       if (violation)
         return { failure: failureOf(faultCase, violation), untriedMasters: [], scriptAssumptions };
     }
     if (!repeats) break;
   }
-  return { untriedMasters: plan.untriedMasters, scriptAssumptions };
+  return { untriedMasters: plan.untriedMasters, scriptAssumptions, ineffectiveActions };
 }
 
 /** A replica that could not be made the master leaves its faults untried. */

@@ -92,9 +92,12 @@ async function judgeTest(
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
     unboundedFigures: summary.figures.unbounded,
     badEnds: passesBuiltInChecks(test) ? summary.figures.badEnds : [],
+    // One of the built-in faults must not take the headline from another that fails.
+    ineffectiveActions: hasPassed || space.kind !== 'single' ? summary.ineffectiveActions : [],
     unmeasuredMasters: summary.unmeasuredMasters ?? [],
     scriptAssumptions: summary.scriptAssumptions,
     ownLibraries,
+    otherClients: 'base' in space ? space.base.scenario.clients : [],
     ...((!needsForecasts || ownLibraries.length > 0) && { forecasts: null }),
   };
   const knownFailures = summary.interrupted

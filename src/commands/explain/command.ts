@@ -17,6 +17,7 @@ import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
 import { withNamedFault, withThresholds } from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
@@ -135,14 +136,22 @@ function simulationText(
   { json, verbose }: ExplainRequest,
   output: Output,
 ): string {
+  const warnings = printWarnings(output, uncheckedOptionTexts(diagnosis.original().prepared.scenario));
+  const { ineffectiveActions } = result.document;
   if (json)
-    return explanationJson({ ...explainWithFixes(diagnosis), ...(thresholds.length > 0 && { thresholds }) });
+    return explanationJson({
+      ...explainWithFixes(diagnosis),
+      ...(ineffectiveActions && { ineffectiveActions }),
+      ...(thresholds.length > 0 && { thresholds }),
+    });
   const paint = createPaint(output.colour);
   const head = thresholdLines(thresholds, paint);
-  const maxLines = Math.max(SCREEN_LINES - head.length, SCREEN_LINES / 2);
+  const maxLines = Math.max(SCREEN_LINES - head.length - warnings.length, SCREEN_LINES / 2);
   const body = verbose
     ? verboseSimulationText(diagnosis, paint)
     : simulationScreen(result, diagnosis, output, maxLines);
+  // An action without effect is told first.
+  if (ineffectiveActions) return [body, '', ...head].join('\n').trimEnd();
   return [...head, body].join('\n');
 }
 

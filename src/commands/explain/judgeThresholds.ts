@@ -3,6 +3,7 @@
 import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
 import { explainRun } from '../../analysis/explain/explain.ts';
 import { rankFindings } from '../../analysis/explain/ranking.ts';
+import { ineffectiveActionText } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
@@ -41,11 +42,13 @@ export function judgeThresholds(
   return [prepared, ...namedRuns].flatMap((run) => {
     const { expect } = run.scenario;
     if (!expect.some(({ text }) => wanted.includes(text))) return [];
-    const checks = runChecksOf(simulate(run, seed).document, []);
+    const { document } = simulate(run, seed);
+    const checks = runChecksOf(document, []);
+    const withoutEffect = (document.ineffectiveActions ?? []).map(ineffectiveActionText);
     return checks.flatMap(({ text, status, observed, needs }, index) => {
       if (!wanted.includes(text)) return [];
       const reasons = needs ? [`The measurement needs ${needs}.`] : reasonsFor(expect[index]!, run, seed);
-      return { text, status, observed, reasons };
+      return { text, status, observed, reasons: [...withoutEffect, ...reasons] };
     });
   });
 }

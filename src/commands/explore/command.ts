@@ -20,7 +20,7 @@ import { MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
 import { assertWritableFile } from '../../util/files/writeFiles.ts';
@@ -195,7 +195,7 @@ function printDeploymentWarnings(
   const printed: string[] = [];
   const noted = sources.flatMap((source) => {
     const variant = variants.find(({ path }) => path === source.path);
-    const notes = variant === undefined ? [] : loadNotesOf(variant.scenario.deployment);
+    const notes = variant === undefined ? [] : scenarioNotesOf(variant.scenario);
     return notes.length === 0 ? [] : [{ ...source, notes }];
   });
   for (const [index, { path, reading, notes }] of noted.entries()) {

@@ -10,7 +10,7 @@ import {
   printToStderr,
 } from '../../cli/printing.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { hasDeploymentFiles } from '../../input/load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -100,7 +100,7 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
   }
   const load = (path: string) => {
     const prepared = prepare(path, request);
-    printConfigWarnings(output, loadNotesOf(prepared.scenario.deployment), path, true, request);
+    printConfigWarnings(output, scenarioNotesOf(prepared.scenario), path, true, request);
     return prepared;
   };
   if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed);

@@ -41,7 +41,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { reportStoredScripts } from '../../domain/secrets/scriptNotice.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import {
@@ -106,7 +106,7 @@ export async function runCommand(
         : await runMany(request, plan, worker, output, file, interrupted);
   } finally {
     file?.close();
-    if (!request.quiet) printLoadNotes(request, loadNotesOf(prepared.scenario.deployment), output);
+    if (!request.quiet) printLoadNotes(request, notesOf(request, prepared), output);
   }
   if (request.lab) {
     const { seedInputs } = await import('./labInputs.ts');
@@ -192,7 +192,7 @@ async function runOnce(
         printText(output, separator + paragraph);
         separator = '\n';
       }
-    } else printText(output, runScreenText(document, context, output, reportLineLimit(prepared)));
+    } else printText(output, runScreenText(document, context, output, reportLineLimit(request, prepared)));
   } else if (failures.length > 0) {
     printText(output, [...failures, replay].join('\n'));
   }
@@ -235,8 +235,12 @@ function briefLoadNoteLines(notes: readonly Diagnostic[]): string[] {
 }
 
 /** The lines of the default screen that the load notes on stderr leave free. */
-function reportLineLimit({ scenario }: PreparedRun): number {
-  return linesLeftAfter(briefLoadNoteLines(loadNotesOf(scenario.deployment)));
+function reportLineLimit(request: RunRequest, prepared: PreparedRun): number {
+  return linesLeftAfter(briefLoadNoteLines(notesOf(request, prepared)));
+}
+
+function notesOf(request: RunRequest, prepared: PreparedRun): Diagnostic[] {
+  return scenarioNotesOf(prepared.scenario, requestedApplications(request, prepared));
 }
 
 /** Prints the diagnostics that the report does not have among its warnings. */
@@ -374,7 +378,7 @@ function printSummary(
     assumptions: assumptionsOfRun(prepared),
     dependence: runDependenceOf(prepared.scenario.deployment, batch),
   };
-  const maxLines = reportLineLimit(prepared) - Number(isInterrupted);
+  const maxLines = reportLineLimit(request, prepared) - Number(isInterrupted);
   const options = { colour: output.colour, isVerbose: request.verbose === true, maxLines };
   printText(output, runsSummaryText(runs, context, options));
 }

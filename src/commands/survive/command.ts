@@ -15,9 +15,10 @@ import { DEFAULT_TEST, testSetupOf } from '../../cli/testSetup.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
+import type { Application } from '../../experiment/runner/applications.ts';
 import type { OperationResults } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -47,6 +48,8 @@ export async function surviveCommand(request: SurviveRequest, host: CommandHost)
 }
 
 interface SurviveResult {
+  /** The libraries of `--client`. */
+  readonly requested: readonly Application[];
   readonly scenario: Scenario;
   readonly survivals: readonly Survival[];
   readonly knownFailures: readonly KnownFailure[];
@@ -114,7 +117,7 @@ export async function runSurvive(
       bar.printAbove([...lines, 'Double failures follow.', '']);
       for (const stage of stages) survivals.push(await stage.finish());
     }
-    if (!interrupted.aborted) return { scenario, survivals, knownFailures, operations };
+    if (!interrupted.aborted) return { scenario, survivals, knownFailures, operations, requested };
   } finally {
     bar.clear();
     workers.close();
@@ -126,7 +129,7 @@ export async function runSurvive(
 
 /** Gives the result in the requested formats, and returns the exit status. */
 export function reportSurvive(
-  { scenario, survivals, knownFailures, operations }: SurviveResult,
+  { scenario, survivals, knownFailures, operations, requested }: SurviveResult,
   request: SurviveRequest,
   { output }: CommandHost,
 ): number {
@@ -137,7 +140,13 @@ export function reportSurvive(
   if (request.json) printText(output, surviveJson(survivals, knownFailures, operationsJson(operations)));
   else {
     const { target, verbose } = request;
-    const warnings = printConfigWarnings(output, loadNotesOf(scenario.deployment), target, verbose, request);
+    const warnings = printConfigWarnings(
+      output,
+      scenarioNotesOf(scenario, requested),
+      target,
+      verbose,
+      request,
+    );
     const maxLines = linesLeftAfter(warnings, verbose);
     const next = suggestedCommand('test', request, clientArgs(request));
     printText(output, surviveText(survivals, { next, maxLines, knownFailures, operationRows }, paint));

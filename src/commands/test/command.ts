@@ -13,7 +13,7 @@ import { causeAndFixLines } from '../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
-import { clientArgs } from '../../cli/options/deploymentOptions.ts';
+import { clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { requireArgs, warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import {
   type Output,
@@ -32,7 +32,7 @@ import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
 import { defaultRunCount, searchOptionsOf, setupWith, typicalScenarioOf } from '../../cli/testSetup.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isStartFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
@@ -118,7 +118,7 @@ export async function runTest(request: TestRequest, host: CommandHost): Promise<
   const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
   const plan = await planWithProgress(request, base, output);
-  const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
+  const notes = request.quiet ? [] : scenarioNotesOf(base.scenario, requestedApplications(request, base));
   const warnings = [...printConfigWarnings(output, notes, request.target, request.verbose, request)];
   if (out === null) {
     warnings.push(

@@ -10,10 +10,18 @@ function ofContainer(text: (container: string, detail: string) => string): (mess
   };
 }
 
+/** The names in the message of `eviction-blocked`. */
+export const budgetsIn = (message: string): string[] => message.split(', ');
+
+function blockedEvictionText(message: string): string {
+  if (budgetsIn(message).length === 1) return `the disruption budget ${message} blocks the eviction`;
+  return `the eviction is refused: several disruption budgets select the pod (${message})`;
+}
+
 const TEXTS: Readonly<Record<PodEventName, (message: string) => string>> = {
   'pod-terminating': (reason) => `the pod begins to terminate (${reason})`,
   'pod-evicted': (host) => `the pod is evicted from ${host}`,
-  'eviction-blocked': (budget) => `the disruption budget ${budget} blocks the eviction`,
+  'eviction-blocked': blockedEvictionText,
   'pod-removed': (address) => `the pod is gone${address === '' ? '' : `; nothing answers at ${address}`}`,
   'pod-waiting': (reason) => `the pod waits: ${reason}`,
   'pod-created': () => 'the controller creates a new pod',

@@ -31,6 +31,28 @@ export interface RunAction {
   readonly remainingMs?: number;
 }
 
+/** An action that did not take effect. */
+export interface IneffectiveAction {
+  /** The time of its timeline entry. */
+  readonly t: number;
+  readonly action: 'drain' | 'restore' | 'failover';
+  readonly reason:
+    | 'budget'
+    | 'several-budgets'
+    | 'no-backup'
+    | 'not-loaded'
+    | 'aof-loaded'
+    | 'file-replaced'
+    | 'other-master'
+    | 'rejected'
+    | 'no-promotion'
+    | 'demoted';
+  /** The pod that stays, the restored or promoted server, or the node that got the command. */
+  readonly node: string;
+  /** The budgets, the other master, or the code of the error. */
+  readonly by?: readonly string[];
+}
+
 export interface RunFailover {
   readonly master: string;
   readonly epoch: number;
@@ -200,6 +222,8 @@ export interface RunDocument {
   readonly fullResyncs?: readonly FullResync[] | undefined;
   /** Split brain in which no writing client could reach the old master. Absent if there is none, and from a recording. */
   readonly unmeasuredSplitBrain?: readonly ServerSpan[] | undefined;
+  /** Absent if there are none, and from a recording. */
+  readonly ineffectiveActions?: readonly IneffectiveAction[] | undefined;
   readonly final: readonly FinalView[];
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */

@@ -3,6 +3,7 @@
 import type { CpuLoadRange } from '../../../models/client/libraries/application.ts';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isOption, type OptionTable } from '../../../models/client/libraries/options.ts';
+import { lookUp } from '../../../models/lookUp.ts';
 import { addError, addNote, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, toPlain, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
@@ -16,6 +17,7 @@ import {
 } from '../clients/libraryChoice.ts';
 import { maskPasswordsIn } from '../clients/maskPasswords.ts';
 import { PROFILES } from '../clients/profiles.ts';
+import { noteUncheckedOption } from '../clients/uncheckedOptions.ts';
 import type { ClientPlan, LibraryPlan } from './scenario.ts';
 
 /** Keys that only the built-in client accepts, because a library decides these behaviours itself. */
@@ -35,7 +37,7 @@ export function checkOptions(node: YamlNode, table: OptionTable, problems: Probl
     return;
   }
   for (const [name, { keyAt, value }] of entriesOf(node)) {
-    const entry = table[name];
+    const entry = lookUp(table, name);
     if (entry === undefined) {
       const known = Object.keys(table);
       addError(problems, keyAt, `the option ${name} is unknown at this level, or is not simulated`, {
@@ -51,6 +53,8 @@ export function checkOptions(node: YamlNode, table: OptionTable, problems: Probl
         found: maskPasswordsIn(`${name}: ${textOf(value)}`).slice(name.length + 2),
         expected,
       });
+    } else {
+      noteUncheckedOption(problems, keyAt, name, entry, toPlain(value));
     }
   }
 }

@@ -2,11 +2,14 @@
 
 import { memoize } from '../../util/memoize.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
+import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
 import { SCRIPT_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
 import { isStartFailure, type KnownFailure } from './verdict.ts';
 
 export const UNSIMULATED_SCRIPT = 'script-not-simulated';
@@ -31,6 +34,31 @@ export const loadNotesOf = memoize((deployment: Deployment): readonly Diagnostic
     ({ notChecked }) => notChecked === undefined || !allowsNotChecked(deployment, notChecked),
   ),
 );
+
+type Clients = readonly Pick<ClientPlan, 'library'>[];
+
+function optionNotesOf({ deployment, clients }: Scenario, others: Clients): Diagnostic[] {
+  const notes = [...clients, ...others].flatMap(({ library }) =>
+    library ? uncheckedOptionsOf(library) : [],
+  );
+  return firstOfEach(notes, ({ notChecked }) => notChecked).filter(
+    ({ notChecked }) => !allowsNotChecked(deployment, notChecked!),
+  );
+}
+
+export const uncheckedOptionTexts = (scenario: Scenario): string[] =>
+  optionNotesOf(scenario, []).map(notCheckedText);
+
+/** The notes on client options that loading has not seen, such as those of `--client` and `--change`. */
+function addedOptionNotesOf(scenario: Scenario, others: Clients): Diagnostic[] {
+  const loaded = scenario.deployment.notes.map(({ notChecked }) => notChecked);
+  return optionNotesOf(scenario, others).filter(({ notChecked }) => !loaded.includes(notChecked));
+}
+
+/** `others` are the clients of further runs. */
+export function scenarioNotesOf(scenario: Scenario, others: Clients = []): Diagnostic[] {
+  return [...addedOptionNotesOf(scenario, others), ...loadNotesOf(scenario.deployment)];
+}
 
 /** The file and line in brackets, after a space. Empty for a cluster made in code. */
 export function placeSuffix({ file, line }: Position): string {
@@ -76,6 +104,13 @@ export function notCheckedOf(
     ...loadNotesOf(deployment).flatMap((note) => failuresOfNote(note, deployment)),
     ...[...new Set(scriptAssumptions)].flatMap((text) => notCheckedInRun(deployment, SCRIPT_ITEM, text)),
   ];
+}
+
+/** They are in no file, so `check` does not show them. */
+export function uncheckedOptionFailuresOf(scenario: Scenario, others: Clients): KnownFailure[] {
+  return addedOptionNotesOf(scenario, others)
+    .flatMap((note) => failuresOfNote(note, scenario.deployment))
+    .map(({ at: _, ...failure }) => ({ ...failure, source: 'run' }));
 }
 
 export const startFailuresOf = (deployment: Deployment): KnownFailure[] =>

@@ -1,6 +1,7 @@
 /** Decides the verdict of every command and of the library. Callers supply codes; no text is inspected. */
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
+import type { IneffectiveAction } from '../runResult/runDocument.ts';
 import type { BadOutcome } from './outcomes.ts';
 
 /**
@@ -23,6 +24,8 @@ export interface CheckOutcome {
 export interface KnownFailure {
   /** Set for an application that cannot write as it is wired. `neverWrites`: not even without a fault. */
   readonly application?: { readonly name: string; readonly cause: string; readonly neverWrites: boolean };
+  /** Set for an action that did not take effect. A report begins with it, whatever the verdict. */
+  readonly ineffectiveAction?: IneffectiveAction;
   /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
   readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
@@ -85,7 +88,7 @@ export function verdictFields(verdict: Verdict | null, knownFailures: readonly K
     knownFailures:
       verdict === 'WARN'
         ? knownFailures
-        : knownFailures.filter((each) => isStartFailure(each) || each.required),
+        : knownFailures.filter((each) => isStartFailure(each) || each.required || each.ineffectiveAction),
   };
 }
 

@@ -1,5 +1,6 @@
 /** The one generator of random runs: it gives a scenario its faults, their repairs and the time to recover. */
 
+import { markAsDrawn } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import {
   convergenceDurationUs,
@@ -41,6 +42,7 @@ export function withRandomFaults(
   const builder = new FaultBuilder(base.deployment, isLong ? withLastingFirstFault(plan) : plan, constraints);
   const aimed = atEvents && plan.hasFailover ? faultsAtFailover(base, seed, builder) : null;
   const faults = builder.complete(aimed ?? builder.randomFaults(), isLong && heals !== false);
+  markAsDrawn(faults);
   const timeline = [...base.timeline, ...faults];
   // Sorted like a scenario file, so that a saved run replays the same.
   const scenario = { ...base, timeline: timeline.sort((a, b) => a.atUs - b.atUs) };

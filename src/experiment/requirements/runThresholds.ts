@@ -1,12 +1,12 @@
 /** The thresholds of `--require` for the commands that judge each run alone: `run` and `explain`. */
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import type { RunExpectation } from '../../domain/runResult/runDocument.ts';
 import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { withWritingClient } from '../faults/testClients.ts';
 import { type Application, withClientLibraries } from '../runner/applications.ts';
 import { underNamedFaults } from './namedFaults.ts';
@@ -98,16 +98,19 @@ export function separateThresholdsOf(prepared: PreparedRun, namedRuns: readonly 
     .flatMap(({ scenario }) => scenario.expect.map(({ text }) => text));
 }
 
-const judgeNamedRuns = (namedRuns: readonly PreparedRun[], seed: number): RunExpectation[] =>
-  namedRuns.flatMap((each) => simulate(each, seed).document.expectations);
-
 /** Adds the thresholds that have runs of their own, with the same seed, to the expectations of a result. */
 export function withNamedRuns(result: RunResult, namedRuns: readonly PreparedRun[]): RunResult {
   if (namedRuns.length === 0) return result;
-  const { expectations, seed } = result.document;
+  const named = namedRuns.map((each) => simulate(each, result.document.seed).document);
+  const documents = [result.document, ...named];
+  const ineffectiveActions = firstOfEach(
+    documents.flatMap((each) => each.ineffectiveActions ?? []),
+    (each) => JSON.stringify(each),
+  );
   const document = {
     ...result.document,
-    expectations: [...expectations, ...judgeNamedRuns(namedRuns, seed)],
+    expectations: documents.flatMap(({ expectations }) => expectations),
+    ...(ineffectiveActions.length > 0 && { ineffectiveActions }),
   };
   return { ...result, document };
 }

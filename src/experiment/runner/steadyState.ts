@@ -96,6 +96,7 @@ function arePodsSteady({ cluster }: Simulation): boolean {
     isHealthy(cluster) &&
     runningRedis(cluster).every(({ name, state }) => !hasDeadLink(cluster, name, state)) &&
     !hasDelayedData(cluster.world.state) &&
+    !kubeletOf(cluster.world)!.hasDueEviction &&
     kubeletOf(cluster.world)!
       .podStatuses()
       .every(({ isReady }) => isReady) &&

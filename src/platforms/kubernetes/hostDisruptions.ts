@@ -1,5 +1,5 @@
 /** What happens to the pods of a Kubernetes node, here called a host, that is lost or drained. */
-import type { Workload } from '../../domain/deployment/platforms/kubernetes.ts';
+import type { DisruptionBudget, Workload } from '../../domain/deployment/platforms/kubernetes.ts';
 import { releaseAddress } from '../../engine/addressTable.ts';
 import { discardContainer } from './containerLifecycle.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
@@ -64,7 +64,11 @@ export function restoreHost(context: KubernetesContext, host: string): void {
 export function drainHost(context: KubernetesContext, host: string): void {
   context.state.hosts.get(host)!.isCordoned = true;
   for (const pod of podsOnHost(context, host)) {
-    if (context.pod(pod).deletedUs === null) context.pod(pod).evictAtUs = context.nowUs;
+    const state = context.pod(pod);
+    if (state.deletedUs !== null) continue;
+    state.evictAtUs = context.nowUs;
+    // Each drain announces what blocks it.
+    if (state.phase === 'started') state.waitsFor = '';
   }
 }
 
@@ -84,19 +88,32 @@ export function syncDisruptions(context: KubernetesContext, pod: PodPlan): void 
   else context.announceWait(pod, 'pod-waiting', `it stays Terminating until its node ${state.host} returns`);
 }
 
-function evict(context: KubernetesContext, pod: PodPlan): void {
-  const state = context.pod(pod);
+/** The API server refuses to evict a running pod that several budgets select, whatever they allow (eviction.go). */
+function blockingBudgetsOf(context: KubernetesContext, pod: PodPlan): DisruptionBudget[] {
+  if (context.pod(pod).phase !== 'started') return [];
+  const budgets = context.plan.budgets.filter(({ pods }) => pods.includes(pod.name));
+  if (budgets.length > 1) return budgets;
   // A pod that is not ready may go as long as the budget is met.
   const isReady = (name: string) => (context.state.pods.get(name)?.readySinceUs ?? null) !== null;
-  const budget = context.plan.budgets.find(
+  return budgets.filter(
     ({ pods, minAvailable }) =>
-      pods.includes(pod.name) &&
       pods.filter((name) => name !== pod.name && isReady(name)).length < minAvailable,
   );
-  if (budget === undefined || state.phase !== 'started') {
+}
+
+/** True if the next retry of a blocked eviction would succeed. */
+export function isEvictionDue(context: KubernetesContext, pod: PodPlan): boolean {
+  return context.pod(pod).evictAtUs !== null && blockingBudgetsOf(context, pod).length === 0;
+}
+
+function evict(context: KubernetesContext, pod: PodPlan): void {
+  const state = context.pod(pod);
+  const budgets = blockingBudgetsOf(context, pod);
+  if (budgets.length === 0) {
     terminatePod(context, pod, 'pod-evicted', state.host);
     return;
   }
-  context.announceWait(pod, 'eviction-blocked', budget.name);
-  state.evictAtUs = context.syncAt(context.nowUs + EVICTION_RETRY_US);
+  context.announceWait(pod, 'eviction-blocked', budgets.map(({ name }) => name).join(', '));
+  // Several budgets give an internal error, which kubectl does not retry.
+  state.evictAtUs = budgets.length > 1 ? null : context.syncAt(context.nowUs + EVICTION_RETRY_US);
 }

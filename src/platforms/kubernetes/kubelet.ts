@@ -17,7 +17,14 @@ import {
   onContainerExited,
   onContainerTimer,
 } from './containerLifecycle.ts';
-import { drainHost, loseHost, podsOnHost, restoreHost, syncDisruptions } from './hostDisruptions.ts';
+import {
+  drainHost,
+  isEvictionDue,
+  loseHost,
+  podsOnHost,
+  restoreHost,
+  syncDisruptions,
+} from './hostDisruptions.ts';
 import { KubernetesContext } from './kubernetesContext.ts';
 import { type KubernetesPlan, kubernetesPlanOf, type NodeProcesses, type PodPlan } from './kubernetesPlan.ts';
 import type { KubeletTimer } from './kubernetesState.ts';
@@ -99,6 +106,10 @@ export class Kubelet implements Controller {
   drain(hosts: readonly string[]): void {
     for (const host of hosts) drainHost(this.#context, host);
     this.#sync();
+  }
+
+  get hasDueEviction(): boolean {
+    return [...this.#context.plan.pods.values()].some((pod) => isEvictionDue(this.#context, pod));
   }
 
   powerOff(hosts: readonly string[]): void {

@@ -213,13 +213,22 @@ export function changeConditions(
   };
 }
 
+/** By server. Null if it has no such backup. */
+export type RestoredFiles = ReadonlyMap<string, RedisDisk['rdb']>;
+
 /** Restores each node from one of its RDB files. `backup` counts back from the newest. */
-export function restore(cluster: Cluster, names: NodeNames, backup: number): void {
+export function restore(cluster: Cluster, names: NodeNames, backup: number): RestoredFiles {
   // A Sentinel has no data to restore.
   const servers = names.filter((name) =>
     cluster.scenario.deployment.redis.some((node) => node.name === name),
   );
-  for (const name of servers) restoreBackup(processOf(cluster, name).disk as RedisDisk, backup);
+  const files = new Map<string, RedisDisk['rdb']>();
+  for (const name of servers) {
+    const disk = processOf(cluster, name).disk as RedisDisk;
+    const isRestored = restoreBackup(disk, backup);
+    files.set(name, isRestored ? disk.rdb : null);
+  }
+  return files;
 }
 
 export function setDisk(cluster: Cluster, names: NodeNames, writable: boolean): void {

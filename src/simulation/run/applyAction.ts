@@ -26,6 +26,7 @@ export interface ActionResult {
   /** For redis-cli: the state of the call. `sent` returns the commands sent so far, with their nodes. */
   readonly call?: CliCall;
   sent?(): readonly effects.SentCommand[];
+  readonly restored?: effects.RestoredFiles;
 }
 
 // biome-ignore lint/suspicious/noConfusingVoidType: most actions have no result
@@ -80,7 +81,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   }),
   clock: (cluster, [names = []], { byUs }) =>
     effects.eachMachine(cluster, names, (machine) => cluster.world.changeClock(machine, byUs)),
-  restore: (cluster, [names = []], { backup }) => effects.restore(cluster, names, backup),
+  restore: (cluster, [names = []], { backup }) => ({ restored: effects.restore(cluster, names, backup) }),
   'power-off': (cluster, [names = []]) =>
     effects.eachMachine(cluster, names, (machine) => effects.powerOff(cluster, machine)),
   disk(cluster, [names = []], action) {

@@ -121,6 +121,11 @@ export class LazyDocument implements RunDocument {
     return spans.length === 0 ? undefined : spans;
   }
 
+  get ineffectiveActions(): RunDocument['ineffectiveActions'] {
+    const actions = this.#timeline.ineffectiveActions();
+    return actions.length === 0 ? undefined : actions;
+  }
+
   get final(): RunDocument['final'] {
     this.#final ??= finalViews(this.#context.cluster);
     return this.#final;
@@ -159,6 +164,7 @@ export class LazyDocument implements RunDocument {
       ...(this.load && { load: this.load }),
       ...(this.fullResyncs && { fullResyncs: this.fullResyncs }),
       ...(this.unmeasuredSplitBrain && { unmeasuredSplitBrain: this.unmeasuredSplitBrain }),
+      ...(this.ineffectiveActions && { ineffectiveActions: this.ineffectiveActions }),
       final: this.final,
       expectations: this.expectations,
       unmodelled: this.unmodelled,

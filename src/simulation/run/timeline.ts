@@ -5,7 +5,7 @@ import { placementOf } from '../../domain/deployment/placement.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import { isRepair, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
-import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import type { IneffectiveAction, RunAction } from '../../domain/runResult/runDocument.ts';
 import { actionRowOf } from '../../domain/scenario/actionTable.ts';
 import { ALL_NODES, isOperation } from '../../domain/scenario/operations.ts';
 import {
@@ -20,6 +20,7 @@ import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { beginOperation } from './beginOperation.ts';
+import { EffectChecks } from './effectChecks.ts';
 import { followMasters } from './followMaster.ts';
 import { resolveTarget } from './nodeRoles.ts';
 import { supervisorOf } from './platform.ts';
@@ -42,9 +43,11 @@ export class Timeline {
   readonly #ended = new Set<TimelineEntry>();
   /** The applied actions, in order. */
   readonly #applied: AppliedAction[] = [];
+  readonly #effects: EffectChecks;
 
   constructor(context: SimulationContext) {
     this.#context = context;
+    this.#effects = new EffectChecks(context);
     this.#entries = context.cluster.scenario.timeline;
     this.#schedule();
   }
@@ -65,10 +68,12 @@ export class Timeline {
   checkpoint(): () => void {
     const [entries, generation] = [this.#entries, this.#generation];
     const restoreProgress = rememberState([this.#started, this.#ended, this.#applied]);
+    const restoreEffects = this.#effects.checkpoint();
     return () => {
       this.#entries = entries;
       this.#generation = generation;
       restoreProgress();
+      restoreEffects();
     };
   }
 
@@ -112,6 +117,7 @@ export class Timeline {
 
   #apply(verb: Action, delayUs = 0): AppliedAction {
     const { cluster } = this.#context;
+    this.#effects.beforeAction(verb);
     const groups = resolveGroups(this.#context, verb);
     const atUs = cluster.world.nowUs - delayUs;
     const applied = { atUs, verb, groups, result: applyAction(cluster, groups, verb) };
@@ -125,7 +131,10 @@ export class Timeline {
     const { cluster, zeroUs } = context;
     if (!isRepair(toRecordedAction(verb))) followMasters(cluster, this.#applied);
     if (!isOperation(verb.do)) {
-      this.#started.set(entry, this.#apply(verb, delayUs));
+      const eventCount = context.recorder.announcements.length;
+      const applied = this.#apply(verb, delayUs);
+      this.#started.set(entry, applied);
+      this.#effects.begin({ entry, nodes: applied.groups.flat(), result: applied.result, eventCount });
       return;
     }
     const groups = resolveGroups(context, verb);
@@ -147,9 +156,14 @@ export class Timeline {
   #end(entry: TimelineEntry): void {
     const { groups, result } = this.#started.get(entry)!;
     this.#ended.add(entry);
+    this.#effects.beforeEndOf(entry);
     const { as, act } = result.end!;
     act();
     this.#applied.push({ atUs: this.#context.cluster.world.nowUs, verb: as, groups, result: {} });
+  }
+
+  ineffectiveActions(): IneffectiveAction[] {
+    return this.#effects.ineffectiveActions();
   }
 
   get appliedCount(): number {

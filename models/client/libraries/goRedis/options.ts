@@ -1,6 +1,20 @@
 /** The options of go-redis's `NewFailoverClient`, their defaults, and the differences between versions. */
 import { credential } from '../credentials.ts';
-import { count, countOrNone, duration, flag, ignoredOption, type Option } from '../options.ts';
+import {
+  BUFFERING,
+  count,
+  countOrNone,
+  DATABASE,
+  duration,
+  ENCODING,
+  flag,
+  LABEL,
+  notChecked,
+  type Option,
+  POOL_RISK,
+  ROUTING_RISK,
+  WRITE_TIMEOUT,
+} from '../options.ts';
 
 /** The default pool size is ten connections per CPU; the model assumes four CPUs. */
 const POOL_SIZE = 40;
@@ -35,20 +49,20 @@ export const OPTIONS = {
   PoolFIFO: flag(false),
   /** If true, the wait for a Sentinel's reply is limited by the deadline of the dial that needs the reply. */
   ContextTimeoutEnabled: flag(false),
-  WriteTimeout: ignoredOption,
-  MaxIdleConns: ignoredOption,
-  MaxActiveConns: ignoredOption,
-  MaxConcurrentDials: ignoredOption,
-  ReadBufferSize: ignoredOption,
-  WriteBufferSize: ignoredOption,
-  ClientName: ignoredOption,
-  DisableIdentity: ignoredOption,
-  DB: ignoredOption,
-  Protocol: ignoredOption,
-  IdentitySuffix: ignoredOption,
+  WriteTimeout: WRITE_TIMEOUT,
+  MaxIdleConns: notChecked(POOL_RISK, 0),
+  MaxActiveConns: notChecked(POOL_RISK, 0),
+  MaxConcurrentDials: notChecked(POOL_RISK, 0),
+  ReadBufferSize: BUFFERING,
+  WriteBufferSize: BUFFERING,
+  ClientName: LABEL,
+  DisableIdentity: LABEL,
+  DB: DATABASE,
+  Protocol: ENCODING,
+  IdentitySuffix: LABEL,
   /** Only `NewFailoverClusterClient` uses this option and `RouteRandomly`. */
-  RouteByLatency: ignoredOption,
-  RouteRandomly: ignoredOption,
+  RouteByLatency: notChecked(ROUTING_RISK, false),
+  RouteRandomly: notChecked(ROUTING_RISK, false),
 };
 
 export const OPTIONS_9_17 = {

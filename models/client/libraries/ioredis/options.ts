@@ -1,7 +1,18 @@
 /** The options of ioredis's `new Redis`, and their defaults. */
 import { credential } from '../credentials.ts';
 import { delay } from '../delayFunction.ts';
-import { count, flag, ignoredOption, milliseconds, orNull } from '../options.ts';
+import {
+  BUFFERING,
+  count,
+  DATABASE,
+  ENCODING,
+  FIRST_CONNECTION,
+  flag,
+  LABEL,
+  milliseconds,
+  notChecked,
+  orNull,
+} from '../options.ts';
 
 export const OPTIONS = {
   username: credential,
@@ -27,22 +38,18 @@ export const OPTIONS = {
   keepAlive: milliseconds(30_000),
   blockingTimeout: milliseconds(null),
   blockingTimeoutGrace: milliseconds(100),
-  noDelay: ignoredOption,
-  lazyConnect: ignoredOption,
-  db: ignoredOption,
-  family: ignoredOption,
-  connectionName: ignoredOption,
-  keyPrefix: ignoredOption,
-  protocol: ignoredOption,
-  enableAutoPipelining: ignoredOption,
-  disableClientInfo: ignoredOption,
-  replyMapping: ignoredOption,
-  stringNumbers: ignoredOption,
-  /**
-   * The model ignores this option: Sentinel closes the connections of a master that it demotes, so a client
-   * does not get READONLY for long.
-   */
-  reconnectOnError: ignoredOption,
+  noDelay: BUFFERING,
+  lazyConnect: FIRST_CONNECTION,
+  db: DATABASE,
+  family: notChecked('the model has only IPv4', 0, 4),
+  connectionName: LABEL,
+  keyPrefix: DATABASE,
+  protocol: ENCODING,
+  enableAutoPipelining: BUFFERING,
+  disableClientInfo: LABEL,
+  replyMapping: ENCODING,
+  stringNumbers: ENCODING,
+  reconnectOnError: notChecked('it may end an outage sooner'),
 };
 
 export const OPTIONS_5 = {

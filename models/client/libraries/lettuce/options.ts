@@ -2,13 +2,15 @@
 import type { KeepAlive } from '../../../process.ts';
 import { credential } from '../credentials.ts';
 import {
+  BUFFERING,
   count,
   duration,
   flag,
-  ignoredOption,
   integerInRange,
+  notChecked,
   type Option,
   oneOf,
+  ROUTING_RISK,
   resolveOptions,
 } from '../options.ts';
 
@@ -60,6 +62,7 @@ const READ_FROM =
 const readFrom: Option<boolean> = {
   fallback: false,
   expected: 'a name of ReadFrom, such as upstream or replicaPreferred',
+  riskOf: (input) => (/^(?:master|upstream)$/i.test(String(input)) ? null : ROUTING_RISK),
   read: (input) =>
     typeof input === 'string' && READ_FROM.test(input.toLowerCase().replace(/[-_]/g, ''))
       ? { value: true }
@@ -81,11 +84,11 @@ function optionsWith(keepAlive: KeepAlive | null) {
     clientOptions: {
       autoReconnect: flag(true),
       disconnectedBehavior: oneOf(['DEFAULT', 'ACCEPT_COMMANDS', 'REJECT_COMMANDS']),
-      pingBeforeActivateConnection: ignoredOption,
+      pingBeforeActivateConnection: notChecked('it changes when a new connection counts as ready', true),
       socketOptions: {
         connectTimeout: duration('10s', '0s'),
         keepAlive: keepAliveOption(keepAlive),
-        tcpNoDelay: ignoredOption,
+        tcpNoDelay: BUFFERING,
       },
     },
     clientResources: { reconnectDelay: duration(null, 'Delay.exponential()') },

@@ -1,7 +1,18 @@
 /** The options of node-redis's `createSentinel`, and their defaults. */
 import { credential } from '../credentials.ts';
 import { delay } from '../delayFunction.ts';
-import { count, flag, ignoredOption, integerInRange, milliseconds } from '../options.ts';
+import {
+  BUFFERING,
+  count,
+  DATABASE,
+  ENCODING,
+  flag,
+  integerInRange,
+  irrelevant,
+  LABEL,
+  milliseconds,
+  notChecked,
+} from '../options.ts';
 
 export const DEFAULT_RECONNECT_STRATEGY =
   '(retries) => Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200)';
@@ -13,17 +24,17 @@ const CLIENT = {
     reconnectStrategy: delay(DEFAULT_RECONNECT_STRATEGY),
     keepAlive: flag(true),
     keepAliveInitialDelay: milliseconds(30_000),
-    noDelay: ignoredOption,
+    noDelay: BUFFERING,
   },
   username: credential,
   password: credential,
   pingInterval: milliseconds(0),
-  name: ignoredOption,
-  database: ignoredOption,
-  disableClientInfo: ignoredOption,
-  disableOfflineQueue: ignoredOption,
-  commandsQueueMaxLength: ignoredOption,
-  RESP: ignoredOption,
+  name: LABEL,
+  database: DATABASE,
+  disableClientInfo: LABEL,
+  disableOfflineQueue: notChecked('commands may fail instead of waiting', false),
+  commandsQueueMaxLength: notChecked('commands may fail instead of waiting', 0),
+  RESP: ENCODING,
 };
 
 /** The largest pool size accepted, because every connection of a pool is simulated. */
@@ -39,6 +50,6 @@ export const OPTIONS = {
   /** If greater than 0, read-only commands go to replicas. */
   replicaPoolSize: integerInRange(0, MAX_POOL_SIZE, count(0)),
   reserveClient: flag(false),
-  passthroughClientErrorEvents: ignoredOption,
-  RESP: ignoredOption,
+  passthroughClientErrorEvents: irrelevant('it only passes error events on'),
+  RESP: ENCODING,
 };

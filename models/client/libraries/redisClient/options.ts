@@ -1,6 +1,16 @@
 /** The options of Ruby's redis-client (`RedisClient.sentinel`) and of Sidekiq (`config.redis`). */
 import { type ClientCredentials, credential, credentialsOr } from '../credentials.ts';
-import { ignoredOption, type Option, orNull, resolveOptions, seconds } from '../options.ts';
+import {
+  DATABASE,
+  LABEL,
+  notChecked,
+  type Option,
+  orNull,
+  POOL_RISK,
+  resolveOptions,
+  seconds,
+  WRITE_TIMEOUT,
+} from '../options.ts';
 
 const MAX_ATTEMPTS = 1000;
 
@@ -35,19 +45,19 @@ export const OPTIONS = {
   timeout: timeout(1),
   connect_timeout: timeout(null),
   read_timeout: timeout(null),
-  write_timeout: ignoredOption,
+  write_timeout: WRITE_TIMEOUT,
   idle_timeout: orNull(seconds(30)),
   reconnect_attempts: reconnectAttempts(2),
   username: credential,
   password: credential,
   sentinel_username: credential,
   sentinel_password: credential,
-  db: ignoredOption,
-  id: ignoredOption,
+  db: DATABASE,
+  id: LABEL,
   // Sidekiq takes these out before it passes the others on. `network_timeout` replaces `timeout`.
   network_timeout: timeout(null),
-  size: ignoredOption,
-  pool_timeout: ignoredOption,
+  size: notChecked(POOL_RISK),
+  pool_timeout: notChecked(POOL_RISK),
 };
 
 /** The effective settings, which apply to the Sentinels as well as to the master. */

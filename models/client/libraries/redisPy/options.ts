@@ -3,12 +3,16 @@ import type { KeepAlive } from '../../../process.ts';
 import { type ClientCredentials, credential, credentialsOr } from '../credentials.ts';
 import {
   count,
+  DATABASE,
+  ENCODING,
   flag,
-  ignoredOption,
   integerInRange,
+  LABEL,
   listOf,
+  notChecked,
   type OptionsOf,
   orNull,
+  POOL_RISK,
   resolveOptions,
   seconds,
 } from '../options.ts';
@@ -42,12 +46,12 @@ function connectionOptions(traits: Traits, defaultRetry: Retry | null) {
     username: credential,
     password: credential,
     protocol: integerInRange(2, 3, count(traits.hasDefaultsOf8 ? 3 : 2)),
-    db: ignoredOption,
-    client_name: ignoredOption,
-    decode_responses: ignoredOption,
-    encoding: ignoredOption,
-    health_check_interval: ignoredOption,
-    max_connections: ignoredOption,
+    db: DATABASE,
+    client_name: LABEL,
+    decode_responses: ENCODING,
+    encoding: ENCODING,
+    health_check_interval: notChecked('it may detect a dead connection sooner', 0),
+    max_connections: notChecked(POOL_RISK),
   };
 }
 

@@ -1,7 +1,17 @@
 /** Redisson's options by version. */
 import type { ApplicationSpec } from '../application.ts';
 import { credential } from '../credentials.ts';
-import { count, flag, ignoredOption, milliseconds, resolveOptions } from '../options.ts';
+import {
+  BUFFERING,
+  count,
+  flag,
+  irrelevant,
+  milliseconds,
+  notChecked,
+  POOL_RISK,
+  ROUTING_RISK,
+  resolveOptions,
+} from '../options.ts';
 
 export const COMMON = {
   scanInterval: milliseconds(1000),
@@ -12,18 +22,18 @@ export const COMMON = {
   password: credential,
   sentinelUsername: credential,
   sentinelPassword: credential,
-  checkSentinelsList: ignoredOption,
-  checkSlaveStatusWithSyncing: ignoredOption,
-  failedSlaveCheckInterval: ignoredOption,
-  failedSlaveReconnectionInterval: ignoredOption,
-  idleConnectionTimeout: ignoredOption,
-  keepAlive: ignoredOption,
-  masterConnectionMinimumIdleSize: ignoredOption,
-  masterConnectionPoolSize: ignoredOption,
-  pingConnectionInterval: ignoredOption,
-  readMode: ignoredOption,
-  subscriptionMode: ignoredOption,
-  tcpNoDelay: ignoredOption,
+  checkSentinelsList: notChecked('the client may refuse to start with too few Sentinels', false),
+  checkSlaveStatusWithSyncing: irrelevant('it only selects the replicas that serve reads'),
+  failedSlaveCheckInterval: irrelevant('it only selects the replicas that serve reads'),
+  failedSlaveReconnectionInterval: irrelevant('it only selects the replicas that serve reads'),
+  idleConnectionTimeout: notChecked(POOL_RISK),
+  keepAlive: notChecked('it may detect a dead connection sooner', false),
+  masterConnectionMinimumIdleSize: notChecked(POOL_RISK),
+  masterConnectionPoolSize: notChecked(POOL_RISK),
+  pingConnectionInterval: notChecked('it may detect a dead connection sooner', 0),
+  readMode: notChecked(ROUTING_RISK, 'MASTER'),
+  subscriptionMode: notChecked(ROUTING_RISK, 'MASTER'),
+  tcpNoDelay: BUFFERING,
 };
 
 /** The setters of `SentinelServersConfig`. */

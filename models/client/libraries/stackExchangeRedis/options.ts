@@ -1,6 +1,15 @@
 /** The options of StackExchange.Redis, under their names in a connection string. */
 import { type ClientCredentials, credential, credentialsOr } from '../credentials.ts';
-import { ignoredOption, milliseconds, type Option, resolveOptions, seconds } from '../options.ts';
+import {
+  DATABASE,
+  FIRST_CONNECTION,
+  irrelevant,
+  LABEL,
+  milliseconds,
+  type Option,
+  resolveOptions,
+  seconds,
+} from '../options.ts';
 
 /** A connection string takes only whole numbers. */
 function wholeNumber<T>(min: number, unit: string, option: Option<T>): Option<T> {
@@ -21,12 +30,11 @@ export const OPTIONS = {
   password: credential,
   sentinelUser: credential,
   sentinelPassword: credential,
-  // These two concern only the first connection, which the simulated application repeats until it succeeds.
-  abortConnect: ignoredOption,
-  connectRetry: ignoredOption,
-  allowAdmin: ignoredOption,
-  defaultDatabase: ignoredOption,
-  name: ignoredOption,
+  abortConnect: FIRST_CONNECTION,
+  connectRetry: FIRST_CONNECTION,
+  allowAdmin: irrelevant('the application sends no administrative command'),
+  defaultDatabase: DATABASE,
+  name: LABEL,
 };
 
 /** The effective settings, which apply to the Sentinels as well as to the servers. */

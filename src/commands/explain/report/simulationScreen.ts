@@ -4,18 +4,20 @@ import type { RunDiagnosis } from '../../../analysis/diagnosis/diagnoseRun.ts';
 import { explainWithDefects, resultTexts } from '../../../analysis/diagnosis/explainWithFixes.ts';
 import type { Explanation, Step } from '../../../analysis/explain/explanation.ts';
 import { decisiveSteps } from '../../../analysis/explain/ranking.ts';
+import { gatherEvidence, LEADING_ROWS } from '../../../analysis/verdict/evidence.ts';
 import { exhaustedResourceTexts } from '../../../analysis/verdict/exhaustedResources.ts';
 import { explanationText } from '../../../cli/explanation/explanationText.ts';
 import { type Footer, footerLines, labelledRow } from '../../../cli/footer.ts';
 import { fullAdviceParagraphs, otherSeedsLines } from '../../../cli/runScreen/adviceRows.ts';
 import type { ReportOptions } from '../../../cli/runScreen/reportContext.ts';
 import { runScreenText } from '../../../cli/runScreen/runScreen.ts';
+import { ineffectiveActionText } from '../../../domain/runResult/actions/ineffectiveActions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import type { RunResult } from '../../../simulation/run/simulate.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { glossaryHints, LAB_HINT, scenarioRow } from './explainScreen.ts';
 
 /** The polling of INFO, which the part `promotion` already tells of. */
@@ -57,7 +59,7 @@ export function simulationScreen(
     deployment,
     tests,
     datasetKeys,
-    knownFailures: startFailuresOf(deployment),
+    knownFailures: gatherEvidence('run', { prepared, run: { document, tests } }, LEADING_ROWS),
     exhaustedResources: exhaustedResourceTexts(prepared.scenario, document),
     steps: protocolStepsOf(diagnosis.explanation()),
     footer: footerOf(prepared, diagnosis.explanation()),
@@ -70,7 +72,9 @@ export function verboseSimulationText(diagnosis: RunDiagnosis, paint: Paint): st
   const explanation = explainWithDefects(diagnosis);
   const text = explanationText(explanation, paint);
   const footer = footerOf(diagnosis.original().prepared, explanation);
+  const { ineffectiveActions = [] } = diagnosis.original().document;
   const paragraphs = [
+    ineffectiveActions.flatMap((each) => wrap(ineffectiveActionText(each), PAGE_WIDTH)),
     [text],
     labelledRow('Result', resultTexts(diagnosis)),
     ...fullAdviceParagraphs(diagnosis.advice()),

@@ -10,7 +10,7 @@ import { UsageError } from '../../../cli/usageError.ts';
 import { writeReportPage } from '../../../cli/writeReportPage.ts';
 import { SERVER_DIRECTIVE_COVERAGE } from '../../../domain/deployment/config/directiveCoverage.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
-import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExploreRequest } from '../arguments.ts';
@@ -56,7 +56,7 @@ export async function exploreFaults(
   const { workers, verbose } = request;
   const first = configurations[0]!;
   const typical = typicalRunOf(study, first);
-  const notes = request.quiet ? [] : loadNotesOf(typical.scenario.deployment);
+  const notes = request.quiet ? [] : scenarioNotesOf(typical.scenario);
   const warningLines = printConfigWarnings(output, notes, first.source.path, verbose, first.source.reading);
   const [few, many] = [
     seedCountOf(study, typical, 'search'),

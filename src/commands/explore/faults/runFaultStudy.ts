@@ -29,7 +29,7 @@ import {
   scopeOf,
   variantSentences,
 } from './sentences.ts';
-import { runTrial, type TrialHost } from './trial.ts';
+import { ineffectiveActionsOf, runTrial, type Trial, type TrialHost } from './trial.ts';
 
 /** The configuration with its own value of the range's setting, if it can run the faults that way. */
 export function typicalRunOf({ range, fault }: FaultStudy, configuration: Configuration): PreparedRun {
@@ -44,11 +44,15 @@ const failsBesideThresholds = ({ trial, variant }: Judged): boolean =>
   trial.results[0]!.summary.findings.some(({ verdict }) => verdict === 'falsified');
 
 /** A failure that only some of them have names the first of those. */
-async function knownFailuresIn(accepted: readonly Judged[], stop: AbortSignal): Promise<KnownFailure[]> {
+async function knownFailuresIn(
+  accepted: readonly Judged[],
+  stop: AbortSignal,
+  failuresOf = async (trial: Trial): Promise<KnownFailure[]> => trial.knownFailures(),
+): Promise<KnownFailure[]> {
   const found: (KnownFailure & { name: string })[] = [];
   for (const { trial, variant } of accepted)
     if (!stop.aborted)
-      found.push(...(await trial.knownFailures()).map((each) => ({ ...each, name: fullNameOf(variant) })));
+      found.push(...(await failuresOf(trial)).map((each) => ({ ...each, name: fullNameOf(variant) })));
   return [...groupBy(found, ({ code }) => code).values()].map((alike) => {
     const { name, ...failure } = alike[0]!;
     const clause = failure.text.replace(/^(?!Redis|Sentinel)[A-Z][a-z]* /, (word) => word.toLowerCase());
@@ -144,6 +148,10 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   // A race can fail a built-in check between two limits, and at neither of them.
   const inside = accepted.some(failsBesideThresholds) ? [] : judged.filter(failsBesideThresholds).slice(0, 1);
   const knownFailures = await knownFailuresIn(isOutOfTime ? [] : [...accepted, ...inside], host.stop);
+  if (accepted.length + inside.length === 0)
+    knownFailures.push(
+      ...(await knownFailuresIn(judged, host.stop, async (trial) => ineffectiveActionsOf(trial))),
+    );
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
   const targets = [...groupBy(judged, ({ trial }) => trial.configuration.source).values()];
   const ofTargets = targets.map((all) => all.map(({ variant }) => variant));

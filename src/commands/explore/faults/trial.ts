@@ -146,3 +146,10 @@ export async function runTrial(
     knownFailures,
   };
 }
+
+/** The named faults that did not take effect, which a report tells even if the trial fails. */
+export function ineffectiveActionsOf({ prepared, results }: Trial): KnownFailure[] {
+  if (!hasTimeline(prepared)) return [];
+  const { ineffectiveActions } = results[0]!.summary;
+  return gatherEvidence('test', { prepared, ineffectiveActions }, [EVIDENCE.ineffectiveActions]);
+}

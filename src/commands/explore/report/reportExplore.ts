@@ -12,7 +12,7 @@ import {
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { writeReportPage } from '../../../cli/writeReportPage.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import { type FaultStudyResult, reportFaultStudy } from '../faults/command.ts';
@@ -80,7 +80,7 @@ function printGoal(
   request: ExploreRequest,
   { output, interrupted }: CommandHost,
 ): number {
-  const notes = request.quiet ? [] : loadNotesOf(goalTarget.scenario.deployment);
+  const notes = request.quiet ? [] : scenarioNotesOf(goalTarget.scenario);
   const warnings = printConfigWarnings(output, notes, goalTarget.path, request.verbose, request);
   (request.json || request.csv ? printToStderr : printText)(
     output,

@@ -3,6 +3,7 @@
 import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
 import { gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
+import type { IneffectiveAction } from '../../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import {
   checkStatusOf,
@@ -103,6 +104,7 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
   );
   const advice = adviceOn(prepared);
   const sampler = new CaseSampler(base.scenario.deployment);
+  const ineffectiveActions: IneffectiveAction[] = [];
   let [runs, finishedRuns] = [cases.length, 0];
   for (const each of new Set([...firsts, ...cases])) {
     const { master, isAfterFailover } = each;
@@ -110,11 +112,13 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
       const result = { ...judgeSingleFault(base, each), master, isAfterFailover, label: labelOf(each) };
       sampler.add(each, result.outcome);
       rows = rows.map((row) => (row.label === result.label ? withResult(row, result) : row));
+      ineffectiveActions.push(...(result.ineffectiveActions ?? []));
       finishedRuns++;
     } else runs--;
     const isDone = finishedRuns === runs;
     const holds = rows.every(({ violation }) => violation === null);
-    const knownFailures = isDone && holds ? gatherEvidence('lab', { prepared, singleFaults }) : [];
+    const knownFailures =
+      isDone && holds ? gatherEvidence('lab', { prepared, singleFaults, ineffectiveActions }) : [];
     const verdict =
       holds && !isDone ? null : decideVerdict([{ status: checkStatusOf(holds) }], knownFailures);
     yield { rows, runs, finishedRuns, verdict, knownFailures, advice };

@@ -4,7 +4,7 @@ import { causeAndFixRows } from '../../../cli/causeAndFix.ts';
 import type { CommandHost } from '../../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../../cli/exitStatus.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
-import { clientArgs } from '../../../cli/options/deploymentOptions.ts';
+import { clientArgs, requestedApplications } from '../../../cli/options/deploymentOptions.ts';
 import { requireArgs } from '../../../cli/options/questionOptions.ts';
 import {
   printAnnotations,
@@ -20,7 +20,7 @@ import { searchOptionsOf, setupWith, typicalScenarioOf } from '../../../cli/test
 import { UsageError } from '../../../cli/usageError.ts';
 import { isRestartRequirement, SURVIVES_ROLLOUT } from '../../../domain/scenario/operations.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { loadNotesOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import { scenarioNotesOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { isAccepted, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
@@ -203,7 +203,7 @@ async function compare(
     );
   const out = writableRunFolder(request.out);
   assertWritableFile(request.junit, '--junit');
-  const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
+  const notes = request.quiet ? [] : scenarioNotesOf(base.scenario, requestedApplications(request, base));
   const warnings = printConfigWarnings(output, notes, target, request.verbose, request);
   const change = await interruptibly(() => changeOf(loaded, baseline));
   // The user may have meant --change as the difference.

@@ -1,8 +1,14 @@
-import type { RunAction } from '../runDocument.ts';
+import type { RespJson, RunAction } from '../runDocument.ts';
 
 /** A run result has an error reply as plain text, so only its code tells it from a value. */
 const ERROR_REPLY =
   /^(ERR|NO[A-Z]{4,}|WRONG[A-Z]+|READONLY|INPROG|LOADING|MISCONF|MASTERDOWN|OOM|BUSY[A-Z]*|DENIED|EXECABORT) /;
+
+/** Null if the reply is no error. */
+export function errorCodeOf(reply: RespJson): string | null {
+  if (typeof reply !== 'string') return null;
+  return ERROR_REPLY.exec(reply)?.[1] ?? null;
+}
 
 /** One sentence for each command that got an error. It leaves out the arguments, which may hold a password. */
 export function rejectedCommandTexts(actions: readonly RunAction[]): string[] {
