@@ -29,7 +29,8 @@ test('a write of the set-up counts if it is lost later', () => {
   endSetUp(run);
   run.inject({ crash: '@master' });
   run.waitFor('+switch-master');
-  expect(run.summary().lostWrites).toBeGreaterThan(30);
+  // Two seconds at ten writes a second.
+  expect(run.summary().lostWrites).within(19, 21);
 });
 
 test('a set-up can end within a failover', () => {

@@ -61,6 +61,11 @@ function sample(cluster: Cluster, plan: ClientPlan, name: string, record: IdleRe
   record.current = { fromUs: record.current?.fromUs ?? nowUs, toUs: nowUs };
 }
 
+/** False if the client only holds the place of another program, such as an exporter of `alerts`. */
+function runsClientModel({ world, processByName }: Cluster, name: string): boolean {
+  return 'task' in (world.plan.programs[processByName.get(name)!]!.spec as object);
+}
+
 interface Simulation extends SimulationContext {
   every(fromUs: number, intervalUs: number, act: () => void): void;
 }
@@ -70,6 +75,7 @@ export function recordIdleTime(simulation: Simulation): void {
   const { world, scenario } = cluster;
   for (const plan of scenario.clients.filter(({ writeUs }) => writesRarely(writeUs))) {
     for (const name of clientProcessNames(plan, scenario.deployment)) {
+      if (!runsClientModel(cluster, name)) continue;
       const record = world.rewindable<IdleRecord>({
         spans: [],
         current: null,

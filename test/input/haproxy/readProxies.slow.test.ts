@@ -92,6 +92,20 @@ test('run reports the downtime of a client behind HAProxy', async () => {
   expect(out).toMatch(/Through HAProxy \(lb\): \d\.\d s of write downtime, \d+ lost writes?\./);
 });
 
+test('the idle time of a client behind HAProxy is no downtime, but the failover is', () => {
+  const prepared = prepare(project());
+  const often = prepared.scenario.clients.find(({ connect }) => connect === 'lb');
+  const clients = [often, { ...often, name: 'rare', writeUs: 2_000_000 }];
+  const timeline = [{ ...prepared.scenario.timeline[0], atUs: 5_000_000 }];
+  const scenario = { ...prepared.scenario, clients, timeline };
+  const { document } = simulate({ ...prepared, isDeployment: false, scenario }, 1);
+  const [expected, measured] = document.clients.map(({ gaps }) => gaps);
+  expect(measured).toHaveLength(1);
+  expect(measured[0][0]).toBe(5000 - 100);
+  // Either client may wait for its timeout once more.
+  expect(Math.abs(measured[0][1] - expected[0][1])).toBeLessThan(often.timeoutUs / 1000);
+});
+
 test('a check with the wrong password lets no write through', async () => {
   const { out } = await runCli(['run', project(CONFIG.replace('$SECRET', 'other'))]);
   expect(out).toContain('Through HAProxy (lb) no write succeeds');
