@@ -1,7 +1,7 @@
 /** Builds the finding for a failover, from its cause to its end. */
 
 import { isPodEvent } from '../../../models/events.ts';
-import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
+import { firstSdownAt, phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { failoverStartAt } from '../../domain/metrics/runMetrics.ts';
 import { isFault, isOverBeforeZero } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction, RunFailover } from '../../domain/runResult/runDocument.ts';
@@ -61,11 +61,14 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
   };
 }
 
-/** The period that `run` reports. In logs, the last action may be unrelated, and every Sentinel logs the switch. */
+/** The period that `run` reports. In logs, it starts at the step that {@link startText} names, and ends at the first switch. */
 function periodOf({ document }: Evidence, failover: RunFailover): readonly [number, number] {
   if (document.logs === undefined) return [failoverStartAt(failover, document), failover.promotedAt!];
   const { startAt, switchAt } = phasesOf(failover, document.events, document.actions);
-  return [startAt, switchAt ?? failover.promotedAt!];
+  const endAt = switchAt ?? failover.promotedAt!;
+  if (failover.odownAt === null) return [failover.tryAt, endAt];
+  if (document.actions.some(({ t }) => t === startAt)) return [startAt, endAt];
+  return [firstSdownAt(failover, document.events) ?? startAt, endAt];
 }
 
 /** Names the instant from which the time of a failover counts. */
@@ -80,7 +83,10 @@ function startText(
     return 'its pod began to terminate';
   if (isCommand) return 'a manual command';
   if (action !== undefined) return 'the fault';
-  return Object.values(failover.lastOkAt ?? {}).includes(startAt) ? 'its last reply' : 'the first SDOWN';
+  if (startAt === firstSdownAt(failover, document.events)) return 'the first SDOWN';
+  return Object.values(failover.lastOkAt ?? {}).includes(startAt)
+    ? 'its last reply'
+    : 'the start of the outage';
 }
 
 const UNKNOWN_FROM_LOG =

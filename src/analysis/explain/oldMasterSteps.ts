@@ -39,8 +39,10 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
     steps.push(step(ready.t, from, 'has restarted and accepts connections', { importance: 'medium' }));
   if (demotionEvent !== undefined && demotionEvent.event === '+convert-to-slave')
     steps.push(demotionStep(evidence, demotionEvent));
-  if (demoted !== undefined) {
-    const backAt = returned?.t ?? ready?.t;
+  if (demoted !== undefined && isReplicaBefore(evidence, demoted)) {
+    steps.push(step(demoted.t, from, `becomes a ${demoted.message.replace(' ', ' of ')}`));
+  } else if (demoted !== undefined) {
+    const backAt = [returned?.t, ready?.t].find((t) => t !== undefined && t <= demoted.t);
     const since = backAt ?? promotedAt;
     steps.push(
       step(
@@ -57,6 +59,14 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
     );
   }
   return steps;
+}
+
+/** Whether the server only changes its master, as after `FAILOVER` or `REPLICAOF`. */
+function isReplicaBefore({ document }: Evidence, change: RunEvent): boolean {
+  const last = document.events.findLast(
+    ({ t, node, event }) => node === change.node && t < change.t && ['role-changed', 'ready'].includes(event),
+  );
+  return last?.event === 'role-changed' && last.message !== 'master';
 }
 
 function demotionStep(evidence: Evidence, demotionEvent: RunEvent): Step {

@@ -28,7 +28,7 @@ import {
   quorumOf,
   recoveryAfter,
 } from './nodeLogs.ts';
-import { BY_OTHER_CLIENT } from './operatorSignatures.ts';
+import { BY_OTHER_CLIENT, handoversOf } from './operatorSignatures.ts';
 import { LOGGED_END, silentRestartsOf } from './processSignatures.ts';
 import { quorumLogFacts } from './sentinelIds.ts';
 
@@ -77,7 +77,7 @@ function loggedCauses(found: readonly SignatureMatches[], subjects: ReadonlyMap<
   );
 }
 
-function lifecycleFacts(log: NodeLog, subject: Subject): Fact[] {
+function lifecycleFacts(log: NodeLog, all: readonly NodeLog[], subject: Subject): Fact[] {
   const { lines } = log;
   const starts = lines.filter(({ text }) => STARTING.test(text));
   const shutdowns = lines.flatMap((line, index): Fact[] => {
@@ -101,14 +101,17 @@ function lifecycleFacts(log: NodeLog, subject: Subject): Fact[] {
     return { ...subject, source: placeOf(line).source, kind: 'kept-running', text, period };
   });
   const requests = linesMatching(log, BY_OTHER_CLIENT).filter(({ text }) => MASTER_NAMED.test(text));
+  const handovers = handoversOf(log, all);
   const demotions = spansOf(log.history, 'role', 'replica').flatMap((role) => {
     const { line, toT, endedBy } = role;
     const period = [line.t + DEMOTION_DELAY_MS, endedBy ? toT : toT + SAME_INCIDENT_MS] as const;
     const isRequested = requests.some(({ t }) => Math.abs(t - line.t) < RECONNECT_MS);
+    const isHandedOver = handovers.some(({ t }) => Math.abs(t - line.t) < RECONNECT_MS);
     const isStart = subject.address !== undefined && isSinceStart(log.history, role);
     return [
       ...factsIf({ ...subject, ...placeOf(line), period }, [
         [isRequested, 'demoted', 'gets REPLICAOF from a client that is no Sentinel'],
+        [isHandedOver, 'demoted', 'becomes a replica, because a client sent it the FAILOVER command'],
       ]),
       ...factsIf({ ...subject, source: placeOf(line).source, period: [period[0], toT] }, [
         [isStart, 'started-as-replica', 'has started as a replica'],
@@ -358,7 +361,7 @@ export function logFacts(
       )
         return { facts: [], answers: ofReplica };
       return {
-        facts: lifecycleFacts(log, subject),
+        facts: lifecycleFacts(log, logs, subject),
         answers: [...ofReplica, { ...subject, question: 'log' }],
       };
     }),

@@ -1,5 +1,6 @@
 /** The signatures of Kubernetes operators and scripts that change roles or reconfigure Sentinel. */
 import { outsideControl } from '../../../domain/causes/sentinelCauses.ts';
+import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { countOf, eventsOf, linesMatching, type NodeLog } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
 
@@ -20,6 +21,22 @@ function findResets(log: NodeLog): Match[] {
 /** Sentinel names its connections. Without the whole client line, the name may be cut off. */
 export const BY_OTHER_CLIENT =
   /^(?:(?:MASTER|PRIMARY) MODE|(?:REPLICAOF|SLAVE OF) \S+) enabled \(user request from '.* name=(?!sentinel-)\S* .* cmd=(?:replicaof|slaveof)/;
+
+const HANDED_OVER = /^(?:Failover target \S+ is synced|FAILOVER to \S+ time out exceeded), failing over/;
+/** In a coordinated failover, the leader sends FAILOVER within this time of its selection. */
+const COORDINATED_MS = 5000;
+
+/** The lines at which a master gives up its role for a FAILOVER command, unless a Sentinel's log shows it as the sender. */
+export function handoversOf(log: NodeLog, all: readonly NodeLog[]): ImportedLine[] {
+  const attempts = all.flatMap((each) =>
+    ['+selected-slave', '+vote-for-leader'].flatMap((event) => eventsOf(each, event)),
+  );
+  const requests = linesMatching(log, /^FAILOVER requested/);
+  return linesMatching(log, HANDED_OVER).filter(({ t }) => {
+    const requestT = requests.findLast((each) => each.t <= t)?.t ?? t;
+    return attempts.every(({ line }) => Math.abs(line.t - requestT) > COORDINATED_MS);
+  });
+}
 
 function findRoleChanges(log: NodeLog): Match[] {
   const lines = linesMatching(log, BY_OTHER_CLIENT);

@@ -110,6 +110,8 @@ const WORDINGS: Readonly<Record<string, (event: RunEvent, view: LogView) => Word
   'shutdown-requested': () => ['begins to shut down', 'high'],
   exited: () => ['exits', 'medium'],
   'simulated-crash': () => ['crashes on request (SENTINEL SIMULATE-FAILURE)', 'high'],
+  'handover-requested': () => ['receives the FAILOVER command', 'high'],
+  'handover-aborted': () => ['aborts the FAILOVER command', 'high'],
   'role-changed': ({ message }) => [
     message === 'master' ? 'becomes a master' : `becomes a ${message.replace(' ', ' of ')}`,
     'high',

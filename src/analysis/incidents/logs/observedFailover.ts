@@ -105,6 +105,18 @@ function withLeader(view: LogView, { master }: LogIncident, leader: Episode) {
   };
 }
 
+/** Says from which SDOWN the time counts, if the first one would give another figure. */
+function durationText(view: LogView, incident: LogIncident): string {
+  const timed = timedEpisodeOf(view, incident);
+  if (timed === null) return '';
+  const duration = formatRoughTime(timed.doneT - timed.downT);
+  const earlier = eventsOfIncident(incident).filter(({ event, t }) => event === '+sdown' && t < timed.downT);
+  if (earlier.every(({ t }) => formatRoughTime(timed.doneT - t) === duration))
+    return ` ${duration} after SDOWN`;
+  const sdown = earlier.some(({ node }) => node === timed.node) ? 'the last SDOWN' : 'SDOWN';
+  return ` ${duration} after ${sdown} on ${writerOf(view, timed.node)}`;
+}
+
 export function observedFailoverFinding(view: LogView, incident: LogIncident): DraftFinding {
   const { master, to, startT, endT, episodes } = incident;
   const events = eventsOfIncident(incident);
@@ -114,11 +126,10 @@ export function observedFailoverFinding(view: LogView, incident: LogIncident): D
     leader === undefined ? withoutLeader(view, incident, events) : withLeader(view, incident, leader);
   const hasSwitched = episodes.some((episode) => episode.end === 'switched' && episode.to === to);
   const result = hasSwitched ? `${to} replaced ${host}` : `${to} was promoted to replace ${host}`;
-  const timed = timedEpisodeOf(view, incident);
   return {
     kind: 'failover',
     subject: master,
-    title: `Failover of ${master}${timed === null ? '' : ` ${formatRoughTime(timed.doneT - timed.downT)} after SDOWN`}: ${result}${suffix}`,
+    title: `Failover of ${master}${durationText(view, incident)}: ${result}${suffix}`,
     at: startT,
     until: hasSwitched ? endT : null,
     steps: incidentSteps(view, incident),

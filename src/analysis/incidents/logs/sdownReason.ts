@@ -10,6 +10,8 @@ import { eventStep } from './eventSteps.ts';
 import type { LogView } from './logView.ts';
 
 const MAX_LISTED = 3;
+const DEMOTED_IS_DOWN =
+  'Sentinel marks a master as down once it has reported the role of a replica for down-after-milliseconds plus 20 s';
 
 /** Adds the reason or the open question to the finding of an incident. A confirmed or likely cause also gets a finding. */
 export function withReasonForSdown(
@@ -48,7 +50,9 @@ export function withReasonForSdown(
       ahead: null,
       causes: diagnosis.candidates,
       diagnosis,
-      follows,
+      follows: diagnosis.facts.some(({ kind }) => kind === 'demoted')
+        ? [DEMOTED_IS_DOWN, ...follows]
+        : follows,
       toChange: fixes,
       unknown: [],
       // Why no failover followed matters more.

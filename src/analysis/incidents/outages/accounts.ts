@@ -15,6 +15,7 @@ import { failedAttemptSteps } from './attemptSteps.ts';
 import { failoverDelayOf } from './failoverDelay.ts';
 import { failoverLossOf } from './failoverLoss.ts';
 import { lastSyncOf, type Promotion, type Server } from './lastSync.ts';
+import { withLateSwitch } from './lateSwitch.ts';
 import { type Resync, resyncReason, resyncStep, resyncsOf } from './resyncSteps.ts';
 import { settingSteps } from './settingSteps.ts';
 
@@ -94,7 +95,10 @@ export class OutageAccounts {
     const delay = failoverDelayOf(this.#view, incident, this.#incidents);
     return {
       ...finding,
-      steps: withSteps(finding.steps, [...(lastSync ? [lastSync.step] : []), ...steps]),
+      steps: withSteps(withLateSwitch(finding.steps, this.#view, incident), [
+        ...(lastSync ? [lastSync.step] : []),
+        ...steps,
+      ]),
       harm: {
         downMs: promotion.promotedT - (promotion.downT ?? promotion.promotedT),
         ...(loss && { lostMs: loss.ms }),

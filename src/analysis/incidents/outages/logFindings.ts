@@ -19,6 +19,7 @@ import { eventStep, eventSteps, hostOf, timesText } from '../logs/eventSteps.ts'
 import { pingAdvice } from '../logs/incidentContext.ts';
 import { covers, isKnownCoordinated, type LogView } from '../logs/logView.ts';
 import { leaderOf, observedFailoverFinding } from '../logs/observedFailover.ts';
+import { roleChangeFindings } from '../logs/roleChanges.ts';
 import { withReasonForSdown } from '../logs/sdownReason.ts';
 import { serverFindings } from '../logs/serverFindings.ts';
 import { unresolvedIncidentFindings } from '../logs/unresolvedIncident.ts';
@@ -218,7 +219,7 @@ export function logFindings(
   const isBareRestart = ({ diagnosis, steps }: Finding) =>
     diagnosis?.symptom === 'master-restarted' &&
     steps.every(({ node }) => view.sentinels.includes(node ?? ''));
-  return [
+  const told: DraftFinding[] = [
     ...periods.map((each): Finding => (hasHarm && isBareRestart(each) ? { ...each, isMinor: true } : each)),
     ...repeatedFailoverFindings(view, all),
     ...findings,
@@ -226,4 +227,5 @@ export function logFindings(
     ...serverFindings(view, findings),
     ...(other === null || (known.length > 0 && other.steps.length === 0) ? [] : [other]),
   ];
+  return [...told, ...roleChangeFindings(view, logs, told)];
 }

@@ -90,7 +90,7 @@ const needsFullResync = (truth, node, t) =>
 /** Titles, and what is said to follow. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [
-    /^Failover of \S+(?: .+ after SDOWN)?: (\S+) (?:replaced|was promoted to replace) ([^\s,]+)(?:, led by (.+)|, learned from another Sentinel)?$/,
+    /^Failover of \S+(?: .+ after (?:the last )?SDOWN(?: on .+?)?)?: (\S+) (?:replaced|was promoted to replace) ([^\s,]+)(?:, led by (.+)|, learned from another Sentinel)?$/,
     isFailover,
   ],
   [/^Failover of \S+ .+ after the first SDOWN: (\S+) replaced (\S+)$/, isFailover],
@@ -325,6 +325,7 @@ const STEPS: readonly (readonly [RegExp, string])[] = [
   [/^begins to shut down/, 'shutdown-requested'],
   [/^exits/, 'exited'],
   [/^crashes on request/, 'simulated-crash'],
+  [/^becomes a (replica), because/, 'role-changed'],
   [/^becomes a (master)/, 'role-changed'],
   [/^becomes a (replica) of ([^\s,]+)/, 'role-changed'],
   [/^connects to its master ([^\s,]+)/, 'replica-connecting'],
@@ -358,6 +359,11 @@ function isTrueStep(truth: Truth, { at, node, what, numbers }: Finding['steps'][
   const { lines } = truth.run.logs.find((log) => log.node === truth.run.nodeOf(node)) ?? { lines: [] };
   const quote = /^logs "([^"…]*)/.exec(what)?.[1];
   if (quote !== undefined) return lines.some(({ text }) => text.includes(quote));
+  // A run has events for these only in a coordinated failover.
+  if (what.startsWith('receives the FAILOVER'))
+    return lines.some(({ text }) => /FAILOVER requested/.test(text));
+  if (what.startsWith('aborts the FAILOVER'))
+    return lines.some(({ text }) => /FAILOVER .* aborted/.test(text));
   // The detailed story of complete logs shares its wording with simulated runs, which have their own tests.
   if (/after (the first SDOWN|a manual command)/.test(truth.finding.title))
     return truth.events(node, '').some(isAt(at));
