@@ -2,7 +2,7 @@
 
 import { type Diagnostic, formatDiagnostic } from '../util/parsing/diagnostic.ts';
 import { CHOICE_RULE } from '../util/parsing/problems.ts';
-import { capitalizeWord, formatNumber } from '../util/text/format.ts';
+import { capitalizeAdvice, formatNumber } from '../util/text/format.ts';
 import { PAGE_WIDTH, wrap } from '../util/text/wrap.ts';
 import { clampLines } from './screen.ts';
 
@@ -14,7 +14,7 @@ function linesOf(diagnostic: Diagnostic, withHint: boolean): string[] {
   const heading = formatDiagnostic({ ...diagnostic, found: '', expected: '', hint: '' });
   const text = message.includes(found) ? heading : `${heading} (${found})`;
   const lines = text.length <= PAGE_WIDTH ? [text] : wrap(text, PAGE_WIDTH - INDENT.length);
-  return [...lines, ...(withHint && hint !== '' ? [`Fix: ${capitalizeWord(hint)}`] : [])].map(
+  return [...lines, ...(withHint && hint !== '' ? [`Fix: ${capitalizeAdvice(hint)}`] : [])].map(
     (line, index) => (index === 0 ? line : INDENT + line),
   );
 }

@@ -2,7 +2,7 @@
 
 import { type Finding, type Step, stepSentence } from '../../analysis/explain/explanation.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
-import { capitalizeWord } from '../../util/text/format.ts';
+import { capitalizeAdvice } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 import { headlineOf } from '../screen.ts';
@@ -33,7 +33,7 @@ export function notesOf({
     return [
       ...notes('Follows:', follows),
       ...notes('Unknown:', unknown),
-      ...notes('Fix:', toChange.map(capitalizeWord)),
+      ...notes('Fix:', toChange.map(capitalizeAdvice)),
     ];
 
   return [
@@ -45,7 +45,7 @@ export function notesOf({
         ]),
 
     ...notes('Follows:', follows),
-    ...notes('Fix:', toChange.map(capitalizeWord)),
+    ...notes('Fix:', toChange.map(capitalizeAdvice)),
     ...notes('Outlook:', ahead === null ? [] : [ahead.text]),
     ...notes('Unknown:', unknown),
   ];

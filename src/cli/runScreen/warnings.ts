@@ -7,7 +7,7 @@ import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../util/parsing/problems.ts';
-import { capitalizeWord } from '../../util/text/format.ts';
+import { capitalizeAdvice } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { isFixText } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
@@ -89,7 +89,7 @@ export function configWarningsOf(
     .map((note) =>
       [
         sentenceOf(note),
-        ...(isVerbose && note.hint !== '' ? [`Fix: ${capitalizeWord(note.hint).replace(/\.$/, '')}.`] : []),
+        ...(isVerbose && note.hint !== '' ? [`Fix: ${capitalizeAdvice(note.hint).replace(/\.$/, '')}.`] : []),
         ...(note.rule === 'min-replicas-master-only' ? [MIN_REPLICAS_TRADE_OFF] : []),
       ].join(' '),
     );

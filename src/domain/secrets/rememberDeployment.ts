@@ -1,6 +1,5 @@
 /** Tells the printers the names and passwords of a deployment, wherever in its files and scripts they came from. */
 
-import { keepCaseOf } from '../../util/text/format.ts';
 import { rememberNames, rememberPasswords } from '../../util/text/knownPasswords.ts';
 import type { DeploymentDraft } from '../deployment/deploymentDraft.ts';
 import { isShellScript, textsOf } from './containerTexts.ts';
@@ -12,7 +11,6 @@ import { secretsOf } from './withoutSecrets.ts';
 export function rememberDeployment(name: string, draft: DeploymentDraft): void {
   const { file, redis, sentinels, aliases, containerSetup } = draft;
   const nodes = [...redis, ...sentinels].map(({ node }) => node);
-  keepCaseOf(nodes.map((node) => node.name));
   rememberNames([name, file, ...aliases.keys(), ...new Set(settingTextsOf(nodes))]);
   // The scripts of probes and hooks have not run yet.
   for (const { text } of textsOf(containerSetup).filter(isShellScript)) rememberScript(text);

@@ -5,7 +5,7 @@
 
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
-import { capitalize, capitalizeWord } from '../../util/text/format.ts';
+import { capitalize, capitalizeAdvice } from '../../util/text/format.ts';
 import type { FindingFault } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
 import type { Hit, SimulatedHit } from './rule.ts';
@@ -36,7 +36,7 @@ export function hitsFromDiagnostics(
       at,
       severity: code === 'never-starts' ? 'error' : severity,
       message: toSentence(message),
-      ...(hint === '' ? {} : { fix: capitalizeWord(hint) }),
+      ...(hint === '' ? {} : { fix: capitalizeAdvice(hint) }),
     }));
 }
 

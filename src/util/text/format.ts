@@ -1,4 +1,5 @@
 /** Formats numbers, durations, times and lists for display. */
+import { SENTENCE_STARTS } from './sentenceStarts.ts';
 
 /** Adds thousands separators: `2,418`. */
 export function formatNumber(value: number): string {
@@ -73,20 +74,16 @@ export function spellCount(value: number): string {
 /** Starts a sentence with a capital letter. */
 export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-let nodeNames: readonly string[] = [];
+const firstWordOf = (text: string): string => /^([a-z]+),? /.exec(text)?.[1] ?? '';
 
-/** Tells {@link capitalizeWord} the names of the deployment that was read last. `a` is more often the article. */
-export function keepCaseOf(names: readonly string[]): void {
-  nodeNames = names.filter((name) => name !== 'a');
+/** Starts a clause with a capital letter, unless its first word may be a name, such as `primary`. */
+export function capitalizeWord(text: string): string {
+  return SENTENCE_STARTS.has(firstWordOf(text)) ? capitalize(text) : text;
 }
 
-/**
- * Starts advice with a capital letter, unless its first word names a node, or is not plain lower-case letters,
- * such as `min-replicas-to-write` or `--name`.
- */
-export function capitalizeWord(text: string): string {
-  const word = /^([a-z]+),? /.exec(text)?.[1];
-  return word === undefined || nodeNames.includes(word) ? text : capitalize(text);
+/** For a text that begins with a verb. A first word such as `min-replicas-to-write` or `--name` keeps its case. */
+export function capitalizeAdvice(text: string): string {
+  return firstWordOf(text) === '' ? text : capitalize(text);
 }
 
 /** To three digits, in the binary units of redis.conf, so that `256mb` reads 256 MB. */

@@ -25,7 +25,7 @@ import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
 import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
 import {
-  capitalizeWord,
+  capitalizeAdvice,
   formatNumber,
   formatRoughTime,
   formatTime,
@@ -182,7 +182,7 @@ function fixesOf(
   const advice = adviceOn(check, counterexample.prepared.scenario);
   // Hints from the events would contradict a known cause.
   const hints = tried?.suspect ? [] : causes.flatMap(({ lasting, toChange }) => lasting?.fix ?? toChange);
-  const fixes = [...new Set(hints.map(capitalizeWord))];
+  const fixes = [...new Set(hints.map(capitalizeAdvice))];
   return advice.length > 0 && check.name !== 'keeps-data' ? advice : [...fixes, ...advice];
 }
 
