@@ -30,10 +30,11 @@ export interface RunSummary {
   readonly reached?: readonly Situation[];
 }
 
-export interface ClusterRunSummary extends Required<RunSummary> {
+/** An interface would not fit a `Record<string, unknown>`. */
+export type ClusterRunSummary = Required<RunSummary> & {
   /** The parts of `downtimeMs`, or null without downtime. Reading it simulates the run again, so it is not enumerable. */
   readonly breakdown?: DowntimeBreakdown | null;
-}
+};
 
 /** Events before `fromMs` do not count. */
 export function summaryOf(run: RunDocument, fromMs = 0): Required<RunSummary> {
