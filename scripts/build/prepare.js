@@ -7,7 +7,7 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const SOURCES = [
@@ -58,7 +58,10 @@ const isForAnotherProject =
 
 if (!existsSync('node_modules/tsx')) await npm('ci', '--include=dev', '--ignore-scripts');
 const isForSlowTests = process.argv.includes('--slow-tests');
-if (isForSlowTests && !existsSync('node_modules/sentinelsim-slow-libraries'))
+// npm links the workspace before it has installed the libraries, so the link does not show a complete install.
+const INSTALL_MARKER = 'node_modules/.slow-libraries-installed';
+if (isForSlowTests && !['node_modules/sentinelsim-slow-libraries', INSTALL_MARKER].every(existsSync)) {
+  rmSync(INSTALL_MARKER, { force: true });
   await npm(
     'install',
     '--workspaces',
@@ -67,6 +70,8 @@ if (isForSlowTests && !existsSync('node_modules/sentinelsim-slow-libraries'))
     '--ignore-scripts',
     '--no-save',
   );
+  if (!process.exitCode) writeFileSync(INSTALL_MARKER, '');
+}
 await runIfOutdated('build', 'dist/testing.cjs');
 // In a checkout, the command line builds the lab when it first needs it.
 if (isForAnotherProject || isForSlowTests)

@@ -5,9 +5,9 @@ import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
+import { savedRunText } from '../../input/scenarioWriter/checkMasking.ts';
 import {
   type CounterexampleOrigin,
-  counterexampleText,
   originOfRun,
   slug,
 } from '../../input/scenarioWriter/counterexampleFile.ts';
@@ -168,7 +168,7 @@ export function saveCounterexamples(
     const owner = space.kind === 'clusters' ? null : space.base.path;
     const file = savedRunPath(folder, name, owner);
     const replayArgs = replayArgsOf(file, finding, counterexample.seed);
-    const text = counterexampleText(scenarioToSave(counterexample), originOf(plan), folder, {
+    const text = savedRunText(scenarioToSave(counterexample), originOf(plan), folder, {
       name,
       about:
         counterexample.violation === null
@@ -211,7 +211,7 @@ export function saveRun(
   const file = savedRunPath(folder, texts.name, prepared.path);
   const replay = shellCommand(['sentinelsim', 'run', file, '--seed', String(seed)]);
   const head = [replay, ownerComment(folder, prepared.path)];
-  const text = counterexampleText(prepared.scenario, origin, folder, { ...texts, seed, head });
+  const text = savedRunText(prepared.scenario, origin, folder, { ...texts, seed, head });
   makeRunFolder(folder);
   writeSavedRun(file, text);
   return replay;

@@ -4,8 +4,9 @@
  */
 
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { scenarioWithValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
-import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { savedRunText } from '../../input/scenarioWriter/checkMasking.ts';
 import { savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
 import { makeFolder } from '../../util/files/folders.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
@@ -27,7 +28,10 @@ export function saveFindingScenarios(findings: readonly LintFinding[], folder: s
     const file = savedRunPath(folder, name, null);
     const command = sentinelsimCommand('run', [file, '--seed', String(played.seed)]);
     const texts = { name, about: played.text, expect: [], head: [command], seed: played.seed };
-    writeSavedRun(file, counterexampleText(played.scenario, { kind: 'arbitrary' }, folder, texts));
+    writeSavedRun(
+      file,
+      savedRunText(scenarioWithValuesToMask(played.scenario), { kind: 'arbitrary' }, folder, texts),
+    );
     return [command];
   });
 }

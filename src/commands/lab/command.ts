@@ -14,6 +14,7 @@ import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { hasDeploymentFiles } from '../../input/load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { prepare } from '../../input/load/prepare.ts';
+import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -24,6 +25,7 @@ import { createLabInput } from './createLabInput.ts';
 import type { PageInput } from './labInput.ts';
 import { loadLesson } from './lesson.ts';
 import { exportLab } from './report/exportLab.ts';
+import { ensureLabIsBuilt } from './report/labFiles.ts';
 import { serveLab } from './report/serveLab.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 
@@ -75,6 +77,7 @@ export async function labCommand(
     await serveLab(inputs, port, labFolder, output, interrupted);
     return 0;
   }
+  await ensureLabIsBuilt(labFolder, output, interrupted);
   exportLab(file, inputs, labFolder, request.target === undefined);
   const content =
     request.target === '-'
@@ -103,7 +106,12 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
     printConfigWarnings(output, scenarioNotesOf(prepared.scenario), path, true, request);
     return prepared;
   };
-  if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed);
+  if (!/\.md$/i.test(target)) {
+    const prepared = load(target);
+    const input = createLabInput(prepared, request.seed);
+    checkMasking(prepared, input.seed);
+    return input;
+  }
   const warnings: Problems = [];
   const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate, warnings);
   printDiagnostics(output, warnings);

@@ -40,7 +40,6 @@ import { rejectedCommandTexts } from '../../domain/runResult/actions/rejectedCom
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
-import { reportStoredScripts } from '../../domain/secrets/scriptNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
@@ -51,6 +50,7 @@ import {
 } from '../../experiment/requirements/runThresholds.ts';
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
+import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
@@ -161,6 +161,7 @@ async function runOnce(
     ...(staleReads && { staleReads }),
     ...(breakdown && { breakdown }),
   };
+  if (isStored) checkMasking(prepared, result.document.seed);
   const text = isStored ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), fields) : '';
   file?.write(`${text}\n`);
   file?.commit();
@@ -313,7 +314,7 @@ async function runMany(
     wantsJson: request.json || file !== null,
     context,
   };
-  if (data.wantsJson) reportStoredScripts(prepared.scenario.deployment);
+  if (data.wantsJson) checkMasking(prepared, request.seed);
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();

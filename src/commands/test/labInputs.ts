@@ -6,6 +6,7 @@ import type { SavedCounterexample } from '../../analysis/search/saveCounterexamp
 import type { SearchFinding } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { prepare } from '../../input/load/prepare.ts';
+import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
 import { createLabInput } from '../lab/createLabInput.ts';
 import type { LabInput } from '../lab/labInput.ts';
 import { reportedRunIndexes } from './report/testReport.ts';
@@ -18,6 +19,7 @@ function counterexampleInput({ finding, counterexample, file }: SavedCounterexam
   const { name, statement, requirement } = finding.check;
   const subject = requirement === null ? statement.replace(/\.$/, '') : name;
   const kind = finding.verdict === 'falsified' ? 'failing run' : 'worst run';
+  checkMasking(counterexample.prepared, counterexample.seed);
   const base = createLabInput(file === null ? counterexample.prepared : prepare(file), counterexample.seed);
   const input = { ...base, title: `${subject}: ${kind}` };
   return cause === undefined ? input : { ...input, at: cause.at - LEAD_IN_MS };
@@ -34,6 +36,7 @@ function seedInputs(findings: readonly SearchFinding[], plan: SearchPlan): LabIn
   );
   return [...propertyByRun].map(([run, property]) => {
     const { prepared, seed } = generateRun(plan, run);
+    checkMasking(prepared, seed);
     return { ...createLabInput(prepared, seed), title: `${property.name}, seed ${plan.seed + run}` };
   });
 }

@@ -272,6 +272,11 @@ export interface Deployment {
   readonly allow?: readonly string[];
   /** The thresholds of `x-sentinelsim.require`. Omitted if there are none. */
   readonly require?: readonly { readonly text: string; readonly at: Position }[];
+  /** The secrets in its texts that only the readers can tell, such as one that came from `.env`. Never stored. */
+  readonly valuesToMask?: {
+    readonly passwords: readonly string[];
+    readonly tokenPrefixes: readonly string[];
+  };
   /** Warnings and notes from loading, such as unmodelled directives and skipped services. */
   readonly notes: readonly Diagnostic[];
 }

@@ -101,6 +101,12 @@ export interface ClientError extends SourceLine {
   readonly givenAt?: number;
   /** Set if `name` comes from this line of the settings. */
   readonly namedAt?: SourceLine;
+  /** The line gives the cause of an earlier error. */
+  readonly isCause?: boolean;
+  /** What the line blames. */
+  readonly namesNetwork?: boolean;
+  readonly namesCertificate?: boolean;
+  /** The recognised phrases of the line. */
   readonly text: string;
 }
 

@@ -137,9 +137,9 @@ export function containerPasswordReplacer(
   const named = values.filter(({ name }) => SECRET_NAME.test(name) && !name.includes('/'));
   const given = [
     ...named,
-    // Compose may have put a password of `.env` into a command, without its name.
+    // The text may not show that it is a password: Compose took it from `.env`, or the shell assigned it.
     ...knownPasswords()
-      .filter((text) => (LITERAL.test(text) || !likely.has(text)) && code.includes(text))
+      .filter((text) => (LITERAL.test(text) || !likely.has(text)) && all.includes(text))
       .sort()
       .map((text) => ({ name: likely.has(text) ? EMBEDDED : 'password', text })),
   ]

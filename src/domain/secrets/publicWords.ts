@@ -33,7 +33,16 @@ export const isPlainSetting = (value: string): boolean =>
   lowerWordsOf(value).every((word) => redisWords().has(word) || /^\d{1,6}[a-z]{0,2}$/.test(word));
 
 /** Keys whose values are quoted from the input, or are secret. */
-const SKIPPED_KEYS = ['notes', 'pinned', 'libraries', 'at', 'lines', 'digests', 'renamedCommands'];
+const SKIPPED_KEYS = [
+  'notes',
+  'valuesToMask',
+  'pinned',
+  'libraries',
+  'at',
+  'lines',
+  'digests',
+  'renamedCommands',
+];
 /** The keys whose lines are the path of a module and its arguments. */
 export const MODULE_KEYS: readonly string[] = ['loadmodule', 'addedModules'];
 /** Settings that work the same with any value. */

@@ -1,4 +1,4 @@
-/** Tells the user that an output holds the text of a script, in which a password can be missed. */
+/** Tells the user that an output holds the text of a script, in which a password can be missed or a stand-in can change the run. */
 import { type Containers, isShellScript, textsOf } from './containerTexts.ts';
 
 let listener: ((notice: string) => void) | null = null;
@@ -16,4 +16,11 @@ export function reportStoredScripts({ containerSetup }: Partial<Containers>): vo
     listener(
       'note: This saves the text of your scripts. Masking can miss a password: check before you share it.',
     );
+}
+
+export const CHANGED_RUN =
+  'The saved run differs from the original, because masking has changed what a script does. To repeat the original, run your own files.';
+
+export function reportChangedRun(): void {
+  listener?.(`warning: ${CHANGED_RUN}`);
 }

@@ -20,7 +20,7 @@ const PASSWORD_NAME =
 /** `TLS_AUTH` and `TOKEN_STORE` may as well hold a setting. */
 const AMBIGUOUS_NAME =
   /(?:(?<!by)pass(?:phrase)?|(?<![a-z])pwd?|token|auth|(?:access|api)_?key)s?\d*(?:_\w+|\.txt)?$/i;
-const holdsPassword = (name: string): boolean => SECRET_NAME.test(name) || PASSWORD_NAME.test(name);
+export const holdsPassword = (name: string): boolean => SECRET_NAME.test(name) || PASSWORD_NAME.test(name);
 /** The name for a password that is found within a longer text, which may be a pattern or a format. */
 export const EMBEDDED = 'embedded password';
 /** References, templates, paths, options, and patterns or formats without text of their own. */
@@ -92,12 +92,14 @@ function outputOf(command: OutlinedCommand | null): string {
 }
 
 /** A value that goes into a variable, key or file, with its word if that is quoted in pieces. */
-type Binding = readonly [name: string, value: string, word?: string];
+export type Binding = readonly [name: string, value: string, word?: string];
 
 function assigned(name: string, word: string): Binding[] {
   const [, list] = /^\((.*)\)$/s.exec(word) ?? [];
   if (list !== undefined)
-    return outlineOf(list).commands.flatMap(({ words }) => words.flatMap(({ text }) => assigned(name, text)));
+    return outlineOf(list).commands.flatMap(({ words }) =>
+      words.flatMap(({ text }) => assigned(name, text.replace(/^\[[^\]]*\]=/, ''))),
+    );
   const [, substitution = ''] = /^"?(?:\$\(|`)(.*)[)`]"?$/s.exec(word) ?? [];
   // A script that decodes a value needs its stand-in encoded, which `storedContainersOf` does.
   const printing = /base64 -|\b(?:cut|sed|awk)\b/.test(substitution) ? [] : outlineOf(substitution).commands;
@@ -129,7 +131,7 @@ function bindingsOf(command: OutlinedCommand): Binding[] {
   ];
   return [
     ...command.words.flatMap(({ text }) => {
-      const [, name, word] = /^(\w+)\+?=(.*)$/s.exec(text) ?? [];
+      const [, name, word] = /^(\w+)(?:\[[^\]]*\])?\+?=(.*)$/s.exec(text) ?? [];
       if (name === undefined) return [];
       const within = likelyPasswordsIn(decoded(word!)).map((value): Binding => [EMBEDDED, value]);
       return [...assigned(name, word!), ...within];
@@ -140,11 +142,18 @@ function bindingsOf(command: OutlinedCommand): Binding[] {
         ? []
         : [[marker!.replace(/[\W_]+$/, ''), value!]],
     ),
+    ...(isMessage ? [] : fileBindings(targets, output)),
+  ];
+}
+
+/** The values in a text that is written to files, under their keys or the names of the files. */
+export function fileBindings(targets: readonly string[], output: string): Binding[] {
+  return [
     // The last field is the password in files such as `.pgpass`.
     ...targets.flatMap((target): Binding[] =>
       /\s|=./.test(output) ? [] : [[target, output.split(':').at(-1)!]],
     ),
-    ...[...(isMessage ? '' : output).matchAll(FILE_ENTRY)].map(
+    ...[...output.matchAll(FILE_ENTRY)].map(
       ([, key, word, value]): Binding => [(key ?? word)!, value!.replace(/^["']|["']$/g, '')],
     ),
   ];

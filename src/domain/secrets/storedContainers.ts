@@ -27,6 +27,12 @@ export interface StoredContainers {
   readonly replaceValues: Redact;
 }
 
+/** The parts of a deployment that hold commands, variables and files. */
+export const containersOf = ({ containerSetup, kubernetes }: Partial<Containers>): unknown[] => [
+  containerSetup,
+  kubernetes,
+];
+
 type Replace = (text: ContainerText) => string;
 
 /** If a script decodes base64, the decoded texts are treated like the others, and encoded again. */

@@ -7,9 +7,18 @@
 import { passwordOfDigest } from '../../../models/acl/access.ts';
 import { type CommandNames, commandNames, type Renaming } from '../../../models/renaming.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
-import { maskKnownSecrets } from '../../util/text/knownPasswords.ts';
+import {
+  maskKnownSecrets,
+  rememberNames,
+  rememberPasswords,
+  withIsolatedSecrets,
+  withoutEchoedArguments,
+} from '../../util/text/knownPasswords.ts';
+import { rememberTokenPrefixes } from '../../util/text/randomTokens.ts';
+import type { Deployment } from '../deployment/deployment.ts';
 import type { Containers } from './containerTexts.ts';
 import { moduleArgumentReplacer } from './moduleArguments.ts';
+import { settingTextsOf } from './publicWords.ts';
 import {
   isSecretName,
   type Redact,
@@ -54,9 +63,6 @@ function collectCommandNames(value: unknown, names: CommandNames): CommandNames 
 /** Redactors by action name, for commands in a timeline and in the actions of a run result. */
 const ACTION_REDACTORS = { command: redactCommand, 'redis-cli': redactCliArgs } as const;
 
-/** Redis echoes the arguments of an unknown command in its error reply. */
-const ECHOED_ARGS = /(?<=^ERR unknown command .*, with args beginning with: ).+/s;
-
 function redactAction(
   action: Readonly<Record<string, unknown>>,
   redact: Redact,
@@ -73,7 +79,7 @@ function redactAction(
     // The first argument is the target node; the rest is the command.
     ...(isStringArray(args) ? { args: [...args.slice(0, 1), ...redactArgs(args.slice(1))] } : {}),
     ...(isStringArray(reply) ? { reply: redactReply(reply, redact) } : {}),
-    ...(isString(reply) ? { reply: reply.replace(ECHOED_ARGS, '...') } : {}),
+    ...(isString(reply) ? { reply: withoutEchoedArguments(reply) } : {}),
   };
 }
 
@@ -118,10 +124,12 @@ function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = f
   const fields = redactAction(value as Record<string, unknown>, secret, names);
   const holdsSecret = (name: string) =>
     isSecret || isSecretKey(name) || (name === 'value' && isSecretSetting(fields));
-  const entries = Object.entries(fields).map(([name, each]) => [
-    name,
-    name === QUOTED_LINE_KEY ? '' : redactDeep(each, redaction, name, holdsSecret(name)),
-  ]);
+  const entries = Object.entries(fields)
+    .filter(([name]) => name !== 'valuesToMask')
+    .map(([name, each]) => [
+      name,
+      name === QUOTED_LINE_KEY ? '' : redactDeep(each, redaction, name, holdsSecret(name)),
+    ]);
   return Object.fromEntries(entries);
 }
 
@@ -160,9 +168,38 @@ export function replaceSecrets<Value>(
   return redactDeep(value, { secret: replacerOf(replacements), other: (text) => text, names }) as Value;
 }
 
+function deploymentsIn(value: unknown): Deployment[] {
+  if (typeof value !== 'object' || value === null) return [];
+  if ('wiring' in value && 'redis' in value) return [value as Deployment];
+  return Object.values(value).flatMap(deploymentsIn);
+}
+
+/**
+ * Runs `save` with the secrets and names of `value` and its deployments, and with no others. A value without a
+ * deployment, such as an imported log, needs all that the process has read.
+ */
+export function withSecretsOf<Result>(value: unknown, save: () => Result): Result {
+  const deployments = deploymentsIn(value);
+  if (deployments.length === 0) return save();
+  return withIsolatedSecrets(() => {
+    for (const { name, aliases, redis, sentinels, valuesToMask } of deployments) {
+      const nodes = [...redis, ...sentinels];
+      rememberNames([name, ...nodes.map(({ at }) => at.file), ...aliases.keys(), ...settingTextsOf(nodes)]);
+      rememberPasswords(valuesToMask?.passwords ?? []);
+      rememberTokenPrefixes(valuesToMask?.tokenPrefixes ?? []);
+    }
+    rememberPasswords(secretsOf(value));
+    return save();
+  });
+}
+
 export function withoutSecrets<Value>(value: Value, { isSaved = true } = {}): Value {
+  if (isSaved) deploymentsWithContainers(value).forEach(reportStoredScripts);
+  return withSecretsOf(value, () => withStandIns(value));
+}
+
+function withStandIns<Value>(value: Value): Value {
   const deployments = deploymentsWithContainers(value);
-  if (isSaved) deployments.forEach(reportStoredScripts);
   const standIns = standInsOf(secretsOf(value), stringifyWithMaps(deployments));
   const replaceCommandNames = commandNameReplacer(value, standIns);
   const replaceArguments = moduleArgumentReplacer(value, standIns);

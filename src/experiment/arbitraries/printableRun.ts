@@ -3,11 +3,8 @@
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../domain/scenario/preparedRun.ts';
-import {
-  type CounterexampleOrigin,
-  counterexampleText,
-  originOfRun,
-} from '../../input/scenarioWriter/counterexampleFile.ts';
+import { savedRunText } from '../../input/scenarioWriter/checkMasking.ts';
+import { type CounterexampleOrigin, originOfRun } from '../../input/scenarioWriter/counterexampleFile.ts';
 
 /** All inputs that determine a run. */
 export interface ArbitraryRun {
@@ -51,7 +48,7 @@ export function printableRun(
 /** The scenario file of a run, for the working directory. */
 export function scenarioText({ prepared, seed }: ArbitraryRun, origin: ClusterOrigin, about: string): string {
   const head = [`Save as counterexample.yaml, then run: sentinelsim run counterexample.yaml --seed ${seed}`];
-  return counterexampleText(prepared.scenario, origin, '.', {
+  return savedRunText(prepared.scenario, origin, '.', {
     name: 'counterexample',
     about,
     expect: origin.expect ?? [],

@@ -26,6 +26,7 @@ import { addVersionNotes } from '../../domain/deployment/versions/versionNote.ts
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
+import { withValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
 import { type InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT, resolveExample } from '../../util/parsing/examples.ts';
@@ -45,6 +46,7 @@ import {
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
+import { rememberPasswordsIn, withIsolatedSecrets } from '../../util/text/knownPasswords.ts';
 import { librariesWithOptions } from '../compose/clientOptions.ts';
 import { composeProxies } from '../compose/haproxyServices.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
@@ -325,7 +327,7 @@ export function composeDetailsOf({ project, nodes }: ComposeDeployment): Compose
  * @throws InputError with every problem that prevents simulation.
  */
 export function loadDeployment(path: string, options: LoadOptions = {}): Deployment {
-  return deploymentFrom(readDeploymentSource(resolveExample(path), options), options);
+  return locateDeployment(resolveExample(path), options).deployment;
 }
 
 /** A deployment, with the path and options that load it without a search. */
@@ -337,11 +339,16 @@ export interface LocatedDeployment {
 
 /** Like {@link loadDeployment}, for callers that read the files again or save their path. */
 export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  return withIsolatedSecrets(() => readLocatedDeployment(path, options));
+}
+
+function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeployment {
+  for (const argument of loadOptionsToArgs(options)) rememberPasswordsIn(argument);
   const source = readDeploymentSource(path, options);
   const { path: foundPath = path, overrides = [] } = source.found ?? {};
   const profile = source.compose?.chosenProfiles;
   return {
-    deployment: deploymentFrom(source, options),
+    deployment: withValuesToMask(deploymentFrom(source, options)),
     path: foundPath,
     options: { ...options, ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
   };

@@ -29,6 +29,7 @@ import {
 } from '../../domain/scenario/timeSpans.ts';
 import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { overriddenWorkload, readWorkload } from '../../domain/scenario/workloadSettings.ts';
+import { scenarioWithValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { normalizeText } from '../../util/parsing/decodeText.ts';
@@ -54,7 +55,7 @@ import {
   type YamlNode,
 } from '../../util/parsing/yamlTree.ts';
 import { parseDurationRange } from '../../util/text/durations.ts';
-import { rememberPasswords } from '../../util/text/knownPasswords.ts';
+import { rememberPasswords, withIsolatedSecrets } from '../../util/text/knownPasswords.ts';
 import { areHelmValues } from '../helm/valuesFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
@@ -303,10 +304,12 @@ function readScenario(
 
 /** Parses a scenario from text. `file` is its path, used in messages and to resolve relative paths. */
 export function parseScenario(text: string, file: string): Scenario {
-  const problems: Problems = [];
-  const root = readYaml(normalizeText(text), file, problems);
-  throwIfErrors(problems);
-  return readScenario(root!, file, problems);
+  return withIsolatedSecrets(() => {
+    const problems: Problems = [];
+    const root = readYaml(normalizeText(text), file, problems);
+    throwIfErrors(problems);
+    return scenarioWithValuesToMask(readScenario(root!, file, problems));
+  });
 }
 
 /**

@@ -1,10 +1,12 @@
 /** Turns a path into a scenario that is ready to simulate. */
 
-import { type LoadOptions, onlyLoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { type LoadOptions, loadOptionsToArgs, onlyLoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { asLoaded, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { scenarioWithValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { deploymentScenarioOf } from '../../simulation/run/failoverTest.ts';
 import { resolveExample } from '../../util/parsing/examples.ts';
+import { rememberPasswordsIn, withIsolatedSecrets } from '../../util/text/knownPasswords.ts';
 import { readAllowSettings } from '../lint/readAllowed.ts';
 import { withFaults, withOnlyFaults } from './faultOptions.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
@@ -31,7 +33,12 @@ function withLoadOptions(scenario: Scenario, path: string, options: LoadOptions)
  * @throws InputError if the input is invalid.
  */
 export function prepare(target: string, options: LoadOptions = {}): PreparedRun {
-  return asLoaded(load(resolveExample(target), onlyLoadOptions(options)));
+  return withIsolatedSecrets(() => {
+    const reading = onlyLoadOptions(options);
+    for (const argument of loadOptionsToArgs(reading)) rememberPasswordsIn(argument);
+    const prepared = load(resolveExample(target), reading);
+    return asLoaded({ ...prepared, scenario: scenarioWithValuesToMask(prepared.scenario) });
+  });
 }
 
 function load(path: string, options: LoadOptions): PreparedRun {

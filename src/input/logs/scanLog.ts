@@ -1,5 +1,5 @@
 /** Reads one file in a single pass, and sorts its lines into blocks by the process that wrote them. */
-import { maskPasswords } from '../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../util/text/knownPasswords.ts';
 import { bareMessageOf } from './bareMessages.ts';
 import { entriesOfJson } from './formats/records.ts';
 import { parseHeader, type TableHeader } from './formats/tables.ts';
@@ -111,7 +111,7 @@ class Scanner {
       role,
       mark,
       isStamped,
-      text: maskPasswords(text),
+      text: maskLogLine(text),
       // Daylight saving time may begin or end within a log whose stamps name their zone.
       localMs: zoneMin === null ? localMs : localMs + (block.zoneMin! - zoneMin) * 60_000,
       hasYear,
@@ -151,7 +151,7 @@ class Scanner {
 
   private addLoose({ text: logged, origin: ownOrigin, tag }: LogLine, number: number): void {
     const pasted = classifyPastedLine(logged);
-    const text = maskPasswords(logged.replace(SIGNAL_HANDLER, ''));
+    const text = maskLogLine(logged.replace(SIGNAL_HANDLER, ''));
     if (/^```|^==> |^\$ /.test(text)) this.isInReport = false;
     if (FATAL_ERROR.test(text)) this.isLog = this.isInReport = true;
     this.isLog ||= bareMessageOf(text)?.isDistinctive ?? false;

@@ -1,5 +1,5 @@
 /** Joins a log line that a terminal or an editor has wrapped. */
-import { maskPasswords } from '../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../util/text/knownPasswords.ts';
 import { isComplete } from './cutEvents.ts';
 import type { BufferedLine } from './lineBuffer.ts';
 import type { LogLine } from './logLine.ts';
@@ -44,7 +44,7 @@ export function continueLine(wrapped: WrappedLine, piece: LogLine): boolean {
   );
   const whole = texts.find((text) => isWholeMessage(text) && isLikeOneMessage(text));
   if (whole !== undefined) {
-    line.text = maskPasswords(whole);
+    line.text = maskLogLine(whole);
     wrapped.pieces = [];
   }
   return true;

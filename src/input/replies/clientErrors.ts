@@ -1,6 +1,10 @@
 /** Finds the errors of client libraries in an application's log or stack trace. Frameworks pass their text on. */
 import type { ClientError, LiveState, SourceLine } from '../../domain/liveState/liveState.ts';
-import { maskPasswords } from '../../util/text/knownPasswords.ts';
+import {
+  maskKnownPasswords,
+  rememberPasswordsIn,
+  withoutEchoedArguments,
+} from '../../util/text/knownPasswords.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** redis-py removes the code of an error reply, so these go by its words. Each has the code that Redis sends. */
@@ -70,7 +74,7 @@ const OWN_FORMS: readonly Form[] = [
   ['no-sentinel', /Unable to connect to Redis sentinel servers/],
   // StackExchange.Redis
   ['no-master', /Sentinel: Failed connecting to configured (?:primary|master) for service: (?<name>[\w.-]+)/],
-  ['no-connection', /\bUnableToConnect on \S+:\d/],
+  ['no-connection', /\bUnableToConnect on \S+:\d+/],
   // redis-client; node-redis
   [
     'no-master',
@@ -112,7 +116,7 @@ const GENERAL_FORMS: readonly Form[] = [
   ],
   [
     'no-connection',
-    /\b(?:ECONNREFUSED|EHOSTUNREACH|ENETUNREACH)\b|connect ETIMEDOUT|ConnectionTimeoutError|Error \d+ connecting to|Timeout connecting to server|Connection refused|No route to host|connect(?:ion)? timed out|\bdial tcp |(?:Unable|Failed) to connect to \S+:\d|Failed connecting to host|CannotConnectError|Error connecting to Redis on|Unable to connect to Redis server:|Failed to connect to any host/i,
+    /\b(?:ECONNREFUSED|EHOSTUNREACH|ENETUNREACH)\b|connect ETIMEDOUT|ConnectionTimeoutError|Error \d+ connecting to|Timeout connecting to server|Connection refused|No route to host|connect(?:ion)? timed out|\bdial tcp |(?:Unable|Failed) to connect to \S+:\d+|Failed connecting to host|CannotConnectError|Error connecting to Redis on|Unable to connect to Redis server:|Failed to connect to any host/i,
   ],
   [
     'timeout',
@@ -169,6 +173,27 @@ function addressIn(whole: string): string | undefined {
   return host && `${host}:${port}`;
 }
 
+const PHRASES: readonly RegExp[] = [
+  ...REPLIES.map(([pattern]) => pattern),
+  ...[...OWN_FORMS, ...GENERAL_FORMS].map(([, pattern]) => pattern),
+  LOOKUP_FRAME,
+  /\b(?:READONLY(?: You)?|OOM|NOREPLICAS|LOADING|DENIED|BUSY|MASTERDOWN|Authentication required)\b/,
+].map(({ source, flags }) => new RegExp(source, `${flags}g`));
+
+/** The recognised phrases of a line. The rest may hold the arguments of a command, and so a password. */
+function phrasesIn(text: string): string {
+  const matches = PHRASES.flatMap((pattern) => [...text.matchAll(pattern)]).sort((a, b) => a.index - b.index);
+  let quote = '';
+  let end = matches[0]!.index;
+  for (const { index, 0: phrase } of matches) {
+    const gap = text.slice(end, index);
+    quote += (/^\W{0,3}$/.test(gap) ? gap : ' … ') + phrase.slice(Math.max(0, end - index));
+    end = Math.max(end, index + phrase.length);
+  }
+  const closingQuote = /^['`]/.exec(text.slice(end))?.[0] ?? '';
+  return (quote + closingQuote).trim();
+}
+
 export class ClientErrorReader {
   readonly errors: ClientError[] = [];
   mode: LiveState['clientMode'];
@@ -206,7 +231,7 @@ export class ClientErrorReader {
 
   /** Whether the line is an error of a Redis client. Of errors that repeat, the first is kept. */
   read(whole: string, file: string, line: number): boolean {
-    const text = whole.slice(0, MAX_LINE_LENGTH).replaceAll("\\'", "'");
+    const text = withoutEchoedArguments(whole.slice(0, MAX_LINE_LENGTH)).replaceAll("\\'", "'");
     const { lastOfRedis } = this;
     const isCause =
       /^Caused by: /.test(text) && lastOfRedis?.file === file && line - lastOfRedis.line < TRACE_LINES;
@@ -253,12 +278,16 @@ export class ClientErrorReader {
       const key = `${file} ${each.kind} ${each.reply} ${address} ${each.name}`;
       if (this.seen.has(key) || this.errors.length === MAX_ERRORS) continue;
       this.seen.add(key);
+      rememberPasswordsIn(text);
       this.errors.push({
         ...each,
         address,
         isFromSentinel,
         ...(givenAt && { givenAt }),
-        text: maskPasswords(text),
+        text: maskKnownPasswords(phrasesIn(text)),
+        isCause: text.startsWith('Caused by'),
+        namesNetwork: /refused|time(?:d ?)?out|unreach|route|Error \d+ /i.test(text),
+        namesCertificate: /certificate|x509|PKIX/i.test(text),
         file,
         line,
       });

@@ -1,6 +1,6 @@
 /** Finds the errors of programs around Redis. */
 import type { Remark } from '../../domain/liveState/liveState.ts';
-import { maskPasswords } from '../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../util/text/knownPasswords.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** The more specific come first. */
@@ -46,7 +46,7 @@ export class RemarkReader {
     const isError = kind === 'unknown-error';
     if (this.found.filter((each) => each.kind === kind).length >= (isError ? MAX_UNKNOWN_ERRORS : 1)) return;
 
-    this.found.push({ kind, text: maskPasswords(start).replaceAll(/\s+/g, ' '), file, line });
+    this.found.push({ kind, text: maskLogLine(start).replaceAll(/\s+/g, ' '), file, line });
   }
 
   /** The more specific first. */

@@ -3,7 +3,7 @@
 import { type Fields, hasFlag, isMasked } from '../../domain/liveState/liveState.ts';
 import { ENTRY_FIELDS, entryValue, inRedisTerms, isInfoKey } from '../../domain/liveState/replyFields.ts';
 import { LIMITS } from '../../util/limits.ts';
-import { maskPasswords } from '../../util/text/knownPasswords.ts';
+import { maskLogLine } from '../../util/text/knownPasswords.ts';
 import { classifyPastedLine } from '../logs/pastedText.ts';
 import { type LogFile, rawLines } from '../logs/textLines.ts';
 import { EntryLogReader } from './entryLogs.ts';
@@ -146,7 +146,7 @@ class ReplyScanner {
     const listKind = LIST_COMMANDS[command];
     let body: ReplyBody;
     if (QUORUM_CHECK.test(text)) body = { kind: 'quorum', text };
-    else if (parseErrorReply(line) !== null) body = { kind: 'error', text: maskPasswords(text) };
+    else if (parseErrorReply(line) !== null) body = { kind: 'error', text: maskLogLine(text) };
     else if (listKind !== undefined && EMPTY_LIST.test(line))
       body = { kind: listKind, entries: [], isCutOff: false };
     else if (command === 'SENTINEL GET-MASTER-ADDR-BY-NAME' && line === '(nil)')

@@ -20,14 +20,14 @@ import type { ClientPlan, NetworkPlan, PerSentinel, Scenario } from '../../domai
 import { targetValue } from '../../domain/scenario/targets.ts';
 import { timelineValue } from '../../domain/scenario/timelineSyntax.ts';
 import { workloadEntries } from '../../domain/scenario/workloadSettings.ts';
-import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
+import { secretsOf, withoutSecrets, withSecretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { exampleNameOf } from '../../util/text/exampleNames.ts';
-import { maskKnownPasswords } from '../../util/text/knownPasswords.ts';
+import { maskKnownPasswords, rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
 import { withPasswordReferences } from './savedPasswords.ts';
 import { topologyValue, withoutUnusedAliases } from './writeTopology.ts';
 
@@ -273,16 +273,30 @@ function baseDocument(scenario: Scenario, origin: CounterexampleOrigin, folder: 
 
 /**
  * Formats the counterexample as a scenario file to be saved in `folder`.
- * It has no passwords, and runs as it did with them.
+ * It has no passwords.
  * @param original the scenario that violated the property.
  */
 export function counterexampleText(
   original: Scenario,
   source: CounterexampleOrigin,
   folder: string,
+  metadata: CounterexampleMetadata,
+  commentsOn: (stored: Scenario) => string[] = () => [],
+): string {
+  return withSecretsOf(original, () => {
+    if (source.kind === 'scenario') rememberPasswordsInYaml(source.source);
+    const [scenario, origin] = withoutPasswords(original, source);
+    const head = [...metadata.head, ...commentsOn(scenario)];
+    return fileText(scenario, origin, folder, { ...metadata, head });
+  });
+}
+
+function fileText(
+  scenario: Scenario,
+  origin: CounterexampleOrigin,
+  folder: string,
   { name, about, expect, head, seed, property, violatedAtMs }: CounterexampleMetadata,
 ): string {
-  const [scenario, origin] = withoutPasswords(original, source);
   const document = baseDocument(scenario, origin, folder);
   const { min, max } = scenario.settleUs;
   document.set('name', maskKnownPasswords(name));

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { InjectedEntry } from '../../domain/scenario/injectedEntry.ts';
-import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
+import { secretsOf, withoutSecrets, withSecretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { type OtherSeeds, otherSeedsText } from '../../experiment/shrinking/otherSeeds.ts';
 import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { EnvironmentError } from '../../util/environmentError.ts';
@@ -86,7 +86,7 @@ function save(result: TestResult, replay: Replay, folder: string): { file: strin
 export function counterexampleError({ run, error, replay }: FailedRun, search: Search): CounterexampleError {
   rememberPasswords(secretsOf(run.simulation.prepared));
   const result = testResultOf(run);
-  const saved = save(result, replay, search.folder);
+  const saved = withSecretsOf(run.simulation.prepared, () => save(result, replay, search.folder));
   const verdict =
     search.failedRun === 0
       ? [`The test fails without any fault (seed ${replay.seed}).`]

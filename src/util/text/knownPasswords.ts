@@ -11,6 +11,7 @@ import {
   looksRandom,
   maskKnownTokens,
   rememberTokensIn,
+  withoutKnownTokens,
   wordsOf,
 } from './randomTokens.ts';
 import { quoteRedisString } from './redisCliQuoting.ts';
@@ -19,8 +20,11 @@ import { quoteRedisString } from './redisCliQuoting.ts';
 export const MASK = '******';
 
 /** Maps each password to its spellings. */
-const passwords = new Map<string, readonly string[]>();
-const names = new Set<string>();
+let passwords = new Map<string, readonly string[]>();
+let names = new Set<string>();
+/** The passwords that are part of no name in their own input. The names of other input do not unmask them. */
+let distinctPasswords = new Set<string>();
+let isIsolated = false;
 
 /** A program that loads deployments for days keeps only the latest passwords and names. */
 const MAX_REMEMBERED = 5_000;
@@ -91,7 +95,37 @@ export function rememberNames(values: Iterable<string>): void {
 export function forgetPasswords(): void {
   passwords.clear();
   names.clear();
+  distinctPasswords.clear();
   forgetTokens();
+}
+
+/**
+ * Runs `work` as if the process had read nothing before. What it remembers is still masked in later output.
+ * A nested call is part of the outer one.
+ */
+export function withIsolatedSecrets<Result>(work: () => Result): Result {
+  if (isIsolated) return work();
+  const outer = { passwords, names, distinctPasswords };
+  [passwords, names, distinctPasswords, isIsolated] = [new Map(), new Set(), new Set(), true];
+  try {
+    return withoutKnownTokens(work);
+  } finally {
+    const added = { passwords: knownPasswords(), names };
+    const distinct = names.size === 0 ? [] : added.passwords.filter((each) => !isOrdinary(each));
+    ({ passwords, names, distinctPasswords } = outer);
+    isIsolated = false;
+    rememberPasswords(added.passwords);
+    rememberNames(added.names);
+    for (const each of distinct) dropOldest(distinctPasswords.add(each));
+  }
+}
+
+/** The known passwords that a text may hold, however it quotes or encodes them. */
+export function knownPasswordsIn(text: string): string[] {
+  const spelled = new Set(spellingsIn(text).values());
+  return knownPasswords()
+    .filter((each) => spelled.has(each) || wordsOf(each).every((word) => text.includes(word)))
+    .sort();
 }
 
 /** For passing them from a worker thread to the thread that prints. */
@@ -105,7 +139,8 @@ const NUMBER_OR_WORD = /^(?:[\d.]{1,9}|[A-Za-z][a-z]{0,12}|[A-Z]{1,13})$/;
 const FEW_WORDS = /^(?=.{0,17}$)(?:[a-z]+(?:[-_ ][a-z]+)+|[A-Z]+(?:_[A-Z]+)+)$/;
 const MIN_DISTINCT_LENGTH = 6;
 
-export const isName = (text: string) => [...names].some((name) => name.includes(text));
+export const isName = (text: string): boolean =>
+  !distinctPasswords.has(text) && [...names].some((name) => name.includes(text));
 const isShortOrName = (password: string) => password.length < MIN_DISTINCT_LENGTH || isName(password);
 
 /** Whether a text could also be an ordinary word, number or name. */
@@ -204,6 +239,13 @@ export function maskPasswords(text: string): string {
   rememberPasswordsIn(text);
   return maskKnownPasswords(text);
 }
+
+/** Redis repeats the arguments of a command that it does not know, and so those of a disabled `AUTH`. */
+export const withoutEchoedArguments = (text: string): string =>
+  text.replace(/(?<=with args beginning with: )\S.*/s, '...');
+
+/** Masks a line of a real log or reply. */
+export const maskLogLine = (text: string): string => maskPasswords(withoutEchoedArguments(text));
 
 const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?/g;
 

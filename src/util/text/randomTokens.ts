@@ -29,7 +29,7 @@ export const randomWordsIn = (text: string): string[] =>
 export const PUBLIC_ID = /(?:myid|known-sentinel|evalsha)\b.{1,300}?\b[\da-f]{40}\b/gi;
 
 /** Only the start of a word is kept, so that it is also found when shortened or joined to other text. */
-const prefixes = new Set<string>();
+let prefixes = new Set<string>();
 const MAX_REMEMBERED = 100_000;
 
 export function rememberTokenPrefixes(values: Iterable<string>): void {
@@ -50,10 +50,30 @@ export const hasKnownTokens = (): boolean => prefixes.size > 0;
 
 export const forgetTokens = (): void => prefixes.clear();
 
-function isKnown(word: string): boolean {
-  for (let at = 0; at + MIN_LENGTH <= word.length; at++)
-    if (prefixes.has(word.slice(at, at + MIN_LENGTH))) return true;
-  return false;
+/** Runs `work` without the tokens known so far. */
+export function withoutKnownTokens<Result>(work: () => Result): Result {
+  const outer = prefixes;
+  prefixes = new Set();
+  try {
+    return work();
+  } finally {
+    const added = prefixes;
+    prefixes = outer;
+    rememberTokenPrefixes(added);
+  }
+}
+
+/** The known prefixes that occur in a text. */
+export function knownTokenPrefixesIn(text: string): string[] {
+  if (prefixes.size === 0) return [];
+  return [...new Set([...new Set(randomWordsIn(text))].flatMap(knownPrefixesOf))].sort();
+}
+
+function knownPrefixesOf(word: string): string[] {
+  const parts = Array.from({ length: word.length - MIN_LENGTH + 1 }, (_, at) =>
+    word.slice(at, at + MIN_LENGTH),
+  );
+  return parts.filter((part) => prefixes.has(part));
 }
 
 export function maskKnownTokens(
@@ -63,6 +83,8 @@ export function maskKnownTokens(
 ): string {
   if (prefixes.size === 0) return text;
   return text.replace(TOKEN, (token) =>
-    randomWordsIn(token).some((word) => isKnown(word) && !isName(word)) ? maskOf(token) : token,
+    randomWordsIn(token).some((word) => knownPrefixesOf(word).length > 0 && !isName(word))
+      ? maskOf(token)
+      : token,
   );
 }

@@ -24,9 +24,8 @@ const isLookupFailure = ({ kind }: ClientError) =>
   /^(?:no-sentinel|no-master|no-replica|unknown-name)$/.test(kind);
 
 /** Lettuce and Redisson are also "unable to connect" if a login fails. */
-const isNetworkFailure = ({ kind, text }: ClientError) =>
-  kind === 'unresolved' ||
-  (kind === 'no-connection' && /refused|time(?:d ?)?out|unreach|route|Error \d+ /i.test(text));
+const isNetworkFailure = ({ kind, namesNetwork = false }: ClientError) =>
+  kind === 'unresolved' || (kind === 'no-connection' && namesNetwork);
 
 /** How much an error says about its reason. */
 function detailOf(error: ClientError): number {
@@ -95,8 +94,7 @@ function meaningOf(
       ...symptom('client-disconnected'),
     };
   const host = parseEndpoint(address ?? '')?.host ?? '';
-  if (kind === 'tls')
-    return certain(/certificate|x509|PKIX/i.test(error.text) ? tlsCertificate : tlsMismatch);
+  if (kind === 'tls') return certain(error.namesCertificate ? tlsCertificate : tlsMismatch);
   if (isFromSentinel) {
     const isUnreachable = isNetworkFailure(error);
     const facts: FactKind[] = isUnreachable
@@ -145,10 +143,7 @@ export function clientFindings({ clientErrors: errors = [], clientMode }: LiveSt
   const mode = errors.some(({ isFromSentinel }) => isFromSentinel) ? 'sentinel' : clientMode;
   // An error with an address of its own is part of another only as its stated cause.
   const standsAlone = (each: ClientError) =>
-    each.address !== undefined &&
-    !each.isFromSentinel &&
-    !each.address.endsWith(':26379') &&
-    !each.text.startsWith('Caused by');
+    each.address !== undefined && !each.isFromSentinel && !each.address.endsWith(':26379') && !each.isCause;
   const isNear = (a: ClientError, b: ClientError) =>
     a.file === b.file &&
     Math.abs(a.line - b.line) < ([a, b].some(isLookupFailure) && [a, b].some(standsAlone) ? 1 : TRACE_LINES);

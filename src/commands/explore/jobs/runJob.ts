@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { bitsOf } from '../../../../models/random.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
+import { reportChangedRun } from '../../../domain/secrets/scriptNotice.ts';
 import { withoutSecrets } from '../../../domain/secrets/withoutSecrets.ts';
 import { sampleDurationMs } from '../../../experiment/faults/durationDistributions.ts';
 import {
@@ -45,8 +46,18 @@ export function createJob(fields: Omit<Job, 'key'>, build: string): Job {
   return { key: hash.digest('hex').slice(0, 32), ...fields };
 }
 
+function firstOutcomeOf(scenario: Scenario, faultCase: FaultCase): string {
+  const { injections, seed } = sampleRun(scenario, faultCase, 1, 0);
+  return JSON.stringify(measureFault(scenario, injections, seed));
+}
+
 const storedTextsOf = memoize((scenario: Scenario) =>
-  memoize((faultCase: FaultCase) => withoutSecrets([scenario, faultCase]).map(stringifyWithMaps)),
+  memoize((faultCase: FaultCase) => {
+    const stored = withoutSecrets([scenario, faultCase] as const);
+    const hasScripts = scenario.deployment.containerSetup !== undefined;
+    if (hasScripts && firstOutcomeOf(scenario, faultCase) !== firstOutcomeOf(...stored)) reportChangedRun();
+    return stored.map(stringifyWithMaps);
+  }),
 );
 
 /** The job for other machines, with stand-ins for its secrets. Its key and its result stay the same. */

@@ -14,6 +14,7 @@ import { writeReportPage } from '../../../cli/writeReportPage.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { scenarioNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
+import { ensureLabIsBuilt } from '../../lab/report/labFiles.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import { type FaultStudyResult, reportFaultStudy } from '../faults/command.ts';
 import { faultStudyMarkdown, faultStudyText } from '../faults/report/text.ts';
@@ -62,12 +63,14 @@ async function writeHtmlReport(
   file: string,
   answer: Answer,
   request: ExploreRequest,
-  labFolder: URL,
+  { labFolder, output }: Pick<CommandHost, 'labFolder' | 'output'>,
 ): Promise<void> {
   const labUrl = request.labSite;
   const { studyPage } = await import('../yearly/report/studyPage.ts');
   const { hostedLabLinks, embeddedLabLinks } = await import('../../lab/report/labLinks.ts');
   const inputs = (await import('../yearly/labInputs.ts')).worstRunInputs(answer);
+  // An interrupted study still gets its page.
+  if (labUrl === undefined && inputs.size > 0) await ensureLabIsBuilt(labFolder, output);
   const { links, lab } =
     labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
   writeReportPage(file, studyPage(answer, links, lab), request);
@@ -96,7 +99,7 @@ async function reportAnswer(
   request: ExploreRequest,
   { labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
-  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, labFolder);
+  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, { labFolder, output });
   const print = request.csv && !request.json ? printCsv : printText;
   print(
     output,

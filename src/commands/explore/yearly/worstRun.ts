@@ -3,7 +3,8 @@
 import { describeInjection } from '../../../experiment/faults/studyInjections.ts';
 import { replayTimelineOf } from '../../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../../experiment/runner/outcome.ts';
-import { counterexampleText, slug } from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { savedRunText } from '../../../input/scenarioWriter/checkMasking.ts';
+import { slug } from '../../../input/scenarioWriter/counterexampleFile.ts';
 import { makeRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../../input/scenarioWriter/savedRunFiles.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
@@ -82,7 +83,7 @@ export function saveWorstRun(
     ...variant.scenario,
     ...replayTimelineOf(variant.scenario, sampled.injections, sampled.seed),
   };
-  const text = counterexampleText(
+  const text = savedRunText(
     scenario,
     variant.isFromScenario
       ? { kind: 'arbitrary' }

@@ -4,10 +4,9 @@ import { readdirSync } from 'node:fs';
 import { writeFile } from '../../../util/files/writeFiles.ts';
 import { CONTAINER_SCRIPTS, EDITOR_SCRIPTS, inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
 import type { PageInput } from '../labInput.ts';
-import { ensureLabIsBuilt, readLabFile } from './labFiles.ts';
+import { readLabFile } from './labFiles.ts';
 
 function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLessons: boolean): string {
-  ensureLabIsBuilt(labFolder);
   const read = (name: string) => readLabFile(labFolder, name);
   const lessons = () => readdirSync(new URL('lessons', labFolder)).map((name) => `lessons/${name}`);
   const builtIn = withLessons

@@ -26,7 +26,7 @@ export async function serveLab(
   interrupted: AbortSignal,
 ): Promise<void> {
   if (interrupted.aborted) return;
-  ensureLabIsBuilt(labFolder);
+  await ensureLabIsBuilt(labFolder, output, interrupted);
   const scripts = inputScriptsOf(inputs);
   const server = createServer((request, response) => respond(request, response, labFolder, scripts));
   const boundPort = await (port === undefined

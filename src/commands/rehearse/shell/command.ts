@@ -14,7 +14,8 @@ import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { counterexampleText, originOfRun } from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { savedRunText } from '../../../input/scenarioWriter/checkMasking.ts';
+import { originOfRun } from '../../../input/scenarioWriter/counterexampleFile.ts';
 import { EnvironmentError } from '../../../util/environmentError.ts';
 import { writeFile } from '../../../util/files/writeFiles.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
@@ -154,7 +155,7 @@ function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: strin
   const reproduceCommand = sentinelsimCommand('run', [file, '--seed', `${seed}`]);
   const scenario = { ...simulation.prepared.scenario, durationUs: Math.ceil(simulation.nowUs) };
   const about = 'saved from a sentinelsim shell session';
-  const text = counterexampleText(scenario, origin, dirname(resolve(file)), {
+  const text = savedRunText(scenario, origin, dirname(resolve(file)), {
     name: prepared.scenario.name,
     about,
     expect: [],

@@ -1,12 +1,12 @@
 /** The worker thread that runs container start scripts while the main thread blocks. */
 import { setImmediate } from 'node:timers/promises';
 import { type MessagePort, parentPort } from 'node:worker_threads';
-import { rememberScript } from '../../../domain/secrets/scriptPasswords.ts';
+import { ShellPasswords } from '../../../domain/secrets/shellPasswords.ts';
 import { setFileOverrides } from '../../../util/parsing/readFiles.ts';
 import { forgetPasswords, knownPasswords } from '../../../util/text/knownPasswords.ts';
 import { knownTokenPrefixes } from '../../../util/text/randomTokens.ts';
 import type { Container, StartResult } from '../container.ts';
-import { observeScripts } from '../shell/interpreter/parser.ts';
+import { observeShell } from '../shell/interpreter/shellObserver.ts';
 import { startScripts } from './startScripts.ts';
 import { StartupWorld } from './startupWorld.ts';
 
@@ -39,11 +39,11 @@ export type ScriptWorkerMessage = {
 // Keep runs deterministic: they must depend only on the files.
 Math.random = () => 0.5;
 
-observeScripts(rememberScript);
-
 parentPort!.on('message', async ({ containers, starts, port, counters, texts }: ScriptWorkerInput) => {
   setFileOverrides(texts);
   forgetPasswords();
+  const found = new ShellPasswords();
+  observeShell(found);
   port.on('message', () => Atomics.add(counters, 1, 1));
   const post = (message: ScriptWorkerMessage) => {
     port.postMessage(message);
@@ -53,8 +53,10 @@ parentPort!.on('message', async ({ containers, starts, port, counters, texts }: 
   await startScripts(
     containers,
     starts,
-    (index, start) =>
-      post({ index, start, passwords: knownPasswords(), tokenPrefixes: knownTokenPrefixes() }),
+    (index, start) => {
+      found.remember();
+      post({ index, start, passwords: knownPasswords(), tokenPrefixes: knownTokenPrefixes() });
+    },
     (network) => new StartupWorld(network),
   );
   post(null);

@@ -4,6 +4,7 @@ import { refuse } from '../common/shellErrors.ts';
 import { expandBraces } from './braces.ts';
 import { noteUses } from './commandUse.ts';
 import type { Dialect } from './dialects.ts';
+import { shellObserver } from './shellObserver.ts';
 import {
   type Assignment,
   type Block,
@@ -347,16 +348,9 @@ const MAX_PARSED_LENGTH = 500_000;
 const syntaxTrees = new Map<string, Partial<Record<Dialect, Script>>>();
 let parsedLength = 0;
 
-let scriptObserver: ((text: string) => void) | undefined;
-
-/** The observer gets each text before it runs: a command, a script, a sourced file or the argument of `eval`. */
-export function observeScripts(observer: (text: string) => void): void {
-  scriptObserver = observer;
-}
-
 /** All processes that run the same text share its syntax tree. */
 export function parseScript(text: string, dialect: Dialect): Script {
-  scriptObserver?.(text);
+  shellObserver?.runs(text);
   const known = syntaxTrees.get(text);
   if (known?.[dialect] !== undefined) return known[dialect];
   const script = new Parser(text, dialect).script();

@@ -1,0 +1,103 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are shell scripts
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { embeddedScenarioJson } from '../../../src/commands/lab/embeddedScenario.ts';
+import { CHANGED_RUN } from '../../../src/domain/secrets/scriptNotice.ts';
+import { defineCluster } from '../../../src/index.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { savedRunText } from '../../../src/input/scenarioWriter/checkMasking.ts';
+import { forgetPasswords, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
+import { composeProject } from '../../platforms/runtime/clusters.ts';
+import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+
+const START = 'exec redis-server --replicaof r1 6379';
+const RESTART = {
+  's.yaml': 'deployment: .\nduration: 10s\ntimeline: [{ at: 1s, kill: r3 }, { at: 2s, start: r3 }]\n',
+};
+const withScript = (script) =>
+  join(
+    composeProject(
+      { r3: { image: 'redis:7.0', command: 'bash /in/start.sh' } },
+      { ...RESTART, 'in/start.sh': `#!/bin/bash\nset -e\n${script}\n${START}\n` },
+    ),
+    's.yaml',
+  );
+const savedFiles = (prepared) =>
+  [
+    savedRunText(prepared.scenario, { kind: 'arbitrary' }, '.', {
+      name: 'a',
+      about: '',
+      expect: [],
+      head: [],
+    }),
+    embeddedScenarioJson(prepared),
+  ].join('\n');
+
+test.each([
+  'declare -A PASSWORDS; PASSWORDS[ops]=§; [ -n "${PASSWORDS[ops]}" ]',
+  'declare -A PASSWORDS=([app]=§ [ops]=§x); [ -n "${PASSWORDS[ops]}" ]',
+  'declare -A DB=([user]=app [password]=§); [ -n "${DB[password]}" ]',
+  'printf -v DB_PASSWORD %s §',
+  'read -r NAME DB_PASSWORD <<< "app §"',
+  'mapfile -t PASSWORDS <<< §',
+  'for DB_PASSWORD in § §x; do :; done',
+  'set -- §; DB_PASSWORD=$1',
+  'login() { local password=$2; echo "$1 $password" > f; }; login app §',
+  'declare -n REF=DB_PASSWORD; REF=§',
+  'NAME=DB_PASSWORD; export "$NAME=§"',
+  'PAIR=app:§; DB_PASSWORD=${PAIR#*:}',
+  'pick() { echo §; }; DB_PASSWORD=$(pick)',
+  'put() { echo "$1=$2" >> f; }; put password §',
+  'put() { echo "$1 $2" >> f; }; put masterauth §',
+  'for each in §; do echo "user ops on >$each +@all"; done > f',
+  '{ echo §; } > password.txt',
+])('the password of `%s` is not saved, and the saved run is the same', (line) => {
+  for (const password of ['Tulip1971', 'tulipfield']) {
+    const prepared = prepare(withScript(line.replaceAll('§', password)));
+    forgetPasswords();
+    const saved = savedFiles(prepared);
+    expect(saved).toContain(START);
+    expect(saved.match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
+    expect(saved).not.toContain(CHANGED_RUN);
+  }
+});
+
+test('a saved run that masking has changed says so', async () => {
+  const file = withScript('DB_PASSWORD=Tulip1971; [ "${DB_PASSWORD:0:1}" = T ]');
+  expect(savedFiles(prepare(file))).toContain(`# ${CHANGED_RUN}`);
+  expect((await runCli(['run', file, '--json'])).err).toContain(CHANGED_RUN);
+});
+
+test('two deployments give the same saved files alone and in both orders', () => {
+  const project = (name, password, word) => {
+    const command = ['sh', '-c', `echo "app \${DB_PASSWORD}" > f; echo "cache ${word}" > g; ${START}`];
+    const folder = join(writeFiles({}), name);
+    cpSync(
+      composeProject({ r3: { image: 'redis:7.0', command } }, { '.env': `DB_PASSWORD=${password}\n` }),
+      folder,
+      { recursive: true },
+    );
+    return folder;
+  };
+  // The second has the first one's password in its name, and a word of the first as its password.
+  const folders = [
+    project('shop', 'tulip1971', 'orders2024'),
+    project('tulip1971-old', 'orders2024', 'carts'),
+  ];
+  const savedAfterLoading = (order) => {
+    forgetPasswords();
+    const loaded = order.map((folder) => [
+      prepare(folder),
+      defineCluster({ from: folder }).start({ seed: 1 }),
+    ]);
+    return loaded.map(([prepared, run]) => savedFiles(prepared) + run.toScenario());
+  };
+  const alone = folders.flatMap((folder) => savedAfterLoading([folder]));
+  expect(alone[0]).toContain('cache orders2024');
+  expect(alone[0]).not.toContain('tulip1971');
+  expect(savedAfterLoading(folders)).toEqual(alone);
+  expect(savedAfterLoading(folders.toReversed()).toReversed()).toEqual(alone);
+  expect(maskKnownPasswords('app tulip1971')).toBe('app ******');
+});
