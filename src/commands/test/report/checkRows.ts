@@ -6,7 +6,7 @@ import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
-import { whoseLossText } from '../../../domain/metrics/countedLoss.ts';
+import { clientsWithCountedLoss, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
@@ -74,8 +74,14 @@ function downtimeDetails({ counterexample }: SearchFinding, hasLimit: boolean): 
 /** Names the clients that lost the writes of the worst run. Empty for another figure. */
 function losingClientsText({ check, counterexample }: SearchFinding): string {
   if (check.name !== 'lost-writes' || counterexample === null) return '';
-  const whose = whoseLossText(simulate(counterexample.prepared, counterexample.seed).document.clients);
-  return whose === '' ? '' : `; writes${whose}`;
+  const { prepared, seed } = counterexample;
+  const { clients } = simulate(prepared, seed).document;
+  const whose = whoseLossText(clients);
+  if (whose === '') return '';
+  const isBesideMaster = clientsWithCountedLoss(clients)
+    .filter(({ lost }) => lost?.count)
+    .every(({ name }) => prepared.scenario.clients.find((plan) => plan.name === name)?.followsMaster);
+  return `; writes${whose}${isBesideMaster ? ', a client beside the master' : ''}`;
 }
 
 function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
