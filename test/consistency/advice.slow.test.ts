@@ -61,7 +61,7 @@ function studyPushes({ advice, variants }) {
 async function pushesOf(target: string) {
   const out = ['--out', temporaryFolder()];
   const textOf = async (command: string, ...flags: string[]) => {
-    const isSaved = target === 'examples/redis-ha' && command in SAVED;
+    const isSaved = target === 'examples/redis-ha' && command in SAVED && !flags.includes('--fault');
     const result = isSaved ? savedOutput(SAVED[command]) : await runCli([command, target, ...flags]);
     expect(result.status, result.err).toBeLessThanOrEqual(2);
     if (!flags.includes('--json'))
@@ -77,6 +77,8 @@ async function pushesOf(target: string) {
   const study = await jsonOf('explore', '--runs', '1', ...faults, ...out);
   return [
     ...pushesInText('run', await textOf('run')),
+    // The failover test alone needs no fix.
+    ...pushesInText('run', await textOf('run', '--fault', 'crash @replicas for 30s')),
     ...pushesInText('explain', await textOf('explain')),
     ...pushesInText('test', await textOf('test', '--runs', '25', ...out)),
     ...pushesInJson('check', (await jsonOf('check')).findings),
@@ -89,11 +91,9 @@ test.each(TARGETS)('no two commands contradict each other on %s', async (target)
   const pushes = await pushesOf(target);
   expect(contradictionsOf(pushes)).toEqual([]);
   if (target !== 'examples/redis-ha') return;
-  // The example has opposite advice on down-after-milliseconds, so the comparison is exercised.
-  const commandsFor = (direction: string) =>
-    pushes.filter((push) => push.direction === direction).map(({ command }) => command);
-  expect(commandsFor('lower')).toContain('check');
-  expect(commandsFor('raise')).toContain('check');
+  // Without their trade-offs, two commands would contradict each other, so the comparison is exercised.
+  const bare = pushes.map((push) => ({ ...push, namesTradeOff: false }));
+  expect(contradictionsOf(bare)).toContain('run: lower min-replicas-to-write; check: raise it');
   // `test` fails the example with any down-after-milliseconds.
   expect(pushes.map(({ command }) => command)).not.toContain('explore');
 });

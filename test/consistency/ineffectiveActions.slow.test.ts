@@ -18,7 +18,8 @@ function write(text) {
 }
 
 const blocked = () => write(MANIFEST.replace('maxUnavailable: 1', 'maxUnavailable: 0'));
-const reasonsOf = ({ knownFailures }) => knownFailures.flatMap((each) => each.ineffectiveAction?.reason ?? []);
+const reasonsOf = ({ knownFailures }) =>
+  knownFailures.flatMap((each) => each.ineffectiveAction?.reason ?? []);
 
 test.each([
   ['', 'run', '--fault', DRAIN],

@@ -18,7 +18,7 @@ function writeRunFile(text: string): string {
 test('a run result embeds its scenario without passwords, and reruns to identical bytes', () => {
   const prepared = prepare('examples/redis-ha');
   const text = runResultJson(simulate(prepared, 3).document, embeddedScenarioJson(prepared));
-  expect(text).not.toContain('redis_ha_pass');
+  expect(text).not.toContain(prepared.scenario.deployment.redis[0].config.requirepass);
   const input = loadDocumentInput(writeRunFile(text), null);
   expect(input.seed).toBe(3);
   const embedded = input.prepared!;

@@ -2,10 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const cli = (...args: string[]) =>
   spawnSync(process.execPath, ['dist/cli.js', ...args], { encoding: 'utf8' });
+
+const PASSWORD = prepare('examples/redis-ha').scenario.deployment.redis[0].config.requirepass;
 
 function exportedPage(...args: string[]): string {
   const folder = temporaryFolder();
@@ -20,7 +23,7 @@ test('without a target, the page holds every lesson and no password', () => {
   const page = exportedPage();
   const lessons = readdirSync('examples/lessons').filter((each) => each.endsWith('.md'));
   for (const index of lessons.keys()) expect(page).toContain(`"lessons/${index + 1}.js":`);
-  expect(page).not.toContain('redis_ha_pass');
+  expect(page).not.toContain(PASSWORD);
 });
 
 test('with a deployment or its run result, the page holds that run, but no lesson and no password', () => {
@@ -29,7 +32,8 @@ test('with a deployment or its run result, the page holds that run, but no lesso
   for (const target of ['examples/redis-ha', result]) {
     const page = exportedPage(target);
     expect(page).toContain('redis-replica-1');
-    expect(page).not.toMatch(/redis_ha_pass|"lessons\/\d/);
+    expect(page).not.toContain(PASSWORD);
+    expect(page).not.toMatch(/"lessons\/\d/);
   }
 });
 

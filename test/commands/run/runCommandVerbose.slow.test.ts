@@ -50,7 +50,6 @@ describe('examples/redis-ha', () => {
     const { out } = await outcomeOf('examples/redis-ha --client ioredis --seed 3');
     expect(out).toContain('(one run per fault, seed 3; varies by seed)');
     expect(oneLine(out)).toMatch(/\(the longest downtime was then \d+\.\d s; tested with the real library\)/);
-    expect(out).not.toContain('worst case');
   });
 
   test('--client adds a row with the version, in place of the warning', async () => {

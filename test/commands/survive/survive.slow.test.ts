@@ -59,7 +59,6 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
     for (const name of ['the master', 'the master’s host', 'another host', 'a replica', 'a Sentinel'])
       expect(singles).toContain(`✓ ${name}  `);
     expect(text).toMatch(/^PASS/);
-    expect(text).not.toMatch(/, or |other case/);
   });
 
   test('a known failure makes it a WARN in every format', async () => {

@@ -60,7 +60,8 @@ describe('with Compose', () => {
     const replayed = await runCli(['run', file]);
     expect(replayed.status).toBe(1);
     expect(replayed.out).toMatch(/data set is lost/);
-    expect(replayed.out).not.toMatch(/Fix:/);
+    // A setting would change the old version, and so undo the rollout.
+    expect(replayed.out).not.toMatch(/--change|→/);
     expect((await runCli(['explain', file])).out).toMatch(/lost/);
   });
 

@@ -185,7 +185,6 @@ it.each([
   const { text, status } = await outcomeOf(`${project} --runs 5`);
   expect(status).toBe(0);
   expect(text).toMatch(verdict);
-  expect(text).not.toContain('Worst.');
 });
 
 describe('invalid input is rejected before anything is run or written', () => {

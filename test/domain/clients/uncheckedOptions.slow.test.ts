@@ -20,12 +20,20 @@ const nested = (path) => path.reduceRight((value, name) => ({ [name]: value }), 
 
 const WAYS = {
   '--client': (like, path) =>
-    withClientLibraries(defineCluster().prepared, [parseApplication(`${like} ${JSON.stringify(nested(path))}`, 'file')]),
+    withClientLibraries(defineCluster().prepared, [
+      parseApplication(`${like} ${JSON.stringify(nested(path))}`, 'file'),
+    ]),
   settings: (like, path) => defineCluster({ settings: { client: like, [path.join('.')]: VALUE } }).prepared,
   scenario(like, path) {
     const file = join(temporaryFolder(), 'scenario.yaml');
-    const topology = { redis: { db: [] }, sentinels: { watcher: ['sentinel resolve-hostnames yes', 'sentinel monitor main db 6379 1'] } };
-    writeFileSync(file, JSON.stringify({ topology, clients: [{ name: 'shop', write: '1s', like, options: nested(path) }] }));
+    const topology = {
+      redis: { db: [] },
+      sentinels: { watcher: ['sentinel resolve-hostnames yes', 'sentinel monitor main db 6379 1'] },
+    };
+    writeFileSync(
+      file,
+      JSON.stringify({ topology, clients: [{ name: 'shop', write: '1s', like, options: nested(path) }] }),
+    );
     return prepare(file);
   },
 };
@@ -53,7 +61,10 @@ describe.each(Object.keys(LIBRARIES))('%s', (library) => {
     for (const { name, path, option } of leavesOf(findLibrary(like).options)) {
       if (!option.irrelevance && !option.riskOf) continue;
       const failures = gatherEvidence('run', { prepared: WAYS[way](like, path) }, [EVIDENCE.uncheckedInput]);
-      expect(failures.map(({ code }) => code), name).toEqual(option.riskOf ? [`not-checked/${name}`] : []);
+      expect(
+        failures.map(({ code }) => code),
+        name,
+      ).toEqual(option.riskOf ? [`not-checked/${name}`] : []);
     }
   });
 });

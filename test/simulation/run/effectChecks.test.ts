@@ -5,7 +5,10 @@ import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 function simulationOf(faults, settings = {}) {
   const { prepared } = defineCluster({ settings: { data: '1mb', ...settings } });
-  return new Simulation({ ...prepared, isDeployment: false, scenario: withOnlyFaults(prepared.scenario, faults) }, 1);
+  return new Simulation(
+    { ...prepared, isDeployment: false, scenario: withOnlyFaults(prepared.scenario, faults) },
+    1,
+  );
 }
 
 function reasonsIn(simulation) {
@@ -49,7 +52,10 @@ describe('a restore', () => {
 });
 
 describe('a planned failover', () => {
-  const UNWANTED = ['at: 0s, command: [redis-2, CONFIG, SET, replica-priority, 0]', 'at: 15s, command: [redis-1, FAILOVER, TO, redis-2, 6379]'];
+  const UNWANTED = [
+    'at: 0s, command: [redis-2, CONFIG, SET, replica-priority, 0]',
+    'at: 15s, command: [redis-1, FAILOVER, TO, redis-2, 6379]',
+  ];
 
   test.each([
     [['failover'], []],
