@@ -11,20 +11,23 @@ const HEADINGS = {
   serving: 'While the master serves',
 };
 
-function rowOf({ name, text, settings = [], remedy = '' }) {
-  return `| \`${name}\` | ${text} | ${settings.map((each) => `\`${each}\``).join(', ')} | ${remedy.replace(/__\S+/, '`$&`')} |`;
+/** The last column is written by hand. */
+function rowOf({ name, text, settings = [], timers = [] }, page) {
+  const names = [...timers.map((each) => each.name), ...settings].map((each) => `\`${each}\``);
+  const row = page.split('\n').find((line) => line.startsWith(`| \`${name}\` |`));
+  return `| \`${name}\` | ${text} | ${names.join(', ')} |${row?.split('|').at(-2) ?? '  '}|`;
 }
 
 test('the manual lists the conditions for a write', () => {
+  const page = readFileSync(PAGE, 'utf8');
   const lines = Object.entries(WRITE_CONDITIONS).flatMap(([group, rows]) => [
     `### ${HEADINGS[group]}`,
     '',
-    '| name | a write waits because | settings | what else helps |',
+    '| name | a write waits because | settings | what else may help |',
     '|---|---|---|---|',
-    ...rows.map(rowOf),
+    ...rows.map((row) => rowOf(row, page)),
     '',
   ]);
-  const page = readFileSync(PAGE, 'utf8');
   expectGoldenFile(PAGE, page.replace(/(?<=## The conditions\n\n).*?(?=## JSON)/s, `${lines.join('\n')}\n`));
 });
 

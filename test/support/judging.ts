@@ -15,7 +15,7 @@ import { NO_WORKER } from './commandHost.ts';
 /** What stands against a PASS in the files alone. */
 export const knownFailuresOf = (prepared) => gatherEvidence('alerts', { prepared });
 
-const setupOf = (settings = {}) =>
+export const setupOf = (settings = {}) =>
   testSetupOf(
     { ...DEFAULT_TEST, workers: 1, ...settings },
     NO_WORKER,
