@@ -214,15 +214,17 @@ function assertOnOwnRuns(property: fc.IProperty<unknown>, options: AssertOptions
   if (details.failed) {
     const about = `fails for ${fc.stringify(details.counterexample)}`;
     // Such a property has no name, and the tests of a suite must not overwrite each other's files.
-    const saved = failedRuns.flatMap(({ run, replay, setUp }) => [
-      ...failedRunLines(replay(), String(details.errorInstance), setUp()),
+    const causes = failedRuns.flatMap(({ replay, setUp }) =>
+      failedRunLines(replay(), String(details.errorInstance), setUp()),
+    );
+    const saved = failedRuns.map(({ run, replay }) =>
       saveCounterexample(replay(), sha256(run.toScenario()).slice(0, 8), { about }, options.out),
-    ]);
+    );
     const shrinkingReport = (): string[] =>
       saved.length > 0 ? [NOT_REPEATED] : reportOnDrawnValue(property, details, options.out);
     const reports = [...(options.endOnFailure ? [] : shrinkingReport()), ...saved];
     throw new Error(
-      [details.errorInstance ?? [], fc.defaultReportMessage(details), reports].flat().join('\n'),
+      [details.errorInstance ?? [], causes, fc.defaultReportMessage(details), reports].flat().join('\n'),
       { cause: details.errorInstance },
     );
   }

@@ -1,6 +1,5 @@
 /** Gives the known failures of `test` and `survive` their cause, fix and replay. */
 
-import type { FigureName } from '../analysis/explain/figures.ts';
 import type { OperationAdvice } from '../analysis/repair/adviseOnOperations.ts';
 import type { BadEnd } from '../analysis/search/badEnds.ts';
 import { generateRun } from '../analysis/search/generateRuns.ts';
@@ -9,8 +8,9 @@ import { isResultBehind } from '../analysis/verdict/clientFailures.ts';
 import { isOperationFailure } from '../analysis/verdict/operationFailures.ts';
 import { type JudgedTest, type TestSetup, testDeployment } from '../analysis/verdict/testDeployment.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
-import type { BadOutcome } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import type { OperationResult } from '../experiment/runner/operationRuns.ts';
+import { joinSentences } from '../util/text/format.ts';
 import { asSentence } from './causeAndFix.ts';
 import { operationAdviceTexts } from './operationText.ts';
 import { diagnosisTexts } from './testAdvice.ts';
@@ -19,6 +19,8 @@ interface FailureSources {
   readonly operation?:
     | (OperationAdvice & { readonly state: string; readonly replay: string | null })
     | undefined;
+  /** The run of that operation. */
+  readonly operationRun?: OperationResult['failure'] | undefined;
   readonly libraries?: { readonly tests: JudgedTest['ownLibraries']; readonly setup: TestSetup };
   /** The test that another command has seen fail. */
   readonly test?: { readonly base: PreparedRun; readonly setup: TestSetup };
@@ -26,27 +28,31 @@ interface FailureSources {
   readonly search?: Pick<JudgedTest, 'plan' | 'summary'>;
 }
 
-const FIGURE_BY_OUTCOME: Partial<Record<BadOutcome, FigureName>> = {
-  'data-lost': 'lostWrites',
-  'writes-stop': 'downtimeMs',
-};
-
 /** The advice of `run` on the seed that ends badly, without its search for fixes. */
 async function adviceOnBadEnd({ seed, outcome }: BadEnd, plan: SearchPlan): Promise<Partial<KnownFailure>> {
   const { replay } = await import('../analysis/diagnosis/replay.ts');
-  const { harmReasonOf, harmRemedyOf } = await import('../analysis/diagnosis/harmReasons.ts');
-  const run = replay(generateRun(plan, seed - plan.seed).prepared, seed);
-  const figure = FIGURE_BY_OUTCOME[outcome] ?? 'unsyncedReplicas';
-  const [cause, remedy] = [harmReasonOf(figure, run), harmRemedyOf(figure, run)];
-  return {
-    ...(cause && { cause: asSentence(cause) }),
-    ...(remedy && { fix: `${asSentence(remedy)} (Not tried.)` }),
-  };
+  const { causeOf, causeText, figureOfOutcome } = await import('../analysis/diagnosis/cause.ts');
+  const { defectFixesOf } = await import('../analysis/diagnosis/adviseOnRun.ts');
+  const cause = causeOf(replay(generateRun(plan, seed - plan.seed).prepared, seed), {
+    missed: [figureOfOutcome(outcome)],
+  });
+  const [text, fix] = [causeText(cause), defectFixesOf(cause)[0]];
+  return { ...(text && { cause: asSentence(text) }), ...(fix && { fix: asSentence(fix) }) };
+}
+
+async function causeOfOperation({
+  run,
+  outcome,
+}: NonNullable<OperationResult['failure']>): Promise<string | undefined> {
+  const { replay } = await import('../analysis/diagnosis/replay.ts');
+  const { observedCauseOf, causeText, figureOfOutcome } = await import('../analysis/diagnosis/cause.ts');
+  const cause = observedCauseOf(replay(run.prepared, run.seed), [figureOfOutcome(outcome)]);
+  return cause.harm?.needsFix && cause.reasons.length > 0 ? causeText(cause) : undefined;
 }
 
 async function adviceOn(
   failure: KnownFailure,
-  { operation, libraries, splitVoteReplay, search, test }: FailureSources,
+  { operation, operationRun, libraries, splitVoteReplay, search, test }: FailureSources,
 ): Promise<Partial<KnownFailure>> {
   const badEnd = search?.summary.figures.badEnds?.find(({ outcome }) => outcome === failure.code);
   if (search && badEnd) return adviceOnBadEnd(badEnd, search.plan);
@@ -55,7 +61,13 @@ async function adviceOn(
     const { state, replay, remedies } = operation;
     const { cause, fix } = operationAdviceTexts(operation);
     const at = remedies[0]?.at;
-    return { cause: `${cause} In the end, ${state}.`, fix, ...(at && { at }), ...(replay && { replay }) };
+    const observed = (await causeOfOperation(operationRun!)) ?? `in the end, ${state}`;
+    return {
+      cause: asSentence(joinSentences([observed, remedies.length === 0 ? '' : cause])),
+      fix,
+      ...(at && { at }),
+      ...(replay && { replay }),
+    };
   }
   if (failure.code === 'test-fails' && test) {
     const failed = await testDeployment(test.base, test.setup, { stopsAtFirstFailure: true });

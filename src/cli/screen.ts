@@ -36,7 +36,10 @@ export function earlyFailureLine(text: string): string {
 const MAX_FURTHER_FAILURES = 2;
 
 /** The first known failure in full, and how to accept it. Of the others, `check` shows its own. */
-export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
+export function knownFailureTexts(
+  [first, ...others]: readonly KnownFailure[],
+  subject = 'this warning',
+): string[] {
   if (first === undefined) return [];
   const distinct = firstOfEach(others, ({ code }) => code).filter(({ code }) => code !== first.code);
   const [ofCheck, ofRuns] = [true, false].map((isLinted) =>
@@ -45,7 +48,7 @@ export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): 
   const unlisted = ofRuns.length - MAX_FURTHER_FAILURES;
   return [
     first.text,
-    ...(first.allow === undefined ? [] : [`To accept this warning, pass --set allow=${first.allow}.`]),
+    ...(first.allow === undefined ? [] : [`To accept ${subject}, pass --set allow=${first.allow}.`]),
     ...ofRuns.slice(0, MAX_FURTHER_FAILURES).map(({ text }) => `Also: ${briefLine(text, 1.5 * PAGE_WIDTH)}`),
     ...(unlisted > 0 ? [`--json lists ${pluralize(unlisted, 'more problem')}.`] : []),
     ...(ofCheck.length === 0
@@ -55,8 +58,7 @@ export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): 
 }
 
 /** The end of a sentence or clause, outside brackets. A short lead, such as "Not checked:", is no clause. */
-const CLAUSE_END =
-  /(?:(?<=.{15})[.;]|(?<=[^,:]{15})(?<!\. \w+|\. (?:Lost writes|Write downtime)):) (?![^()]*\))/g;
+const CLAUSE_END = /(?:(?<=.{15})[.;]|(?<=[^,:]{15})(?<!\. \w+|\. [A-Z]\w+ \w+(?=: \d)):) (?![^()]*\))/g;
 
 /** Splits off the clauses that fit. If none does, the lines end with "…" and the rest is the whole text. */
 function splitToFit(text: string, width: number, maxLines: number): [lines: string[], rest: string] {

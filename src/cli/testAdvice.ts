@@ -9,9 +9,7 @@ import { durationCell } from '../analysis/verdict/measuredValues.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
-import { partCauseText } from '../simulation/conditions/breakdown.ts';
-import { conditionNamed } from '../simulation/conditions/writeConditions.ts';
-import { asLowerBound, capitalize, formatList, pluralize } from '../util/text/format.ts';
+import { asLowerBound, capitalize, formatList, joinSentences, pluralize } from '../util/text/format.ts';
 import { asSentence, type CauseAndFix, causeAndFixLines } from './causeAndFix.ts';
 import { fileText, placeText } from './positionText.ts';
 
@@ -58,34 +56,37 @@ function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
   return conditions.length === 0 ? `Tried: ${runs}.` : `Not tried, but ${runs} ${formatList(conditions)}.`;
 }
 
+function repairCauseText({ cause, at, isUnset }: FailureAdvice['repairs'][number]): string {
+  if (isUnset && at.file !== '') return `${cause} (not set in ${fileText(at.file)})`;
+  return cause + placeText(at);
+}
+
+/** The Cause of the worst failing run, and the defects that the whole test has shown. */
 function causeText({
   repairs = [],
   suspect,
-  downtimeCause,
-  harmReason,
+  run,
   seeksCause,
 }: Diagnosis & Partial<FailureAdvice>): string | undefined {
   const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
-
-  const repaired = repairs.flatMap(({ cause, at }) => (cause === null ? [] : cause + placeText(at)));
+  const repaired = repairs.filter(({ cause, isCited }) => cause !== null && !isCited).map(repairCauseText);
   const isShown = suspect?.evidence !== null;
   // What still fails the test matters more than what was repaired.
   const shown = [...new Set([...(isShown ? remaining : []), ...repaired])].join('; ');
-  const suspicion = isShown ? '' : `Likely: ${remaining.join('; ')}`;
-  if (shown !== '') return isShown ? shown : `${shown}. Not confirmed by a replay: ${remaining.join('; ')}`;
-  if (downtimeCause !== null && isShown)
-    return `for ${durationCell(downtimeCause.ms)} of the downtime, ${partCauseText(downtimeCause)}`;
-  if (!isShown) return `${harmReason ?? 'None was confirmed by a replay'}. ${suspicion}`;
-  if (harmReason !== undefined) return harmReason;
+  const text = joinSentences([
+    run?.cause,
+    shown,
+    isShown || run?.fixes.length ? '' : `Likely, but not confirmed by a replay: ${remaining.join('; ')}`,
+  ]);
+  if (text !== '') return text;
   return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
 }
 
 function fixText(
-  { repairs = [], result = null, searchRuns = 0, suspect, downtimeCause }: Diagnosis & Partial<FailureAdvice>,
+  { repairs = [], result = null, searchRuns = 0, suspect, run }: Diagnosis & Partial<FailureAdvice>,
   placementFix?: string,
 ): string {
-  const advice = downtimeCause && conditionNamed(downtimeCause.condition).remedy;
-  const remedy = advice ? ` Not tried: ${capitalize(advice)}.` : '';
+  if (result === null && run?.fixes.length) return joinSentences(run.fixes);
   const evidence = evidenceText(suspect);
   // Advice on the placement is a guess, so it is left out once replays have shown a cause.
   const texts = [
@@ -99,7 +100,7 @@ function fixText(
   const untried = fix === undefined ? '' : ` ${evidence ? `${fix} ${evidence}` : `Not tried: ${fix}`}`;
   if (result === null)
     return fix === undefined
-      ? `None was found in ${pluralize(searchRuns, 'trial run')} with other settings.${remedy || ' sentinelsim explain tries further changes.'}`
+      ? `None was found in ${pluralize(searchRuns, 'trial run')} with other settings. sentinelsim explain tries further changes.`
       : `${fix} ${evidence ?? '(Not tried.)'}`;
   const remaining = failedTitlesOf(result.summary);
   const moves = repairs.flatMap(({ move }) => move ?? []);
@@ -138,7 +139,7 @@ export async function diagnosisTexts(
   const cause = causeText(diagnosis);
   return {
     ...(cause && { cause: asSentence(cause) }),
-    ...(diagnosis.suspect && { fix: fixText(diagnosis) }),
+    ...((diagnosis.suspect || diagnosis.run?.fixes[0]) && { fix: asSentence(fixText(diagnosis)) }),
   };
 }
 
@@ -151,7 +152,7 @@ export function causeAndFixOfFailure({
   application,
 }: KnownFailure): CauseAndFix {
   const place = at && !cause && !application ? placeText(at) : '';
-  return { cause, fixes: [{ text: fix.replace(/(?=\.(?: |$))/, () => place) }], replay };
+  return { cause, fixes: [{ text: fix && place ? fix.replace(/\.$/, '') + place : fix }], replay };
 }
 
 /** The advice on the known failure of the headline. Advice on any other begins with that failure. */

@@ -1,6 +1,6 @@
 /** What happened in the run of a failed property, and why. */
 
-import { observe } from '../analysis/diagnosis/adviseOnRun.ts';
+import { causeOf, causeText } from '../analysis/diagnosis/cause.ts';
 import { harmText } from '../analysis/diagnosis/harmText.ts';
 import { type Replay, replayOf } from '../analysis/diagnosis/replay.ts';
 import { clientsWithCountedLoss } from '../domain/metrics/countedLoss.ts';
@@ -43,17 +43,19 @@ function downNodesNote({ document }: Replay, violation: string): string | undefi
 function describeRun(failed: ArbitraryRun, violation: string, setUp: SetUp | null): string[] {
   const run = replayAfter(setUp, failed);
   const { deployment } = failed.prepared.scenario;
-  const { harm, cause, also } = observe(run, []);
+  const cause = causeOf(run);
+  const { harm, also } = cause;
+  const text = causeText(cause);
   const { failovers } = summaryOf(run.document);
   const since = setUp === null ? '' : `After the set-up, which ends at ${formatRoughTime(setUp.endMs)}, `;
-  const cost = harmText(run.document, run.datasetKeys ?? 0, harm) ?? 'no client wrote';
+  const cost = harmText(run.document, run.datasetKeys ?? 0, harm, run.evictedKeys()) ?? 'no client wrote';
   const rows = [
     [
       'Run',
       `${capitalizeWord(since + cost)}. ${failovers === 0 ? 'No failover' : pluralize(failovers, 'failover')}`,
     ],
-    ['Cause', cause && capitalizeWord(cause.text)],
-    ['Also', also && capitalizeWord(also)],
+    ['Cause', text && capitalizeWord(text)],
+    ['Also', also?.isMinor === false ? capitalizeWord(also.text) : undefined],
     ['Note', unknownLossNote(run)],
     ['Note', downNodesNote(run, violation)],
     ...unequalSettingsOf(deployment).map((name) => [

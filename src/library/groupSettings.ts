@@ -1,8 +1,9 @@
 /** The settings on which the protocol's guarantees depend, for each node of the first master name. */
 
-import { getDirectives } from '../../models/redis/config/directives.ts';
 import { masterFieldOf } from '../domain/deployment/config/masterSettings.ts';
+import { sourcedSettingOf } from '../domain/deployment/config/settingOrigin.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import { nodeIn } from '../domain/deployment/deployment.ts';
 import { masterGroupOf } from '../simulation/run/masterGroups.ts';
 import { lineText, type Position } from '../util/parsing/diagnostic.ts';
 import { groupBy } from '../util/sorted.ts';
@@ -31,16 +32,10 @@ interface NodeValue {
 export function nodeValuesOf(deployment: Deployment, setting: GroupSettingName): NodeValue[] {
   const group = masterGroupOf(deployment);
   if (group === undefined) return [];
-  const field = masterFieldOf(setting);
-  if (field === undefined)
-    return [...new Set([group.master, ...group.servers])].map((node) => {
-      const { config, lines } = deployment.redis.find(({ name }) => name === node)!;
-      return { node, value: Number(getDirectives(config, setting)[0]![1]), at: lines?.get(setting) };
-    });
-  return group.sentinels.map((node) => {
-    const { config, lines } = deployment.sentinels.find(({ name }) => name === node)!;
-    const value = Number(config.masters.find(({ name }) => name === group.name)![field]);
-    return { node, value, at: lines?.get(field === 'quorum' ? group.name : `${setting} ${group.name}`) };
+  const nodes = masterFieldOf(setting) ? group.sentinels : [...new Set([group.master, ...group.servers])];
+  return nodes.map((node) => {
+    const { value, at } = sourcedSettingOf(nodeIn(deployment, node)!, setting, { masterName: group.name });
+    return { node, value: Number(value), at };
   });
 }
 

@@ -27,10 +27,13 @@ import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
-import { harmReasonOf } from './harmReasons.ts';
+import { defectFixesOf } from './adviseOnRun.ts';
+import { causeOf, causeText, observedCauseOf } from './cause.ts';
 import { replay } from './replay.ts';
 
-interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps'> {
+interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 'isUnset'> {
+  /** True if it only moves a setting that the Cause of the run cites. */
+  readonly isCited: boolean;
   /** What is wrong in the files as written. Null if only the other repairs make this one necessary. */
   readonly cause: string | null;
   /** The fix that `check` gives for the cause, if that has other words than this edit. */
@@ -39,6 +42,14 @@ interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps'> {
   readonly alternatives: readonly string[];
   /** Set if `--fix` writes the others, but cannot write this one. */
   readonly isByHand: boolean;
+}
+
+interface RunAccount {
+  readonly cause: string | undefined;
+  /** The settings that it cites. */
+  readonly settings: readonly string[];
+  /** Those of its defect, unless the test has shown the defects. */
+  readonly fixes: readonly string[];
 }
 
 export interface FailureAdvice {
@@ -62,8 +73,8 @@ export interface FailureAdvice {
   readonly seeksCause: boolean;
   /** Set if the version is assumed, and the failing runs pass on another. */
   readonly version: FoundCause | null;
-  /** What the worst failing run shows of its harm. Only looked for if no repair or replay has shown a cause. */
-  readonly harmReason?: string | undefined;
+  /** That of the worst failing run. Undefined if no run shows a harm, as when a node cannot start. */
+  readonly run: RunAccount | undefined;
 }
 
 /** Goes on with repairs that cannot be written to these files, if a check still fails. */
@@ -109,11 +120,20 @@ function downtimeCauseIn({ summary }: RecordedSearch): DowntimePart | null {
     : null;
 }
 
-function harmReasonIn({ summary }: RecordedSearch): string | undefined {
+/** The replays of a whole test know more of the defects than those of one run, which `hasDefect` then saves. */
+function accountOfWorstRun({ summary }: RecordedSearch, hasDefect: boolean): RunAccount | undefined {
   const [worst] = failedWorstFirst(summary.findings);
-  const figure = worst && figureOfCheck(worst.check);
-  const run = worst?.counterexample;
-  return figure && run ? harmReasonOf(figure, replay(run.prepared, run.seed)) : undefined;
+  if (!worst?.counterexample) return undefined;
+  const { prepared, seed } = worst.counterexample;
+  if (startFailuresOf(prepared.scenario.deployment).length > 0) return undefined;
+  const [run, missed] = [replay(prepared, seed), [figureOfCheck(worst.check) ?? []].flat()];
+  const cause = hasDefect ? observedCauseOf(run, missed) : causeOf(run, { missed });
+  if (!cause.harm?.needsFix) return undefined;
+  return {
+    cause: causeText(cause),
+    settings: cause.reasons.flatMap(({ setting }) => setting ?? []),
+    fixes: defectFixesOf(cause),
+  };
 }
 
 async function decidingVersionOf({ plan, summary }: RecordedSearch, base: Revision, trials: Trials) {
@@ -129,7 +149,7 @@ const keepsData = ({ move, operations }: Repair): boolean =>
 function alternativesTo({ move }: Repair, cause: DowntimePart | null): string[] {
   const safer = saferAlternativeTo(move);
   if (safer === undefined) return [];
-  return cause === null ? [safer] : [conditionNamed(cause.condition).remedy ?? safer, 'raise the threshold'];
+  return cause === null ? [safer] : [safer, 'raise the threshold'];
 }
 
 function objectionsTo(revision: Revision): FailureAdvice['objections'] {
@@ -185,7 +205,7 @@ function causeBehind(
   candidate: RepairCandidate,
   finding: LintFinding | undefined,
   { context, downtimeCause, followsAnother }: RepairSituation,
-): Pick<AdvisedRepair, 'cause' | 'at' | 'generalFix'> | null {
+): Pick<AdvisedRepair, 'cause' | 'at' | 'isUnset' | 'generalFix'> | null {
   const plan = candidate.plan(context);
   if (plan === null) return null;
   // A safety setting is no cause merely because its removal hides another.
@@ -211,7 +231,7 @@ const concernsDataLoss = (
 const isShownByReplay = ({ evidence }: NonNullable<FailureAdvice['suspect']>): boolean =>
   typeof evidence === 'object' && evidence?.parts[0]?.ideal !== undefined;
 
-export type Diagnosis = Pick<FailureAdvice, 'suspect' | 'downtimeCause' | 'harmReason'>;
+export type Diagnosis = Pick<FailureAdvice, 'suspect' | 'run'>;
 
 /** The cause alone, which takes a few replays where a search for repairs takes whole tests. */
 export async function diagnose(
@@ -221,11 +241,7 @@ export async function diagnose(
 ): Promise<Diagnosis> {
   const { base } = revisionOf(prepared, false, lintContextOf(prepared));
   const suspect = await remainingCauseOf(test, base, base.findings(), new Trials(setup, base, test));
-  return {
-    suspect,
-    downtimeCause: downtimeCauseIn(test),
-    harmReason: suspect?.evidence ? undefined : harmReasonIn(test),
-  };
+  return { suspect, run: accountOfWorstRun(test, Boolean(suspect?.evidence)) };
 }
 
 /** `isDefaultTest` is false if options select the faults, clients or thresholds. */
@@ -267,11 +283,14 @@ export async function adviseOnFailure(
     result === null ||
     hasFailedStart ||
     failedChecksOf(before).some((name) => !failedChecksOf(result).includes(name));
+  const run = accountOfWorstRun(before, Boolean(suspect?.evidence) || (isCure && repairs.length > 0));
   return {
     repairs: repairs.map((repair, index) => ({
       ...repair,
       cause: isCure ? (asWritten[index]?.cause ?? null) : null,
       at: (asWritten[index] ?? asWritten.find(Boolean) ?? repair).at,
+      isUnset: asWritten[index]?.isUnset,
+      isCited: findings[index] === undefined && run?.settings.includes(repair.move?.setting ?? '') === true,
       generalFix: asWritten[index]?.generalFix,
       alternatives: alternativesTo(repair, downtimeCause),
       isByHand: isWritable && index >= planned.repairs.length,
@@ -288,7 +307,7 @@ export async function adviseOnFailure(
     version: await decidingVersionOf(before, base, trials),
     hasOtherCause:
       suspect === null ? result !== null && !concernsDataLoss(repairs, findings) : isShownByReplay(suspect),
-    harmReason: !suspect?.evidence && (repairs.length === 0 || !isCure) ? harmReasonIn(before) : undefined,
+    run,
     seeksCause: failedChecksOf(before).some((name) => before.plan.questions.includes(name)),
   };
 }

@@ -1,23 +1,21 @@
 /** What `run` and `explain` both find out about one run. */
 
 import { lookUp } from '../../../models/lookUp.ts';
-import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
-import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
-import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
 import type { FigureName } from '../explain/figures.ts';
 import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
+import { causeOf } from './cause.ts';
 import type { Reload } from './fixes/fix.ts';
 import { type LikelyCause, likelyCauseOfRun } from './likelyCause.ts';
+import { explanationOfRun, hasFailover, noFailoverReasonsOf } from './noFailover.ts';
 import { type OtherEndings, otherEndingsOf } from './otherEndings.ts';
 import { outlookAfterDuration } from './outlook.ts';
 import { type Replay, replay } from './replay.ts';
@@ -48,24 +46,6 @@ function missedFiguresOf({ scenario }: PreparedRun, { expectations }: RunDocumen
     .flatMap(({ kind }) => lookUp(FIGURE_BY_THRESHOLD, kind) ?? []);
 }
 
-/** Whether every tested master was replaced or, without a failover test, whether any replica was promoted. */
-export function hasFailover({ document, tests }: RunResult): boolean {
-  if (tests.length > 0) return tests.every(({ heir }) => heir !== null);
-  return promotionsOf(document).length > 0;
-}
-
-function noFailoverReasons(
-  prepared: PreparedRun,
-  result: RunResult,
-  explanation: () => Explanation,
-): NoFailover[] {
-  const endsWithoutWrites = hasTimeline(prepared) && writeDowntimeOf(result.document)?.isOpen;
-  if (hasFailover(result) && !endsWithoutWrites) return [];
-  if (prepared.scenario.deployment.sentinels.length > 0) return whyNoFailover(explanation());
-  const because = 'there is no Sentinel';
-  return [{ master: '', text: `No failover: ${because}.`, because, lasting: null }];
-}
-
 function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boolean {
   if (result.tests.some(({ steps }) => steps.some(({ verdict }) => verdict === false))) return true;
   if (!reading?.fault?.length) return false;
@@ -80,29 +60,22 @@ export function diagnoseRun(
 ): RunDiagnosis {
   const { document } = result;
   const original = lazy(() => replay(prepared, document.seed));
-  const explanation = lazy(() =>
-    explainRun(
-      prepared.isDeployment ? prepared : original().withActualDuration,
-      document.seed,
-      lintContextOf,
-    ),
-  );
-  const noFailover = noFailoverReasons(prepared, result, explanation).map(({ lasting, ...reason }) => ({
+  const noFailover = noFailoverReasonsOf(original()).map(({ lasting, ...reason }) => ({
     ...reason,
     lasting: lasting && withReplayedFix(lasting, original(), reload),
   }));
   const blocker = noFailover.find(({ lasting }) => lasting)?.lasting;
-  const fitting = blocker ? null : likelyCauseOfRun(prepared, result, podRestarts);
+  const fitting = blocker ? null : likelyCauseOfRun(original(), podRestarts);
   const likelyCause = fitting && withReplayedFix(fitting, original(), reload);
-  const input = { defect: blocker ?? likelyCause ?? undefined, missed: missedFiguresOf(prepared, document) };
+  const input = { problem: blocker ?? likelyCause, reload, missed: missedFiguresOf(prepared, document) };
   return {
     noFailover,
     likelyCause,
     problemWithoutFaults: mayBeBroken(prepared, result) ? problemWithoutFaults(prepared.scenario) : null,
     outlook: outlookAfterDuration(prepared, document),
     original,
-    explanation,
+    explanation: () => explanationOfRun(original()),
     otherEndings: () => (hasTimeline(prepared) ? otherEndingsOf(original()) : null),
-    advice: lazy(() => adviseOnRun(original(), reload, input)),
+    advice: lazy(() => adviseOnRun(original(), causeOf(original(), input), reload)),
   };
 }

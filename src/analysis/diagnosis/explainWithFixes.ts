@@ -8,12 +8,13 @@ import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
-import { asLowerBound, formatDowntime, formatList } from '../../util/text/format.ts';
+import { asLowerBound, formatDowntime, formatList, joinSentences } from '../../util/text/format.ts';
 import type { Explanation, Finding, TriedFix } from '../explain/explanation.ts';
 import { figuresOf, figuresText, LOSS_FIGURES } from '../explain/figures.ts';
 import { triedFixText } from '../explain/fixText.ts';
 import { rankFindings } from '../explain/ranking.ts';
-import { joinSentences, type RunAdvice } from './adviseOnRun.ts';
+import { defectFixesOf, type RunAdvice } from './adviseOnRun.ts';
+import { causeText } from './cause.ts';
 import type { RunDiagnosis } from './diagnoseRun.ts';
 import type { LikelyCause } from './likelyCause.ts';
 import type { Replay } from './replay.ts';
@@ -89,20 +90,16 @@ export function explainWithDefects({
 }
 
 /** Gives the Cause and each fix to the finding that tells of its harm. A defect is a finding already. */
-function withAdvice(
-  { findings, durationMs }: Explanation,
-  { harm, cause, version, isDefect, fixes }: RunAdvice,
-  original: Replay,
-): Finding[] {
+function withAdvice({ findings, durationMs }: Explanation, advice: RunAdvice, original: Replay): Finding[] {
+  const { harm, version, problem, fixes } = advice;
   const ranked = rankFindings(findings, durationMs);
-  const explained = harm && !isDefect ? ownerOf({ aim: harm.figure }, ranked, original) : undefined;
+  const explained = harm && ownerOf({ aim: harm.figure }, ranked, original);
   return findings.map((finding) => {
-    const own = finding === explained ? cause : undefined;
+    const own = finding === explained && problem === undefined ? defectFixesOf(advice) : [];
     const tried = fixes.filter((fix) => ownerOf(fix, ranked, original) === finding).map(triedFixText);
     // The fix of a defect stays first.
-    const toChange =
-      finding.kind === 'cause' ? [finding.toChange, tried] : [own?.fix ?? [], tried, finding.toChange];
-    const text = finding === explained ? joinSentences([cause?.text, version]) : '';
+    const toChange = finding.kind === 'cause' ? [finding.toChange, tried] : [own, tried, finding.toChange];
+    const text = finding === explained ? joinSentences([causeText(advice), version]) : '';
     return { ...finding, ...(text && { cause: text }), toChange: toChange.flat() };
   });
 }

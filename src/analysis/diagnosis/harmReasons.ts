@@ -1,87 +1,117 @@
-/** What a run itself shows of the reason for each harm. */
+/** What the state of a run shows of the reason for each harm. */
 
+import { sourcedSettingOf, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
-import type { LossReason } from '../../domain/runResult/outcomeTexts.ts';
-import { largePartsOf, mainPartOf, partCauseText } from '../../simulation/conditions/breakdown.ts';
-import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
-import { masterGroupOf } from '../../simulation/run/masterGroups.ts';
-import { groupBy } from '../../util/sorted.ts';
-import { formatList, pluralize } from '../../util/text/format.ts';
-import { type FigureName, LOSS_FIGURES } from '../explain/figures.ts';
-import { lossParagraphs } from '../explain/lostWritesFinding.ts';
-import { quorumOf } from './fixes/settingFixes.ts';
-import { falseFailoverOf, harmedGroupOf, minorityFailoverOf } from './harms.ts';
+import { totalsOf } from '../../domain/metrics/runTotals.ts';
+import type { RunFailover } from '../../domain/runResult/runDocument.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
+import { mainPartOf } from '../../simulation/conditions/breakdown.ts';
+import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
+import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
+import type { FigureName } from '../explain/figures.ts';
+import { figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
+import { lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';
 
-function lossReason(run: Replay): string | undefined {
-  const [largest] = lossParagraphs(run.lostWrites());
-  if (largest !== undefined) return largest.text.split(/\.(?: |$)/)[0];
-  if (run.strandedWrites === 0) return undefined;
-  return `the old master has ${pluralize(run.strandedWrites, 'acknowledged write')} that the new one lacks, and discards them when it rejoins`;
+export interface Reason {
+  /** Clauses without a final full stop. */
+  readonly text: string;
+  /** The name of the setting that it cites. */
+  readonly setting?: string | undefined;
+  /** The times of the events that it names. */
+  readonly eventsAtMs: readonly number[];
+  /** Set if it begins with a fault of the master: the time of that fault. */
+  readonly masterFaultAtMs?: number | undefined;
 }
 
-function downtimeReason(run: Replay): string | undefined {
+function evictionReason({ prepared, document }: Replay): Reason {
+  const [master] = totalsOf(document).finalMasters;
+  const node = nodeIn(prepared.scenario.deployment, master!)!;
+  const setting = sourcedSettingOf(node, 'maxmemory-policy', { change: prepared.reading?.change });
+  const text = `with ${sourcedSettingText(setting)}, the master evicted earlier keys at maxmemory that it keeps in a run without actions`;
+  return { text, setting: setting.name, eventsAtMs: [] };
+}
+
+function lossReason(figure: FigureName, run: Replay): Reason | undefined {
+  if (figure === 'lostKeys' && 2 * run.evictedKeys() > sizeOf(figuresOf(run).lostKeys))
+    return evictionReason(run);
+  const [part] = lossPartsOf(run);
+  if (part === undefined) return undefined;
+  const stranded =
+    figure === 'strandedWrites'
+      ? `the old master has ${pluralize(run.strandedWrites, 'acknowledged write')} that the new one lacks, and discards them when it rejoins`
+      : undefined;
+  return { text: joinSentences([part.reason, stranded]), setting: part.setting?.name, eventsAtMs: [] };
+}
+
+function downtimeReason(run: Replay): Reason | undefined {
   const breakdown = run.breakdown();
-  return breakdown === null ? undefined : partCauseText(mainPartOf(breakdown));
+  if (breakdown === null) return undefined;
+  const { reason, setting, eventsAtMs = [], masterFaultAtMs } = mainPartOf(breakdown);
+  return { text: reason, setting: setting?.name, eventsAtMs, masterFaultAtMs };
 }
 
-export function minorityFailoverReason(run: Replay): string | undefined {
+/** The setting as the leader had it when it began the failover. */
+function leaderSettingText(
+  { prepared, document }: Replay,
+  { leader, master, tryAt }: RunFailover,
+  name: string,
+): string {
+  const { cluster, zeroUs } = new Simulation(prepared, document.seed);
+  cluster.world.runUntil(Math.max(cluster.world.nowUs, zeroUs + Math.round(1000 * tryAt)));
+  const present = sentinelFactsOf(cluster, master).find((each) => each.name === leader)?.record;
+  const context = { masterName: master, present, change: prepared.reading?.change };
+  return sourcedSettingText(sourcedSettingOf(nodeIn(prepared.scenario.deployment, leader)!, name, context));
+}
+
+function minorityFailoverReason(run: Replay): Reason | undefined {
   const failover = minorityFailoverOf(run);
   if (failover === undefined) return undefined;
   const missing = formatList(Object.keys(failover.lastOkAt ?? {}));
-  return `${failover.from} was serving writes and only ${missing} had marked it as down, but that meets quorum ${quorumOf(harmedGroupOf(run))}`;
+  const text = `${failover.from} was serving writes and only ${missing} had marked it as down, but that meets ${leaderSettingText(run, failover, 'quorum')}`;
+  return { text, setting: 'quorum', eventsAtMs: [] };
 }
 
-function falseFailoverReason(run: Replay): string | undefined {
-  const {
-    document: { actions, events },
-    prepared,
-  } = run;
+function falseFailoverReason(run: Replay): Reason | undefined {
   const failover = falseFailoverOf(run);
-  if (failover === undefined) return minorityFailoverReason(run);
-  const { from } = failover;
-  const last = actions.findLast(({ t, args }) => t <= failover.sdownAt! && args.flat().includes(from));
-  // After SENTINEL SET, the configured value may no longer apply.
-  const value = events.some(({ event }) => event === '+set')
-    ? ''
-    : ` ${masterGroupOf(prepared.scenario.deployment, failover.master)?.downAfterMs}`;
+  if (failover === undefined) return undefined;
+  const { from, sdownAt } = failover;
+  const last = run.document.actions.findLast(({ t, args }) => t <= sdownAt! && args.flat().includes(from));
   const problem = last?.do === 'pause' ? 'was only paused, but' : 'was running, but its replies were missing';
-  return `${from} ${problem} for longer than down-after-milliseconds${value}, so the Sentinels replaced it`;
+  const setting = 'down-after-milliseconds';
+  const text = `${from} ${problem} for longer than ${leaderSettingText(run, failover, setting)}, so the Sentinels replaced it`;
+  return { text, setting, eventsAtMs: [] };
 }
 
-function fullResyncReason({ document, prepared }: Replay): string | undefined {
+/** Why a master was replaced that no action had touched, or that only a minority missed. */
+export function unnecessaryFailoverReason(run: Replay): Reason | undefined {
+  const failover = falseFailoverOf(run);
+  const isUntouched =
+    failover &&
+    !run.document.actions.some(({ t, args }) => t <= failover.tryAt && args.flat().includes(failover.from));
+  return minorityFailoverReason(run) ?? (isUntouched ? falseFailoverReason(run) : undefined);
+}
+
+function unsyncedReason(run: Replay): Reason | undefined {
+  const [server] = run.unsynced();
+  return server && { text: server.reason, eventsAtMs: server.eventsAtMs };
+}
+
+function fullResyncReason({ document, prepared }: Replay): Reason | undefined {
   const resync = mainFullResyncOf(document.fullResyncs);
-  return (
-    resync &&
-    `${resync.replica} needed a full resync, because ${fullResyncReasonOf(resync, document, prepared.scenario.deployment)}`
-  );
+  if (resync === undefined) return undefined;
+  const why = fullResyncReasonOf(resync, document, prepared.scenario.deployment);
+  return { text: `${resync.replica} needed a full resync, because ${why}`, eventsAtMs: [] };
 }
 
 /** Undefined if the run does not show one. */
-export function harmReasonOf(figure: FigureName, run: Replay): string | undefined {
-  if (LOSS_FIGURES.includes(figure)) return lossReason(run);
+export function harmReasonOf(figure: FigureName, run: Replay): Reason | undefined {
+  if (LOSS_FIGURES.includes(figure)) return lossReason(figure, run);
   if (figure === 'downtimeMs') return downtimeReason(run);
-  if (figure === 'unsyncedReplicas') return run.unsynced()[0]?.reason;
-  if (figure === 'falseFailovers') return falseFailoverReason(run);
+  if (figure === 'unsyncedReplicas') return unsyncedReason(run);
+  if (figure === 'falseFailovers') return minorityFailoverReason(run) ?? falseFailoverReason(run);
   if (figure === 'fullResyncs') return fullResyncReason(run);
   return undefined;
-}
-
-const LOSS_REMEDIES: Readonly<Partial<Record<LossReason, string>>> = {
-  'stale-server':
-    'start the last master before a server that was down, and keep the config files that Redis and Sentinel rewrite on writable volumes',
-  'old-master-still-writable':
-    'let clients follow +switch-master, and pause writes with CLIENT PAUSE before a planned failover',
-  'not-replicated': 'confirm important writes with WAIT, and alert on replication lag',
-};
-
-/** General advice, as an instruction in lower case. */
-export function harmRemedyOf(figure: FigureName, run: Replay): string | undefined {
-  if (figure === 'downtimeMs')
-    return conditionNamed(largePartsOf(run.breakdown())[0]?.condition ?? '').remedy;
-  if (!LOSS_FIGURES.includes(figure)) return undefined;
-  const [largest] = [...groupBy(run.lostWrites(), ({ reason }) => reason)].sort(
-    (a, b) => b[1].length - a[1].length,
-  );
-  return largest && LOSS_REMEDIES[largest[0]];
 }

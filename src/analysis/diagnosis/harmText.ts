@@ -12,23 +12,30 @@ import {
   writeDowntimeOf,
 } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { mainGapOf } from '../../simulation/conditions/breakdown.ts';
 import { asLowerBound, formatBytes, formatDowntime, pluralize } from '../../util/text/format.ts';
 import { LOSS_FIGURES } from '../explain/figures.ts';
 import type { Harm } from './harms.ts';
 
-function downtimeClause(document: RunDocument, { ms, isOpen, client }: WriteDowntime): string {
+function downtimeClause(document: RunDocument, { ms, isOpen }: WriteDowntime): string {
   const writers = applicationClientsOf(document).filter(isWriter);
   if (ms === 0) {
     const failed = writers.flatMap(({ refused }) => Object.values(refused)).reduce((a, b) => a + b, 0);
     return `there was no downtime${failed === 0 ? '' : ` (${pluralize(failed, 'request')} failed)`}`;
   }
-  const { totalDowntimeMs, outages } = totalsOf(document);
+  const {
+    client,
+    gap: [fromMs, toMs],
+  } = mainGapOf(document, null)!;
+  const { totalDowntimeMs, outages } = totalsOf({ ...document, clients: [client] });
   const total =
     outages! > 1
       ? ` (${asLowerBound(formatDowntime(totalDowntimeMs!), isOpen)} in total, in ${outages} outages)`
       : '';
   const whose = writers.length > 1 ? ` of ${client.name}` : '';
-  if (isOpen) return `the downtime${whose} is ${asLowerBound(formatDowntime(ms), true)}${total}`;
+  const longer = ms > toMs - fromMs ? `, after an outage of ${formatDowntime(ms)}` : '';
+  if (isOpen)
+    return `the downtime${whose} is ${asLowerBound(formatDowntime(toMs - fromMs), true)}${longer}${total}`;
   return `writes${whose} stopped for ${formatDowntime(ms)}${total}`;
 }
 
@@ -51,14 +58,17 @@ export function harmText(
   document: RunDocument,
   datasetKeys: number,
   gravest: Harm | undefined,
+  evictedKeys = 0,
 ): string | null {
   const downtime = writeDowntimeOf(document);
   if (downtime === null) return null;
   const clauses = [
     downtimeClause(document, downtime),
-    lossClause(document, datasetKeys, downtime.ms > 0 && !downtime.isOpen),
+    lossClause(document, datasetKeys, downtime.ms > 0 && !downtime.isOpen && evictedKeys === 0),
   ];
   const figure = gravest?.figure;
   if (figure !== undefined && figure !== 'strandedWrites' && LOSS_FIGURES.includes(figure)) clauses.reverse();
+  if (evictedKeys > 0)
+    clauses.unshift(`${pluralize(evictedKeys, 'earlier key was', 'earlier keys were')} evicted`);
   return clauses.filter((each) => each !== null).join(', and ');
 }

@@ -27,6 +27,8 @@ export const MINOR_LOSS_WRITES = 3;
 
 /** An ordinary failover spends at most this long on other conditions than its own steps. */
 const MAX_EXTRA_DOWNTIME_MS = 3000;
+/** A longer outage needs a fix, even if it is ordinary for the settings. */
+const LONG_DOWNTIME_MS = 15_000;
 
 /** True for more than an ordinary failover costs. */
 export function isSerious(name: FigureName, run: Replay): boolean {
@@ -114,7 +116,7 @@ export function harmsOf(run: Replay, missed: readonly FigureName[] = []): Harm[]
     ...missed.map((name) => [name, has(name)] as const),
     ['unsyncedReplicas', outcome !== undefined && unsynced.some(({ stage }) => stage !== 'cut-off')],
     [loss, hasLoss(run) && lostMsOf(run) >= sizeOf(figures.downtimeMs)],
-    ['downtimeMs', isSerious('downtimeMs', run)],
+    ['downtimeMs', isSerious('downtimeMs', run) || sizeOf(figures.downtimeMs) > LONG_DOWNTIME_MS],
     [loss, hasLoss(run)],
     ['downtimeMs', hasAvoidableDowntime(run)],
     ['failedSteps', has('failedSteps')],

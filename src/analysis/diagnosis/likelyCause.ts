@@ -3,11 +3,9 @@
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { podsOf } from '../../domain/deployment/platforms/pods.ts';
 import { missingKeysText } from '../../domain/metrics/lostDataset.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { directivePosition, nameOf, serversOf } from '../../input/lint/lintContext.ts';
 import { defectOf, fixOutsideCheck, type LintFinding, losesData } from '../../input/lint/runRules.ts';
-import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lintDeployment } from '../check/findings.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
@@ -15,10 +13,13 @@ import { findingFor } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { symptomsOfTest } from '../verdict/testSymptoms.ts';
+import type { Replay } from './replay.ts';
 
 export interface LikelyCause extends PermanentProblem {
   readonly symptom: string;
   readonly losesData: boolean;
+  /** Set if it says no more than the value of this setting. */
+  readonly setting?: string;
 }
 
 /** The finding about a missing AOF says what could happen to one server. The run shows which one it has happened to. */
@@ -26,25 +27,25 @@ function defectOfServer(
   finding: LintFinding,
   name: string | undefined,
   isPod: boolean,
-): Pick<PermanentProblem, 'why' | 'at'> {
+): Pick<LikelyCause, 'why' | 'at' | 'setting'> {
   const { group, nextMasterCandidates } = (finding.rule.id === DATA_LOSS_RULE && finding.fault) || {};
   const server = group && serversOf(group).find((each) => nameOf(each) === name);
   const isNamed = group && (nextMasterCandidates ?? [nameOf(group.master)]).includes(name!);
   if (!server || (isNamed && isPod)) return { why: defectOf(finding), at: finding.at };
   const loss =
     server.node.config.save.length === 0
-      ? 'has neither an AOF nor save points, so its restart loses data'
+      ? 'has neither an AOF nor save points'
       : 'has no AOF, so it restarts without its latest writes';
   return {
-    why: `${name} ${loss}, and the replicas resync from it`,
+    why: `${name} ${loss}`,
+    ...(server.node.config.save.length > 0 && { setting: 'appendonly' }),
     at: isNamed ? finding.at : directivePosition(server, 'save', 'appendonly'),
   };
 }
 
 /** Null unless a finding fits the data that a restart has lost, or a symptom of a failed failover test. */
 export function likelyCauseOfRun(
-  prepared: PreparedRun,
-  { document, tests }: RunResult,
+  { prepared, document, tests }: Pick<Replay, 'prepared' | 'document' | 'tests'>,
   podRestarts: readonly PodRestart[] = [],
 ): LikelyCause | null {
   const interrupted = interruptedLoadOf(document.events, prepared.scenario.deployment);

@@ -1,10 +1,11 @@
 /** Simulates an incident again, and counts the work. */
 
-import { clientsWithCountedLoss, countedLossOf } from '../../domain/metrics/countedLoss.ts';
+import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { type LostWrite, summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
 import { breakdownOf, type DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import { type UnsyncedServer, unsyncedServersOf } from '../../simulation/conditions/replicaFacts.ts';
@@ -17,6 +18,7 @@ import {
   isWritable,
 } from '../../simulation/run/clusterHealth.ts';
 import { currentMaster, masterForClient } from '../../simulation/run/nodeRoles.ts';
+import { simulateLazily } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../simulation/run/timeline.ts';
 import { lazy, memoize } from '../../util/memoize.ts';
@@ -29,7 +31,7 @@ export interface Replay extends MeasuredRun {
   readonly withActualDuration: PreparedRun;
   /** The number of events that the engine has handled. */
   readonly events: number;
-  /** Those of all clients, in order. */
+  /** Those that the headline counts, or else the stranded ones, in order. */
   lostWrites(): LostWrite[];
   /** Takes a further replay. Default: that of the run's write downtime. */
   breakdown(client?: string): DowntimeBreakdown | null;
@@ -79,21 +81,53 @@ function runUntilKnown(simulation: Simulation, maxOutageMs: number): void {
 }
 
 /** With two masters, the writes that the one which the Sentinels report lacks. They are lost once the other rejoins. */
-function countStrandedWrites({ cluster, zeroUs }: Simulation, document: RunDocument): number {
+function strandedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument): LostWrite[] {
   const { clients, deployment } = cluster.scenario;
-  if (!hasExtraMaster(document, deployment)) return 0;
-  const stranded = document.clients.flatMap((measured) => {
-    const client = clients.find(({ name }) => name === measured.name)!;
+  if (!hasExtraMaster(document, deployment)) return [];
+  const stranded = new Map<string, LostWrite[]>();
+  for (const client of clients) {
     const master = currentMaster(cluster, client.master);
     const isUp = document.final.some(
       (view) => view.node === master && 'role' in view && view.role === 'master',
     );
-    const isUncounted = client.connect === null && masterForClient(cluster, client) === null;
-    if (!isUp || !isUncounted) return [];
-    const lost = findClientLostWrites(cluster, zeroUs, document, client, master)!;
-    return { ...measured, lost: summarizeLostWrites(lost) };
-  });
-  return countedLossOf(stranded);
+    if (isUp && client.connect === null && masterForClient(cluster, client) === null)
+      stranded.set(client.name, findClientLostWrites(cluster, zeroUs, document, client, master)!);
+  }
+  const asLost = document.clients.map((each) => ({
+    ...each,
+    lost: summarizeLostWrites(stranded.get(each.name) ?? []),
+  }));
+  return clientsWithCountedLoss(asLost).flatMap(({ name }) => stranded.get(name) ?? []);
+}
+
+function countedWritesOf({ cluster, zeroUs }: Simulation, document: RunDocument): LostWrite[] {
+  const counted = clientsWithCountedLoss(document.clients).map(({ name }) => name);
+  return cluster.scenario.clients
+    .filter(({ name }) => counted.includes(name))
+    .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? []);
+}
+
+/** The same cluster, clients and duration, with these actions. */
+export function withActions(prepared: PreparedRun, timeline: readonly TimelineEntry[]): PreparedRun {
+  const { failoverTest: _, ...scenario } = prepared.scenario;
+  return { ...prepared, isDeployment: false, scenario: { ...scenario, timeline, expect: [] } };
+}
+
+function evictedKeysOf({ final }: RunDocument): number {
+  return Math.max(
+    0,
+    ...final.map((view) => ('role' in view && view.role === 'master' ? (view.evictedKeys ?? 0) : 0)),
+  );
+}
+
+/** A full cache evicts all the time, and two of its runs differ by up to this share. */
+const EVICTION_NOISE = 0.1;
+
+function addedEvictionsOf(prepared: PreparedRun, document: RunDocument): number {
+  const evicted = evictedKeysOf(document);
+  if (evicted === 0 || document.actions.length === 0) return 0;
+  const usual = evictedKeysOf(simulateLazily(withActions(prepared, []), document.seed).document);
+  return evicted > usual * (1 + EVICTION_NOISE) ? evicted - usual : 0;
 }
 
 /** A replay whose outage exceeds `maxOutageMs` may end in it. */
@@ -106,7 +140,8 @@ export function replay(prepared: PreparedRun, seed: number, maxOutageMs = Infini
 
 /** Of a simulation that has ended. */
 export function replayOf(prepared: PreparedRun, simulation: Simulation, document: RunDocument): Replay {
-  const { cluster, zeroUs } = simulation;
+  const { cluster } = simulation;
+  const stranded = strandedWritesOf(simulation, document);
   const breakdown = lazy(() => breakdownOf(prepared, document));
   return {
     prepared,
@@ -114,18 +149,15 @@ export function replayOf(prepared: PreparedRun, simulation: Simulation, document
     document,
     tests: simulation.test?.verdicts(document) ?? [],
     datasetKeys: keysAtTimeZeroOf(prepared.scenario),
-    strandedWrites: countStrandedWrites(simulation, document),
+    strandedWrites: stranded.length,
+    evictedKeys: lazy(() => addedEvictionsOf(simulation.prepared, document)),
     events: cluster.world.handled,
     breakdown: (client) =>
       client === undefined || client === breakdown()?.client
         ? breakdown()
         : breakdownOf(prepared, document, client),
     unsynced: () => unsyncedServersOf({ cluster, document, nowMs: document.durationMs }),
-    lostWrites: () =>
-      clientsWithCountedLoss(document.clients)
-        .map(({ name }) => cluster.scenario.clients.find((plan) => plan.name === name)!)
-        .flatMap((client) => findClientLostWrites(cluster, zeroUs, document, client) ?? [])
-        .sort((a, b) => a.t - b.t),
+    lostWrites: lazy(() => [...countedWritesOf(simulation, document), ...stranded].sort((a, b) => a.t - b.t)),
   };
 }
 

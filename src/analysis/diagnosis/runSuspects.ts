@@ -7,27 +7,38 @@ import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import { timelineEntryText } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { lineText, type Position } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatList } from '../../util/text/format.ts';
+import { formatList, joinSentences } from '../../util/text/format.ts';
 import { effectsText, type FigureName } from '../explain/figures.ts';
+import { notSimulated } from '../explain/fixText.ts';
 import { candidatesOf } from '../repair/findCause.ts';
-import { assumedVersionPartsOf, clientPartsOf } from '../repair/idealParts.ts';
+import { assumedVersionPartsOf } from '../repair/idealParts.ts';
 import { defectOfPart } from '../repair/remainingCause.ts';
 import { withDeployment } from '../search/replayRun.ts';
 import type { FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
+import { mainConditionOf } from './harms.ts';
 import type { Replay } from './replay.ts';
 import { revisionOf } from './replayFileFix.ts';
 
-interface Suspect {
-  readonly at?: Position;
-  /** Absent for an action of the timeline, where the run itself shows the reason. */
+/** A line of the files, a login of a client, or an avoidable action. */
+export interface Defect {
+  /** A clause with its line. Absent for an action of the timeline, which `condition` names. */
   readonly text?: string;
+  readonly at?: Position;
+  /** The instruction that undoes it. Empty if there is none. */
   readonly fix: string;
   /** A phrase such as "with unlimited disk space". Undefined if the replay applies the fix itself. */
-  readonly condition: string | undefined;
+  readonly condition?: string | undefined;
+  /** What a replay without it has shown. Absent if a rule of `check` has found it. */
+  readonly evidence?: string;
+}
+
+interface Suspect extends Defect {
+  /** The run without it. */
   readonly prepared: PreparedRun | null;
 }
 
@@ -85,9 +96,7 @@ function* clientLoginSuspectsOf({ prepared, document }: Replay): Generator<Suspe
 }
 
 /** The ideal parts concern the files, so they miss a setting that the timeline changes. */
-export function* suspectsOf(original: Replay, reload: Reload, withLibrary = true): Generator<Suspect> {
-  yield* clientLoginSuspectsOf(original);
-  const { prepared } = original;
+function* actionSuspectsOf({ prepared }: Replay): Generator<Suspect> {
   const { scenario } = prepared;
   for (const [name, entries] of groupBy(scenario.timeline.filter(mistakeOf), (each) => mistakeOf(each)![0])) {
     const timeline = scenario.timeline.filter((each) => !entries.includes(each));
@@ -97,14 +106,14 @@ export function* suspectsOf(original: Replay, reload: Reload, withLibrary = true
       prepared: { ...prepared, scenario: { ...scenario, timeline } },
     };
   }
+}
+
+export function* fileSuspectsOf({ prepared, document }: Replay, reload: Reload): Generator<Suspect> {
   // An ideal part can replace the script that fails, and would be blamed for it.
-  const { document } = original;
   if (failedServersOf(document).some((name) => hasFailedStart(document, name))) return;
   const revision = revisionOf(prepared, reload);
   if (revision === null) return;
-  // The last set has the generic client. The options of a library are tried as fixes.
-  const libraryParts = withLibrary ? clientPartsOf(scenario).slice(-1) : [];
-  for (const part of [...libraryParts, ...candidatesOf(revision)].flat()) {
+  for (const part of candidatesOf(revision).flat()) {
     const { cause, at, fix } = defectOfPart(part, revision);
     yield {
       at,
@@ -116,28 +125,34 @@ export function* suspectsOf(original: Replay, reload: Reload, withLibrary = true
   }
 }
 
-export interface RunCause {
-  readonly text: string;
-  /** Its own advice, which no option applies. */
-  readonly fix?: string | undefined;
+export function* suspectsOf(run: Replay, figure: FigureName, reload: Reload): Generator<Suspect> {
+  yield* clientLoginSuspectsOf(run);
+  yield* actionSuspectsOf(run);
+  if (figure === 'downtimeMs' && conditionNamed(mainConditionOf(run)).isOfClient) return;
+  yield* fileSuspectsOf(run, reload);
 }
 
-export function replayedCause(
+/** The first suspect without which the harm goes away. */
+export function replayedDefectOf(
   search: FixSearch,
   suspects: Iterable<Suspect>,
   aim: FigureName,
-  reason = 'the timeline causes it',
-): RunCause | undefined {
-  for (const { text = reason, fix, condition, prepared } of suspects) {
+): Defect | undefined {
+  for (const { prepared, ...defect } of suspects) {
     const effects = prepared && search.cure(prepared, aim);
-    if (effects === null) continue;
-    if (condition === undefined) return { text, fix: `${fix}. Replayed: ${effectsText(effects)}` };
-    return {
-      text: `${text}. Replayed ${condition}: ${effectsText(effects)}`,
-      ...(fix && { fix: `${fix} (not simulated)` }),
-    };
+    if (effects !== null) return { ...defect, evidence: effectsText(effects) };
   }
   return undefined;
+}
+
+export function defectText({ text, condition, evidence }: Defect): string {
+  return joinSentences([text, condition && `replayed ${condition}: ${evidence}`]);
+}
+
+/** Empty if it has none. */
+export function defectFixText({ fix, condition, evidence }: Defect): string {
+  if (fix === '' || evidence === undefined) return fix;
+  return condition === undefined ? `${fix}. Replayed: ${evidence}` : notSimulated(fix);
 }
 
 export const versionSuspectsOf = (prepared: PreparedRun): Suspect[] =>

@@ -204,6 +204,10 @@ export interface TriedFix {
   readonly cause?: string;
   /** Where it fails: with a shorter or a longer fault, or with one server down. */
   readonly limit?: string;
+  /** Set if all writes stop at that limit. */
+  readonly stopsWrites?: true;
+  /** Set if it only ends a fault of the timeline sooner. */
+  readonly endsFault?: true;
   /** The largest part of the downtime that it leaves, if that is long. */
   readonly rest?: string;
   /** Set for what an operator can do during this incident. It does not prevent the next one. */

@@ -1,7 +1,7 @@
 /** Determines why no failover happened. This is the only place that decides the reason. */
 
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { type Cause, fixClauseOf } from '../../domain/causes/cause.ts';
+import type { Cause } from '../../domain/causes/cause.ts';
 import { slowDns } from '../../domain/causes/sentinelCauses.ts';
 import { failingLookupMs } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
@@ -22,8 +22,6 @@ export interface Obstacle {
   /** A short form of the reason, which ends the title of the finding. */
   readonly summary: string;
   readonly steps: readonly Step[];
-  /** Advice that a replay cannot try. */
-  readonly advice?: string | undefined;
   /**
    * The configuration problem that prevents every failover. Null or absent if a failover might succeed in
    * another run.
@@ -73,7 +71,6 @@ function blockedByLookups({ evidence, incident }: IncidentContext): Obstacle | n
   return {
     summary: `DNS lookups of ${host} blocked Sentinel for ${formatExactMs(longest)} each before failing. This put ${formatList(inTilt)} in TILT mode, which suspends failovers`,
     steps: [],
-    advice: fixClauseOf(slowDns),
     cause: slowDns,
   };
 }
@@ -187,14 +184,9 @@ function noQuorum(incidentContext: IncidentContext): Obstacle | null {
   return {
     summary: noQuorumSummary(mostAgreed, incident),
     steps: noQuorumSteps(evidence, [...last.values()]),
-    advice:
-      permanentBlocker === null && knowsNoPeersOrReplicas(mostAgreed.view) ? DISCOVERY_ADVICE : undefined,
     permanentBlocker,
   };
 }
-
-const DISCOVERY_ADVICE =
-  'start replicas, and start or reset Sentinels, while the master is up, because discovery goes through it';
 
 function noQuorumSummary(mostAgreed: SentinelObservation, { host, sdowns }: Incident): string {
   const { view } = mostAgreed;
@@ -243,11 +235,7 @@ function notDetected(incidentContext: IncidentContext): Obstacle {
   return {
     summary: groups.map(({ summary }) => summary).join('; '),
     steps,
-    advice: groups.some(({ reason }) => reason === 'tilt') ? TILT_ADVICE : undefined,
   };
 }
 
 const LOADING_EVENTS = new Set(['loading']);
-
-const TILT_ADVICE =
-  'slew the clocks of Sentinel hosts instead of stepping them, and avoid pausing Sentinels. A clock jump or a pause starts 30 s of TILT mode';

@@ -60,6 +60,8 @@ export interface MeasuredRun {
   readonly datasetKeys: number;
   /** The acknowledged writes that only a second master has at the end. */
   readonly strandedWrites: number;
+  /** The earlier keys that the master would not have evicted without the timeline. */
+  evictedKeys(): number;
 }
 
 const figureOf = (value: number | null | undefined, isOpen = false): Figure | null =>
@@ -67,7 +69,7 @@ const figureOf = (value: number | null | undefined, isOpen = false): Figure | nu
 
 /** With a client's name, the downtimes are those of that client. */
 export function figuresOf(
-  { document, tests, datasetKeys, strandedWrites }: MeasuredRun,
+  { document, tests, datasetKeys, strandedWrites, evictedKeys }: MeasuredRun,
   client: string | null = null,
 ): Figures {
   const downtime = writeDowntimeOf(document, client);
@@ -75,8 +77,9 @@ export function figuresOf(
     (client ?? name) === name ? (received?.gaps ?? []) : [],
   );
   const [from, to] = longestGap(readGaps) ?? [0, 0];
+  const lostKeys = lostKeysOf(document, datasetKeys);
   return {
-    lostKeys: figureOf(lostKeysOf(document, datasetKeys)),
+    lostKeys: figureOf(lostKeys === null ? null : lostKeys + evictedKeys()),
     lostWrites: figureOf(lostWritesOf(document.clients)),
     // Once the old master has rejoined, they are lost.
     strandedWrites: figureOf(lostWritesOf(document.clients) === null ? strandedWrites : null),

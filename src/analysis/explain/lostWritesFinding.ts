@@ -3,16 +3,9 @@ import type { LostWrite, WriteCopy, WriteTrace } from '../../domain/runResult/lo
 import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../util/sorted.ts';
-import {
-  capitalizeWord,
-  formatList,
-  formatMs,
-  formatRoughTime,
-  formatTimeRange,
-  pluralize,
-} from '../../util/text/format.ts';
+import { formatList, formatMs, formatRoughTime, formatTimeRange, pluralize } from '../../util/text/format.ts';
 import type { Evidence } from './evidence.ts';
-import { type Finding, type Step, sortSteps, step, stepSentence, withImportance } from './explanation.ts';
+import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 
 /** Returns the finding for a client's lost writes, or an empty list if it lost none. */
 export function lostWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
@@ -47,7 +40,7 @@ type LossGroup = readonly LostWrite[];
 const discardTimeOf = ({ discard }: WriteCopy): number => discard?.t ?? -Infinity;
 
 /** Undefined if no server has discarded the write. */
-function lastDiscardOf({ copies }: WriteTrace): WriteCopy | undefined {
+export function lastDiscardOf({ copies }: WriteTrace): WriteCopy | undefined {
   return copies
     .filter(({ discard }) => discard !== null)
     .sort((a, b) => discardTimeOf(b) - discardTimeOf(a))[0];
@@ -112,28 +105,6 @@ function copySteps([write]: LossGroup): Step[] {
       step(null, null, `${formatList(holders)} had them, and did not sync again before the run ended`),
     );
   return steps;
-}
-
-/** The largest losses first, each as a paragraph with its rule. */
-export function lossParagraphs(lost: readonly LostWrite[]): { text: string; rule: string | null }[] {
-  return groupLosses(lost)
-    .sort((a, b) => b.length - a.length)
-    .map((group) => {
-      const [write] = group as [LostWrite];
-      const when =
-        group.length === 1
-          ? `at ${formatRoughTime(write.t)}`
-          : `from ${formatTimeRange(write.t, group.at(-1)!.t)}`;
-      const sentences = [
-        `${write.by} acknowledged ${pluralize(group.length, 'lost write')} ${when}: ${reasonOf(write)}`,
-        ...copySteps(group).map((each) =>
-          each.at === null
-            ? capitalizeWord(each.what)
-            : `At ${formatRoughTime(each.at)}, ${stepSentence(each)}`,
-        ),
-      ];
-      return { text: `${sentences.join('. ')}.`, rule: lossTextsOf(write.reason).rule };
-    });
 }
 
 function stepsFromCounts({ lost }: RunClient): Step[] {

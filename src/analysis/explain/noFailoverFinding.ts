@@ -8,7 +8,6 @@ import { downAfterOf, type Evidence, eventsIn, failoverTimeoutOf, quorumOf } fro
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { attemptSteps } from './failoverFinding.ts';
 import { obstacleOf } from './failoverObstacle.ts';
-import { notSimulated } from './fixText.ts';
 import type { Incident } from './incidents.ts';
 import { podSteps } from './podSteps.ts';
 import { predictFailover } from './predictions.ts';
@@ -50,7 +49,7 @@ export function noFailoverFinding(
     until,
     steps: sortSteps(steps),
     ahead: prediction,
-    toChange: obstacle.advice === undefined ? [] : [notSimulated(obstacle.advice)],
+    toChange: [],
     obstacle: obstacle.summary,
     ...(blocker && { lasting: blocker.problem }),
     ...(cause === undefined ? {} : { causes: [cause.id] }),

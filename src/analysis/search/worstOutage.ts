@@ -1,7 +1,7 @@
 /** The longest outage of a search, and the settings that have played no part in it. */
 
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { breakdownOf, type DowntimePart } from '../../simulation/conditions/breakdown.ts';
+import { breakdownOf, type DowntimePart, settingsOfPart } from '../../simulation/conditions/breakdown.ts';
 import { conditionsGovernedBy } from '../../simulation/conditions/writeConditions.ts';
 import { settingValuesOf } from '../../simulation/run/settingValues.ts';
 import { simulateLazily } from '../../simulation/run/simulate.ts';
@@ -35,10 +35,10 @@ export function worstPartsOf({
 export function unusedSettingText(name: string, outages: readonly WorstOutage[]): string | undefined {
   const conditions = conditionsGovernedBy(name);
   const parts = outages.flatMap((each) => each.parts).filter(({ ms }) => ms >= MIN_PART_MS);
-  const isInvolved = conditions.some((each) => parts.some(({ condition }) => condition === each.name));
+  const isInvolved = parts.some((part) => settingsOfPart(part).includes(name));
   if (conditions.length === 0 || isInvolved) return undefined;
   const lead = `The setting ${name} played no part in the worst write downtime.`;
-  const timer = conditions.find((each) => each.settings![0] === name && each.timer)?.timer;
+  const timer = conditions.find((each) => each.settings?.[0] === name && each.cost)?.cost;
   const texts = conditions.slice(0, 2).map(({ text }) => text);
   if (timer === undefined) return `${lead} It does when ${texts.join(', or when ')}.`;
   const values = outages.flatMap(({ scenario }) => settingValuesOf(scenario, name)).map(Number);

@@ -1,51 +1,104 @@
 /** The parts of the downtime, the Cause and the Fix of one run. */
 
-import { bestFixOf, type RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { bestFixOf, defectFixesOf, type RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { causeText } from '../../analysis/diagnosis/cause.ts';
+import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
 import { type Step, stepSentence, type TriedFix } from '../../analysis/explain/explanation.ts';
+import { LOSS_FIGURES } from '../../analysis/explain/figures.ts';
 import { triedFixText } from '../../analysis/explain/fixText.ts';
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import {
   type DowntimeBreakdown,
   type DowntimePart,
+  mainPartOf,
   mainPartsOf,
   partText,
   partTimeText,
 } from '../../simulation/conditions/breakdown.ts';
-import { formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { formatDowntime, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { type CauseAndFix, causeAndFixLines, type Instruction } from '../causeAndFix.ts';
 import { LABEL_WIDTH } from '../footer.ts';
 import { labelledText } from '../screen.ts';
 import type { ReportContext } from './reportContext.ts';
-import { type Entry, hangingLines, RANK, type Section, sectionLines } from './screenLayout.ts';
+import { type Entry, fixedSection, hangingLines, RANK, type Section, sectionLines } from './screenLayout.ts';
 
 const MAX_STEPS_PER_PART = 3;
 
 /** The step that ends a part can come this long after it. */
 const STEP_DELAY_MS = 100;
 
-const instructionOf = (fix: TriedFix): Instruction => ({ text: triedFixText(fix), options: fix.options });
+const instructionOf = (fix: TriedFix): Instruction => ({
+  text: triedFixText(fix),
+  // Options can add an action, but not replace one.
+  options: fix.entry ? [] : fix.options,
+});
+
+/** True for a minor harm, and for one ordinary failover, whose rows say all that the Cause would. */
+export function isCauseMinor(
+  { harm, defects, reasons, losses, breakdown, isUndone }: RunAdvice,
+  document: RunDocument,
+): boolean {
+  if (harm === undefined || harm.needsFix || isUndone || LOSS_FIGURES.includes(harm.figure)) return false;
+  if (defects.length + losses.length > 0 || reasons.length > 1) return false;
+  if (harm.figure !== 'downtimeMs') return true;
+  return promotionsOf(document).length === 1 && mainPartOf(breakdown!).condition === 'detection';
+}
 
 /** Unless verbose, one Fix and at most one Now, both against the harm of the headline. */
 export function causeAndFixOfRun(advice: RunAdvice, isVerbose: boolean): CauseAndFix {
-  const { cause, also, version, fixes, failedTries } = advice;
-  const shown = isVerbose
-    ? fixes
-    : [bestFixOf(advice, 'lasting') ?? [], bestFixOf(advice, 'immediate') ?? []].flat();
-  const lasting = shown.filter(({ isImmediate }) => !isImmediate).map(instructionOf);
-  if (cause?.fix !== undefined) lasting.unshift({ text: cause.fix });
+  const { also, version, fixes, failedTries } = advice;
+  const best = [bestFixOf(advice, 'lasting') ?? [], bestFixOf(advice, 'immediate') ?? []].flat();
+  const shown = isVerbose ? fixes : best.filter(({ endsFault }) => !endsFault);
+  const lasting = [
+    ...defectFixesOf(advice).map((text) => ({ text })),
+    ...shown.filter(({ isImmediate }) => !isImmediate).map(instructionOf),
+  ];
   if (failedTries > 0)
     lasting.push({
       text: `None was found in ${pluralize(failedTries, 'replay')} with other settings or actions`,
     });
   return {
-    cause: cause?.text,
-    also,
+    cause: causeText(advice),
+    also: also?.isMinor && !isVerbose ? undefined : also?.text,
     version,
     fixes: isVerbose ? lasting : lasting.slice(0, 1),
     now: shown.filter(({ isImmediate }) => isImmediate).map(instructionOf),
   };
 }
 
-export function stepEntries(steps: readonly Step[], indent: number): Entry[] {
+const MAX_LOSS_ROWS = 4;
+
+function lossLines(losses: readonly LossPart[], maxRows: number): string[] {
+  const shown = losses.length > maxRows ? losses.slice(0, maxRows - 1) : losses;
+  const restCount = losses.slice(shown.length).reduce((sum, { count }) => sum + count, 0);
+  const rows = [...shown, ...(restCount === 0 ? [] : [{ count: restCount, text: 'smaller parts' }])];
+  const width = Math.max(...rows.map(({ count }) => formatNumber(count).length));
+  return rows.flatMap((row, index) =>
+    hangingLines(
+      `${(index === 0 ? 'Lost' : '').padEnd(LABEL_WIDTH)}${formatNumber(row.count).padStart(width)}  `,
+      partText(row),
+    ),
+  );
+}
+
+export const doesLossLead = ({ harm, losses }: RunAdvice): boolean =>
+  losses.length > 0 && LOSS_FIGURES.includes(harm!.figure);
+
+/** The rows of the harm that leads. `hasOrigins` if no Cause follows to say where their settings come from. */
+export function partsSection(advice: RunAdvice, steps: readonly Step[], hasOrigins: boolean): Section {
+  if (doesLossLead(advice))
+    return {
+      entries: [
+        ...fixedSection(lossLines(advice.losses, MAX_LOSS_ROWS)).entries,
+        ...stepEntries(steps, LABEL_WIDTH),
+      ],
+    };
+  if (advice.breakdown === null) return { entries: stepEntries(steps, 2) };
+  return breakdownSection(advice.breakdown, false, steps, hasOrigins);
+}
+
+function stepEntries(steps: readonly Step[], indent: number): Entry[] {
   return steps.slice(0, MAX_STEPS_PER_PART).map((each, index) => {
     const time = each.at === null ? '' : `at ${formatRoughTime(each.at)}, `;
     const lines = hangingLines(`${' '.repeat(indent)}- `, `${time}${stepSentence(each)}: ${each.because}`);
@@ -54,10 +107,11 @@ export function stepEntries(steps: readonly Step[], indent: number): Entry[] {
 }
 
 /** `steps` of the protocol go under the part in which they happen, or which they end. */
-export function breakdownSection(
+function breakdownSection(
   breakdown: DowntimeBreakdown | null,
   isVerbose: boolean,
   steps: readonly Step[] = [],
+  hasOrigins = false,
 ): Section {
   if (breakdown === null) return { entries: [] };
   const { parts, ms } = breakdown;
@@ -72,7 +126,10 @@ export function breakdownSection(
       ({ spans }) => at === null || spans.some(([from, to]) => from < at && at <= to + STEP_DELAY_MS),
     );
   const entries = shown.flatMap((part, index) => [
-    { lines: row(index === 0 ? 'Downtime' : '', timeOf(part), partText(part)), rank: RANK.always },
+    {
+      lines: row(index === 0 ? 'Downtime' : '', timeOf(part), partText(part, hasOrigins)),
+      rank: RANK.always,
+    },
     ...stepEntries(
       steps.filter((each) => ownerOf(each) === part),
       LABEL_WIDTH + width + 2,
@@ -86,6 +143,7 @@ export function breakdownSection(
 /** All parts and all fixes, for `--verbose`. */
 export function fullAdviceParagraphs(advice: RunAdvice): string[][] {
   return [
+    lossLines(advice.losses, Infinity),
     sectionLines(breakdownSection(advice.breakdown, true)),
     causeAndFixLines(causeAndFixOfRun(advice, true)),
   ];

@@ -28,16 +28,16 @@ export function fixText({ at, fix }: PermanentProblem): string {
 export const likelyCauseTexts = (cause: PermanentProblem | null = null): string[] =>
   cause === null ? [] : [`Likely cause: ${cause.why}. ${fixText(cause)}`];
 
-export const isFixText = (text: string): boolean => /\bFix(:| \()/.test(text);
-
+/** With `hasCause`, it leaves the reason for a missing failover and its fix to those rows. */
 export function testOutcomeOf(
   run: RunDocument,
   test: MasterVerdict,
   noFailover: readonly NoFailover[],
+  hasCause = false,
 ): MasterOutcome {
   const { master, heir, tookMs, steps } = test;
   if (heir === null || tookMs === null) {
-    const { text, details } = noFailoverOutcome(test, noFailover);
+    const { text, details } = noFailoverOutcome(test, noFailover, hasCause);
     const isOwnReplica = !test.isWritable && replicatesFromItself(run, test);
     const writes = isOwnReplica ? [`Writes fail even before the crash: ${selfReplicaText(test)}.`] : [];
     return { text, details: [...details, ...writes] };
@@ -52,7 +52,11 @@ export function testOutcomeOf(
   return { text: [summary, ...problems].join(' '), details: [] };
 }
 
-function noFailoverOutcome(test: MasterVerdict, noFailover: readonly NoFailover[]): MasterOutcome {
+function noFailoverOutcome(
+  test: MasterVerdict,
+  noFailover: readonly NoFailover[],
+  hasCause: boolean,
+): MasterOutcome {
   const { name, master, crashAt, backAt } = test;
   const impossible = `No failover is possible when ${test.isPod ? `pod ${master} is killed` : `${master} crashes`}`;
   if (!test.isWatched) {
@@ -67,8 +71,9 @@ function noFailoverOutcome(test: MasterVerdict, noFailover: readonly NoFailover[
   }
   const reasons = noFailover.filter((each) => each.master === name);
   const blocker = reasons.find((each) => each.lasting !== null)?.lasting;
+  if (blocker && hasCause) return { text: `${impossible}.`, details: [] };
   if (blocker) return { text: `${impossible}: ${blocker.why}.`, details: [fixText(blocker)] };
-  const because = reasons.length === 0 ? '' : `: ${reasons.at(-1)!.because}`;
+  const because = reasons.length === 0 || hasCause ? '' : `: ${reasons.at(-1)!.because}`;
   return {
     text: `No failover within ${formatExactMs(backAt - crashAt)} after ${crashedText(test)}${because}.`,
     details: [],

@@ -7,10 +7,9 @@ import { type EventContext, eventsOf, findMonitoredMaster } from '../../analysis
 import { clientsWithCountedLoss } from '../../domain/metrics/countedLoss.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
-import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import type { RunDocument, RunFailover } from '../../domain/runResult/runDocument.ts';
-import { formatDowntime, formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
-import { type RunNote, remark, warning } from './runNote.ts';
+import { formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
+import { defectNote, type RunNote, remark, warning } from './runNote.ts';
 
 export function splitViewsNote(context: EventContext): RunNote | null {
   const { document } = context;
@@ -25,15 +24,18 @@ export function splitViewsNote(context: EventContext): RunNote | null {
     split.sides.some(({ master }) => master === node),
   );
   if (split.configEpoch === 0 && newPod !== undefined)
-    return warning(
-      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge. Fix: Make the start script wait for a Sentinel's answer instead of choosing a master itself (not simulated).`,
+    return defectNote(
+      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge.`,
+      "Make the start script wait for a Sentinel's answer instead of choosing a master itself",
     );
   if (split.configEpoch === 0)
-    return warning(
-      `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge. Fix: Use the same address in all of them (not simulated).`,
+    return defectNote(
+      `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge.`,
+      'Use the same address in all of them',
     );
-  return warning(
-    `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge. Fix: While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master (not simulated).`,
+  return defectNote(
+    `The Sentinels disagree at the end: ${sides.join('; ')}. Both views have configuration epoch ${split.configEpoch}, so they never converge.`,
+    'While no failover is in progress, run SENTINEL FAILOVER on a Sentinel that reports the right master',
     'S-HELLO-10',
   );
 }
@@ -106,25 +108,6 @@ export function latePromotionNote(context: EventContext): RunNote | null {
     `${aborted.to} was selected while it was unresponsive, and executed the promotion ${formatDowntime(master.t - abortedAt)} after the failover was aborted. It was a second master for ${formatDowntime(replica.t - master.t)}.`,
     'S-FSM-6',
     'S-ROLE-5',
-  );
-}
-
-export function failoverWithoutSentinelNote(context: EventContext): RunNote | null {
-  const command = context.document.actions.find(
-    ({ do: verb, args }) => verb === 'command' && args[1] === 'FAILOVER',
-  );
-  const node = command?.args[0];
-  const demotion = eventsOf(context, 'role-changed').find(
-    (event) => event.node === node && event.t > (command?.t ?? 0) && event.message.startsWith('replica'),
-  );
-  const sdown = eventsOf(context, '+sdown').find(
-    ({ message, t }) => t > (demotion?.t ?? 0) && parseInstance(message).host === node,
-  );
-  if (demotion === undefined || sdown === undefined) return null;
-  return warning(
-    `FAILOVER made ${node} a replica at ${formatRoughTime(demotion.t)} without informing Sentinel. Sentinel marked it as down only at ${formatRoughTime(sdown.t)}, because it waits down-after plus 20 s for a master that reports role:slave. Fix: Use SENTINEL FAILOVER (not simulated).`,
-    'S-SDOWN-5',
-    'R-FO-3',
   );
 }
 

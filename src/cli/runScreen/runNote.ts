@@ -5,6 +5,7 @@ export interface RunNote {
   readonly rules: readonly string[];
   /** True for normal behaviour, which the default screen leaves out. */
   readonly isRoutine: boolean;
+  readonly hasFix?: true;
 }
 
 export function warning(text: string, ...rules: readonly string[]): RunNote {
@@ -13,4 +14,9 @@ export function warning(text: string, ...rules: readonly string[]): RunNote {
 
 export function remark(text: string, ...rules: readonly string[]): RunNote {
   return { text, rules, isRoutine: true };
+}
+
+/** A broken state, and the instruction that undoes it. */
+export function defectNote(text: string, fix: string, ...rules: readonly string[]): RunNote {
+  return { ...warning(`${text} Fix: ${fix} (not simulated).`, ...rules), hasFix: true };
 }

@@ -20,7 +20,6 @@ import type { RunClient, RunFailover } from '../../domain/runResult/runDocument.
 import { addRightsText, missingFailoverRights } from '../../input/lint/failoverRights.ts';
 import { formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import {
-  failoverWithoutSentinelNote,
   laggingReplicaPromotedNote,
   latePromotionNote,
   leaderCrashNote,
@@ -29,7 +28,7 @@ import {
   replicationCycleNote,
   splitViewsNote,
 } from './rareRunNotes.ts';
-import { type RunNote, remark, warning } from './runNote.ts';
+import { defectNote, type RunNote, remark, warning } from './runNote.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
 
 type NoteRule = (context: EventContext) => RunNote | null;
@@ -62,13 +61,15 @@ function coordinatedRightsNote(context: EventContext): RunNote | null {
   const missing = missingFailoverRights(sentinel, attempt.master, servers, true);
   if (missing === null) return null;
   if (deniedRightsOf(context, attempt) !== null)
-    return warning(
-      `${attempt.from} discarded the commands of the coordinated failover. Fix: ${addRightsText(missing)} (not simulated).`,
+    return defectNote(
+      `${attempt.from} discarded the commands of the coordinated failover.`,
+      addRightsText(missing),
       'S-COORD-3',
     );
   if (attempt.promotedAt === null) return null;
-  return warning(
-    `The leader lacks the rights to clean up after the handover, so clients stay connected and the new roles may not be saved. Fix: ${addRightsText(missing)} (not simulated).`,
+  return defectNote(
+    `The leader lacks the rights to clean up after the handover, so clients stay connected and the new roles may not be saved.`,
+    addRightsText(missing),
     'S-COORD-4',
   );
 }
@@ -146,8 +147,9 @@ function formerAddressNote(context: EventContext): RunNote | null {
   for (const { node: pod, message: address } of eventsOf(context, 'pod-removed')) {
     const users = final.filter((view) => 'master' in view && view.master === address).map(({ node }) => node);
     if (users.length === 0) continue;
-    return warning(
-      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there. Fix: ${POD_ADDRESS_ADVICE} Not simulated.`,
+    return defectNote(
+      `At the end, the master of ${formatList(users)} is ${address}, the former address of ${pod}. Nothing answers there.`,
+      POD_ADDRESS_ADVICE.slice(0, -1),
     );
   }
   return null;
@@ -163,7 +165,6 @@ const NOTE_RULES: readonly NoteRule[] = [
   leaderCrashNote,
   quickSecondFailoverNote,
   latePromotionNote,
-  failoverWithoutSentinelNote,
   laggingReplicaPromotedNote,
   misconfPingNote,
   minReplicasOnlyOnMasterNote,

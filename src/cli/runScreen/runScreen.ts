@@ -1,5 +1,8 @@
 /** The default screen of `run` and `explain`: the harm, the story, the parts of the downtime, one Cause and one Fix. */
 
+import type { RunAdvice } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { eventsOfCause } from '../../analysis/diagnosis/cause.ts';
 import { createEventContext, type EventContext } from '../../analysis/explain/eventContext.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
@@ -8,10 +11,9 @@ import { createPaint, type Paint } from '../../util/text/terminalColours.ts';
 import { causeAndFixLines } from '../causeAndFix.ts';
 import { shortFooterLines } from '../footer.ts';
 import { noteLines } from '../screen.ts';
-import { breakdownSection, causeAndFixOfRun, otherSeedsLines, stepEntries } from './adviceRows.ts';
+import { causeAndFixOfRun, doesLossLead, isCauseMinor, otherSeedsLines, partsSection } from './adviceRows.ts';
 import { clientLibrarySection } from './clientLibraryTable.ts';
 import { notableFigureLines } from './keyFigures.ts';
-import { isFixText } from './masterOutcome.ts';
 import type { ReportContext, ReportOptions } from './reportContext.ts';
 import { runNotesOf } from './runNotes.ts';
 import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -30,20 +32,15 @@ function failedChecksSection(document: RunDocument, { tests, steps }: ReportCont
 }
 
 /** What was not simulated, and a broken state that has its own fix. */
-function warningsOf(events: EventContext, { furtherWarnings, advice }: ReportContext): string[] {
-  const { cause, fixes = [] } = advice?.() ?? {};
-  const hasFix = cause?.fix !== undefined || fixes.some(({ isImmediate }) => !isImmediate);
-  const states = hasFix
-    ? []
-    : runNotesOf(events)
-        .map(({ text }) => text)
-        .filter(isFixText);
-  return [...states.slice(0, 1), ...(furtherWarnings?.() ?? [])];
+function warningsOf(events: EventContext, { furtherWarnings }: ReportContext, advice: RunAdvice): string[] {
+  const hasFix = defectFixesOf(advice).length > 0 || advice.fixes.some(({ isImmediate }) => !isImmediate);
+  const state = hasFix ? undefined : runNotesOf(events).find((note) => note.hasFix);
+  return [state?.text ?? [], furtherWarnings?.() ?? []].flat();
 }
 
 function noteTexts(document: RunDocument, context: ReportContext): string[] {
   if (context.steps !== undefined) return [];
-  const asides = asideTexts(document, context).join(' ').replace('this warning', 'the WARN');
+  const asides = asideTexts(document, context, 'the WARN').join(' ');
   if (asides !== '') return [asides];
   const count = context.tests.length === 0 ? 0 : configWarningsOf(context, false).length;
   return count === 0
@@ -62,19 +59,21 @@ export function runScreenText(
   const paint = createPaint(colour);
   const events = createEventContext(document, deployment);
   const forecasts = context.applications?.() ?? null;
-  const advice = context.advice?.();
+  const advice = context.advice!();
+  const hidesCause = isCauseMinor(advice, document);
+  const rows = causeAndFixOfRun(advice, false);
   const sections = [
     runVerdictSection(document, context, paint, false),
-    storySection(events),
+    storySection(events, eventsOfCause(advice), doesLossLead(advice) ? advice.losses[0] : undefined),
     fixedSection(notableFigureLines(document, context)),
     failedChecksSection(document, context, paint),
-    advice?.breakdown ? breakdownSection(advice.breakdown, false, steps) : { entries: stepEntries(steps, 2) },
+    partsSection(advice, steps, hidesCause),
     fixedSection([
-      ...(advice === undefined ? [] : causeAndFixLines(causeAndFixOfRun(advice, false))),
+      ...causeAndFixLines(hidesCause ? { ...rows, cause: undefined } : rows),
       ...otherSeedsLines(context),
     ]),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
-    warningsSection('Warnings', warningsOf(events, context), paint),
+    warningsSection('Warnings', warningsOf(events, context, advice), paint),
     fixedSection([
       ...noteLines(noteTexts(document, context)),
       ...(footer === undefined ? [] : shortFooterLines(footer)),

@@ -1,5 +1,6 @@
 /** The decisive events of a run, one sentence each, for the default screen. */
 
+import type { LossPart } from '../../analysis/diagnosis/lossParts.ts';
 import {
   actionMentions,
   configuredVotesNeeded,
@@ -19,25 +20,18 @@ import {
   isFault,
   meaningOf,
 } from '../../domain/runResult/actions/classifyActions.ts';
-import { toPluralVerb } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../domain/runResult/failovers.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunAction, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
 import { firstOfEach } from '../../util/sorted.ts';
-import {
-  capitalize,
-  formatDowntime,
-  formatList,
-  formatRoughTime,
-  pluralize,
-} from '../../util/text/format.ts';
+import { capitalize, formatDowntime, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import { commandText, restartText } from './actionTexts.ts';
 import { podEvents, type StoryEvent } from './podStory.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 
-const MAX_NAMES = 3;
 /** Events that follow a restart within this time belong to the restart. */
 const START_UP_MS = 1000;
 /** Refusals and loading times shorter than this are routine. */
@@ -47,7 +41,8 @@ const MIN_NOTABLE_MS = 1500;
 const USUAL_EVENTS = 7;
 const MAX_EVENTS = 11;
 
-export function storySection(context: EventContext): Section {
+/** `namedMs` has the times of the events that the Cause names, and `loss` is the one that it explains. */
+export function storySection(context: EventContext, namedMs: readonly number[], loss?: LossPart): Section {
   const all = [
     ...context.document.actions.flatMap((action) => actionEvents(context, action)),
     ...earlyPromotionEvents(context),
@@ -57,11 +52,15 @@ export function storySection(context: EventContext): Section {
     ...context.document.failovers.flatMap((failover) => handoverEvents(context, failover)),
     ...promotionEvents(context),
     ...demotionEvents(context),
-    ...obstacleEvents(context),
+    ...obstacleEvents(context, namedMs),
     ...podEvents(context),
     ...clientEvents(context),
-  ].sort((a, b) => a.at - b.at);
-  const events = withElectionsMerged(all);
+    ...namedAttemptEvents(context, namedMs),
+    ...discardEvents(loss),
+  ];
+  const events = withElectionsMerged(
+    [...all, ...namedDemotionEvents(context, namedMs, all)].sort((a, b) => a.at - b.at),
+  );
   const timeWidth = Math.max(6, ...events.map(({ at }) => formatRoughTime(at).length));
   // The steps of the first failover are the subject of the report, so only a failure and its fix displace them.
   const firstSteps = firstOfEach(
@@ -71,6 +70,7 @@ export function storySection(context: EventContext): Section {
   const lastFault = events.findLast(({ step }) => step === 'fault');
 
   const rankOf = (event: StoryEvent): number => {
+    if (namedMs.includes(event.at)) return RANK.failure;
     if (firstSteps.includes(event) || event === lastFault)
       return event.rank === RANK.high ? RANK.mainStep : RANK.step;
     return event.rank;
@@ -94,6 +94,32 @@ export function storySection(context: EventContext): Section {
   return { entries, moreLine: moreLineFor('event', timeWidth + 4) };
 }
 
+function namedAttemptEvents({ document }: EventContext, namedMs: readonly number[]): StoryEvent[] {
+  return document.failovers
+    .filter(({ tryAt }) => namedMs.includes(tryAt))
+    .map(({ tryAt, leader }) => ({ at: tryAt, text: `${leader} attempts a failover`, rank: RANK.high }));
+}
+
+function namedDemotionEvents(
+  context: EventContext,
+  namedMs: readonly number[],
+  others: readonly StoryEvent[],
+): StoryEvent[] {
+  return eventsOf(context, 'role-changed')
+    .filter(
+      ({ t, message }) => message !== 'master' && namedMs.includes(t) && !others.some(({ at }) => at === t),
+    )
+    .map(({ t, node }) => ({ at: t, text: `${node} is demoted to a replica`, rank: RANK.high }));
+}
+
+function discardEvents(loss: LossPart | undefined): StoryEvent[] {
+  const { node, discard } = loss?.discardedCopy ?? {};
+  if (!discard || discard.cause === 'deletion') return [];
+  return [
+    { at: discard.t, text: `${node} discards the lost writes in a ${discard.cause}`, rank: RANK.failure },
+  ];
+}
+
 /** An election that follows the quorum at once shares its line. */
 function withElectionsMerged(events: readonly StoryEvent[]): StoryEvent[] {
   const merged: StoryEvent[] = [];
@@ -113,11 +139,6 @@ function earlyPromotionEvents({ document: { startUp, actions } }: EventContext):
       ({ t, event, message }) => t > (actions[0]?.t ?? 0) && event === 'role-changed' && message === 'master',
     )
     .map(({ t, node }) => ({ at: t, text: `${node} is promoted`, rank: RANK.high }));
-}
-
-function namesText(names: readonly string[]): string {
-  if (names.length <= MAX_NAMES + 1) return formatList(names);
-  return formatList([...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`]);
 }
 
 /** The action that ends a fault on all its nodes at once. */
@@ -164,8 +185,7 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   const description = describeAction(action);
   const nodes = action.args.filter((arg): arg is string => typeof arg === 'string' && isNode(context, arg));
   if (nodes.length === 0) return [capitalize(description)];
-  if (description.startsWith('its '))
-    return [`${namesText(action.pods ?? nodes)}: ${description.slice('its '.length)}`];
+  if (description.startsWith('its ')) return [sentenceAbout(action.pods ?? nodes, description)];
   const textOf = (node: string): string => {
     if (action.do === 'start') return restartText(context, node, action.t) ?? description;
     if (action.do === 'stop' && !action.pods && isAlreadyDown(context, node, action.t))
@@ -174,7 +194,7 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   };
   return [...new Set(nodes.map(textOf))].map((text) => {
     const subjects = nodes.filter((node) => textOf(node) === text);
-    return `${namesText(subjects)} ${subjects.length === 1 ? text : toPluralVerb(text)}`;
+    return sentenceAbout(subjects, text);
   });
 }
 
@@ -314,7 +334,8 @@ function resyncText({ document }: EventContext, node: string, at: number): strin
 }
 
 /** States that delay a failover or block writes. `endedBy` names the events that end the state. */
-const OBSTACLES: readonly { event: string; text: string; endedBy?: readonly string[] }[] = [
+const OBSTACLES: readonly { event: string; text: string; endedBy?: readonly string[]; rank?: number }[] = [
+  { event: 'oom-killed', text: 'is OOM-killed at its memory limit', rank: RANK.failure },
   { event: '+tilt', text: 'enters TILT mode and starts no failover for at least 30 s' },
   { event: 'simulated-crash', text: 'crashes (SENTINEL SIMULATE-FAILURE)' },
   { event: 'fatal-config', text: 'refuses to start' },
@@ -327,8 +348,8 @@ const OBSTACLES: readonly { event: string; text: string; endedBy?: readonly stri
   },
 ];
 
-/** The first notable occurrence of each obstacle. */
-function obstacleEvents(context: EventContext): StoryEvent[] {
+/** The first notable occurrence of each obstacle, and those that the Cause names. */
+function obstacleEvents(context: EventContext, namedMs: readonly number[]): StoryEvent[] {
   const { events, actions, durationMs } = context.document;
   const isInRestartText = ({ node, t }: RunEvent) =>
     actions.some(
@@ -338,7 +359,7 @@ function obstacleEvents(context: EventContext): StoryEvent[] {
         Math.abs(t - action.t) < START_UP_MS &&
         restartText(context, node, action.t) !== null,
     );
-  return OBSTACLES.flatMap(({ event, text, endedBy }) => {
+  return OBSTACLES.flatMap(({ event, text, endedBy, rank = RANK.medium }) => {
     const first = eventsOf(context, event).find((each) => {
       if (endedBy === undefined) return true;
       const end = events.find(
@@ -346,12 +367,14 @@ function obstacleEvents(context: EventContext): StoryEvent[] {
       );
       return (end?.t ?? durationMs) - each.t >= MIN_NOTABLE_MS && !isInRestartText(each);
     });
-    if (first === undefined) return [];
-    return {
-      at: first.t,
-      text: `${first.node} ${text}`,
-      rank: RANK.medium,
-      ...(event === 'writes-refused' && { step: 'refusal' as const }),
-    };
+    const isTold = (each: RunEvent): boolean => each === first || (!endedBy && namedMs.includes(each.t));
+    return eventsOf(context, event)
+      .filter(isTold)
+      .map(({ t, node }) => ({
+        at: t,
+        text: `${node} ${text}`,
+        rank,
+        ...(event === 'writes-refused' && { step: 'refusal' as const }),
+      }));
   });
 }

@@ -27,7 +27,7 @@ import type { Paint } from '../../util/text/terminalColours.ts';
 import { asSentence } from '../causeAndFix.ts';
 import { headlineOf, knownFailureTexts } from '../screen.ts';
 import { podFailureText } from './cornerTexts.ts';
-import { fixText, hasFailed, isFixText, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
+import { fixText, hasFailed, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { withCautions } from './warnings.ts';
@@ -64,7 +64,7 @@ export function verdictSection(
       { lines, rank: RANK.always },
       ...paragraphs.map((text, index) => ({
         lines: [...(index === 0 ? [''] : []), ...hangingLines('  ', text)],
-        rank: index === 0 ? RANK.always : index === 1 || isFixText(text) ? RANK.failure : RANK.high,
+        rank: index === 0 ? RANK.always : index === 1 ? RANK.failure : RANK.high,
       })),
     ],
     moreLine: moreLineFor('detail'),
@@ -157,20 +157,22 @@ function leadingTexts(
 }
 
 /** The paragraphs of a WARN that are not about this run. */
-export function asideTexts(document: RunDocument, context: ReportContext): string[] {
+export function asideTexts(document: RunDocument, context: ReportContext, subject?: string): string[] {
   const { knownFailures = [], cautions = [] } = context;
   const verdict = overallVerdictOf(runChecksOf(document, context.tests), context);
   if (verdict !== 'WARN' || cautions.length > 0 || knownFailures.some(({ source }) => source !== 'check'))
     return [];
-  return [knownFailureTexts(knownFailures).slice(1).join(' '), ...scopeTexts(verdict, context)].filter(
-    Boolean,
-  );
+  return [
+    knownFailureTexts(knownFailures, subject).slice(1).join(' '),
+    ...scopeTexts(verdict, context),
+  ].filter(Boolean);
 }
 
 /** What the run has cost, and what became of the master. */
 function resultTexts(document: RunDocument, context: ReportContext, outcome: MasterOutcome): string[] {
   const [test, another] = context.tests;
-  const harm = harmText(document, context.datasetKeys ?? 0, context.advice?.().harm);
+  const advice = context.advice?.();
+  const harm = harmText(document, context.datasetKeys ?? 0, advice?.harm, advice?.evictedKeys);
   if (harm === null || another !== undefined) return [outcome.text];
   if (test === undefined) return [asSentence(harm), outcome.text];
   if (hasFailed(test) || test.tookMs === null) return [outcome.text, asSentence(harm)];
@@ -179,24 +181,17 @@ function resultTexts(document: RunDocument, context: ReportContext, outcome: Mas
 
 /** The outcome without what the rows Cause and Fix say. */
 function briefOutcomeOf(document: RunDocument, { tests, noFailover, advice }: ReportContext): MasterOutcome {
-  const outcome = outcomeOf(document, tests, noFailover);
-  const { harm, isDefect } = advice?.() ?? {};
-  const isExplained = noFailover.some(({ lasting }) => lasting)
-    ? isDefect
-    : harm?.figure === 'downtimeMs' && harm.needsFix;
-  if (tests.length === 0) {
-    const { text, details } = isExplained ? scenarioOutcome(document, []) : outcome;
-    const [only, another] = promotionsOf(document);
-    if (only === undefined || another !== undefined) return { text, details };
-    const kind = harm?.figure === 'falseFailovers' ? 'False failover' : 'Failover';
-    return { text: `${kind} in ${formatDowntime(failoverTimeMs(only, document))}.`, details };
-  }
-  if (!isExplained || tests.length > 1 || !tests[0]!.isWatched) return outcome;
-  const why = noFailover.find(({ lasting }) => lasting)?.lasting?.why ?? noFailover.at(-1)?.because;
-  return {
-    text: outcome.text.replace(`: ${why}`, ''),
-    details: outcome.details.filter((text) => !isFixText(text)),
-  };
+  const { harm, problem } = advice?.() ?? {};
+  const hasCause = noFailover.some(({ lasting }) => lasting)
+    ? problem !== undefined
+    : harm?.needsFix === true;
+  if (tests.length === 1) return testOutcomeOf(document, tests[0]!, noFailover, hasCause);
+  if (tests.length > 1) return outcomeOf(document, tests, noFailover);
+  const outcome = scenarioOutcome(document, hasCause ? [] : noFailover);
+  const [only, another] = promotionsOf(document);
+  if (only === undefined || another !== undefined) return outcome;
+  const kind = harm?.figure === 'falseFailovers' ? 'False failover' : 'Failover';
+  return { ...outcome, text: `${kind} in ${formatDowntime(failoverTimeMs(only, document))}.` };
 }
 
 export function runVerdictSection(

@@ -9,7 +9,6 @@ import { lineText } from '../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../util/parsing/problems.ts';
 import { capitalizeAdvice } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
-import { isFixText } from './masterOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
@@ -45,7 +44,7 @@ function lintWarningsOf(deployment: Deployment | undefined): Diagnostic[] {
   return (deployment?.notes ?? []).filter((note) => !isLoadNote(note));
 }
 
-/** Adds the nodes and links that never work before any fix, and at the end why reality may differ from the run. */
+/** Begins with the nodes and links that never work, and ends with why reality may differ from the run. */
 export function withCautions(
   details: readonly string[],
   deployment: Deployment | undefined,
@@ -57,8 +56,7 @@ export function withCautions(
       .filter((note) => isCaution(note, tests) && ROOT_CAUSE_RULES.includes(note.rule!) === areCauses)
       .filter((note) => note.at !== inHeadline?.at || note.rule !== inHeadline.code)
       .map((note) => `Caution: ${sentenceOf(note)}`);
-  const index = details.some(isFixText) ? details.findIndex(isFixText) : details.length;
-  return [...details.toSpliced(index, 0, ...cautions(true)), ...cautions(false)];
+  return [...cautions(true), ...details, ...cautions(false)];
 }
 
 /**

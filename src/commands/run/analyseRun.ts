@@ -2,8 +2,9 @@
 
 import { findWorkingFailover, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
 import { slowDnsWarning } from '../../analysis/clients/slowDns.ts';
-import { diagnoseRun, hasFailover } from '../../analysis/diagnosis/diagnoseRun.ts';
+import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
+import { hasFailover } from '../../analysis/diagnosis/noFailover.ts';
 import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { exhaustedResourceTexts } from '../../analysis/verdict/exhaustedResources.ts';

@@ -274,7 +274,8 @@ function summaryTexts(
     .filter(({ name, isWatched }) => !isWatched || reasons.some(({ master }) => master === name))
     .map((test) => testOutcomeOf(document, test, reasons))
     .flatMap(({ text, details }) => [text, ...details]);
-  const likelyCause = reasons.length > 0 ? null : likelyCauseOfRun(prepared, first, podRestarts);
+  const likelyCause =
+    reasons.length > 0 ? null : likelyCauseOfRun({ prepared, document, tests }, podRestarts);
   const openRun = runs.find(({ hasOpenOutage }) => hasOpenOutage);
   const outlook = openRun && outlookAfterDuration(prepared, simulateLazily(prepared, openRun.seed).document);
   const details = [

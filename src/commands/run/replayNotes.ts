@@ -4,27 +4,20 @@ import type { Replay } from '../../analysis/diagnosis/replay.ts';
 import { ignoredSwitchesOf } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { stepSentence } from '../../analysis/explain/explanation.ts';
-import { lossParagraphs } from '../../analysis/explain/lostWritesFinding.ts';
 import { type RunNote, warning } from '../../cli/runScreen/runNote.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasExtraMaster } from '../../simulation/run/clusterHealth.ts';
 import { formatRoughTime, pluralize } from '../../util/text/format.ts';
 
-const MAX_LOSS_NOTES = 2;
-
 export function replayNotesOf(prepared: PreparedRun, document: RunDocument, replay: () => Replay): RunNote[] {
-  const { clients, seed } = document;
-  const losses = clients.some(({ lost }) => lost?.count) ? lossParagraphs(replay().lostWrites()) : [];
+  const { seed } = document;
   const hasSubscriber = prepared.scenario.clients.some(({ subscribe }) => subscribe);
   const switches = hasSubscriber ? ignoredSwitchesOf(evidenceOfRun(prepared, seed)) : [];
   const stranded = hasExtraMaster(document, prepared.scenario.deployment) ? replay().strandedWrites : 0;
   const strandedText = `The old master has ${pluralize(stranded, 'acknowledged write')} that the new one lacks, and discards them when it rejoins.`;
   return [
     ...(stranded === 0 ? [] : [warning(strandedText, 'R-LOSS-3')]),
-    ...losses
-      .slice(0, MAX_LOSS_NOTES)
-      .map(({ text, rule }) => warning(text, ...(rule === null ? [] : [rule]))),
     ...switches
       .slice(0, 1)
       .map((step) => warning(`At ${formatRoughTime(step.at!)}, ${stepSentence(step)}: ${step.because}.`)),

@@ -2,10 +2,11 @@
  * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
  */
 
+import { causeOf, causeText } from '../../analysis/diagnosis/cause.ts';
+import { replay } from '../../analysis/diagnosis/replay.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -18,9 +19,6 @@ import {
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import { searchChanges } from '../../experiment/changeSearch.ts';
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
-import { loginAsReplica } from '../../input/lint/logins.ts';
-import { largestPartOfRun, partCauseText } from '../../simulation/conditions/breakdown.ts';
-import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
@@ -33,9 +31,8 @@ import {
   topologiesOf,
 } from './failures.ts';
 import { survivalScenarioOf } from './failureTask.ts';
-import { explainPodFailure } from './podReasons.ts';
 import { type FailureResult, groupIntoRows, type SurvivalRow } from './survivalRows.ts';
-import { hasFatalLoss, isRunSurvived, isSurvived } from './survivalSummary.ts';
+import { isRunSurvived, isSurvived } from './survivalSummary.ts';
 
 /** The number of failures of one size (single or double), and how many of them the cluster survives. */
 export interface Score {
@@ -187,36 +184,16 @@ function describePermanentBlocker(
   return blocker && `${blocker.why} (${lineText(blocker.at)}). ${blocker.fix}`;
 }
 
-/** Explains why a returning old master cannot replicate from the new master. Null if it can. */
-function describeAuthLockout(deployment: Deployment): string | null {
-  const master = firstMaster(deployment);
-  const old = deployment.redis.find(({ name }) => name === master)!;
-  const others = deployment.redis.filter((node) => node !== old);
-  return others.length > 0 && others.every((node) => loginAsReplica(old, node) === null)
-    ? `${master} cannot rejoin as a replica, because no other server accepts its masterauth.`
-    : null;
-}
-
-/** Fills in a row's missing reason. For an outage, that is the largest part of one run's downtime. */
-function withReason(row: SurvivalRow, base: Scenario, seed: number, runs: number): SurvivalRow {
-  const { why, summary, failures, isMasterLost } = row;
-  if (why === null && hasFatalLoss(summary)) {
-    const state = summary.emptied > 0 ? 'empty' : 'with older data';
-    return { ...row, why: `A server that restarted ${state} ends up as the master, and the others copy it.` };
-  }
-  const podReason = why === null && !row.isSurvived ? explainPodFailure(row, base, seed, runs) : null;
-  if (podReason !== null) return { ...row, why: podReason };
-  if (why === null && summary.stuck > 0 && isMasterLost)
-    return { ...row, why: describeAuthLockout(base.deployment) };
-  if (why !== null || summary.stopped === 0) return row;
-  const injections = [failureInjectionOf(failures[0]!, base.deployment)];
-  for (let each = seed; each < seed + runs; each++) {
-    if (isRunSurvived(measureFault(base, injections, each), base.deployment)) continue;
-    const part = largestPartOfRun(
-      prepareScenario({ ...base, ...replayTimelineOf(base, injections, each) }),
-      each,
+/** Fills in a row's missing reason, with the Cause of its first run that is not survived. */
+function withReason(row: SurvivalRow, base: Scenario, firstSeed: number, runs: number): SurvivalRow {
+  if (row.why !== null || row.isSurvived) return row;
+  const injections = [failureInjectionOf(row.failures[0]!, base.deployment)];
+  for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
+    if (isRunSurvived(measureFault(base, injections, seed), base.deployment)) continue;
+    const cause = causeText(
+      causeOf(replay(prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }), seed)),
     );
-    return { ...row, why: part ? `With seed ${each}, ${partCauseText(part)}.` : null };
+    return { ...row, why: cause === undefined ? null : `With seed ${seed}, ${cause}.` };
   }
   return row;
 }

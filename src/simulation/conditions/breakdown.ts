@@ -1,16 +1,19 @@
 /** Splits a write outage by the condition that was not met, from the state of one replay. */
 
+import type { SourcedSetting } from '../../domain/deployment/config/settingOrigin.ts';
+import { originText } from '../../domain/deployment/config/settingOrigin.ts';
 import { applicationClientsOf, type Gap, writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { asLowerBound, formatDowntime } from '../../util/text/format.ts';
+import { asLowerBound, formatDowntime, joinSentences } from '../../util/text/format.ts';
 import { simulateLazily } from '../run/simulate.ts';
 import { Simulation } from '../run/simulation.ts';
-import { type GoverningSetting, governingSettingOf } from './governingSetting.ts';
-import { conditionNamed, reasonOf, unmetConditionOf } from './writeConditions.ts';
+import { FAILOVER_CONDITIONS } from './failoverConditions.ts';
+import { masterProblemText } from './failoverReasons.ts';
+import { citeSetting, type GoverningSetting, governingSettingOf } from './governingSetting.ts';
+import { conditionNamed, unmetConditionOf } from './writeConditions.ts';
 import { type WriteFacts, writeFactsOf } from './writeFacts.ts';
 
 export interface DowntimePart {
@@ -23,6 +26,10 @@ export interface DowntimePart {
   /** Why the condition was not met, for most of that time. */
   readonly reason: string;
   readonly setting?: GoverningSetting;
+  /** The times of the events that `reason` names. */
+  readonly eventsAtMs?: readonly number[];
+  /** Set if `reason` begins with a fault of the master: the time of that fault. */
+  readonly masterFaultAtMs?: number;
 }
 
 /** Where the longest write outage of one client went. */
@@ -47,14 +54,27 @@ export const STEP_MS = 50;
 /** Unless a node has announced something, the state is read again once a sample has grown by this share. */
 const RESOLUTION = 0.02;
 
-function sampleOf(facts: WriteFacts, prepared: PreparedRun, fromMs: number): Sample {
-  const condition = unmetConditionOf(facts);
-  const setting = condition.settings && governingSettingOf(condition.settings[0]!, facts, prepared);
+function sampleOf(state: WriteFacts, fromMs: number): Sample {
+  const condition = unmetConditionOf(state);
+  const { name, text, settings: [first = ''] = [], timers = [] } = condition;
+  const facts = { ...state, citedMs: [] as number[] };
+  // A condition of the failover matters only because of the master's problem, so that comes first.
+  const problem = FAILOVER_CONDITIONS.includes(condition) ? masterProblemText(facts) : undefined;
+  const [masterFaultAtMs] = facts.citedMs;
+  const timer = timers.find(({ applies }) => applies(facts));
+  const setting = governingSettingOf(timer?.name ?? first, facts);
+  const reason = joinSentences([
+    problem,
+    condition.reason?.(facts, citeSetting(first, facts)) ?? text,
+    timer && `${timer.text} ${citeSetting(timer.name, facts)}`,
+  ]);
   return {
-    condition: condition.name,
-    text: condition.text,
-    reason: reasonOf(condition, facts),
+    condition: name,
+    text,
+    reason,
     ...(setting && { setting }),
+    ...(facts.citedMs.length > 0 && { eventsAtMs: [...new Set(facts.citedMs)] }),
+    ...(masterFaultAtMs !== undefined && { masterFaultAtMs }),
     fromMs,
     toMs: fromMs,
   };
@@ -79,7 +99,7 @@ function sampleGap(
     const nowMs = (fromMs + toMs) / 2;
     cluster.world.runUntil(zeroUs + Math.round(1000 * nowMs));
     if (nowMs >= dueMs) {
-      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan), prepared, fromMs);
+      const sample = sampleOf(writeFactsOf({ cluster, document, nowMs }, plan, prepared), fromMs);
       const last = samples.at(-1);
       if (sample.condition !== last?.condition || sample.reason !== last.reason) samples.push(sample);
       dueMs = nowMs + RESOLUTION * (nowMs - samples.at(-1)!.fromMs);
@@ -128,7 +148,10 @@ export function breakDownGap(
 }
 
 /** The gap that is the run's write downtime, or the one that never ends. */
-function mainGapOf(document: RunDocument, clientName: string | null): { client: RunClient; gap: Gap } | null {
+export function mainGapOf(
+  document: RunDocument,
+  clientName: string | null,
+): { client: RunClient; gap: Gap } | null {
   const downtime = writeDowntimeOf(document, clientName);
   if (!downtime?.gap) return null;
   const stopped = [downtime.client, ...applicationClientsOf(document, clientName)].find(
@@ -178,18 +201,18 @@ export function largestPartOfRun(
 }
 
 /** Such as "the Sentinels wait for their next attempt (failover-timeout 10000)". */
-export function partText({ text, setting }: DowntimePart): string {
-  return setting === undefined ? text : `${text} (${setting.name} ${setting.value})`;
+export function partText(
+  { text, setting }: { text: string; setting?: SourcedSetting<string | number> | undefined },
+  hasOrigin = false,
+): string {
+  if (setting === undefined) return text;
+  const origin = hasOrigin ? originText(setting) : undefined;
+  return `${text} (${setting.name} ${setting.value}${origin === undefined ? '' : `, ${origin}`})`;
 }
 
-/** Why the part lasted, with the setting and its line. */
-export function partCauseText({ reason, setting }: DowntimePart): string {
-  if (setting === undefined) return reason;
-  const value = `${setting.name} ${setting.value}`;
-  const place = setting.at === undefined ? '' : ` (${lineText(setting.at)})`;
-  if (reason.includes(value)) return reason.replace(value, () => value + place);
-  if (reason.includes(setting.name)) return reason.replace(setting.name, () => value + place);
-  return `${reason}: ${value}${place}`;
+/** The names, as `--change` takes them, that govern the part. */
+export function settingsOfPart({ condition, setting }: DowntimePart): string[] {
+  return [...new Set([setting?.name ?? [], conditionNamed(condition).settings ?? []].flat())];
 }
 
 /** A sentence on where most of a run's write downtime goes. Empty if no write was delayed. */

@@ -4,28 +4,38 @@ import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Ineligibility } from '../../../models/sentinel/selection.ts';
 import type { Address } from '../../../models/sentinel/state.ts';
+import { unreachableSince } from '../../domain/metrics/outageStart.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import { groupBy } from '../../util/sorted.ts';
-import { formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { formatList, pluralize } from '../../util/text/format.ts';
 import { presentNodeAt } from '../run/addressResolution.ts';
-import { runningSentinels } from '../run/nodeRoles.ts';
+import { processOf, runningSentinels } from '../run/nodeRoles.ts';
+import { citeSetting } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
 import { nodeOfInstance, type SentinelFacts } from './sentinelFacts.ts';
-import { statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
+import { citeTime, statesText, unavailabilityOf, unavailableText } from './unavailableNodes.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
 const addressText = ({ hostname, ip, port }: Address): string => `${hostname || ip}:${port}`;
 
+/** Since when a pause or a partition has kept the master from answering. */
+function sinceText(facts: WriteFacts, sentinel = ''): string {
+  const sinceMs = unreachableSince(facts.document, facts.master, sentinel, facts.nowMs);
+  return sinceMs === null ? '' : ` (since ${citeTime(facts, sinceMs)})`;
+}
+
 /** What is wrong with the master. */
 export function masterProblemText(facts: WriteFacts): string {
   const { cluster, master, server, sentinels } = facts;
+  if (processOf(cluster, master).status === 'stopped') return `${master} is paused${sinceText(facts)}`;
   const state = unavailabilityOf(facts, master);
   if (state !== undefined) return `${master} is ${state}`;
   const { replicaof } = server!.config;
   if (replicaof !== null)
     return `${master} runs as a replica of ${presentNodeAt(cluster, replicaof, master) ?? replicaof.host}`;
   const missing = sentinels.map(({ name }) => name).filter((name) => !reaches(cluster, name, master));
-  if (missing.length > 0) return `${master} is cut off from ${formatList(missing)}`;
+  if (missing.length > 0)
+    return `${master} is cut off from ${formatList(missing)}${sinceText(facts, missing[0])}`;
   return `${master} is running`;
 }
 
@@ -36,10 +46,11 @@ export function wrongAddressReason({ sentinels: [first], master }: WriteFacts): 
 const bestConnected = ({ sentinels }: WriteFacts): SentinelFacts | undefined =>
   sentinels.toSorted((a, b) => b.reached - a.reached)[0];
 
-function votesText({ record, votesNeeded }: SentinelFacts, { members }: WriteFacts): string {
+function votesText({ record, votesNeeded }: SentinelFacts, facts: WriteFacts): string {
+  const { members } = facts;
   const known = record.sentinelIds.length + 1;
   const votes = `a leader needs ${pluralize(votesNeeded, 'vote')}`;
-  if (record.quorum > majority(known)) return `with quorum ${record.quorum}, ${votes}`;
+  if (record.quorum > majority(known)) return `with ${citeSetting('quorum', facts)}, ${votes}`;
   if (known <= members.length) return `${votes} (a majority of ${known})`;
   return `${votes} (a majority of ${known} known Sentinels, including ${known - members.length} removed without SENTINEL RESET)`;
 }
@@ -86,7 +97,7 @@ const INELIGIBLE: Readonly<Record<Ineligibility['test'], string>> = {
   silent: 'not replying to the Sentinel',
   'priority-0': 'excluded by replica-priority 0',
   'old-info': 'not answering INFO',
-  'link-down': 'without a link to the master for over 10 × down-after-milliseconds',
+  'link-down': 'without a link to the master for too long',
 };
 
 export function ineligibleReplicasReason(facts: WriteFacts): string {
@@ -111,7 +122,7 @@ export function stuckPromotionReason(facts: WriteFacts): string {
   if (selected === undefined) return `${name} is elected, but has promoted no replica`;
   const problem = unavailabilityOf(facts, selected, name);
   const why = problem === undefined ? 'does not become a master' : `is ${problem}`;
-  return `the leader has selected ${selected}, which ${why}. It gives up only after failover-timeout`;
+  return `the leader has selected ${selected}, which ${why}. It gives up only after ${citeSetting('failover-timeout', facts)}`;
 }
 
 export function undecidedElectionReason(facts: WriteFacts): string {
@@ -124,7 +135,7 @@ function lastAttemptText(facts: WriteFacts): string {
   const round = attempts.filter(({ epoch }) => epoch === attempts.at(-1)!.epoch);
   const last = round.find(({ electedAt }) => electedAt !== null) ?? round[0];
   if (last === undefined) return 'the Sentinels have voted in an earlier attempt';
-  const attempt = `the attempt at ${formatRoughTime(last.tryAt)}`;
+  const attempt = `the attempt at ${citeTime(facts, last.tryAt)}`;
   if (last.outcome === 'completed') return `the Sentinels have voted in ${attempt}`;
   if (last.outcome === 'unfinished' || last.promotedAt !== null)
     return `${last.leader} did not finish ${attempt}`;
@@ -133,7 +144,7 @@ function lastAttemptText(facts: WriteFacts): string {
 }
 
 export const retryReason = (facts: WriteFacts): string =>
-  `${lastAttemptText(facts)}. The next one must wait 2 × failover-timeout`;
+  `${lastAttemptText(facts)}. The next one must wait 2 × ${citeSetting('failover-timeout', facts)}`;
 
 function tiltTriggerOf({ document, nowMs }: WriteFacts, names: readonly string[]): string {
   const action = document.actions.findLast(

@@ -1,72 +1,67 @@
-/** The value that a setting has at an instant, and the line that gives it. */
+/** The node whose value of a setting decides at an instant. */
 
-import { lookUp } from '../../../models/lookUp.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import type { RedisState } from '../../../models/redis/state.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
+import { masterFieldOf } from '../../domain/deployment/config/masterSettings.ts';
+import type { SourcedSetting } from '../../domain/deployment/config/settingOrigin.ts';
+import { sourcedSettingOf, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
+import type { Cluster } from '../run/cluster.ts';
+import { processOf } from '../run/nodeRoles.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
-export interface GoverningSetting {
-  readonly name: string;
-  readonly value: number;
-  /** Absent for a default, and for a value that a command or `--change` has set. */
-  readonly at?: Position;
+export interface GoverningSetting extends SourcedSetting<number> {}
+
+/** On a server that does not run, the value with which it starts. */
+export function serverSettingOf(
+  cluster: Cluster,
+  server: string,
+  name: string,
+  { reading }: PreparedRun,
+): SourcedSetting {
+  const present = (processOf(cluster, server).state as RedisState | null)?.config;
+  return sourcedSettingOf(nodeIn(cluster.scenario.deployment, server)!, name, {
+    present,
+    change: reading?.change,
+  });
 }
-
-const SENTINEL_FIELDS = {
-  quorum: 'quorum',
-  'down-after-milliseconds': 'downAfterMs',
-  'failover-timeout': 'failoverTimeoutMs',
-} as const;
-
-const SERVER_FIELDS = {
-  maxmemory: 'maxmemoryBytes',
-  'min-replicas-to-write': 'minReplicasToWrite',
-  'min-replicas-max-lag': 'minReplicasMaxLagSec',
-  'repl-diskless-sync-delay': 'replDisklessSyncDelaySec',
-} as const;
 
 function sentinelSetting(
   name: string,
-  { cluster, sentinels, masterName, quorum }: WriteFacts,
-): GoverningSetting | undefined {
-  const field = lookUp(SENTINEL_FIELDS, name);
-  if (field === undefined || sentinels.length === 0) return undefined;
-  const ordered = sentinels.toSorted((a, b) => a.record[field] - b.record[field]);
+  { cluster, sentinels, masterName, quorum, prepared }: WriteFacts,
+): SourcedSetting | undefined {
+  if (sentinels.length === 0) return undefined;
+  const field = masterFieldOf(name)!;
+  const ordered = sentinels.toSorted((a, b) => Number(a.record[field]) - Number(b.record[field]));
   // Detection waits for the slowest Sentinel of the quorum. For the other settings, any one Sentinel is enough.
   const { record, name: sentinel } = ordered.slice(0, field === 'downAfterMs' ? quorum : 1).at(-1)!;
   // A leader needs a majority, however low the quorum is.
   if (field === 'quorum' && quorum <= majority(record.sentinelIds.length + 1)) return undefined;
-  const { config, lines } = cluster.scenario.deployment.sentinels.find((each) => each.name === sentinel)!;
-  const isFromFile = config.masters.some((each) => each.name === masterName && each[field] === record[field]);
-  const at = lines?.get(field === 'quorum' ? masterName : `${name} ${masterName}`);
-  return { name, value: record[field], ...(isFromFile && at && { at }) };
+  const context = { masterName, present: record, change: prepared.reading?.change };
+  return sourcedSettingOf(nodeIn(cluster.scenario.deployment, sentinel)!, name, context);
 }
 
 function serverSetting(
   name: string,
-  { cluster, master, server, shortage }: WriteFacts,
-): GoverningSetting | undefined {
-  const field = lookUp(SERVER_FIELDS, name);
-  if (field === undefined || server === null) return undefined;
+  { cluster, master, shortage, prepared }: WriteFacts,
+): SourcedSetting | undefined {
+  // Each replica has a priority of its own.
+  if (canonicalDirective(name) === null || name === 'replica-priority') return undefined;
   if (shortage?.setting === 'wait' && name.startsWith('min-replicas'))
-    return { name: 'WAIT', value: shortage.needed };
-  const { config, lines } = cluster.scenario.deployment.redis.find((each) => each.name === master)!;
-  const at = lines?.get(name);
-  return { name, value: server.config[field], ...(config[field] === server.config[field] && at && { at }) };
+    return { name: 'WAIT', value: String(shortage.needed) };
+  return serverSettingOf(cluster, name === 'repl-timeout' ? shortage!.awaited!.name : master, name, prepared);
 }
 
 /** Undefined for a name that stands for no single value, such as `hosts`. */
-export function governingSettingOf(
-  name: string,
-  facts: WriteFacts,
-  { reading }: PreparedRun,
-): GoverningSetting | undefined {
-  const setting = sentinelSetting(name, facts) ?? serverSetting(name, facts);
-  if (
-    setting === undefined ||
-    !reading?.change?.some((each) => name.startsWith(each.name.split(/[.:]/).at(-1)!))
-  )
-    return setting;
-  return { name: setting.name, value: setting.value };
+export function governingSettingOf(name: string, facts: WriteFacts): GoverningSetting | undefined {
+  const setting = masterFieldOf(name) ? sentinelSetting(name, facts) : serverSetting(name, facts);
+  return setting && { ...setting, value: Number(setting.value) };
+}
+
+/** The name, with its value and origin. */
+export function citeSetting(name: string, facts: WriteFacts): string {
+  const setting = governingSettingOf(name, facts);
+  return setting === undefined ? name : sourcedSettingText(setting);
 }

@@ -7,12 +7,14 @@ import { refusesLogin } from '../../domain/deployment/credentials.ts';
 import { serverAt } from '../../domain/deployment/replicationRoots.ts';
 import { failedServersOf } from '../../domain/metrics/failedServers.ts';
 import { fullResyncReasonOf } from '../../domain/metrics/resyncs.ts';
+import { joinSentences } from '../../util/text/format.ts';
 import { presentNodeAt } from '../run/addressResolution.ts';
 import type { Cluster } from '../run/cluster.ts';
 import { isChainedReplica, masterGroupsOf } from '../run/masterGroups.ts';
 import { currentMaster, processOf, runningRedis, runningSentinels } from '../run/nodeRoles.ts';
 import { dialledNode, packetLossBetween } from './reachability.ts';
-import { nodeOfInstance } from './sentinelFacts.ts';
+import type { SentinelFacts } from './sentinelFacts.ts';
+import { nodeOfInstance, sentinelFactsOf } from './sentinelFacts.ts';
 import { type RunInstant, unavailableText } from './unavailableNodes.ts';
 
 /** The nearest first. */
@@ -104,6 +106,25 @@ function resyncText({ cluster, document, nowMs }: RunInstant, name: string): str
   return `${name} needs a full resync, because ${fullResyncReasonOf(last, document, cluster.scenario.deployment)}`;
 }
 
+export function hasSilentLink(cluster: Cluster, name: string): boolean {
+  return processOf(cluster, name).ends.some((end) => end?.open && end.retransmission !== null);
+}
+
+/** True for a known replica of another server, once no leader repoints replicas (S-ROLE-6). */
+export function hasMissedFailover(
+  cluster: Cluster,
+  name: string,
+  sentinels: readonly SentinelFacts[],
+): boolean {
+  if (redisStateOf(cluster, name).config.replicaof === null) return false;
+  if (sentinels.some(({ attempt }) => attempt === 'reconfiguration')) return false;
+  return sentinels.some((each) =>
+    each.replicas.some(
+      ({ address, obstacle }) => obstacle !== 'down' && nodeOfInstance(cluster, each.name, address) === name,
+    ),
+  );
+}
+
 /** A clause that says why the server is not in sync with the master. */
 export function replicaStageText(instant: RunInstant, { name, stage }: ReplicaFacts, master: string): string {
   switch (stage) {
@@ -118,7 +139,7 @@ export function replicaStageText(instant: RunInstant, { name, stage }: ReplicaFa
     case 'resyncing':
       return resyncText(instant, name);
     case 'online':
-      if (processOf(instant.cluster, name).ends.some((end) => end?.open && end.retransmission !== null))
+      if (hasSilentLink(instant.cluster, name))
         return `the link of ${name} has lost packets, and TCP resends them at doubling intervals`;
       return `the acknowledgements of ${name} are late`;
   }
@@ -127,6 +148,7 @@ export function replicaStageText(instant: RunInstant, { name, stage }: ReplicaFa
 export interface UnsyncedServer extends ReplicaFacts {
   readonly master: string;
   readonly reason: string;
+  readonly eventsAtMs: readonly number[];
 }
 
 /** The running or failed servers that are not in sync with the master that the Sentinels report, if that runs. */
@@ -144,6 +166,20 @@ export function unsyncedServersOf(instant: RunInstant): UnsyncedServer[] {
       .filter((name) => name !== master && group.servers.includes(name));
     return replicaFactsOf(cluster, names, master)
       .filter(({ stage }) => stage !== 'online')
-      .map((each) => ({ ...each, master, reason: replicaStageText(instant, each, master) }));
+      .map((each) => {
+        const citedMs: number[] = [];
+        const isDue =
+          each.stage === 'not-repointed' &&
+          hasMissedFailover(cluster, each.name, sentinelFactsOf(cluster, group.name));
+        return {
+          ...each,
+          master,
+          reason: joinSentences([
+            replicaStageText({ ...instant, citedMs }, each, master),
+            isDue ? 'they do so only after failover-timeout' : undefined,
+          ]),
+          eventsAtMs: citedMs,
+        };
+      });
   });
 }

@@ -1,11 +1,13 @@
 /** Says why a client cannot write to a master that needs no replacement. */
 
 import { isProtected, listensLocally } from '../../../models/acl/remoteAccess.ts';
+import { sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
 import { refusesLogin } from '../../domain/deployment/credentials.ts';
 import { serverCredentialsOf } from '../../domain/scenario/clientCredentials.ts';
 import { formatExactMs, formatList, pluralize } from '../../util/text/format.ts';
 import { processOf } from '../run/nodeRoles.ts';
 import { forwardedServersOf } from './clientFacts.ts';
+import { citeSetting, serverSettingOf } from './governingSetting.ts';
 import { dialledNode, reaches } from './reachability.ts';
 import { replicaStageText } from './replicaFacts.ts';
 import type { SentinelFacts } from './sentinelFacts.ts';
@@ -14,8 +16,8 @@ import type { WriteFacts } from './writeFacts.ts';
 
 export function shortageReason(facts: WriteFacts): string {
   const { master, replicas } = facts;
-  const { setting, needed, awaited } = facts.shortage!;
-  const demand = `${setting === 'wait' ? 'WAIT' : setting} ${needed} needs ${pluralize(needed, 'replica')} in sync with ${master}`;
+  const { needed, awaited } = facts.shortage!;
+  const demand = `${citeSetting('min-replicas-to-write', facts)} needs ${pluralize(needed, 'replica')} in sync with ${master}`;
   if (awaited === undefined) return `${demand}, which has ${replicas.length}`;
   if (awaited.stage === 'down' || awaited.stage === 'cut-off')
     return `${demand}, but ${unavailableText(facts, replicas, master)}`;
@@ -24,8 +26,7 @@ export function shortageReason(facts: WriteFacts): string {
 
 export function pauseReason({ master, server }: WriteFacts): string {
   const { shutdownUs, failoverUs } = server!.pauses;
-  if (shutdownUs !== 0)
-    return `${master} shuts down, and holds writes until its replicas have caught up or shutdown-timeout has passed`;
+  if (shutdownUs !== 0) return `${master} shuts down, and holds writes until its replicas have caught up`;
   return `${master} holds writes for ${failoverUs === 0 ? 'CLIENT PAUSE' : 'FAILOVER'}`;
 }
 
@@ -74,7 +75,7 @@ export function staleClientReason(facts: WriteFacts): string {
   const server = otherServerOf(facts)!;
   const state = unavailabilityOf(facts, server, client.process);
   if (state === undefined)
-    return `the client ${name} stays on ${server}, which refuses its writes, although ${master} is the master`;
+    return `the client ${name} stays on ${server}, where its writes fail, although ${master} is the master`;
   const wait = `${master} is the master, but ${name} still waits for ${server}, which is ${state}`;
   if (library !== undefined) return wait;
   const timeout =
@@ -126,4 +127,19 @@ export function awaitedSentinelOf({ cluster, client }: WriteFacts): string | und
   return asked.find(
     (name) => connections.some(({ node }) => node === name) && !reaches(cluster, process, name),
   );
+}
+
+export function cutOffReason(facts: WriteFacts): string {
+  const { cluster, client, master } = facts;
+  const cutOff = `the client ${client.plan.name} is cut off from the master, ${master}`;
+  const other = otherServerOf(facts);
+  if (other === undefined || !reaches(cluster, client.process, other)) return cutOff;
+  return `${cutOff}. It stays on ${other}, where its writes fail`;
+}
+
+export function diskReason({ cluster, master, server, prepared }: WriteFacts): string {
+  const refusal = `${master} cannot write to its disk, so it refuses writes (MISCONF)`;
+  // No setting lets a server go on after a failed write to its AOF.
+  if (server!.config.appendonly) return refusal;
+  return `with ${sourcedSettingText(serverSettingOf(cluster, master, 'stop-writes-on-bgsave-error', prepared))}, ${refusal}`;
 }

@@ -1,7 +1,9 @@
 /** Says why nodes do not respond: the fault, or the error with which they exited. */
 
 import { lookUp } from '../../../models/lookUp.ts';
+import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { isFault, isPartition } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { eventsWithStartUp, type RunDocument, type RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import { groupBy } from '../../util/sorted.ts';
@@ -15,6 +17,13 @@ export interface RunInstant {
   readonly cluster: Cluster;
   readonly document: RunDocument;
   readonly nowMs: number;
+  /** Collects the times of the events that a reason names. */
+  readonly citedMs?: number[];
+}
+
+export function citeTime({ citedMs }: RunInstant, atMs: number): string {
+  citedMs?.push(atMs);
+  return formatRoughTime(atMs);
 }
 
 /** Undefined for an event that ends no process. */
@@ -27,28 +36,46 @@ function exitReasonOf({ event, message }: RunEvent): string | undefined {
   return undefined;
 }
 
-function whyStopped({ document, nowMs }: RunInstant, name: string): string | undefined {
-  const fault = document.actions.findLast(
+/** The action that has last stopped or paused the node. */
+function lastFaultOf({ document, nowMs }: RunInstant, name: string): RunAction | undefined {
+  return document.actions.findLast(
     (action) =>
       action.t <= nowMs && isFault(action) && !isPartition(action) && action.args.flat().includes(name),
   );
+}
+
+function staysDownAfterReboot({ cluster }: RunInstant, name: string, stop: RunAction): boolean {
+  const { deployment, timeline } = cluster.scenario;
+  const entry = timeline.findLast(({ atUs }) => atUs <= 1000 * stop.t);
+  return (
+    entry?.verb.do === 'rolling-reboot' && nodeIn(deployment, name)?.lifecycle?.needsManualStart === true
+  );
+}
+
+function whyStopped(instant: RunInstant, name: string): string | undefined {
+  const { document, nowMs } = instant;
+  const fault = lastFaultOf(instant, name);
   const events = eventsWithStartUp(document).filter(({ node, t }) => node === name && t <= nowMs);
   const sinceMs = Math.max(
     fault?.t ?? -Infinity,
     events.findLast(({ event }) => event === 'ready')?.t ?? -Infinity,
   );
   const recent = events.filter(({ t }) => t >= sinceMs);
-  const error = recent.map(exitReasonOf).findLast(Boolean);
-  if (error !== undefined) return error;
+  const error = recent.findLast(exitReasonOf);
+  if (error !== undefined) {
+    instant.citedMs?.push(error.t);
+    return exitReasonOf(error);
+  }
   if (recent.some(({ event, message }) => event === 'exited' && message === '1'))
     return recent.some(({ event }) => event === 'disk-error')
       ? 'it exited when it could not write to its disk'
       : 'exit status 1';
   if (fault?.t !== sinceMs) return undefined;
+  if (staysDownAfterReboot(instant, name, fault)) return 'no restart policy for a reboot';
   const kind = isPowerLoss(fault.do)
     ? 'power loss'
     : (lookUp({ kill: 'crash', stop: 'shutdown' }, fault.do) ?? fault.do);
-  return `${kind} at ${formatRoughTime(fault.t)}`;
+  return `${kind} at ${citeTime(instant, fault.t)}`;
 }
 
 function blockedText(cluster: Cluster, name: string): string {

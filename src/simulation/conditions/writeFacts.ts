@@ -1,8 +1,11 @@
 /** The facts of one instant that decide whether a client can write. They refer to live state, so read them at once. */
+
 import { whyWritesRefused } from '../../../models/redis/refuse.ts';
 import type { RedisState } from '../../../models/redis/state.ts';
 import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { firstMaster, masterGroupsOf } from '../run/masterGroups.ts';
 import { isPresent, rootsByServer, runningRedis } from '../run/nodeRoles.ts';
@@ -13,6 +16,7 @@ import { hasEligibleReplica, type SentinelFacts, sentinelFactsOf } from './senti
 import type { RunInstant } from './unavailableNodes.ts';
 
 export interface WriteFacts extends RunInstant {
+  readonly prepared: PreparedRun;
   readonly client: ClientFacts;
   readonly masterName: string;
   /** The server that the running Sentinel with the highest config epoch names. If none runs, the last one named. */
@@ -50,12 +54,14 @@ function shortageOf({ cluster, client, master, server, replicas }: WriteFacts): 
     return { setting: 'min-replicas-to-write', needed: refusal.needed, awaited: stages[refusal.needed - 1] };
   const needed = cluster.scenario.workload?.waitReplicas;
   if (!needed || client.plan.library !== undefined) return undefined;
+  // WAIT counts the replicas of the server that gets it.
+  if (client.connections.some(({ node }) => replicas.includes(node!))) return undefined;
   const awaited = stages[needed - 1];
   const isConfirmed = awaited?.stage === 'online' && !client.errors.includes('UNCONFIRMED');
   return isConfirmed ? undefined : { setting: 'wait', needed, awaited };
 }
 
-export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts {
+export function writeFactsOf(instant: RunInstant, plan: ClientPlan, prepared: PreparedRun): WriteFacts {
   const { cluster, document, nowMs } = instant;
   const { deployment } = cluster.scenario;
   const roots = rootsByServer(cluster);
@@ -74,6 +80,7 @@ export function writeFactsOf(instant: RunInstant, plan: ClientPlan): WriteFacts 
   const master = named ?? servers.find((name) => name === promoted) ?? root ?? firstMaster(deployment);
   const facts: WriteFacts = {
     ...instant,
+    prepared,
     client,
     masterName,
     master,
@@ -102,7 +109,9 @@ export function mustReplaceMaster(facts: WriteFacts): boolean {
   if (server === null || !isResponsive(cluster, master) || server.config.replicaof !== null) return true;
   if (sentinels.length > 0 && !sentinels.some((each) => hasAddressOfMaster(facts, each))) return true;
   const missing = sentinels.filter(({ name }) => !reaches(cluster, name, master));
-  if (!reaches(cluster, client.process, master) && missing.length > 0) return true;
+  // With a minority of the Sentinels, it is the client that is cut off.
+  const isMissed = missing.length >= quorum || 2 * missing.length >= Math.max(1, sentinels.length);
+  if (!reaches(cluster, client.process, master) && isMissed) return true;
   return missing.length >= quorum && facts.shortage !== undefined;
 }
 
@@ -126,4 +135,16 @@ export function isMissedByTooFew(facts: WriteFacts): boolean {
     (each) => reaches(cluster, each.name, master) && hasAddressOfMaster(facts, each),
   ).length;
   return server?.config.replicaof === null && answered > 0 && sentinels.length - answered < quorum;
+}
+
+/** A Sentinel sends a hello message every 2 s, and a PING every second. */
+const NEXT_PING_MS = 3000;
+
+/** True if the run goes on to mark the master as down within down-after-milliseconds. */
+export function isSoonMarkedDown({ document, sentinels, master, nowMs }: WriteFacts): boolean {
+  const untilMs = nowMs + NEXT_PING_MS + Math.max(...sentinels.map(({ record }) => record.downAfterMs));
+  return document.events.some(
+    ({ t, event, message }) =>
+      event === '+sdown' && t >= nowMs && t <= untilMs && parseInstance(message).host === master,
+  );
 }

@@ -96,3 +96,9 @@ export function formatBytes(bytes: number): string {
   );
   return `${Number((bytes / 1024 ** power).toPrecision(3))} ${units[power]}`;
 }
+
+/** Joins distinct clauses, without a full stop after the last. */
+export function joinSentences(clauses: readonly (string | undefined)[]): string {
+  const [first = '', ...rest] = new Set(clauses.flatMap((each) => each || []));
+  return [first, ...rest.map((each) => capitalizeWord(each))].join('. ');
+}

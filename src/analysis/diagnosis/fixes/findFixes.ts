@@ -25,11 +25,12 @@ import {
 } from '../../explain/figures.ts';
 import { hasLoss, isSerious, lostMsOf, mainConditionOf } from '../harms.ts';
 import { otherSeedsOf, type Replay, replay } from '../replay.ts';
+import { actionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';
 import { extendedFixes, partFixes, remainingPartOf } from './partFixes.ts';
 import { MINOR_LOSS_MS, rankTrials, selectTrials, type Trial } from './rankTrials.ts';
 import { clientFixes, lossFixes, resyncFixes, unnecessaryFailoverFixes } from './settingFixes.ts';
-import { outageFixes, plannedFailoverFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
+import { outageFixes, repointFixes, startOrderFixes } from './timelineFixes.ts';
 import { nextMasterRunsOf, type Variant, variantsOf, withSharedFaults } from './variants.ts';
 
 /** A fix is confirmed on so many other seeds that show the same harm, out of the next `SEARCHED_SEEDS`. */
@@ -43,7 +44,8 @@ function* candidatesOf(run: Replay): Generator<Fix> {
   const figures = figuresOf(run);
   const canEdit = hasTimeline(run.prepared);
   const hasAnyLoss = LOSS_FIGURES.some((name) => sizeOf(figures[name]) > 0);
-  if (hasAnyLoss && canEdit) yield* [...startOrderFixes(run), ...plannedFailoverFixes(run)];
+  if (canEdit) yield* actionFixes(run);
+  if (hasAnyLoss && canEdit) yield* startOrderFixes(run);
   for (const fix of unnecessaryFailoverFixes(run)) yield { ...fix, alsoAims: 'falseFailovers' };
   if (hasAnyLoss) yield* lossFixes(run);
   yield* clientFixes(run);
@@ -76,9 +78,6 @@ function raisesGraverHarm(aim: FigureName, original: Replay, fixed: Replay): boo
   return addedLossMs > 0 || differenceIn('downtimeMs', before, after) === 'worse';
 }
 
-/** Begins the limit of a fix after which another fault stops all writes. */
-export const STOPS_WRITES = 'writes stop';
-
 const LAYOUT_SETTINGS: readonly string[] = ['replicas', 'sentinels', 'hosts', 'sites'];
 
 const figureNamesFor = ({ alsoAims }: Fix, aim: FigureName): FigureName[] => [
@@ -90,8 +89,8 @@ function costOf({ tradeOff, moves = [] }: Fix): string | undefined {
   return moves.length > 0 ? briefTradeOff(...moves).slice(0, -1) : undefined;
 }
 
-function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
-  const { text, cause, isImmediate, entry, client } = fix;
+function triedFixOf({ fix, run, before, after, aim, limit, stopsWrites }: Trial): TriedFix {
+  const { text, cause, isImmediate, endsFault, entry, client } = fix;
   const rest = aim === 'downtimeMs' && !isImmediate && !client ? remainingPartOf(run) : undefined;
   const cost = costOf(fix);
   return {
@@ -107,6 +106,8 @@ function triedFixOf({ fix, run, before, after, aim, limit }: Trial): TriedFix {
     ...(cost && { tradeOff: cost }),
     ...(cause && { cause }),
     ...(limit && { limit }),
+    ...(stopsWrites && { stopsWrites }),
+    ...(endsFault && { endsFault }),
     ...(rest && { rest: `for ${formatDowntime(rest.ms)} of the rest, ${rest.text}` }),
     ...(isImmediate && { isImmediate }),
   };
@@ -180,14 +181,15 @@ export class FixSearch {
   }
 
   /** The first variant of the incident in which a change of settings does not help, or does harm. */
-  #limitOf({ fix, run, after, aim }: Trial): string | undefined {
+  #limitOf({ fix, run, after, aim }: Trial): Pick<Trial, 'limit' | 'stopsWrites'> {
     for (const { condition, isOtherFault, apply, unfixed } of fix.change ? this.#variants : []) {
       const prepared = apply(run.prepared);
       if (exceededLimitOf(prepared.scenario) !== null) continue;
       const fixed = this.#replay(prepared);
       const now = figuresOf(fixed);
       const old = lazy(() => figuresOf(unfixed()));
-      if (now.downtimeMs?.isOpen && !old().downtimeMs?.isOpen) return `${STOPS_WRITES} ${condition}`;
+      if (now.downtimeMs?.isOpen && !old().downtimeMs?.isOpen)
+        return { limit: `writes stop ${condition}`, stopsWrites: true };
       const isLossBack = LOSS_FIGURES.includes(aim) && !hasLoss(run);
       const figure = (isOtherFault ? [] : [aim, ...LOSS_FIGURES]).find(
         (name) =>
@@ -198,9 +200,11 @@ export class FixSearch {
             : clearlyImproves(name, now, old())),
       );
       if (figure)
-        return `it does not help ${condition}: ${effectsText([{ figure, before: old()[figure], after: now[figure] }])}`;
+        return {
+          limit: `it does not help ${condition}: ${effectsText([{ figure, before: old()[figure], after: now[figure] }])}`,
+        };
     }
-    return undefined;
+    return {};
   }
 
   /** The effect of a changed run on the harm, if it removes that harm with other seeds too. */
@@ -261,12 +265,12 @@ export class FixSearch {
     return trials;
   }
 
-  /** The best first. Those against `harm` precede the others. */
-  find(harm: FigureName): TriedFix[] {
+  /** The best first. Those against `harm` precede the others. `setting` is the one that the Cause names. */
+  find(harm: FigureName, setting?: string): TriedFix[] {
     const isConfirmed = (trial: Trial): boolean =>
       this.#isConfirmed(trial) && this.#holdsForNextMaster(trial);
-    const selected = selectTrials(this.#tryCandidates(harm), harm, isConfirmed);
-    const limited = selected.map((trial) => ({ ...trial, limit: this.#limitOf(trial) }));
-    return rankTrials(limited, harm).map(triedFixOf);
+    const selected = selectTrials(this.#tryCandidates(harm), harm, setting, isConfirmed);
+    const limited = selected.map((trial) => ({ ...trial, ...this.#limitOf(trial) }));
+    return rankTrials(limited, harm, setting).map(triedFixOf);
   }
 }

@@ -27,6 +27,10 @@ export interface Fix {
   /** The condition for a write whose part of the downtime it is meant to shorten. */
   readonly condition?: string;
   readonly isImmediate?: true;
+  /** Set if it only ends a fault of the timeline sooner. */
+  readonly endsFault?: true;
+  /** Set if it does what an action of the timeline was meant to do, in a safe way. */
+  readonly correctsAction?: true;
   /** Values of `--change`. */
   readonly change?: readonly Change[];
   /** Values of `--fault`: what an operator does. */

@@ -4,14 +4,14 @@ import { majority } from '../../../../models/sentinel/quorum.ts';
 import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { placementOf } from '../../../domain/deployment/placement.ts';
-import { type DowntimePart, largePartsOf } from '../../../simulation/conditions/breakdown.ts';
+import { type DowntimePart, largePartsOf, settingsOfPart } from '../../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { formatExactMs, spellCount } from '../../../util/text/format.ts';
 import { harmedGroupOf, isSerious } from '../harms.ts';
 import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
-import { lowering, quorumOf, raising, replicaCountOf, setting } from './settingFixes.ts';
+import { higherDownAfter, lowering, quorumOf, raising, replicaCountOf, setting } from './settingFixes.ts';
 
 type Candidates = (deployment: Deployment, part: DowntimePart, run: Replay) => Iterable<Fix>;
 
@@ -23,8 +23,15 @@ const nextOddCount = ({ sentinels: { length } }: Deployment): number =>
   Math.max(3, length + 1 + (length % 2));
 
 const CANDIDATES: Readonly<Record<string, Candidates>> = {
-  *'down-after-milliseconds'(deployment) {
+  *'down-after-milliseconds'(deployment, { condition }) {
     const nowMs = maxMasterSetting(deployment, 'downAfterMs');
+    if (condition === 'no-eligible-replica') {
+      yield {
+        ...higherDownAfter(nowMs),
+        tradeOff: 'each failover takes longer, and can promote a replica that lacks more writes',
+      };
+      return;
+    }
     const lowerMs = Math.max(MIN_DOWN_AFTER_MS, Math.min(5000, 1000 * Math.ceil(nowMs / 2000)));
     if (lowerMs >= nowMs) return;
     yield setting(
@@ -42,6 +49,36 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
       { 'failover-timeout': lowerMs },
       { ...lowering('failover-timeout'), actsAfterOnset: true },
     );
+  },
+  *'repl-timeout'({ redis }, part) {
+    // It must outlast the master's PING.
+    const seconds = Math.max(...redis.map(({ config }) => config.replPingReplicaPeriodSec)) + 5;
+    if (seconds < part.setting!.value)
+      yield setting(
+        `lower repl-timeout to ${seconds}`,
+        { 'repl-timeout': seconds },
+        { tradeOff: 'a slow full resync can time out' },
+      );
+  },
+  *'shutdown-timeout'(_deployment, part) {
+    const seconds = Math.floor(part.setting!.value / 3);
+    yield setting(
+      `lower shutdown-timeout to ${seconds}`,
+      { 'shutdown-timeout': seconds },
+      { tradeOff: 'a lagging replica can miss the last writes' },
+    );
+  },
+  *'master-reboot-down-after-period'(deployment) {
+    const periodMs = Math.min(5000, maxMasterSetting(deployment, 'downAfterMs'));
+    yield setting(
+      `set master-reboot-down-after-period ${periodMs}`,
+      { 'master-reboot-down-after-period': periodMs },
+      { tradeOff: 'a restart can end in a failover and a full resync' },
+    );
+  },
+  *maxclients(_deployment, part) {
+    const count = Math.max(10_000, 2 * part.setting!.value);
+    yield setting(`raise maxclients to ${count}`, { maxclients: count });
   },
   *quorum(deployment) {
     const [quorum, needed] = [quorumOf(deployment), majority(deployment.sentinels.length)];
@@ -79,7 +116,7 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
       yield setting('raise replica-priority from 0 to 100', { 'replica-priority': 100 });
   },
   *'parallel-syncs'(_deployment, part) {
-    const needed = part.setting?.value ?? 0;
+    const needed = part.setting?.name === 'failover-timeout' ? 0 : (part.setting?.value ?? 0);
     if (needed > 1)
       yield setting(`set parallel-syncs ${needed}`, { 'parallel-syncs': needed }, raising('parallel-syncs'));
   },
@@ -104,7 +141,7 @@ const CANDIDATES: Readonly<Record<string, Candidates>> = {
 
 export function partFixes(run: Replay, parts: readonly DowntimePart[]): Fix[] {
   const fixes = parts.flatMap((part) =>
-    (conditionNamed(part.condition).settings ?? [])
+    settingsOfPart(part)
       .flatMap((name) => [...(CANDIDATES[name]?.(harmedGroupOf(run), part, run) ?? [])])
       .map((fix) => ({ ...fix, condition: part.condition })),
   );

@@ -26,6 +26,7 @@ export interface Trial {
   /** The most important figure that the fix clearly improves. */
   readonly aim: FigureName;
   readonly limit?: string | undefined;
+  readonly stopsWrites?: true;
 }
 
 /** Beside an outage, lost writes that took less than this to write do not decide. */
@@ -95,15 +96,24 @@ function sortedBy(trials: readonly Trial[], flagsOf: (trial: Trial) => readonly 
   return trials.toSorted((a, b) => keyOf(a) - keyOf(b) || compareTrials(a, b));
 }
 
+const changes = ({ fix }: Trial, setting: string | undefined): boolean =>
+  fix.change?.some(({ name }) => name === setting?.toLowerCase()) ?? false;
+
 /** `isConfirmed` takes replays, so it is asked last. */
 export function selectTrials(
   trials: readonly Trial[],
   harm: FigureName,
+  setting: string | undefined,
   isConfirmed: (trial: Trial) => boolean,
 ): Trial[] {
   const ordered = sortedBy(
     trials.filter((each) => !isUnsafe(each)),
-    (each) => [!isSameHarm(each.aim, harm), weakensSafety(each)],
+    (each) => [
+      !isSameHarm(each.aim, harm),
+      weakensSafety(each),
+      !each.fix.correctsAction,
+      !changes(each, setting),
+    ],
   );
   const kept: Trial[] = [];
   const isNew = ({ aim, fix }: Trial): boolean =>
@@ -119,22 +129,16 @@ export function selectTrials(
   return kept;
 }
 
-/** The best first. */
-export function rankTrials(trials: readonly Trial[], harm: FigureName): Trial[] {
-  // WAIT changes every write of the application, so a setting that removes most of the loss comes first.
-  const isNeedlessWait = (trial: Trial): boolean =>
-    trial.fix.group === 'wait' &&
-    trials.some(
-      ({ fix, aim, before, after }) =>
-        fix.moves && aim === trial.aim && 5 * sizeOf(after[aim]) <= sizeOf(before[aim]),
-    );
+/** What undoes the Cause comes first: a corrected action, or a change of the `setting` that it names. */
+export function rankTrials(trials: readonly Trial[], harm: FigureName, setting?: string): Trial[] {
   return sortedBy(trials, (each) => [
     each.fix.isImmediate,
     !isSameHarm(each.aim, harm),
     weakensSafety(each),
+    !each.fix.correctsAction,
     // Only settings are tried on variants, so a moved action would win by having no limit.
     each.fix.group === 'delay' && each.aim !== 'downtimeMs',
     each.limit,
-    isNeedlessWait(each),
+    !changes(each, setting),
   ]);
 }

@@ -4,6 +4,7 @@ import { majority } from '../../../../models/sentinel/quorum.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import type { SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
+import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
 import { lostLoadOf, resyncLoopOf } from '../../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, sumByName } from '../../../domain/metrics/runMetrics.ts';
 import { longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
@@ -65,6 +66,9 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
   const replicas = replicaCountOf(run);
   const counts = [...new Set([1, ...(mayNeedAll ? [replicas] : [])])].filter((n) => n > 0 && n <= replicas);
   const least = Math.min(...configs.map(({ minReplicasToWrite }) => minReplicasToWrite));
+  const lagSec = Math.max(...configs.map(({ minReplicasMaxLagSec }) => minReplicasMaxLagSec));
+  // Replicas report once a second, so a lag of one second is normal.
+  const lowerSec = Math.max(2, Math.floor(lagSec / 3));
   const fence = raising(
     'min-replicas-to-write',
     `with min-replicas-to-write ${least}, the master accepts writes that its successor does not get`,
@@ -77,10 +81,13 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
     if (replicas === 1)
       yield setting(`add a replica on another host, and ${text}`, { ...values, replicas: 2 }, fence);
     yield setting(text, values, fence);
+    if (mayLag && lagSec > 3 && replicas > count)
+      yield setting(
+        `${text}, with min-replicas-max-lag ${lowerSec}`,
+        { ...values, 'min-replicas-max-lag': lowerSec },
+        fence,
+      );
   }
-  const lagSec = Math.max(...configs.map(({ minReplicasMaxLagSec }) => minReplicasMaxLagSec));
-  // Replicas report once a second, so a lag of one second is normal.
-  const lowerSec = Math.max(2, Math.floor(lagSec / 3));
   if (mayLag && least > 0 && lowerSec < lagSec)
     yield setting(
       `lower min-replicas-max-lag from ${lagSec} to ${lowerSec}`,
@@ -96,22 +103,22 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
       { wait: count },
       {
         cause: 'replication is asynchronous, so the master acknowledges writes that its successor lacks',
-        tradeOff: `each write waits for ${pluralize(count, 'replica')}`,
+        tradeOff: `each write waits for ${pluralize(count, 'replica')}${count < replicas ? ', and is lost if another one is promoted' : ''}`,
       },
     );
 }
 
 export function* lossFixes(run: Replay): Generator<Fix> {
   const { document } = run;
-  const reasons = sumByName(document.clients.map(({ lost }) => lost?.reasons ?? {}));
+  const reasons = sumByName(clientsWithCountedLoss(document.clients).map(({ lost }) => lost?.reasons ?? {}));
   const has = (...names: string[]) => names.some((name) => reasons.has(name));
   const hasLostLoad = (lostLoadOf(document)?.bytes ?? 0) > 0;
   if (
     has('restarted-with-older-data', 'replica-restarted', 'power-loss') ||
-    sizeOf(figuresOf(run).lostKeys) > 0
+    sizeOf(figuresOf(run).lostKeys) > run.evictedKeys()
   )
     yield* restartFixes(run);
-  if (has('evicted'))
+  if (has('evicted') || run.evictedKeys() > 0)
     yield setting(
       'set maxmemory-policy noeviction',
       { 'maxmemory-policy': 'noeviction' },
@@ -145,14 +152,17 @@ export function* unnecessaryFailoverFixes(run: Replay): Generator<Fix> {
         `with a quorum of ${quorum}, a minority of the Sentinels can fail over a working master`,
       ),
     );
-  const downAfterMs = maxMasterSetting(deployment, 'downAfterMs');
-  yield setting(
-    `raise down-after-milliseconds from ${formatExactMs(downAfterMs)} to ${formatExactMs(3 * downAfterMs)}`,
-    { 'down-after-milliseconds': 3 * downAfterMs },
-    raising(
-      'down-after-milliseconds',
-      'a brief fault outlasts down-after-milliseconds, so a running master is replaced',
-    ),
+  yield {
+    ...higherDownAfter(maxMasterSetting(deployment, 'downAfterMs')),
+    cause: 'a brief fault outlasts down-after-milliseconds, so a running master is replaced',
+  };
+}
+
+export function higherDownAfter(nowMs: number): Fix {
+  return setting(
+    `raise down-after-milliseconds from ${formatExactMs(nowMs)} to ${formatExactMs(3 * nowMs)}`,
+    { 'down-after-milliseconds': 3 * nowMs },
+    raising('down-after-milliseconds'),
   );
 }
 

@@ -4,11 +4,9 @@ import { type Deployment, maxMasterSetting, nodeIn } from '../../../domain/deplo
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
 import { isFault, meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
-import { isForced } from '../../../domain/runResult/failovers.ts';
 import type { RunAction, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { isEndedByStart, isPowerLoss } from '../../../domain/scenario/actionTable.ts';
 import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { durationText } from '../../../util/text/durations.ts';
@@ -21,7 +19,7 @@ import { lowering } from './settingFixes.ts';
 /** After down-after-milliseconds, an operator waits this long for Sentinel before acting. */
 const REACTION_MS = 10_000;
 
-const roundUp = (ms: number): number => 5000 * Math.ceil(ms / 5000);
+export const roundUp = (ms: number): number => 5000 * Math.ceil(ms / 5000);
 const timeOf = (ms: number): string => durationText(1000 * ms);
 const waitMsOf = (deployment: Deployment): number =>
   maxMasterSetting(deployment, 'downAfterMs') + REACTION_MS;
@@ -41,7 +39,7 @@ const onNodes = (
   faultsAt: (atMs) => [`${verb} ${nodes.join(',')} at ${timeOf(atMs)}`],
 });
 
-const command = (node: string, words: string): OperatorAction => ({
+export const command = (node: string, words: string): OperatorAction => ({
   text: `run ${words} on ${node}`,
   faultsAt: (atMs) => [`at: ${timeOf(atMs)}, command: [${node}, ${words.replaceAll(' ', ', ')}]`],
 });
@@ -50,7 +48,7 @@ const command = (node: string, words: string): OperatorAction => ({
 const NEXT_STEP_MS = 3000;
 
 /** The fix that begins at `atMs`, with a second step. */
-function followedBy(fix: Fix, atMs: number, { text, faultsAt }: OperatorAction): Fix {
+export function followedBy(fix: Fix, atMs: number, { text, faultsAt }: OperatorAction): Fix {
   return {
     ...fix,
     text: `${fix.text}, and ${formatExactMs(NEXT_STEP_MS)} later ${text}`,
@@ -86,7 +84,8 @@ function nodesAwaiting(repair: string, actions: readonly RunAction[], atMs: numb
 }
 
 /** A run result has no view of a removed node. */
-const isMember = ({ final }: RunDocument, name: string): boolean => final.some(({ node }) => node === name);
+export const isMember = ({ final }: RunDocument, name: string): boolean =>
+  final.some(({ node }) => node === name);
 
 /** False while the node's host is down. */
 function hasPower({ actions }: RunDocument, name: string, atMs: number): boolean {
@@ -97,7 +96,11 @@ function hasPower({ actions }: RunDocument, name: string, atMs: number): boolean
   return last === undefined || last.do === 'start';
 }
 
-function lastMasterAt(document: RunDocument, deployment: Deployment, atMs: number): string | undefined {
+export function lastMasterAt(
+  document: RunDocument,
+  deployment: Deployment,
+  atMs: number,
+): string | undefined {
   const last = promotionsOf(document).findLast(
     ({ promotedAt, from }) => promotedAt! < atMs && nodeIn(deployment, from),
   );
@@ -184,26 +187,6 @@ function* promotionFixes(document: RunDocument, deployment: Deployment, atMs: nu
       yield fixOf('promotion', atMs, [command(replica, 'REPLICAOF NO ONE')]);
 }
 
-/** A reset Sentinel knows its peers again after their next hello, and the replicas after the next INFO. */
-const MIN_RESET_PAUSE_MS = 10_000;
-
-function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
-  const names = prepared.scenario.deployment.sentinels.map(({ name }) => name);
-  const removal = document.actions.findLast(
-    (each) => each.do === 'remove-node' && names.some((name) => each.args.includes(name)),
-  );
-  if (removal === undefined) return;
-  yield {
-    text: 'after you remove a Sentinel, run SENTINEL RESET "*" on each other one in turn',
-    group: 'reset',
-    fault: names
-      .filter((name) => isMember(document, name))
-      .flatMap((name, index) =>
-        command(name, 'SENTINEL RESET "*"').faultsAt(roundUp(removal.t + 1) + index * MIN_RESET_PAUSE_MS),
-      ),
-  };
-}
-
 /** Time for a restarted node to be repointed, and to resync. */
 const REJOIN_MS = 30_000;
 
@@ -258,10 +241,9 @@ export function* outageFixes(run: Replay): Generator<Fix> {
   const atMs = [Math.max(0, from), ...onsets]
     .map((t) => roundUp(t + waitMsOf(deployment)))
     .findLast((t) => t < to - (to - from) / 5);
-  yield* resetFixes(run);
   yield* laterStopFixes(run, from);
   if (atMs === undefined) return;
-  yield* repairFixes(document, deployment, atMs);
+  for (const fix of repairFixes(document, deployment, atMs)) yield { ...fix, endsFault: true };
   const condition = mainConditionOf(run);
   if (['too-few-replicas', 'resync'].includes(condition))
     yield writeWithoutReplicasFix(document, deployment, atMs);
@@ -317,38 +299,4 @@ export function* startOrderFixes(run: Replay): Generator<Fix> {
     group: 'delay',
     entry: delayed.entry,
   };
-}
-
-/** Longer than the Sentinels take to demote the old master. */
-const PLANNED_PAUSE_MS = 15_000;
-
-/** Stops the writes that the old master would accept during a plain SENTINEL FAILOVER. */
-export function* plannedFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
-  const { deployment, timeline } = prepared.scenario;
-  const failover = promotionsOf(document).find(isForced);
-  const index = timeline.findIndex(
-    ({ verb }) => verb.do === 'command' && /^sentinel failover \S+$/i.test(verb.words.join(' ')),
-  );
-  const entry = timeline[index];
-  if (failover === undefined || entry?.verb.do !== 'command') return;
-  if (canCoordinateFailover(deployment, failover.master))
-    yield {
-      text: `use SENTINEL FAILOVER ${failover.master} COORDINATED`,
-      group: 'planned',
-      entry: {
-        index,
-        by: { ...entry, verb: { ...entry.verb, words: [...entry.verb.words, 'COORDINATED'] } },
-      },
-      tradeOff: 'writes pause for up to failover-timeout if the handover fails',
-    };
-  const pause = command(failover.from, `CLIENT PAUSE ${PLANNED_PAUSE_MS} WRITE`);
-  const atMs = entry.atUs / 1000;
-  const paused: Fix = {
-    text: `${pause.text} when the planned failover begins`,
-    group: 'planned',
-    fault: pause.faultsAt(atMs),
-  };
-  yield paused;
-  // A client without a timeout or a subscription asks the Sentinels only when it reconnects.
-  yield followedBy(paused, atMs, command(failover.from, 'CLIENT KILL TYPE normal'));
 }

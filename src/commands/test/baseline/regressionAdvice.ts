@@ -3,10 +3,15 @@
 import { resolve } from 'node:path';
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
+import { causeText, observedCauseOf } from '../../../analysis/diagnosis/cause.ts';
 import { FixSearch } from '../../../analysis/diagnosis/fixes/findFixes.ts';
-import { harmReasonOf } from '../../../analysis/diagnosis/harmReasons.ts';
 import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
-import { replayedCause, suspectsOf } from '../../../analysis/diagnosis/runSuspects.ts';
+import {
+  defectFixText,
+  defectText,
+  fileSuspectsOf,
+  replayedDefectOf,
+} from '../../../analysis/diagnosis/runSuspects.ts';
 import type { FigureName } from '../../../analysis/explain/figures.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
@@ -82,11 +87,11 @@ function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides)
 function adviceBySuspects(run: Replay, figure: FigureName, { changedLines }: Sides): CauseAndFix | undefined {
   const reload = () => run.prepared;
   const lines = changedLines.flatMap(({ at }) => at);
-  const suspects = [...suspectsOf(run, reload)].filter(
+  const suspects = [...fileSuspectsOf(run, reload)].filter(
     ({ at }) => at && lines.some(({ file, line }) => line === at.line && resolve(file) === resolve(at.file)),
   );
-  const found = replayedCause(new FixSearch(run, reload), suspects, figure);
-  return found && { cause: found.text, fixes: [{ text: found.fix ?? '' }] };
+  const found = replayedDefectOf(new FixSearch(run, reload), suspects, figure);
+  return found && { cause: defectText(found), fixes: [{ text: defectFixText(found) }] };
 }
 
 const onlyChangeOf = ({ changedLines }: Sides): CauseAndFix =>
@@ -103,7 +108,7 @@ function grownPartText(run: Replay, index: number, { before, after }: Sides): st
   return `For ${formatDowntime(grown.part.ms)} (baseline: ${former}), ${partText(grown.part)}`;
 }
 
-/** The edit that is to blame, and then what the run shows of the harm. */
+/** What the run shows of the harm, and then the edit that is to blame. */
 function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const undone = adviceByUndoing(finding, sides);
   const figure = figureOfCheck(finding.check);
@@ -112,7 +117,7 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const run = replay(prepared, seed);
   const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
   const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
-  const clauses = [advice.cause, grown ?? harmReasonOf(figure, run)];
+  const clauses = [causeText(observedCauseOf(run, [figure])), advice.cause, grown];
   return { ...advice, cause: clauses.flatMap((each) => (each ? asSentence(each) : [])).join(' ') };
 }
 

@@ -23,7 +23,6 @@ import { timelineEntryText } from '../../../domain/runResult/actions/timelineEnt
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { otherSeedsText } from '../../../experiment/shrinking/otherSeeds.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
-import { conditionNamed } from '../../../simulation/conditions/writeConditions.ts';
 import {
   capitalizeAdvice,
   formatNumber,
@@ -241,11 +240,8 @@ export function briefCounterexampleLines(
   };
   const notice = firstThatFits(bugNoticeLines(saved, causes, tried));
   const [main] = [...causes.filter(isMissingFromTimeline), ...causes];
-  // A hint for any other cause of the run would not cure this failure, and the advice below names its own remedy.
-  const hinted =
-    main === undefined || (tried?.downtimeCause && conditionNamed(tried.downtimeCause.condition).remedy)
-      ? []
-      : [main];
+  // A hint for any other cause of the run would not cure this failure.
+  const hinted = main === undefined ? [] : [main];
   const statedBelow = adviceOn(finding.check, counterexample.prepared.scenario);
   const fixes = fixesOf(saved, hinted, tried).filter((text) => !statedBelow.includes(text));
   const fix = firstThatFits(block('Hint', fixes.slice(0, 1)));

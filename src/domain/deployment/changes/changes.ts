@@ -47,6 +47,17 @@ function inUnit(value: string, unit: 'milliseconds' | 'seconds'): string | null 
   return ms === null ? null : String(ms);
 }
 
+/** The lines with these keys no longer give the node's values, so no report may cite them. */
+function withConfig<Node extends RedisNode | SentinelNode>(
+  node: Node,
+  config: Node['config'],
+  keys: readonly string[],
+): Node {
+  if (node.lines === undefined || JSON.stringify(config) === JSON.stringify(node.config))
+    return { ...node, config };
+  return { ...node, config, lines: new Map([...node.lines].filter(([key]) => !keys.includes(key))) };
+}
+
 /** Sets a per-master directive for every master of every Sentinel. */
 function withMasterDirective(deployment: Deployment, { name, value }: Change): ChangeResult {
   const sentinels: SentinelNode[] = [];
@@ -58,7 +69,13 @@ function withMasterDirective(deployment: Deployment, { name, value }: Change): C
       if (refusal !== null)
         return refuseChange(`Sentinel refuses the value: '${refusal.error}'`, refusal.expected ?? '');
     }
-    sentinels.push({ ...node, config: draft });
+    sentinels.push(
+      withConfig(
+        node,
+        draft,
+        masters.map((master) => `${name} ${master.name}`),
+      ),
+    );
   }
   return { deployment: { ...deployment, sentinels } };
 }
@@ -85,7 +102,7 @@ function withDirective(deployment: Deployment, { name, value }: Change): ChangeR
     const config = cloneRedisConfig(node.config);
     const error = words === null ? 'Unbalanced quotes' : setDirective(config, name, words);
     if (error !== null) return refuseChange(`Redis refuses the value: '${error}'`, describeDirective(name));
-    redis.push({ ...node, config });
+    redis.push(withConfig(node, config, [canonicalDirective(name) ?? name]));
   }
   return { deployment: { ...deployment, redis } };
 }

@@ -5,6 +5,8 @@ interface TradeOff {
   readonly reduces: string;
   /** What raising the setting can increase. */
   readonly increases: string;
+  /** What else raising it reduces, where that is no reason to raise it. */
+  readonly alsoReduces?: string;
   /** Set if the setting is a switch: the feature that it turns on. */
   readonly feature?: string;
   /** Set for a safety setting: the direction that weakens it, and what to try before that. */
@@ -22,8 +24,16 @@ export const TRADE_OFFS = {
     increases: 'lost writes',
     safety: { weakenedBy: 'raise', alternative: 'remove the cause of the lag' },
   },
-  'down-after-milliseconds': { reduces: 'false failovers', increases: 'write downtime' },
-  'failover-timeout': { reduces: 'aborted failovers', increases: 'write downtime after a failed attempt' },
+  'down-after-milliseconds': {
+    reduces: 'false failovers',
+    alsoReduces: 'replicas excluded for a lost link',
+    increases: 'write downtime',
+  },
+  'failover-timeout': {
+    reduces: 'aborted failovers',
+    alsoReduces: 'resyncs beyond parallel-syncs',
+    increases: 'write downtime after a failed attempt',
+  },
   quorum: { reduces: 'false failovers', increases: 'write downtime while Sentinels are down' },
   'parallel-syncs': { reduces: 'time until all replicas have synced', increases: 'read downtime' },
   appendonly: {
@@ -70,8 +80,9 @@ export const hasTradeOff = (name: string): name is SettingMove['setting'] => Obj
 
 /** What a move reduces (`gain`) and what it can increase (`cost`). */
 export function effectsOf({ setting, direction }: SettingMove): { gain: string; cost: string } {
-  const { reduces, increases } = TRADE_OFFS[setting];
-  return direction === 'raise' ? { gain: reduces, cost: increases } : { gain: increases, cost: reduces };
+  const { reduces, alsoReduces, increases }: TradeOff = TRADE_OFFS[setting];
+  if (direction === 'raise') return { gain: reduces, cost: increases };
+  return { gain: increases, cost: alsoReduces === undefined ? reduces : `${reduces} and ${alsoReduces}` };
 }
 
 /** One sentence, such as "Raising quorum reduces false failovers, but can increase ...". */

@@ -31,3 +31,16 @@ export function plainFaultText(entry: TimelineEntry): string {
   const verbPhrase = verb.target.length === 1 ? plainText : toPluralVerb(plainText);
   return `${formatList(verb.target)} ${verbPhrase}${forUs === null ? '' : ` for ${formatExactMs(forUs / 1000)}`}`;
 }
+
+const MAX_NAMES = 3;
+
+function namesText(names: readonly string[]): string {
+  if (names.length <= MAX_NAMES + 1) return formatList(names);
+  return formatList([...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`]);
+}
+
+/** Puts the nodes before the description of an action. */
+export function sentenceAbout(nodes: readonly string[], description: string): string {
+  if (description.startsWith('its ')) return `${namesText(nodes)}: ${description.slice('its '.length)}`;
+  return `${namesText(nodes)} ${nodes.length === 1 ? description : toPluralVerb(description)}`;
+}

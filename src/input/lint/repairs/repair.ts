@@ -87,6 +87,8 @@ export interface Repair {
   /** What is wrong without it, as a clause. */
   readonly cause: string;
   readonly at: Position;
+  /** True if no line has the setting, so that `at` is only where it would go. */
+  readonly isUnset?: boolean | undefined;
   readonly operations: readonly RepairOperation[];
   /** What to do on a running cluster. A repair with steps needs `--unsafe-fixes`. */
   readonly steps?: readonly RepairStep[];
@@ -180,6 +182,7 @@ export function settingsRepair(
     text: withCompatibleDirectiveNames([draft.node.server], text),
     cause: details.cause.replace('{nodes}', () => names),
     at: directivePosition(draft, placeKeyOf(settings[0]!.name), ...masters),
+    isUnset: !draft.places.has(placeKeyOf(settings[0]!.name)),
     operations: [{ do: 'set', settings }],
   };
 }

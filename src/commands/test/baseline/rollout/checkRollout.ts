@@ -1,6 +1,7 @@
 /** What the rollout of a change means for the gate, in words. */
 
-import { notSimulated } from '../../../../analysis/explain/fixText.ts';
+import { causeText, observedCauseOf } from '../../../../analysis/diagnosis/cause.ts';
+import { replay } from '../../../../analysis/diagnosis/replay.ts';
 import { saveRun } from '../../../../analysis/search/saveCounterexamples.ts';
 import { durationCell } from '../../../../analysis/verdict/measuredValues.ts';
 import type { CauseAndFix } from '../../../../cli/causeAndFix.ts';
@@ -12,8 +13,6 @@ import { type PlatformName, platformOf, SURVIVES_ROLLOUT } from '../../../../dom
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { WAITS_MS } from '../../../../domain/scenario/timeSpans.ts';
 import { operationCaseText } from '../../../../experiment/runner/operationRuns.ts';
-import { largestPartOfRun, partCauseText } from '../../../../simulation/conditions/breakdown.ts';
-import { conditionNamed } from '../../../../simulation/conditions/writeConditions.ts';
 import { masterGroupsOf } from '../../../../simulation/run/masterGroups.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { capitalize, formatList } from '../../../../util/text/format.ts';
@@ -138,11 +137,10 @@ function effectNotesOf(
 }
 
 function adviceOf({ causes, fix, failed, isSlow, run }: SimulatedRollout): CauseAndFix {
-  const part = isSlow && !failed && causes.length === 0 && largestPartOfRun(run.prepared, run.seed);
-  if (part) {
-    const { remedy } = conditionNamed(part.condition);
-    return { cause: partCauseText(part), fixes: remedy ? [{ text: notSimulated(remedy) }] : [] };
-  }
+  if (causes.length === 0 && (failed?.isDueToChange ?? isSlow))
+    return {
+      cause: causeText(observedCauseOf(replay(run.prepared, run.seed), failed ? [] : ['downtimeMs'])),
+    };
   const texts = [
     ...causes.map(({ text }) => text),
     ...(failed?.isDueToChange === false

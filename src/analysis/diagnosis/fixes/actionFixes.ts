@@ -1,0 +1,122 @@
+/** The safe way to do what an action of the timeline was meant to do. */
+
+import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { isForced } from '../../../domain/runResult/failovers.ts';
+import { actionDurationUs } from '../../../domain/scenario/scenario.ts';
+import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import { toMs } from '../../../util/time.ts';
+import { harmedGroupOf } from '../harms.ts';
+import type { Replay } from '../replay.ts';
+import type { Fix } from './fix.ts';
+import { command, followedBy, isMember, lastMasterAt, roundUp } from './timelineFixes.ts';
+
+/** A reset Sentinel knows its peers again after their next hello, and the replicas after the next INFO. */
+const MIN_RESET_PAUSE_MS = 10_000;
+
+function* resetFixes({ document, prepared }: Replay): Generator<Fix> {
+  const names = prepared.scenario.deployment.sentinels.map(({ name }) => name);
+  const removal = document.actions.findLast(
+    (each) => each.do === 'remove-node' && names.some((name) => each.args.includes(name)),
+  );
+  if (removal === undefined) return;
+  yield {
+    text: 'after you remove a Sentinel, run SENTINEL RESET "*" on each other one in turn',
+    group: 'reset',
+    fault: names
+      .filter((name) => isMember(document, name))
+      .flatMap((name, index) =>
+        command(name, 'SENTINEL RESET "*"').faultsAt(roundUp(removal.t + 1) + index * MIN_RESET_PAUSE_MS),
+      ),
+  };
+}
+
+/** Longer than the Sentinels take to demote the old master. */
+const PLANNED_PAUSE_MS = 15_000;
+
+/** Stops the writes that the old master would accept during a plain SENTINEL FAILOVER. */
+function* plannedFailoverFixes({ document, prepared }: Replay): Generator<Fix> {
+  const { deployment, timeline } = prepared.scenario;
+  const failover = promotionsOf(document).find(isForced);
+  const index = timeline.findIndex(
+    ({ verb }) => verb.do === 'command' && /^sentinel failover \S+$/i.test(verb.words.join(' ')),
+  );
+  const entry = timeline[index];
+  if (failover === undefined || entry?.verb.do !== 'command') return;
+  if (canCoordinateFailover(deployment, failover.master))
+    yield {
+      text: `use SENTINEL FAILOVER ${failover.master} COORDINATED`,
+      group: 'planned',
+      entry: {
+        index,
+        by: { ...entry, verb: { ...entry.verb, words: [...entry.verb.words, 'COORDINATED'] } },
+      },
+      tradeOff: 'writes pause for up to failover-timeout if the handover fails',
+    };
+  const pause = command(failover.from, `CLIENT PAUSE ${PLANNED_PAUSE_MS} WRITE`);
+  const atMs = entry.atUs / 1000;
+  const paused: Fix = {
+    text: `${pause.text} when the planned failover begins`,
+    group: 'planned',
+    fault: pause.faultsAt(atMs),
+  };
+  yield paused;
+  // A client without a timeout or a subscription asks the Sentinels only when it reconnects.
+  yield followedBy(paused, atMs, command(failover.from, 'CLIENT KILL TYPE normal'));
+}
+
+const CHANGES_ROLE = /^(?:FAILOVER(?! ABORT)|REPLICAOF|SLAVEOF)\b/i;
+
+/** For a role that is changed behind the Sentinels. */
+function* throughSentinelFixes(run: Replay): Generator<Fix> {
+  const { timeline } = run.prepared.scenario;
+  const [entry, another] = timeline.filter(
+    ({ verb }) => verb.do === 'command' && CHANGES_ROLE.test(verb.words.join(' ')),
+  );
+  const deployment = harmedGroupOf(run);
+  const [group] = masterGroupsOf(deployment);
+  if (entry?.verb.do !== 'command' || another !== undefined || group === undefined) return;
+  const atMs = entry.atUs / 1000;
+  const pause = command(
+    lastMasterAt(run.document, deployment, atMs)!,
+    `CLIENT PAUSE ${PLANNED_PAUSE_MS} WRITE`,
+  );
+  const verb = {
+    ...entry.verb,
+    target: group.sentinels.slice(0, 1),
+    words: ['SENTINEL', 'FAILOVER', group.name],
+  };
+  yield {
+    text: `instead of ${entry.verb.words[0]}, ${pause.text} and SENTINEL FAILOVER ${group.name} on a Sentinel`,
+    group: 'planned',
+    entry: { index: timeline.indexOf(entry), by: { ...entry, verb } },
+    fault: pause.faultsAt(atMs),
+  };
+}
+
+/** For several nodes that are restarted at once. */
+function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
+  const { timeline } = prepared.scenario;
+  for (const [index, entry] of timeline.entries()) {
+    const { atUs, verb } = entry;
+    if (verb.do !== 'restart' && !(verb.do === 'stop' && verb.forUs)) continue;
+    const endUs = atUs + (actionDurationUs(verb) ?? 0);
+    // What is done while all nodes are down, such as a restore, needs them to be.
+    if (timeline.some((each) => each.atUs > atUs && each.atUs < endUs)) continue;
+    const nodes = document.actions
+      .filter((each) => each.t === toMs(atUs) && each.do === 'stop')
+      .flatMap(({ args }) => args);
+    if (nodes.length < 2) continue;
+    yield {
+      text: `restart the nodes in turn instead of at once (rolling-restart ${verb.target.join(',')})`,
+      group: 'in-turn',
+      entry: { index, by: { ...entry, verb: { do: 'rolling-restart', target: verb.target } } },
+    };
+  }
+}
+
+export function actionFixes(run: Replay): Fix[] {
+  return [resetFixes, plannedFailoverFixes, throughSentinelFixes, inTurnFixes]
+    .flatMap((fixesOf) => [...fixesOf(run)])
+    .map((fix) => ({ ...fix, correctsAction: true }));
+}

@@ -1,0 +1,143 @@
+/** Finds the action that has started a harm: the last one before it without which it does not begin. */
+
+import { nodeIn } from '../../domain/deployment/deployment.ts';
+import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { applicationClientsOf, gapsOfAll } from '../../domain/metrics/writeOutage.ts';
+import { isFault, isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
+import { sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
+import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { escapeLine } from '../../util/text/escapes.ts';
+import { formatList, formatRoughTime, joinSentences } from '../../util/text/format.ts';
+import { toMs } from '../../util/time.ts';
+import type { FigureName } from '../explain/figures.ts';
+import { figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
+import { lossPartsOf } from './lossParts.ts';
+import type { Replay } from './replay.ts';
+import { replay, withActions } from './replay.ts';
+
+export interface Trigger {
+  readonly atMs: number;
+  /** A clause with that time. */
+  readonly text: string;
+  /** Set if a fault did no harm until a command, such as BGSAVE on a full disk: the time of that command. */
+  readonly commandAtMs?: number;
+}
+
+interface Onset {
+  /** No later action can have started the harm. */
+  readonly latestMs: number;
+  /** Set if an action from this time on has stopped the very next write. */
+  readonly earliestMs?: number;
+  occursIn(other: Replay): boolean;
+}
+
+/** Without an unrelated action, timers fire up to this much earlier or later. */
+const SHIFT_MS = 1500;
+const MAX_REPLAYS = 4;
+
+function downtimeOnsetOf({ breakdown, prepared }: Replay): Onset {
+  const { client, fromMs, ms } = breakdown()!;
+  const writeMs = (prepared.scenario.clients.find(({ name }) => name === client)?.writeUs ?? 0) / 1000;
+  const sampleMs = fromMs + Math.min(SHIFT_MS, ms / 2);
+  return {
+    earliestMs: fromMs,
+    // A gap begins at the last acknowledged write.
+    latestMs: fromMs + Math.min(ms, 2 * writeMs),
+    occursIn: ({ document }) =>
+      gapsOfAll(applicationClientsOf(document, client)).some(
+        ([from, to]) => from < sampleMs && sampleMs < to,
+      ),
+  };
+}
+
+function onsetOf(figure: FigureName, run: Replay): Onset {
+  if (figure === 'downtimeMs') return downtimeOnsetOf(run);
+  const occursIn = (other: Replay): boolean =>
+    2 * sizeOf(figuresOf(other)[figure]) > sizeOf(figuresOf(run)[figure]);
+  const [loss] = LOSS_FIGURES.includes(figure) && run.evictedKeys() === 0 ? lossPartsOf(run) : [];
+  // Writes in flight precede the crash that loses them.
+  if (loss !== undefined) return { latestMs: loss.onsetMs + SHIFT_MS, occursIn };
+  const { durationMs, fullResyncs } = run.document;
+  if (figure === 'fullResyncs') return { latestMs: mainFullResyncOf(fullResyncs)?.t ?? durationMs, occursIn };
+  if (figure !== 'falseFailovers') return { latestMs: durationMs, occursIn };
+  const failover = minorityFailoverOf(run) ?? falseFailoverOf(run);
+  const count = promotionsOf(run.document).length;
+  return {
+    latestMs: failover?.sdownAt ?? durationMs,
+    occursIn: ({ document }) => promotionsOf(document).length >= count,
+  };
+}
+
+/** Without its arguments, which can be secrets. */
+function commandName([name = '', second = '', third = '']: readonly string[]): string {
+  if (/^config set$/i.test(`${name} ${second}`)) return `CONFIG SET ${third}`;
+  return (/^(?:sentinel|config|client|acl|debug)$/i.test(name) ? `${name} ${second}` : name).toUpperCase();
+}
+
+function actionText(action: RunAction, { document, prepared }: Replay): string {
+  const { args } = action;
+  const [left, right] = args.flatMap((arg) => (Array.isArray(arg) ? formatList(arg) : []));
+  if (action.do === 'command')
+    return `${args[0]} receives ${escapeLine(commandName(args.slice(1).map(String)))}`;
+  if (action.do === 'cut-one-way') return `packets from ${left} to ${right} are dropped`;
+  if (action.do === 'cut') return `a partition separates ${left} from ${right}`;
+  const isNode = (name: string): boolean =>
+    nodeIn(prepared.scenario.deployment, name) !== undefined ||
+    document.clients.some((each) => each.name === name);
+  const { plainText, description } = meaningOf(action)!;
+  const nodes = action.pods ?? args.map(String).filter(isNode);
+  return nodes.length === 0
+    ? description
+    : sentenceAbout(nodes, action.pods ? description : (plainText ?? description));
+}
+
+export function triggerFrom(action: RunAction, run: Replay): Trigger {
+  return { atMs: action.t, text: `at ${formatRoughTime(action.t)}, ${actionText(action, run)}` };
+}
+
+/** Undefined for a step of an operation, and for an entry that waits for an event. */
+function entryOf(action: RunAction, timeline: readonly TimelineEntry[]): TimelineEntry | undefined {
+  const entries = timeline.filter(({ atUs, verb }) => toMs(atUs) === action.t && verb.do === action.do);
+  return (
+    entries.findLast(
+      ({ verb }) => 'target' in verb && verb.target.some((name) => action.args.includes(name)),
+    ) ?? entries.at(-1)
+  );
+}
+
+/** Undefined if the harm needs no action, or a few replays do not find it. */
+export function triggerOf(figure: FigureName, run: Replay): Trigger | undefined {
+  const { latestMs, earliestMs = Infinity, occursIn } = onsetOf(figure, run);
+  const { actions, seed } = run.document;
+  const { timeline } = run.withActualDuration.scenario;
+  const candidates = actions.filter(
+    (each) => each.t <= latestMs && !isRepair(each) && each.remainingMs !== 0,
+  );
+  const immediate = candidates.filter(({ t }) => t >= earliestMs);
+  if (immediate.length === 1 && candidates.length === 1) return triggerFrom(immediate[0]!, run);
+  const occursWithout = (entries: readonly TimelineEntry[]): boolean => {
+    const rest = timeline.filter((each) => !entries.includes(each));
+    return occursIn(replay(withActions(run.withActualDuration, rest), seed));
+  };
+  const removed = new Set<TimelineEntry>();
+  for (const action of candidates.toReversed()) {
+    const entry = entryOf(action, timeline);
+    if (entry === undefined) return latestMs < run.document.durationMs ? triggerFrom(action, run) : undefined;
+    if (removed.has(entry)) continue;
+    if (removed.size === MAX_REPLAYS) return undefined;
+    removed.add(entry);
+    if (occursWithout([...removed])) continue;
+    const trigger = triggerFrom(action, run);
+    const fault = candidates.findLast(
+      (each) => action.do === 'command' && each.t < action.t && isFault(each),
+    );
+    const faultEntry = fault && entryOf(fault, timeline);
+    if (faultEntry === undefined || occursWithout([faultEntry])) return trigger;
+    const { atMs, text } = triggerFrom(fault!, run);
+    return { atMs, text: joinSentences([text, trigger.text]), commandAtMs: action.t };
+  }
+  return undefined;
+}
