@@ -56,8 +56,8 @@ function evidenceText(suspect: FailureAdvice['suspect']): string | undefined {
   return conditions.length === 0 ? `Tried: ${runs}.` : `Not tried, but ${runs} ${formatList(conditions)}.`;
 }
 
-function repairCauseText({ cause, at, isUnset }: FailureAdvice['repairs'][number]): string {
-  if (isUnset && at.file !== '') return `${cause} (not set in ${fileText(at.file)})`;
+function repairCauseText({ cause, at, unsetDirective }: FailureAdvice['repairs'][number]): string {
+  if (unsetDirective && at.file !== '') return `${cause} (no ${unsetDirective} in ${fileText(at.file)})`;
   return cause + placeText(at);
 }
 

@@ -52,7 +52,7 @@ test('the likely cause of lost data names the server that restarted', async () =
     (each) => ['--fault', each],
   );
   const screen = await screenOf('run', 'example:basic', '--change', 'appendonly=no', ...faults);
-  expect(screen).toMatch(/Cause redis-3 has no AOF/);
+  expect(screen).toMatch(/Cause At 60.0 s, redis-3 crashes\. With appendonly no/);
 });
 
 test('run says where the time goes if a limit on the downtime is missed', async () => {
@@ -92,11 +92,11 @@ test.each([
   [['down-after-milliseconds=40000'], /^PASS .* for 4\d\.\d s of it, .*down-after-milliseconds 40000/],
   [
     ['wait=2'],
-    /Cause WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. Fix Add 1 replica/,
+    /Cause .* WAIT 2 needs 2 replicas, but the loss of a server leaves 1 \(--change wait=2\)\. Fix Add 1 replica/,
   ],
   [
     ['load=20mb/s', 'bandwidth=10mb/s'],
-    /Cause The load is 20 MB.s, but the link to a replica carries only 10 MB/,
+    /Cause .* The load is 20 MB.s, but the link to a replica carries only 10 MB/,
   ],
 ])('test gives the reason with %j, and no unrelated advice', async (changes, reason) => {
   const screen = await screenOf('test', 'example:basic', ...changes.flatMap((each) => ['--change', each]));

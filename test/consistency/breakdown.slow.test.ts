@@ -92,7 +92,7 @@ test.each([
   const [before, after] = [long, short].map((value) =>
     partsOf(preparedRunOf(basic(fault, `${name}=${value}`))).find((each) => each.condition === condition),
   );
-  expect(before.setting).toEqual({ name, value: long });
+  expect(before.setting).toEqual({ name, value: long, origin: 'change' });
   // Each of these timers is checked about once a second.
   expect(Math.abs(before.ms - after.ms - savedMs)).toBeLessThan(1000);
 });

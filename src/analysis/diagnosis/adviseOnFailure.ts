@@ -31,7 +31,7 @@ import { defectFixesOf } from './adviseOnRun.ts';
 import { causeOf, causeText, observedCauseOf } from './cause.ts';
 import { replay } from './replay.ts';
 
-interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 'isUnset'> {
+interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 'unsetDirective'> {
   /** True if it only moves a setting that the Cause of the run cites. */
   readonly isCited: boolean;
   /** What is wrong in the files as written. Null if only the other repairs make this one necessary. */
@@ -205,7 +205,7 @@ function causeBehind(
   candidate: RepairCandidate,
   finding: LintFinding | undefined,
   { context, downtimeCause, followsAnother }: RepairSituation,
-): Pick<AdvisedRepair, 'cause' | 'at' | 'isUnset' | 'generalFix'> | null {
+): Pick<AdvisedRepair, 'cause' | 'at' | 'unsetDirective' | 'generalFix'> | null {
   const plan = candidate.plan(context);
   if (plan === null) return null;
   // A safety setting is no cause merely because its removal hides another.
@@ -289,7 +289,7 @@ export async function adviseOnFailure(
       ...repair,
       cause: isCure ? (asWritten[index]?.cause ?? null) : null,
       at: (asWritten[index] ?? asWritten.find(Boolean) ?? repair).at,
-      isUnset: asWritten[index]?.isUnset,
+      unsetDirective: asWritten[index]?.unsetDirective,
       isCited: findings[index] === undefined && run?.settings.includes(repair.move?.setting ?? '') === true,
       generalFix: asWritten[index]?.generalFix,
       alternatives: alternativesTo(repair, downtimeCause),

@@ -4,10 +4,10 @@ import { lostWritesClause } from '../../domain/metrics/countedLoss.ts';
 import { lostKeysOf } from '../../domain/metrics/lostDataset.ts';
 import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
-import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import {
   applicationClientsOf,
   isWriter,
+  totalOutageMs,
   type WriteDowntime,
   writeDowntimeOf,
 } from '../../domain/metrics/writeOutage.ts';
@@ -27,10 +27,10 @@ function downtimeClause(document: RunDocument, { ms, isOpen }: WriteDowntime): s
     client,
     gap: [fromMs, toMs],
   } = mainGapOf(document, null)!;
-  const { totalDowntimeMs, outages } = totalsOf({ ...document, clients: [client] });
+  const [totalDowntimeMs, outages] = [totalOutageMs.wholeGap(client.gaps), client.gaps.length];
   const total =
-    outages! > 1
-      ? ` (${asLowerBound(formatDowntime(totalDowntimeMs!), isOpen)} in total, in ${outages} outages)`
+    outages > 1
+      ? ` (${asLowerBound(formatDowntime(totalDowntimeMs), isOpen)} in total, in ${outages} outages)`
       : '';
   const whose = writers.length > 1 ? ` of ${client.name}` : '';
   const longer = ms > toMs - fromMs ? `, after an outage of ${formatDowntime(ms)}` : '';

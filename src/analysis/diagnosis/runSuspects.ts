@@ -146,7 +146,7 @@ export function replayedDefectOf(
 }
 
 export function defectText({ text, condition, evidence }: Defect): string {
-  return joinSentences([text, condition && `replayed ${condition}: ${evidence}`]);
+  return joinSentences([text, condition && `Replayed ${condition}: ${evidence}`]);
 }
 
 /** Empty if it has none. */

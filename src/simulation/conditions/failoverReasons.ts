@@ -31,8 +31,8 @@ export function masterProblemText(facts: WriteFacts): string {
   const state = unavailabilityOf(facts, master);
   if (state !== undefined) return `${master} is ${state}`;
   const { replicaof } = server!.config;
-  if (replicaof !== null)
-    return `${master} runs as a replica of ${presentNodeAt(cluster, replicaof, master) ?? replicaof.host}`;
+  const followed = replicaof && (presentNodeAt(cluster, replicaof, master) ?? replicaof.host);
+  if (followed !== null) return `${master} runs as a replica of ${followed === master ? 'itself' : followed}`;
   const missing = sentinels.map(({ name }) => name).filter((name) => !reaches(cluster, name, master));
   if (missing.length > 0)
     return `${master} is cut off from ${formatList(missing)}${sinceText(facts, missing[0])}`;

@@ -66,7 +66,7 @@ it('a failover: the harm comes first, and the steps follow their part; only --ve
   const { out, err } = runExplain('examples/redis-ha', '--change', 'down-after-milliseconds=8s');
   expectOneScreen(out + err);
   expect(oneLine(out)).toMatch(
-    /^Failover in 9\.\d s: writes stopped .* Downtime 8\.\d s [^-]*\(down-after-milliseconds 8000\) - at 8\.\d s, \S+ marks/,
+    /^Failover in 9\.\d s: writes stopped .* Downtime 8\.\d s [^-]*\(down-after-milliseconds 8000, --change\) - at 8\.\d s, \S+ marks/,
   );
   expect(out).not.toContain('S-SDOWN-5');
   expect(runExplain('examples/redis-ha', '--verbose').out).toMatch(/sentinelsim explain --glossary S-/);
@@ -75,7 +75,7 @@ it('a failover: the harm comes first, and the steps follow their part; only --ve
 it('a configuration that prevents every failover comes first, with its location and only its fix', () => {
   const { out } = runExplain('test/deployments/sentinels-that-share-a-file');
   expect(oneLine(out)).toMatch(
-    /Cause watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\)\. Fix Give each Sentinel/,
+    /Cause main is down .* watch-1, watch-2 and watch-3 share one .*compose\.yaml:\d+\)\. Fix Give each Sentinel/,
   );
   expect(out.match(/^Fix/gm)).toHaveLength(1);
 });

@@ -87,8 +87,8 @@ export interface Repair {
   /** What is wrong without it, as a clause. */
   readonly cause: string;
   readonly at: Position;
-  /** True if no line has the setting, so that `at` is only where it would go. */
-  readonly isUnset?: boolean | undefined;
+  /** Set if no line has this directive, so that `at` is only where it would go. */
+  readonly unsetDirective?: string | undefined;
   readonly operations: readonly RepairOperation[];
   /** What to do on a running cluster. A repair with steps needs `--unsafe-fixes`. */
   readonly steps?: readonly RepairStep[];
@@ -175,14 +175,15 @@ export function settingsRepair(
   const text =
     details.text?.replace('{nodes}', () => nodesText(context, settings)) ?? instructionFor(context, settings);
   const masters = draft.node.kind === 'sentinel' ? draft.node.config.masters.map(({ name }) => name) : [];
+  const key = placeKeyOf(settings[0]!.name);
   const move = moveBetween(draft.node, withNodeSettings(draft.node, settings));
   return {
     ...details,
     ...(move && { move }),
     text: withCompatibleDirectiveNames([draft.node.server], text),
     cause: details.cause.replace('{nodes}', () => names),
-    at: directivePosition(draft, placeKeyOf(settings[0]!.name), ...masters),
-    isUnset: !draft.places.has(placeKeyOf(settings[0]!.name)),
+    at: directivePosition(draft, key, ...masters),
+    ...(!draft.places.has(key) && { unsetDirective: key.split(' ')[0] }),
     operations: [{ do: 'set', settings }],
   };
 }

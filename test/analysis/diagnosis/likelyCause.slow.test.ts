@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
-import { revertRepairs } from '../../src/input/lint/repairs/reverts.ts';
-import { FORMS } from '../mutations/forms.ts';
-import { soundLayout, targetsOf } from '../mutations/layout.ts';
-import { DEFECTS } from '../mutations/mutations.ts';
-import { writeFiles } from '../support/inputFiles.ts';
-import { runWithoutReplay } from '../support/stages.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
+import { FORMS } from '../../mutations/forms.ts';
+import { soundLayout, targetsOf } from '../../mutations/layout.ts';
+import { DEFECTS } from '../../mutations/mutations.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { runWithoutReplay } from '../../support/stages.ts';
 
 function withDefects(...names) {
   const layout = soundLayout();
@@ -55,7 +55,7 @@ test.each([
 
 test('test names only the defect that blocks every failover as the cause', async () => {
   const text = await textOf('test', withDefects('replicas without replicaof'), '--runs', '12');
-  expect(text).toMatch(/Cause redis-0 has no replica to promote \S+ Fix/);
+  expect(text).toMatch(/there is none\. redis-0 has no replica to promote \S+ Fix/);
 });
 
 test.each(['no persistence on one server', 'failover-timeout given in seconds'])(
@@ -63,7 +63,7 @@ test.each(['no persistence on one server', 'failover-timeout given in seconds'])
   async (other) => {
     const path = withDefects(other, 'no masterauth on the first master');
     expect(await textOf('run', path)).toMatch(
-      /Cause redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
+      /\(masterauth\)\. redis-0 has no masterauth \(\S+redis-0\/redis.conf:\d+\)/,
     );
   },
 );

@@ -31,7 +31,7 @@ test('a stale server becomes the master: it is named, and the fix starts the las
     expect(effects.find(({ figure }) => figure === 'lostWrites').after).toEqual({ value: 0 });
 });
 
-test('writes that a replica had: the full resync that discards them is named, and WAIT 1 is no fix', async () => {
+test('writes that a replica had: that replica is named, and WAIT 1 is no fix', async () => {
   const file = fileOf({
     clients: [{ name: 'app', write: '100ms' }],
     timeline: [
@@ -41,7 +41,7 @@ test('writes that a replica had: the full resync that discards them is named, an
     ],
   });
   const screen = await screenOf('run', file, '--verbose');
-  expect(screen).toMatch(/redis-3 was down then.* redis-2 discards its copy in a full resync from redis-3/);
+  expect(screen).toMatch(/Lost 100 redis-1 accepted them while redis-3 was down.* redis-2 had them/);
   expect(screen).toMatch(/(Fix|Now) .*lost writes \d+ → 0/);
   expect(screen).not.toContain('WAIT 1');
 });
@@ -79,7 +79,7 @@ test.each([
 test('an unnecessary failover: the quorum is its cause and its fix', async () => {
   const args = basic(['quorum=1'], 'partition sentinel-3 from redis-1 for 20s');
   expect(await screenOf('explain', ...args)).toMatch(
-    /Cause redis-1 was serving writes .* quorum 1.* Fix Raise the quorum from 1 to 2/,
+    /Cause .* redis-1 was serving writes .* quorum 1.* Fix Raise the quorum from 1 to 2/,
   );
 });
 

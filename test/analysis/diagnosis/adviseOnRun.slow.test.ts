@@ -1,7 +1,9 @@
 /** The Cause and the fixes of one run. */
+
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
+import { causeText } from '../../../src/analysis/diagnosis/cause.ts';
 import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
 import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
@@ -28,7 +30,7 @@ function adviceOn(...args) {
   const optionsOf = (kind) => bestFixOf(advice, kind)?.options.filter((each) => !each.startsWith('--'));
   return {
     harm: advice.harm?.figure,
-    cause: advice.cause?.text,
+    cause: causeText(advice),
     fix: optionsOf('lasting'),
     now: optionsOf('immediate'),
   };
@@ -54,7 +56,7 @@ test('a fix keeps min-replicas-to-write if another setting helps', () => {
 
 test('a long resync is the cause, and not the brief fault before it', () => {
   expect(adviceOn(['crash redis-1 for 5s'], 'maxmemory=8gb data=1gb replicas=1').cause).toMatch(
-    /^min-replicas-to-write 1.*full resync/,
+    /^at 0.0 s, redis-1 crashes\. min-replicas-to-write 1.*full resync/,
   );
 });
 
@@ -192,7 +194,7 @@ test('a server that is down by its own failure has not recovered', () => {
 
 test("a defect of HAProxy precedes a client's option", () => {
   const advice = diagnosisOf(['test/analysis/repair/pausedBehindProxy.yaml']).advice();
-  expect(advice.cause.fix).toContain('on-marked-down shutdown-sessions');
+  expect(advice.defects[0].fix).toContain('on-marked-down shutdown-sessions');
 });
 
 /** Config files for a master named `primary` and its replicas. `lines` has further directives of each server. */
@@ -247,8 +249,8 @@ test('data that a restart has lost gets a Cause without an If, and the name of t
 test('a replica-priority of 0 in the files joins the reason why it mattered', () => {
   const folder = filesWith({ ...WITH_AOF, r3: `${AOF}\nreplica-priority 0` });
   const faults = ['--fault', 'shutdown r2', '--fault', 'crash primary at 10s for 30s'];
-  const { cause } = diagnosisOf([join(folder, 'd'), ...faults]).advice();
-  expect(cause.text).toMatch(/r2 is down.*replica-priority is 0 on r3/);
+  const cause = diagnosisOf([join(folder, 'd'), ...faults]).advice();
+  expect(causeText(cause)).toMatch(/r2 is down.*replica-priority is 0 on r3/);
 });
 
 test.each([
@@ -262,20 +264,20 @@ test.each([
 });
 
 test('a wrong masterauth is undone, and not hidden by a lower min-replicas-to-write', () => {
-  const { cause, fixes } = diagnose([
+  const { fixes, ...cause } = diagnose([
     'command: [[redis-2, redis-3], CONFIG, SET, masterauth, wrong]',
     'partition redis-1 from redis-2,redis-3 at 10s for 70s',
   ]).advice();
   expect(fixes.flatMap(({ options }) => options)).not.toContain('min-replicas-to-write=0');
-  expect(cause.fix).toMatch(/^Undo it/);
-  expect(cause.text.match(/needs 1 replica/g)).toHaveLength(1);
+  expect(cause.defects[0].fix).toMatch(/^Undo it/);
+  expect(causeText(cause).match(/needs 1 replica/g)).toHaveLength(1);
 });
 
 test('a defect that loses writes comes with the way in which they were lost', () => {
   const folder = filesWith({ ...WITH_AOF, r3: `${AOF}\nreplica-priority 10` });
   const faults = ['--fault', 'partition r3 from primary for 20s', '--fault', 'crash primary at 10s'];
-  const { cause } = diagnosisOf([join(folder, 'd'), ...faults]).advice();
-  expect(cause.text).toMatch(/replica-priority is 10 on r3.*partitioned from r3/);
+  const cause = diagnosisOf([join(folder, 'd'), ...faults]).advice();
+  expect(causeText(cause)).toMatch(/did not reach r3.*replica-priority is 10 on r3/);
 });
 
 test('new writes do not make up for lost keys', () => {
