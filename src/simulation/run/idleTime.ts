@@ -25,6 +25,8 @@ interface IdleRecord {
   isRefuted: boolean;
   acked: number;
   failed: number;
+  /** The number of spans before the first write that failed. */
+  spansBeforeFailure: number;
 }
 
 const idleRecordsOf = memoize((_: Cluster) => new Map<string, IdleRecord>());
@@ -54,6 +56,7 @@ function sample(cluster: Cluster, plan: ClientPlan, name: string, record: IdleRe
   }
   if (acked > record.acked) record.isRefuted = false;
   if (acked > record.acked || !wouldSucceed) closeSpan(record);
+  if (record.failed === 0) record.spansBeforeFailure = record.spans.length;
   record.acked = acked;
   record.failed = failed;
   if (!wouldSucceed || hasPendingWrite(writer)) return;
@@ -82,6 +85,7 @@ export function recordIdleTime(simulation: Simulation): void {
         isRefuted: false,
         acked: 0,
         failed: 0,
+        spansBeforeFailure: 0,
       });
       idleRecordsOf(cluster).set(name, record);
       simulation.every(clientStartUs(simulation, plan) - zeroUs, IDLE_SAMPLE_US, () =>
@@ -95,10 +99,13 @@ export function recordIdleTime(simulation: Simulation): void {
   }
 }
 
-/** Undefined for a client that writes often, and for one whose writes have all failed. */
+/** Undefined for a client that writes often, and for one that fails for no visible reason and has never written. */
 function idleRecordOf(cluster: Cluster, { name, sequence, ackedAtUs }: WriteRecord): IdleRecord | undefined {
-  if (sequence > 0 && ackedAtUs.length === 0) return undefined;
-  return idleRecordsOf(cluster).get(name);
+  const record = idleRecordsOf(cluster).get(name);
+  if (record === undefined || sequence === 0 || ackedAtUs.length > 0) return record;
+  if (record.isRefuted) return undefined;
+  // A fault explains the failures, so the outage begins with it. Only a success can end it.
+  return { ...record, spans: record.spans.slice(0, record.spansBeforeFailure), current: null };
 }
 
 export function idleSpansOf(cluster: Cluster, writer: WriteRecord): readonly IdleSpan[] {

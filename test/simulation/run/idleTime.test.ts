@@ -100,3 +100,12 @@ test('a rare write times out before the next one is due', () => {
   const run = simulateTimeline({ clients, timeline: [{ at: '10s', pause: 'r1' }], durationS: 21.1 });
   expect(run.clients[0].refused).toEqual({ TIMEOUT: 1 });
 });
+
+test('if a fault precedes the first write, the outage begins with the fault', () => {
+  const { clients } = simulateTimeline({
+    clients: [{ name: 'rare', like: 'redis-py', write: '100s' }],
+    timeline: [{ at: '3s', kill: '@sentinels' }],
+    durationS: 100,
+  });
+  expect(clients[0]).toMatchObject({ acked: 0, gaps: [[2900, 100_000]], hasOpenOutage: true });
+});
