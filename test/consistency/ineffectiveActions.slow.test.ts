@@ -72,3 +72,13 @@ test('a drain that is drawn at random gets no warning', async () => {
   expect(run.document.ineffectiveActions).toMatchObject([{ reason: 'budget' }]);
   expect([...reasonsOf(tested), ...reasonsOf(run)]).toEqual([]);
 });
+
+test('a stored run tells it first too', async () => {
+  const { document } = simulate(prepare(blocked(), { fault: [DRAIN] }), 1);
+  const path = join(temporaryFolder(), 'run.json');
+  writeFileSync(path, JSON.stringify(document));
+  for (const flags of [[], ['--verbose']])
+    expect((await runCli(['explain', path, ...flags])).out).toMatch(/^The drain does not evict redis-0/);
+  const { out } = await runCli(['explain', path, '--json']);
+  expect(JSON.parse(out).ineffectiveActions).toEqual(document.ineffectiveActions);
+});

@@ -88,7 +88,12 @@ export function explainTarget(request: ExplainRequest, output: Output): ExplainO
     const runCount = seed === undefined ? of : 1;
     // The text report says this in its footer.
     if (json && runCount > 1) printToStderr(output, `${target} contains ${of} runs. This is the first.`);
-    printExplanation(diagnose(run), { runCount }, request, output);
+    printExplanation(
+      diagnose(run),
+      { runCount, ineffectiveActions: run.ineffectiveActions },
+      request,
+      output,
+    );
     return { labTarget: input.path };
   }
   return explainSimulation(input.prepared, { ...request, target }, output);
@@ -139,11 +144,13 @@ function simulationText(
   const warnings = printWarnings(output, uncheckedOptionTexts(diagnosis.original().prepared.scenario));
   const { ineffectiveActions } = result.document;
   if (json)
-    return explanationJson({
-      ...explainWithFixes(diagnosis),
-      ...(ineffectiveActions && { ineffectiveActions }),
-      ...(thresholds.length > 0 && { thresholds }),
-    });
+    return explanationJson(
+      {
+        ...explainWithFixes(diagnosis),
+        ...(thresholds.length > 0 && { thresholds }),
+      },
+      result.document,
+    );
   const paint = createPaint(output.colour);
   const head = thresholdLines(thresholds, paint);
   const maxLines = Math.max(SCREEN_LINES - head.length - warnings.length, SCREEN_LINES / 2);
@@ -213,7 +220,7 @@ function printExplanation(
     isVerbose: verbose === true,
     paint,
   };
-  printText(output, json ? explanationJson(explanation) : explainScreen(explanation, input, options));
+  printText(output, json ? explanationJson(explanation, input) : explainScreen(explanation, input, options));
 }
 
 function lookUpError(message: string, word: string, candidates: readonly string[]): UsageError {

@@ -3,6 +3,7 @@
  * reads.
  */
 import * as z from 'zod';
+import { INEFFECTIVE_REASONS } from '../../domain/runResult/actions/ineffectiveActions.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
 import { refusalFields, refusalsByKind, spanSchema } from '../../domain/runResult/refusals.ts';
 import type {
@@ -145,6 +146,14 @@ const loadSchema = z.object({
   lostSeconds: z.number().nullable(),
 });
 
+const ineffectiveActionSchema = z.object({
+  t: z.number(),
+  action: z.enum(['drain', 'restore', 'failover']),
+  reason: z.enum(INEFFECTIVE_REASONS),
+  node: z.string(),
+  by: z.array(z.string()).exactOptional(),
+});
+
 /** A lenient schema for run results of any origin. Only `schema` and `events` are required. */
 export const runDocumentSchema = z.object({
   schema: z.literal('sentinelsim/run/1'),
@@ -162,6 +171,7 @@ export const runDocumentSchema = z.object({
   unmeasuredSplitBrain: z
     .array(z.object({ node: z.string(), from: z.number(), until: z.number() }))
     .optional(),
+  ineffectiveActions: z.array(ineffectiveActionSchema).optional(),
   final: z.array(finalSchema).default([]),
   topology: topologySchema.optional(),
   played: z.unknown().optional(),
@@ -201,6 +211,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     clients: raw.clients.map(clientOf),
     ...(raw.load && { load: raw.load }),
     ...(raw.unmeasuredSplitBrain && { unmeasuredSplitBrain: raw.unmeasuredSplitBrain }),
+    ...(raw.ineffectiveActions && { ineffectiveActions: raw.ineffectiveActions }),
     final,
     expectations: [],
     unmodelled: [],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { intendedActionsOf, markAsDrawn } from '../../../src/domain/runResult/actions/ineffectiveActions.ts';
 import { withOnlyFaults } from '../../../src/input/load/faultOptions.ts';
 import { defineCluster } from '../../../src/library/defineCluster.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
@@ -69,4 +70,14 @@ describe('a planned failover', () => {
   ])('%j gives %j', (faults, reasons) => {
     expect(reasonsIn(simulationOf(faults))).toEqual(reasons);
   });
+});
+
+test('a random fault does not hide an action of the user at the same instant', () => {
+  const simulation = simulationOf(['restore redis-1 at 1s', 'pause redis-3 at 1s for 1s']);
+  const { scenario } = simulation.cluster;
+  simulation.runTo(3_000_000);
+  markAsDrawn(scenario.timeline.slice(1));
+  expect(intendedActionsOf(simulation.document(), scenario)).toHaveLength(1);
+  markAsDrawn(scenario.timeline);
+  expect(intendedActionsOf(simulation.document(), scenario)).toEqual([]);
 });

@@ -4,10 +4,16 @@ import { explanationText, summaryLines } from '../../../cli/explanation/explanat
 import { coverageRows } from '../../../cli/explanation/logCoverageText.ts';
 import { labelledRow, nextRow } from '../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../cli/screen.ts';
+import {
+  distinctActions,
+  ineffectiveActionText,
+} from '../../../domain/runResult/actions/ineffectiveActions.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { formatMs, formatNumber } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
-export interface ExplainedInput {
+export interface ExplainedInput extends Pick<RunDocument, 'ineffectiveActions'> {
   /** The number of runs from which the first was taken by default. 1 if there was no choice to make. */
   readonly runCount: number;
 }
@@ -24,14 +30,17 @@ export function explainScreen(
   input: ExplainedInput,
   { isVerbose, paint, maxLines = SCREEN_LINES }: ScreenOptions,
 ): string {
+  const { ineffectiveActions = [] } = input;
+  const told = isVerbose ? ineffectiveActions : distinctActions(ineffectiveActions);
+  const head = told.flatMap((each) => [...wrap(ineffectiveActionText(each), PAGE_WIDTH), '']);
   if (isVerbose) {
     const text = explanationText(explanation, paint);
     const footer = [...scenarioRow(explanation), ...footerOf(explanation, input, text, true)];
-    return [text, '', ...footer].join('\n');
+    return [...head, text, '', ...footer].join('\n');
   }
   const footer = footerOf(explanation, input, '');
-  const lines = summaryLines(explanation, maxLines - footer.length - 1, paint);
-  return [...lines, '', ...footer].join('\n');
+  const lines = summaryLines(explanation, maxLines - head.length - footer.length - 1, paint);
+  return [...head, ...lines, '', ...footer].join('\n');
 }
 
 export function scenarioRow({ scenario, about, source, basis }: Explanation): string[] {

@@ -2,13 +2,17 @@
 
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import { withRenamedKey } from '../../../cli/withRenamedKey.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 
-export function explanationJson(explanation: Explanation): string {
+export function explanationJson(
+  explanation: Explanation,
+  { ineffectiveActions }: Pick<RunDocument, 'ineffectiveActions'> = {},
+): string {
   const findings = explanation.findings.map((finding) => ({
     ...finding,
     lasting: finding.lasting && withRenamedKey(finding.lasting, 'fix', 'mend'),
     // The schema had this key before `ahead`, and programs still read it.
     nextAttemptAt: finding.ahead?.moments.attempt ?? null,
   }));
-  return JSON.stringify({ ...explanation, findings });
+  return JSON.stringify({ ...explanation, findings, ineffectiveActions });
 }

@@ -26,6 +26,8 @@ export function ineffectiveActionText({ reason, node, by = [] }: IneffectiveActi
   return TEXTS[reason](node, formatList([...by]));
 }
 
+export const INEFFECTIVE_REASONS = Object.keys(TEXTS) as IneffectiveAction['reason'][];
+
 /** The first with each reason. */
 export function distinctActions(actions: readonly IneffectiveAction[]): IneffectiveAction[] {
   return firstOfEach(actions, ({ reason }) => reason);
@@ -43,7 +45,10 @@ export function intendedActionsOf(
   { ineffectiveActions = [] }: Pick<RunDocument, 'ineffectiveActions'>,
   { timeline }: Scenario,
 ): IneffectiveAction[] {
-  return ineffectiveActions.filter(
-    ({ t }) => !timeline.some(({ atUs, verb }) => toMs(atUs) === t && drawnActions.has(verb)),
-  );
+  return ineffectiveActions.filter(({ t, action }) => {
+    const entries = timeline.filter(
+      ({ atUs, verb }) => toMs(atUs) === t && (action === 'failover' ? 'words' in verb : verb.do === action),
+    );
+    return entries.length === 0 || entries.some(({ verb }) => !drawnActions.has(verb));
+  });
 }
