@@ -45,7 +45,7 @@ export const OPTIONS = {
   connectionName: LABEL,
   keyPrefix: DATABASE,
   protocol: ENCODING,
-  enableAutoPipelining: BUFFERING,
+  enableAutoPipelining: notChecked('commands wait behind an unanswered pipeline', false),
   disableClientInfo: LABEL,
   replyMapping: ENCODING,
   stringNumbers: ENCODING,
