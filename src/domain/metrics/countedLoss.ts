@@ -33,12 +33,18 @@ export function countedLossOf(clients: readonly RunClient[]): number {
 
 const MAX_NAMED_CLIENTS = 3;
 
-/** Such as " of app", to follow "writes". Empty if none was lost, or only one client stores writes. */
+/** The names that a report gives with the loss. None if only one client stores writes. */
+export function losingClientsOf(clients: readonly RunClient[]): string[] {
+  if (clients.filter(storesWrites).length === 1) return [];
+  return clientsWithCountedLoss(clients).flatMap(({ name, lost }) => (lost?.count ? name : []));
+}
+
+/** Such as " of app", to follow "writes". Empty if there is no name to give. */
 export function whoseLossText(clients: readonly RunClient[]): string {
-  const losing = clientsWithCountedLoss(clients).filter(({ lost }) => lost?.count);
-  if (losing.length === 0 || clients.filter(storesWrites).length === 1) return '';
+  const losing = losingClientsOf(clients);
+  if (losing.length === 0) return '';
   if (losing.length > MAX_NAMED_CLIENTS) return ` of ${pluralize(losing.length, 'client')}`;
-  return ` of ${formatList(losing.map(({ name }) => name))}`;
+  return ` of ${formatList(losing)}`;
 }
 
 /** Such as "552 acknowledged writes of app were lost". */

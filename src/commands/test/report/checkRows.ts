@@ -6,7 +6,7 @@ import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { clientDowntimesText } from '../../../cli/clientDowntimes.ts';
-import { clientsWithCountedLoss, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
+import { losingClientsOf, whoseLossText } from '../../../domain/metrics/countedLoss.ts';
 import { MIN_SPLIT_BRAIN_MS } from '../../../domain/metrics/splitBrain.ts';
 import { applicationClientsOf, isWriter } from '../../../domain/metrics/writeOutage.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
@@ -76,12 +76,11 @@ function losingClientsText({ check, counterexample }: SearchFinding): string {
   if (check.name !== 'lost-writes' || counterexample === null) return '';
   const { prepared, seed } = counterexample;
   const { clients } = simulate(prepared, seed).document;
-  const whose = whoseLossText(clients);
-  if (whose === '') return '';
-  const isBesideMaster = clientsWithCountedLoss(clients)
-    .filter(({ lost }) => lost?.count)
-    .every(({ name }) => prepared.scenario.clients.find((plan) => plan.name === name)?.followsMaster);
-  return `; writes${whose}${isBesideMaster ? ', a client beside the master' : ''}`;
+  const names = losingClientsOf(clients);
+  if (names.length === 0) return '';
+  const plan = prepared.scenario.clients.find(({ name }) => name === names[0]);
+  if (names.length === 1 && plan?.followsMaster) return `; master-side client "${plan.name}"`;
+  return `; writes${whoseLossText(clients)}`;
 }
 
 function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {

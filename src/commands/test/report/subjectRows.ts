@@ -247,7 +247,7 @@ export function detailedSubjectRows(facts: SubjectFacts): Row[] {
 
 function withSplitVote(election: Row, splitVote: SplitVote): Row {
   const cost = `a split vote would stop writes for ${splitVoteTimeText(splitVote)}`;
-  const frequency = `${formatNumber(splitVote.splitVotes)} of ${pluralize(splitVote.elections, 'separately simulated election')} split`;
+  const frequency = `${formatNumber(splitVote.splitVotes)} of ${pluralize(splitVote.elections, 'separate election')} split`;
   const risk = [`${cost}, over your limit`, frequency];
   if (splitVote.breaks.length === 0)
     return election.mark === '✓'
