@@ -25,6 +25,7 @@ import {
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
+import { losingClientsText } from '../report/checkRows.ts';
 import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
 
@@ -106,7 +107,7 @@ function differenceOf(change: CheckChange, tested: JudgedTest): Difference {
   if (status !== 'worse')
     return { ...row, text: failureOf(finding), finding, outcome: outcomeOfCheck(check) };
   const subject = check.requirement ? `"${label}"` : label;
-  const text = `${subject}: ${row.after} instead of ${row.before}, when ${counterexampleSummary(finding.counterexample!, tested.plan)}.`;
+  const text = `${subject}: ${row.after} instead of ${row.before}, when ${counterexampleSummary(finding.counterexample!, tested.plan)}${losingClientsText(finding)}.`;
   return { ...row, text, finding, addedMs: addedMsOf(change, finding) };
 }
 

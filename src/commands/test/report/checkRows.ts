@@ -72,7 +72,7 @@ function downtimeDetails({ counterexample }: SearchFinding, hasLimit: boolean): 
 }
 
 /** Names the clients that lost the writes of the worst run. Empty for another figure. */
-function losingClientsText({ check, counterexample }: SearchFinding): string {
+export function losingClientsText({ check, counterexample }: SearchFinding): string {
   if (check.name !== 'lost-writes' || counterexample === null) return '';
   const { prepared, seed } = counterexample;
   const { clients } = simulate(prepared, seed).document;
