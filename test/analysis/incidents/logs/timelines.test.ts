@@ -103,3 +103,11 @@ test.each([
   const late = steps.filter(({ because }) => because.includes('10.1.0.3'));
   expect(late.map(({ numbers }) => numbers.afterPromotionMs)).toEqual(lateMs);
 });
+
+test('the time as a second master counts from the step of the promotion', () => {
+  const { findings } = explainPastes(logsOf('0s, command: [sentinel-1, SENTINEL, FAILOVER, mymaster]'));
+  const steps = findings.flatMap((each) => each.steps);
+  const promotion = steps.find(({ what }) => what === 'is promoted to master');
+  const demotion = steps.find(({ numbers }) => 'secondMasterMs' in numbers);
+  expect(demotion.numbers.secondMasterMs).toBeCloseTo(demotion.at - promotion.at);
+});
