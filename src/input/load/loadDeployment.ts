@@ -28,6 +28,7 @@ import { warnOfRatesIn } from '../../domain/scenario/unitWarnings.ts';
 import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { withValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
+import { rememberLaterPasswords } from '../../platforms/runtime/laterPasswords.ts';
 import { type InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT, resolveExample } from '../../util/parsing/examples.ts';
 import {
@@ -347,8 +348,10 @@ function readLocatedDeployment(path: string, options: LoadOptions): LocatedDeplo
   const source = readDeploymentSource(path, options);
   const { path: foundPath = path, overrides = [] } = source.found ?? {};
   const profile = source.compose?.chosenProfiles;
+  const deployment = deploymentFrom(source, options);
+  rememberLaterPasswords(deployment);
   return {
-    deployment: withValuesToMask(deploymentFrom(source, options)),
+    deployment: withValuesToMask(deployment),
     path: foundPath,
     options: { ...options, ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
   };

@@ -8,7 +8,7 @@ import { defineCluster } from '../../../src/index.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { savedRunText } from '../../../src/input/scenarioWriter/checkMasking.ts';
 import { forgetPasswords, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
-import { composeProject } from '../../platforms/runtime/clusters.ts';
+import { composeProject, manifests } from '../../platforms/runtime/clusters.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -53,6 +53,7 @@ test.each([
   'put() { echo "$1 $2" >> f; }; put masterauth §',
   'for each in §; do echo "user ops on >$each +@all"; done > f',
   '{ echo §; } > password.txt',
+  'if [ -f started ]; then printf -v DB_PASSWORD %s §; fi; touch started',
 ])('the password of `%s` is not saved, and the saved run is the same', (line) => {
   for (const password of ['Tulip1971', 'tulipfield']) {
     const prepared = prepare(withScript(line.replaceAll('§', password)));
@@ -63,6 +64,17 @@ test.each([
     expect(saved).not.toContain(CHANGED_RUN);
   }
 });
+
+const exec = { command: ['bash', '-c', 'sleep 0.1; set -- Tulip1971; DB_PASSWORD=$1; redis-cli ping'] };
+
+test.each([{ readinessProbe: { exec } }, { lifecycle: { preStop: { exec } } }])(
+  'nor is that of %j',
+  (redis) => {
+    const saved = savedFiles(prepare(manifests({ redis })));
+    expect(saved).toContain('set -- secret-');
+    expect(saved.match(/.{0,30}tulip.{0,12}/gi)).toBeNull();
+  },
+);
 
 test('a saved run that masking has changed says so', async () => {
   const file = withScript('DB_PASSWORD=Tulip1971; [ "${DB_PASSWORD:0:1}" = T ]');

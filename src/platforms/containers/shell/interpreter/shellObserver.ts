@@ -10,6 +10,6 @@ interface ShellObserver {
 
 export let shellObserver: ShellObserver | undefined;
 
-export function observeShell(observer: ShellObserver): void {
+export function observeShell(observer: ShellObserver | undefined): void {
   shellObserver = observer;
 }
