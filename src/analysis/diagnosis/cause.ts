@@ -3,6 +3,7 @@
 import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
+import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
@@ -62,20 +63,19 @@ export function mayHaveDefect(harm: Harm | undefined, run: Replay): harm is Harm
   return !LESSER_HARMS.includes(harm.figure) && isSerious(harm.figure, run);
 }
 
-function secondHarmOf(
-  [harm, ...others]: readonly Harm[],
-  reasons: readonly Reason[],
-  run: Replay,
-): RunCause['also'] {
-  const tellsOfResync =
+function secondHarmOf([harm, ...others]: readonly Harm[], run: Replay): RunCause['also'] {
+  const tellsOfReplica =
     harm?.figure === 'unsyncedReplicas' ||
-    (harm?.figure === 'downtimeMs' && ['resync', 'sync-delay'].includes(mainConditionOf(run)));
+    (harm?.figure === 'downtimeMs' &&
+      conditionNamed(mainConditionOf(run)).settings?.includes('min-replicas-to-write'));
   const isNew = ({ figure }: Harm): boolean =>
-    figure === 'unsyncedReplicas' || (figure === 'fullResyncs' && !tellsOfResync);
-  const loss = others.find(({ figure }) => LOSS_FIGURES.includes(figure));
+    !tellsOfReplica && (figure === 'unsyncedReplicas' || figure === 'fullResyncs');
+  const loss = others.find(
+    ({ figure }) => LOSS_FIGURES.includes(figure) && !LOSS_FIGURES.includes(harm!.figure),
+  );
   const next = loss ?? others.find(isNew);
   const reason = next && harmReasonOf(next.figure, run);
-  if (reason === undefined || reasons.some(({ text }) => text === reason.text)) return undefined;
+  if (reason === undefined) return undefined;
   return { text: reason.text, isMinor: loss === undefined && !next!.needsFix };
 }
 
@@ -87,7 +87,7 @@ export function observedCauseOf(run: Replay, missed: readonly FigureName[] = [])
   const earlier = harm.figure === 'falseFailovers' ? undefined : unnecessaryFailoverReason(run);
   const reasons = [earlier ?? [], harmReasonOf(harm.figure, run) ?? []].flat();
   const trigger = harm.figure === 'failedSteps' ? undefined : triggerOf(harm.figure, run);
-  return { harm, trigger, reasons, defects: [], also: secondHarmOf(harms, reasons, run) };
+  return { harm, trigger, reasons, defects: [], also: secondHarmOf(harms, run) };
 }
 
 function sentinelLoginDefectOf(run: Replay): Defect | undefined {

@@ -5,9 +5,10 @@ import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
-import { Simulation } from '../../simulation/run/simulation.ts';
 import { mainPartOf } from '../../simulation/conditions/breakdown.ts';
+import { runningVersionOf } from '../../simulation/conditions/governingSetting.ts';
 import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
 import type { FigureName } from '../explain/figures.ts';
 import { figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
@@ -63,7 +64,7 @@ function leaderSettingText(
   cluster.world.runUntil(Math.max(cluster.world.nowUs, zeroUs + Math.round(1000 * tryAt)));
   const present = sentinelFactsOf(cluster, master).find((each) => each.name === leader)?.record;
   const context = { masterName: master, present, change: prepared.reading?.change };
-  return sourcedSettingText(sourcedSettingOf(nodeIn(prepared.scenario.deployment, leader)!, name, context));
+  return sourcedSettingText(sourcedSettingOf(runningVersionOf(cluster, leader), name, context));
 }
 
 function minorityFailoverReason(run: Replay): Reason | undefined {

@@ -86,8 +86,14 @@ function unreplicatedTexts({ writes, run, settingOf }: Loss, { node }: WriteTrac
   const minimum = settingOf(write.by, 'min-replicas-to-write');
   if (minimum.value === '0')
     return { text, reason: `with ${sourcedSettingText(minimum)}, ${loss}`, setting: minimum };
-  if (holders.length >= Number(minimum.value)) return metBy(minimum);
   const lag = settingOf(write.by, 'min-replicas-max-lag');
+  if (lag.value === '0')
+    return {
+      text,
+      reason: `${loss}: ${sourcedSettingText(lag)} turns min-replicas-to-write off`,
+      setting: lag,
+    };
+  if (holders.length >= Number(minimum.value)) return metBy(minimum);
   return {
     text,
     reason: `${loss}: a silent replica counts for up to ${sourcedSettingText(lag)}`,

@@ -64,7 +64,7 @@ function mistakeOf(entry: TimelineEntry): readonly [name: string, fix: string] |
   if (verb.do === 'command' && /^flush(all|db)$/i.test(verb.words[0]!))
     return [
       verb.words[0]!,
-      'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL',
+      'Restore a backup, since the replicas flush too, and deny FLUSHALL and FLUSHDB by ACL (not simulated)',
     ];
   const command = settingCommandOf(entry);
   if (command === 'logins')
@@ -150,8 +150,8 @@ export function defectText({ text, condition, evidence }: Defect): string {
 }
 
 /** Empty if it has none. */
-export function defectFixText({ fix, condition, evidence }: Defect): string {
-  if (fix === '' || evidence === undefined) return fix;
+export function defectFixText({ text, fix, condition, evidence }: Defect): string {
+  if (fix === '' || text === undefined || evidence === undefined) return fix;
   return condition === undefined ? `${fix}. Replayed: ${evidence}` : notSimulated(fix);
 }
 

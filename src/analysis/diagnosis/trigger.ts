@@ -5,8 +5,9 @@ import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { applicationClientsOf, gapsOfAll } from '../../domain/metrics/writeOutage.ts';
 import { isFault, isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
-import { sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
+import { plainFaultText, sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import { isOperation } from '../../domain/scenario/operations.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { formatList, formatRoughTime, joinSentences } from '../../util/text/format.ts';
@@ -98,14 +99,23 @@ export function triggerFrom(action: RunAction, run: Replay): Trigger {
   return { atMs: action.t, text: `at ${formatRoughTime(action.t)}, ${actionText(action, run)}` };
 }
 
-/** Undefined for a step of an operation, and for an entry that waits for an event. */
+/** No replay can leave out a single step. */
+function triggerOfOperation(entry: TimelineEntry): Trigger {
+  const atMs = toMs(entry.atUs);
+  return { atMs, text: `at ${formatRoughTime(atMs)}, ${plainFaultText(entry)}` };
+}
+
+/** The entry that has the action, or the operation of which it is a step. */
 function entryOf(action: RunAction, timeline: readonly TimelineEntry[]): TimelineEntry | undefined {
-  const entries = timeline.filter(({ atUs, verb }) => toMs(atUs) === action.t && verb.do === action.do);
-  return (
-    entries.findLast(
-      ({ verb }) => 'target' in verb && verb.target.some((name) => action.args.includes(name)),
-    ) ?? entries.at(-1)
-  );
+  const hasWords = ({ verb }: TimelineEntry): boolean =>
+    verb.do !== 'command' || verb.words.slice(0, 3).join() === action.args.slice(1, 4).join();
+  const hasTarget = ({ verb }: TimelineEntry): boolean =>
+    'target' in verb && verb.target.some((name) => action.args.includes(name));
+  const likenessOf = (entry: TimelineEntry): number => 2 * Number(hasWords(entry)) + Number(hasTarget(entry));
+  const own = timeline
+    .filter(({ atUs, verb }) => toMs(atUs) === action.t && verb.do === action.do)
+    .sort((a, b) => likenessOf(a) - likenessOf(b));
+  return own.at(-1) ?? timeline.findLast(({ atUs, verb }) => toMs(atUs) <= action.t && isOperation(verb.do));
 }
 
 /** Undefined if the harm needs no action, or a few replays do not find it. */
@@ -125,11 +135,12 @@ export function triggerOf(figure: FigureName, run: Replay): Trigger | undefined 
   const removed = new Set<TimelineEntry>();
   for (const action of candidates.toReversed()) {
     const entry = entryOf(action, timeline);
-    if (entry === undefined) return latestMs < run.document.durationMs ? triggerFrom(action, run) : undefined;
+    if (entry === undefined) return undefined;
     if (removed.has(entry)) continue;
     if (removed.size === MAX_REPLAYS) return undefined;
     removed.add(entry);
     if (occursWithout([...removed])) continue;
+    if (isOperation(entry.verb.do) && action.t < earliestMs) return triggerOfOperation(entry);
     const trigger = triggerFrom(action, run);
     const fault = candidates.findLast(
       (each) => action.do === 'command' && each.t < action.t && isFault(each),

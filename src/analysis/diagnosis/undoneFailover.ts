@@ -19,11 +19,15 @@ function reasonOf({ document }: Replay, { t, node }: IneffectiveAction): Reason[
   );
   const [promotion, demotion] = changes.slice(changes.findIndex(({ message }) => message === 'master'));
   if (demotion === undefined) return [];
+  const crash = document.events.find(
+    (each) => each.event === 'simulated-crash' && each.t >= t && each.t < demotion.t,
+  );
+  const after = crash === undefined ? 'then' : `after the crash of the leader, ${crash.node},`;
   const [, master] = demotion.message.split(' ');
   return [
     {
-      text: `${node} is promoted, and then made a replica of ${master === node ? 'itself' : master}`,
-      eventsAtMs: [promotion!.t, demotion.t],
+      text: `${node} is promoted, and ${after} made a replica of ${master === node ? 'itself' : master}`,
+      eventsAtMs: [promotion!.t, crash?.t ?? [], demotion.t].flat(),
     },
   ];
 }

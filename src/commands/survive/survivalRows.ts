@@ -34,6 +34,8 @@ export interface SurvivalRow {
   readonly isSurvived: boolean;
   readonly isMasterLost: boolean;
   readonly why: string | null;
+  /** That of one run, of a single failure if the row has one. */
+  readonly cause?: string | undefined;
   /**
    * Totals over the row's failures. A double failure is left out if one of its two parts is not survived even
    * alone.

@@ -2,10 +2,9 @@
  * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
  */
 
+import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
 import { causeOf, causeText } from '../../analysis/diagnosis/cause.ts';
 import { replay } from '../../analysis/diagnosis/replay.ts';
-import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
-import type { NoFailover } from '../../analysis/explain/explanation.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
@@ -20,7 +19,7 @@ import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts
 import { searchChanges } from '../../experiment/changeSearch.ts';
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
-import { lineText } from '../../util/parsing/diagnostic.ts';
+import { capitalizeWord, joinSentences } from '../../util/text/format.ts';
 import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
 import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
 import {
@@ -158,42 +157,21 @@ const RUNS_PER_CHANGE = 5;
 const MAX_CANDIDATES = 24;
 const MAX_FULLY_EVALUATED = 2;
 
-/** Explains why one run of a failure had no failover. Null if there was a failover. */
-function findNoFailoverReason(failure: Failure, base: Scenario, seed: number): NoFailover | null {
-  const injections = [failureInjectionOf(failure, base.deployment)];
-  const scenario = { ...base, ...replayTimelineOf(base, injections, seed) };
-  const [reason] = whyNoFailover(explainRun({ scenario, isDeployment: false, path: '' }, seed));
-  return reason === undefined || reason.master === '' ? null : reason;
-}
-
-/**
- * Describes a flaw in the configuration that prevents failover for every seed, with its fix. Null if there is
- * none.
- */
-function describePermanentBlocker(
-  results: readonly FailureResult[],
-  base: Scenario,
-  seed: number,
-): string | null {
-  const kind = base.deployment.kubernetes === undefined ? 'process' : 'pod';
-  const crash = results.find(
-    ({ failure: { parts }, isMasterLost }) => isMasterLost && parts.length === 1 && parts[0]!.kind === kind,
-  );
-  if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
-  const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
-  return blocker && `${blocker.why} (${lineText(blocker.at)}). ${blocker.fix}`;
-}
-
-/** Fills in a row's missing reason, with the Cause of its first run that is not survived. */
+/** Gives a row the Cause of its first run that is not survived. A double failure keeps what the numbers of nodes explain. */
 function withReason(row: SurvivalRow, base: Scenario, firstSeed: number, runs: number): SurvivalRow {
-  if (row.why !== null || row.isSurvived) return row;
-  const injections = [failureInjectionOf(row.failures[0]!, base.deployment)];
+  const single = row.failures.find(isSingle);
+  if (row.isSurvived || (row.why !== null && single === undefined)) return row;
+  const injections = [failureInjectionOf(single ?? row.failures[0]!, base.deployment)];
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
     if (isRunSurvived(measureFault(base, injections, seed), base.deployment)) continue;
-    const cause = causeText(
-      causeOf(replay(prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }), seed)),
+    const cause = causeOf(
+      replay(prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }), seed),
     );
-    return { ...row, why: cause === undefined ? null : `With seed ${seed}, ${cause}.` };
+    const text = causeText(cause);
+    if (text === undefined) return row;
+    const told = seed === firstSeed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
+    const sentence = `${joinSentences([told, ...defectFixesOf(cause)])}.`;
+    return { ...row, cause: sentence, why: row.why ?? sentence };
   }
   return row;
 }
@@ -244,10 +222,6 @@ async function survivalOf(
   const results = await runner.run(topology, enumerateFailures(topology), { runs });
   const scores = scoresOf(results);
   const base = survivalScenarioOf(topology, scenario, options.library);
-  const blocker = describePermanentBlocker(results, base, seed);
-  const withBlocker = results.map((each) =>
-    blocker !== null && each.isMasterLost && each.summary.stopped > 0 ? { ...each, why: blocker } : each,
-  );
   return {
     topology,
     scenario: base,
@@ -262,7 +236,7 @@ async function survivalOf(
     lines: options.stop.aborted
       ? []
       : await interruptibly(() =>
-          groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed, runs)),
+          groupIntoRows(results, topology).map((row) => withReason(row, base, seed, runs)),
         ),
     change: await findBestChange(topology, runner, options),
   };

@@ -288,7 +288,7 @@ export const maxClients: Cause = {
   confirmedBy: ['logged', 'too-many-clients'],
   typicalFacts: ['connections-rejected'],
   excludedBy: ['none-rejected'],
-  notSimulated: 'maxclients is not simulated',
+  notSimulated: 'the connections of other applications are not simulated',
 };
 
 export const intrusion: Cause = {

@@ -6,6 +6,7 @@ import { majority } from '../../../models/sentinel/quorum.ts';
 import { masterFieldOf } from '../../domain/deployment/config/masterSettings.ts';
 import type { SourcedSetting } from '../../domain/deployment/config/settingOrigin.ts';
 import { sourcedSettingOf, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
+import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Cluster } from '../run/cluster.ts';
@@ -13,6 +14,13 @@ import { processOf } from '../run/nodeRoles.ts';
 import type { WriteFacts } from './writeFacts.ts';
 
 export interface GoverningSetting extends SourcedSetting<number> {}
+
+/** During a rollout, a replaced node has the files of the next version. */
+export function runningVersionOf(cluster: Cluster, name: string): RedisNode | SentinelNode {
+  const { deployment, next } = cluster.scenario;
+  const replaced = next && processOf(cluster, name).isReplaced ? nodeIn(next.deployment, name) : undefined;
+  return replaced ?? nodeIn(deployment, name)!;
+}
 
 /** On a server that does not run, the value with which it starts. */
 export function serverSettingOf(
@@ -22,7 +30,7 @@ export function serverSettingOf(
   { reading }: PreparedRun,
 ): SourcedSetting {
   const present = (processOf(cluster, server).state as RedisState | null)?.config;
-  return sourcedSettingOf(nodeIn(cluster.scenario.deployment, server)!, name, {
+  return sourcedSettingOf(runningVersionOf(cluster, server), name, {
     present,
     change: reading?.change,
   });
@@ -40,7 +48,7 @@ function sentinelSetting(
   // A leader needs a majority, however low the quorum is.
   if (field === 'quorum' && quorum <= majority(record.sentinelIds.length + 1)) return undefined;
   const context = { masterName, present: record, change: prepared.reading?.change };
-  return sourcedSettingOf(nodeIn(cluster.scenario.deployment, sentinel)!, name, context);
+  return sourcedSettingOf(runningVersionOf(cluster, sentinel), name, context);
 }
 
 function serverSetting(

@@ -29,7 +29,7 @@ import {
 } from './servingReasons.ts';
 import { unavailableText } from './unavailableNodes.ts';
 import type { ConditionTimer, WriteCondition } from './writeCondition.ts';
-import { isSoonMarkedDown, type WriteFacts } from './writeFacts.ts';
+import { doesShutdownTimeOut, isSoonMarkedDown, type WriteFacts } from './writeFacts.ts';
 
 /** Sentinel's PING is refused after a failed save, and waits behind its hello message while writes are paused. */
 const NO_VALID_REPLY: ConditionTimer = {
@@ -86,7 +86,7 @@ export const SERVING_CONDITIONS: readonly WriteCondition[] = [
       {
         name: 'shutdown-timeout',
         text: 'it gives up after',
-        applies: (facts) => facts.server!.pauses.shutdownUs !== 0 && !isSoonMarkedDown(facts),
+        applies: (facts) => doesShutdownTimeOut(facts) && !isSoonMarkedDown(facts),
       },
       NO_VALID_REPLY,
     ],

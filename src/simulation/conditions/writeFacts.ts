@@ -148,3 +148,12 @@ export function isSoonMarkedDown({ document, sentinels, master, nowMs }: WriteFa
       event === '+sdown' && t >= nowMs && t <= untilMs && parseInstance(message).host === master,
   );
 }
+
+/** True if the master shuts down, and the run goes on to show that its replicas do not catch up in time. */
+export function doesShutdownTimeOut({ document, server, master, nowMs }: WriteFacts): boolean {
+  if (server!.pauses.shutdownUs === 0) return false;
+  const events = document.events.filter(({ node }) => node === master);
+  const fromMs = events.findLast(({ t, event }) => event === 'shutdown-waits' && t <= nowMs)?.t ?? nowMs;
+  const toMs = events.find(({ t, event }) => event === 'exited' && t >= nowMs)?.t ?? document.durationMs;
+  return Math.round((toMs - fromMs) / 1000) >= server!.config.shutdownTimeoutSec;
+}

@@ -6,6 +6,7 @@ import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../../src/analysis/diagnosis/cause.ts';
 import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
 import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
+import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { figuresOf } from '../../../src/analysis/explain/figures.ts';
 import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
@@ -286,4 +287,70 @@ test('new writes do not make up for lost keys', () => {
   const run = replay(preparedRunOf([join(folder, 'd'), ...options]), 1);
   expect(run.document.final.find(({ role }) => role === 'master').keys).toBeGreaterThan(run.datasetKeys);
   expect(figuresOf(run).lostKeys.value).toBe(run.datasetKeys);
+});
+
+test.each([
+  [
+    ['command: [redis-1, FLUSHALL]', 'rolling-restart @sentinels at 1s'],
+    /^at 0.0 s, redis-1 receives FLUSHALL\./,
+  ],
+  [
+    ['command: [redis-1, CONFIG, SET, min-replicas-to-write, 3]', 'command: [redis-1, PING]'],
+    /^at 0.0 s, redis-1 receives CONFIG SET min.* 3 \(set at run time\)/,
+  ],
+  [
+    ['pause redis-2,redis-3 for 20s', 'crash sentinel-1 at 1s'],
+    /^at 0.0 s, redis-2 and redis-3 are paused\./,
+  ],
+  [['disk-full redis-1 for 40s'], /^at 0.0 s, redis-1 runs out of disk space\./],
+])('the trigger of %j is the action without which the harm does not begin', (faults, cause) => {
+  expect(adviceOn(faults).cause).toMatch(cause);
+});
+
+test.each([
+  ['partition redis-1 for 30s', 'min-replicas-to-write=0', 'min-replicas-to-write'],
+  ['partition redis-1 for 30s', '', 'min-replicas-max-lag'],
+  ['partition redis-1 for 30s', 'min-replicas-max-lag=0', 'min-replicas-max-lag'],
+  ['crash redis-1 for 1s', 'appendonly=no', 'appendonly'],
+  ['down redis-1 for 1s', 'appendfsync=no', 'appendfsync'],
+  ['failover', 'wait=1', 'WAIT'],
+])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
+  expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
+});
+
+test.each([
+  ['writes-paused', ['restart redis-1'], '', undefined],
+  [
+    'writes-paused',
+    ['pause redis-2', 'shutdown redis-1 at 1s'],
+    'down-after-milliseconds=30s',
+    'shutdown-timeout',
+  ],
+  ['writes-paused', ['command: [redis-1, CLIENT, PAUSE, 20000, WRITE]'], '', 'down-after-milliseconds'],
+  ['loading', ['crash redis-1 for 1s'], 'data=300mb maxmemory=8gb', 'master-reboot-down-after-period'],
+  [
+    'maxclients',
+    ['command: [redis-1, CONFIG, SET, maxclients, 2]', 'partition app at 2s for 3s'],
+    '',
+    'maxclients',
+  ],
+])('the part %s of %j with "%s" names %s', (condition, faults, changes, name) => {
+  const { parts } = diagnose(faults, changes).original().breakdown();
+  expect(parts.find((each) => each.condition === condition).setting?.name).toBe(name);
+});
+
+test.each([
+  [['remove-node sentinel-4', 'down host-1 at 90s'], 'sentinels=4', /SENTINEL RESET/],
+  [['command: [redis-1, FAILOVER]'], 'min-replicas-to-write=0', /SENTINEL FAILOVER/],
+  [['shutdown redis-1,redis-2,redis-3 for 20s'], '', /in turn/],
+  [['crash redis-1'], 'down-after-milliseconds=30s', /^lower down-after/],
+])('the first Fix of %j with "%s" undoes the Cause', (faults, changes, text) => {
+  expect(bestFixOf(diagnose(faults, changes).advice(), 'lasting').text).toMatch(text);
+});
+
+test('keys that only the incident evicts lead, and those that a full cache evicts anyway do not', () => {
+  const cache = 'data=20mb maxmemory-policy=allkeys-lru';
+  const lowered = diagnose(['command: [redis-1, CONFIG, SET, maxmemory, 15mb]'], cache).advice();
+  expect([lowered.harm.figure, lowered.reasons[0].setting]).toEqual(['lostKeys', 'maxmemory-policy']);
+  expect(diagnose(['crash sentinel-1'], `${cache} maxmemory=15mb`).original().evictedKeys()).toBe(0);
 });

@@ -88,6 +88,12 @@ function* replicationFixes(run: Replay, mayNeedAll: boolean, mayLag: boolean): G
         fence,
       );
   }
+  if (least > 0 && lagSec === 0)
+    yield setting(
+      'set min-replicas-max-lag 3',
+      { 'min-replicas-max-lag': 3 },
+      raising('min-replicas-to-write'),
+    );
   if (mayLag && least > 0 && lowerSec < lagSec)
     yield setting(
       `lower min-replicas-max-lag from ${lagSec} to ${lowerSec}`,

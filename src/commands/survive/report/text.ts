@@ -113,7 +113,7 @@ const curesSingleFailure = ({ change }: Survival): boolean =>
 function causeAndFixOfSurvival(survival: Survival): CauseAndFix {
   const row = fatalRowOf(survival);
   return {
-    cause: row?.why ? `${row.why.replace(/\.$/, '')} (failure: ${row.name})` : undefined,
+    cause: row?.why ? `${(row.cause ?? row.why).replace(/\.$/, '')} (failure: ${row.name})` : undefined,
     fixes: curesSingleFailure(survival) ? [{ text: suggestionText(survival)! }] : [],
   };
 }

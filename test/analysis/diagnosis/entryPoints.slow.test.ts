@@ -1,0 +1,27 @@
+/** Each command gives one incident the same Cause. */
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { runCli } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+import { rowOf } from './screenRows.ts';
+
+test('the loss of a host under a quorum of all Sentinels', async () => {
+  const cwd = temporaryFolder();
+  for (const name of ['old', 'new']) cpSync('examples/basic', join(cwd, name), { recursive: true });
+  for (const file of readdirSync(join(cwd, 'new')).map((name) => join(cwd, 'new', name)))
+    writeFileSync(file, readFileSync(file, 'utf8').replace('6379 2', '6379 3'));
+  const causeOf = async (...args) => rowOf((await runCli(args, { cwd })).out, 'Cause').replace(/\.$/, '');
+  const fault = ['--fault', 'down host-1 for 60s'];
+  const once = ['--runs', '1', '--workers', '1'];
+  const limit = [...fault, ...once, '--require', 'downtime within 20s'];
+
+  const [cause] = /^redis-1 is down .* quorum 3 .* sentinel-1 is down [^)]*\)/.exec(
+    await causeOf('run', 'new', ...fault),
+  );
+
+  expect(await causeOf('explain', 'new', ...fault)).toContain(cause);
+  expect(await causeOf('test', 'new', ...limit)).toContain(cause);
+  expect(await causeOf('test', 'new', '--baseline', 'old', ...limit)).toContain(cause);
+  expect(await causeOf('survive', 'new', ...once)).toContain(cause);
+});
