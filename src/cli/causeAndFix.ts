@@ -16,6 +16,10 @@ export interface CauseAndFix {
   /** What the advice is about, unless the headline says that. */
   readonly finding?: string | undefined;
   readonly cause?: string | undefined;
+  /** The part of `cause` that names a line of the files. It has no row of its own. */
+  readonly defect?: string | undefined;
+  /** Set if a whole test has passed with the fix. */
+  readonly isTried?: boolean;
   /** A second harm, with its reason. */
   readonly also?: string | undefined;
   /** What prevents the next incident. */

@@ -61,23 +61,22 @@ function repairCauseText({ cause, at, unsetDirective }: FailureAdvice['repairs']
   return cause + placeText(at);
 }
 
-/** The Cause of the worst failing run, and the defects that the whole test has shown. */
-function causeText({
-  repairs = [],
-  suspect,
-  run,
-  seeksCause,
-}: Diagnosis & Partial<FailureAdvice>): string | undefined {
-  const remaining = (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
+const suspectTexts = ({ suspect }: Diagnosis): string[] =>
+  (suspect?.defects ?? []).map(({ cause, at }) => cause + placeText(at));
+
+/** The defects that the whole test has shown. What still fails it matters more than what was repaired. */
+function defectsText(advice: Diagnosis & Partial<FailureAdvice>): string {
+  const { repairs = [], suspect } = advice;
   const repaired = repairs.filter(({ cause, isCited }) => cause !== null && !isCited).map(repairCauseText);
-  const isShown = suspect?.evidence !== null;
-  // What still fails the test matters more than what was repaired.
-  const shown = [...new Set([...(isShown ? remaining : []), ...repaired])].join('; ');
-  const text = joinSentences([
-    run?.cause,
-    shown,
-    isShown || run?.fixes.length ? '' : `Likely, but not confirmed by a replay: ${remaining.join('; ')}`,
-  ]);
+  return [...new Set([...(suspect?.evidence ? suspectTexts(advice) : []), ...repaired])].join('; ');
+}
+
+/** The Cause of the worst failing run, and the defects. */
+function causeText(advice: Diagnosis & Partial<FailureAdvice>): string | undefined {
+  const { suspect, run, seeksCause } = advice;
+  const isGuessed = suspect?.evidence === null && !run?.fixes.length;
+  const guess = isGuessed ? `Likely, but not confirmed by a replay: ${suspectTexts(advice).join('; ')}` : '';
+  const text = joinSentences([run?.cause, defectsText(advice), guess]);
   if (text !== '') return text;
   return seeksCause ? 'None was found: no change that was tried makes the run pass.' : undefined;
 }
@@ -179,6 +178,8 @@ export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFi
   if (advice === undefined) return {};
   return {
     cause: causeText(advice),
+    defect: defectsText(advice) || undefined,
+    isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
     fixes: [{ text: fixText(advice, placementFix) }],
     cost: costText(advice),
     version: advice.version ? versionText(advice.version) : undefined,

@@ -3,6 +3,7 @@
  * it.
  */
 
+import { replicaPromotedAt } from '../../domain/metrics/failoverPhases.ts';
 import { isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
 import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
@@ -43,7 +44,7 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
     steps.push(step(demoted.t, from, `becomes a ${demoted.message.replace(' ', ' of ')}`));
   } else if (demoted !== undefined) {
     const backAt = [returned?.t, ready?.t].find((t) => t !== undefined && t <= demoted.t);
-    const since = backAt ?? promotionOf(evidence, failover)?.t ?? promotedAt;
+    const since = backAt ?? replicaPromotedAt(failover, evidence.document.events) ?? promotedAt;
     steps.push(
       step(
         demoted.t,
@@ -59,13 +60,6 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
     );
   }
   return steps;
-}
-
-/** The new master's own event. `promotedAt` is later: the leader learns of it from INFO. */
-function promotionOf({ context }: Evidence, { to, tryAt, promotedAt }: RunFailover): RunEvent | undefined {
-  return context.byEvent
-    .get('role-changed')
-    ?.find(({ t, node, message }) => node === to && message === 'master' && t >= tryAt && t <= promotedAt!);
 }
 
 /** Whether the server only changes its master, as after `FAILOVER` or `REPLICAOF`. */

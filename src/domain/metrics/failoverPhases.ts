@@ -191,7 +191,7 @@ export function firstSdownAt(failover: RunFailover, events: readonly RunEvent[])
 /**
  * Returns when the replica logged its promotion. Null if it logged none before the leader saw the promotion.
  */
-function replicaPromotedAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
+export function replicaPromotedAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
   const { selectedAt, promotedAt, to } = failover;
   if (selectedAt === null) return null;
   const until = promotedAt ?? Number.POSITIVE_INFINITY;

@@ -140,9 +140,13 @@ export function isMissedByTooFew(facts: WriteFacts): boolean {
 /** A Sentinel sends a hello message every 2 s, and a PING every second. */
 const NEXT_PING_MS = 3000;
 
-/** True if the run goes on to mark the master as down within down-after-milliseconds. */
+/** True if the run goes on to mark the master as down within down-after-milliseconds, while it runs. */
 export function isSoonMarkedDown({ document, sentinels, master, nowMs }: WriteFacts): boolean {
-  const untilMs = nowMs + NEXT_PING_MS + Math.max(...sentinels.map(({ record }) => record.downAfterMs));
+  const exit = document.events.find(
+    ({ t, node, event }) => event === 'exited' && node === master && t >= nowMs,
+  );
+  const downAfterMs = Math.max(...sentinels.map(({ record }) => record.downAfterMs));
+  const untilMs = Math.min(exit?.t ?? Infinity, nowMs + NEXT_PING_MS + downAfterMs);
   return document.events.some(
     ({ t, event, message }) =>
       event === '+sdown' && t >= nowMs && t <= untilMs && parseInstance(message).host === master,

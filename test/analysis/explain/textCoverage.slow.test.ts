@@ -154,6 +154,9 @@ function* explanations(): Generator<Explanation> {
   for (const handover of HANDOVER_SCENARIOS) yield explainRun(handover(), 1);
   yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
   yield explainRun(prepare(withoutSentinelPassword()), 1);
+  const repointed = ['pause redis-1 for 10s', 'at: 11s, command: [redis-1, REPLICAOF, 10.0.0.3, 6379]'];
+  for (const fault of [repointed, ['command: [redis-1, CLIENT, PAUSE, 15000, WRITE]', 'failover']])
+    yield explainRun(prepare('examples/basic', { fault }), 1);
   for (const id of ['no-sentinel', 'peer-rights']) yield explainRun(prepare(`examples/causes/${id}.yaml`), 1);
   for (const folder of ['examples/scenarios', 'examples/surprises']) {
     for (const file of readdirSync(folder)) yield explainRun(prepare(join(folder, file)), 1);

@@ -2,6 +2,7 @@
 
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
+import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { actionDurationUs } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
@@ -94,15 +95,20 @@ function* throughSentinelFixes(run: Replay): Generator<Fix> {
   };
 }
 
+/** What is done while the nodes are down, such as a restore, may need all of them to be. */
+function isOnlyStartedAgain({ atUs, verb }: TimelineEntry, next: TimelineEntry | undefined): boolean {
+  const forUs = actionDurationUs(verb);
+  if (forUs !== null) return next === undefined || next.atUs >= atUs + forUs;
+  return next?.verb.do === 'start' && 'target' in verb && next.verb.target.join() === verb.target.join();
+}
+
 /** For several nodes that are restarted at once. */
 function* inTurnFixes({ prepared, document }: Replay): Generator<Fix> {
   const { timeline } = prepared.scenario;
   for (const [index, entry] of timeline.entries()) {
     const { atUs, verb } = entry;
-    if (verb.do !== 'restart' && !(verb.do === 'stop' && verb.forUs)) continue;
-    const endUs = atUs + (actionDurationUs(verb) ?? 0);
-    // What is done while all nodes are down, such as a restore, needs them to be.
-    if (timeline.some((each) => each.atUs > atUs && each.atUs < endUs)) continue;
+    if (verb.do !== 'restart' && verb.do !== 'stop') continue;
+    if (verb.do === 'stop' && !isOnlyStartedAgain(entry, timeline[index + 1])) continue;
     const nodes = document.actions
       .filter((each) => each.t === toMs(atUs) && each.do === 'stop')
       .flatMap(({ args }) => args);

@@ -118,7 +118,11 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
   const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
   const clauses = [causeText(observedCauseOf(run, [figure])), advice.cause, grown];
-  return { ...advice, cause: clauses.flatMap((each) => (each ? asSentence(each) : [])).join(' ') };
+  return {
+    ...advice,
+    defect: advice.cause,
+    cause: clauses.flatMap((each) => (each ? asSentence(each) : [])).join(' '),
+  };
 }
 
 function adviceOfLint({ label }: Difference, base: PreparedRun): CauseAndFix | undefined {

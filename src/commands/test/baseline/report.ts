@@ -73,20 +73,20 @@ const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[]
 const sentenceOf = ({ status, text }: Difference): string =>
   status === 'still-fails' ? `In both: ${text}` : text;
 
-const isTried = (advice: CauseAndFix): boolean => causeAndFixTexts(advice).join().includes('Tried:');
-
 /** Each piece of advice once, after its finding. A fix that was tried replaces an untried one for the same cause. */
 function adviceOf({ differences, result }: BaselineResult, isVerbose: boolean): CauseAndFix[] {
   const shown = differences
     .filter(({ status }, index) => isVerbose || index === 0 || status !== 'still-fails')
     .filter(({ advice }) => causeAndFixTexts(advice).length > 0);
-  const tried = shown.flatMap(({ advice }) => advice ?? []).filter(isTried);
+  const tried = shown.flatMap(({ advice }) => advice ?? []).filter(({ isTried }) => isTried);
   const advised = shown.map(({ advice = {}, ...difference }) => {
-    if (isTried(advice) || advice.cause === undefined) return { ...difference, advice };
-    return { ...difference, advice: tried.find(({ cause }) => cause === advice.cause) ?? advice };
+    if (advice.isTried || advice.cause === undefined) return { ...difference, advice };
+    return { ...difference, advice: tried.find(({ defect }) => defect === advice.cause) ?? advice };
   });
-  return firstOfEach(advised, ({ advice }) => causeAndFixTexts(advice).join()).map((each) => ({
+  return firstOfEach(advised, ({ advice }) => causeAndFixTexts(advice).join()).map((each, index) => ({
     ...each.advice,
+    // The screen has room for the account of one run.
+    ...(index > 0 && !isVerbose && { cause: each.advice.defect ?? each.advice.cause }),
     finding: result.includes(each.text) ? undefined : sentenceOf(each),
   }));
 }
