@@ -2,6 +2,7 @@
 
 import { lookUp } from '../../models/lookUp.ts';
 import { gatherEvidence } from '../analysis/verdict/evidence.ts';
+import { withoutScope } from '../domain/deployment/changes/changeScope.ts';
 import type { Change } from '../domain/deployment/changes/changes.ts';
 import {
   applyNodeChange,
@@ -131,7 +132,7 @@ function changesOf({ from: _, nodes: __, settings, ...options }: ClusterDefiniti
     typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
   const changes = [...named, ...Object.entries(settings ?? {})].map(([name, value]) => ({
     name,
-    value: isChangeable(name) ? textOf(value) : String(value),
+    value: isChangeable(withoutScope(name)) ? textOf(value) : String(value),
   }));
   // The order of an object's keys must not matter, so nodes are added before they are configured.
   const isLayout = ({ name }: Change) => Number(lookUp(SETTINGS, name)?.group === 'layout');

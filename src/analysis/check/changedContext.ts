@@ -1,8 +1,9 @@
 /** Applies `--change` to a lint context, so that `check` lints the deployment as if its files had those values. */
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { settingOnNode } from '../../domain/deployment/changes/changeScope.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
-import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
@@ -13,9 +14,15 @@ import { fileStart } from '../../util/parsing/problems.ts';
 export const placeOfChange = ({ name, value }: Change): Position => fileStart(`--change ${name}=${value}`);
 
 /** The lines that an override stands for, so that a finding about the setting points at the option. */
-function overriddenLines(node: RedisNode | SentinelNode, { name, value }: Change): [string, ConfLine][] {
-  const text = `${name} ${value}`;
-  const at = placeOfChange({ name, value });
+function overriddenLines(
+  node: RedisNode | SentinelNode,
+  change: Change,
+  deployment: Deployment,
+): [string, ConfLine][] {
+  const name = settingOnNode(change.name, node.name, deployment);
+  if (name === null) return [];
+  const text = `${name} ${change.value}`;
+  const at = placeOfChange(change);
   const line: ConfLine = { at, text, words: text.split(' ').map((word) => ({ text: word, column: 1 })) };
   if (node.kind === 'sentinel') return node.config.masters.map((master) => [`${name} ${master.name}`, line]);
   const directive = canonicalDirective(name);
@@ -31,7 +38,7 @@ export function withChangesApplied(context: LintContext, options: LoadOptions): 
   const { redis, sentinels, boxes, aliases, addresses, wiring, kubernetes } = changed;
   const toDraft = <Node extends RedisNode | SentinelNode>(node: Node) => {
     const original = [...draft.redis, ...draft.sentinels].find((each) => each.node.name === node.name);
-    const overrides = change.flatMap((each) => overriddenLines(node, each));
+    const overrides = change.flatMap((each) => overriddenLines(node, each, changed));
     return { node, places: new Map([...(original?.places ?? []), ...overrides]) };
   };
   const nodes = { redis: redis.map(toDraft), sentinels: sentinels.map(toDraft) };

@@ -30,7 +30,10 @@ export interface Reason {
 function evictionReason({ prepared, document }: Replay): Reason {
   const [master] = totalsOf(document).finalMasters;
   const node = nodeIn(prepared.scenario.deployment, master!)!;
-  const setting = sourcedSettingOf(node, 'maxmemory-policy', { change: prepared.reading?.change });
+  const setting = sourcedSettingOf(node, 'maxmemory-policy', {
+    change: prepared.reading?.change,
+    deployment: prepared.scenario.deployment,
+  });
   const text = `with ${sourcedSettingText(setting)}, the master evicted earlier keys at maxmemory that it keeps in a run without actions`;
   return { text, setting: setting.name, eventsAtMs: [] };
 }
@@ -63,7 +66,12 @@ function leaderSettingText(
   const { cluster, zeroUs } = new Simulation(prepared, document.seed);
   cluster.world.runUntil(Math.max(cluster.world.nowUs, zeroUs + Math.round(1000 * tryAt)));
   const present = sentinelFactsOf(cluster, master).find((each) => each.name === leader)?.record;
-  const context = { masterName: master, present, change: prepared.reading?.change };
+  const context = {
+    masterName: master,
+    present,
+    change: prepared.reading?.change,
+    deployment: prepared.scenario.deployment,
+  };
   return sourcedSettingText(sourcedSettingOf(runningVersionOf(cluster, leader), name, context));
 }
 

@@ -20,7 +20,8 @@ ${[...groupBy(Object.entries(SETTINGS), ([, { group }]) => group)]
   )
   .join('\n')}
   other       any directive of redis.conf
-A setting applies to all nodes. By default each host runs one server and one Sentinel.`;
+A setting applies to all nodes, unless it names a node or a role: redis-3.replica-priority=0,
+@replicas.appendonly=no. By default each host runs one server and one Sentinel.`;
 
 export const FAULT_HELP = `Faults for --fault: "KIND TARGET [at TIME] [for TIME]". Without "for", the fault never ends.
 ${withLabelColumn(
@@ -33,7 +34,9 @@ ${withLabelColumn(
 ).join('\n')}
   TARGET  @master, @replicas, @sentinels, a node, host-1, site-1, or several with commas
   "partition redis-1 from redis-2,redis-3" cuts only those links. For a sequence, repeat --fault.
-  Any timeline entry works too: "command: [redis-2, CONFIG, SET, replica-priority, 0]"`;
+  With a value: "packet-loss @master 30% for 1m", "network redis-2 latency=200ms",
+  "command @sentinels SENTINEL SET mymaster quorum 3 at 10s". What cannot be undone takes no "for".
+  Any timeline entry works too: "restore: { node: redis-2, backup: 1 } at 5s"`;
 
 export const THRESHOLD_HELP = `Thresholds for --require:
   downtime within 15s        longest time without an acknowledged write

@@ -1,6 +1,7 @@
 /** Finds the flags that have no effect whatever the target, mostly because of other flags. */
 
 import type { Command } from 'commander';
+import { withoutScope } from '../../domain/deployment/changes/changeScope.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import { SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
@@ -41,7 +42,7 @@ function report(
   const changes: readonly Change[] = command.getOptionValue('change') ?? [];
   reportIgnoredFlags(
     changes.flatMap(({ name }) =>
-      SERVER_DIRECTIVE_COVERAGE.get(name)?.class === 'irrelevant' ? `--change ${name}` : [],
+      SERVER_DIRECTIVE_COVERAGE.get(withoutScope(name))?.class === 'irrelevant' ? `--change ${name}` : [],
     ),
     'in the simulation',
   );

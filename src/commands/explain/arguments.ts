@@ -2,8 +2,10 @@
 
 import type { Command } from 'commander';
 import {
+  addClientOption,
   addDeploymentOptions,
   addVerboseOption,
+  type ClientOption,
   labOptionConflict,
   type VerboseOption,
 } from '../../cli/options/deploymentOptions.ts';
@@ -13,7 +15,7 @@ import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addLogOptions, type LogOptions } from './import/arguments.ts';
 
-export interface ExplainRequest extends LoadOptions, LogOptions, RequireOption, VerboseOption {
+export interface ExplainRequest extends LoadOptions, LogOptions, ClientOption, RequireOption, VerboseOption {
   readonly command: 'explain';
   /** A run result, a scenario, a deployment, a log, a folder of logs or `-`. Absent with `--glossary`. */
   readonly target?: string;
@@ -37,7 +39,8 @@ Examples:
   sentinelsim explain scenario.yaml --seed 7    what happened in the run with this seed, and why
   sentinelsim explain . --fault "down host-1" --require "downtime within 5s"
                                                 why the run meets or misses the threshold
-  sentinelsim explain real.json                 the same for a recording or an imported log
+  sentinelsim explain . --client ioredis        a crash of the master, with your client library
+  sentinelsim explain real.json                 what happened in a recording or an imported log
   sentinelsim explain --glossary S-SDOWN-2      one protocol rule (S-SDOWN lists the whole group)
   sentinelsim explain --glossary odown          the events that mention ODOWN
 
@@ -47,7 +50,9 @@ Exit status: 0 success, 1 a threshold of --require is missed or cannot be judged
 70 internal error.`;
 
 export function registerExplain(program: Command, accept: (request: ExplainRequest) => void): void {
-  const command = addLogOptions(addQuestionOptions(addDeploymentOptions(program.command('explain'))));
+  const command = addLogOptions(
+    addClientOption(addQuestionOptions(addDeploymentOptions(program.command('explain')))),
+  );
   addVerboseOption(command, 'every step of every finding')
     .description('Show a timeline, known errors and what to run next')
     .argument(
@@ -63,6 +68,10 @@ export function registerExplain(program: Command, accept: (request: ExplainReque
     .action(([target, ...moreTargets]: string[], options: Omit<ExplainRequest, 'command' | 'target'>) => {
       const conflict = targetError(target, options.glossary) ?? labOptionConflict(options);
       if (conflict !== null) throw new UsageError(`error: ${conflict}\nSee sentinelsim explain --help.`);
+      if (options.client && (options.lab || options.glossary))
+        throw new UsageError(
+          'error: --client cannot be combined with --lab or --glossary.\nFix: Leave out one of them.',
+        );
       accept({
         command: 'explain',
         ...(target === undefined ? {} : { target }),

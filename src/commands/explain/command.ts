@@ -10,6 +10,7 @@ import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
+import { requestedApplications } from '../../cli/options/deploymentOptions.ts';
 import { warnOfUnusedQuestion } from '../../cli/options/questionOptions.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
@@ -18,7 +19,11 @@ import { UsageError } from '../../cli/usageError.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
-import { withNamedFault, withThresholds } from '../../experiment/requirements/runThresholds.ts';
+import {
+  builtInFaultsOf,
+  withNamedFault,
+  withThresholds,
+} from '../../experiment/requirements/runThresholds.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { incidentFilesIn } from '../../input/load/incidentFiles.ts';
@@ -106,16 +111,21 @@ function explainSimulation(
 ): ExplainOutcome {
   const { target, require = [] } = request;
   const load = (options: ExplainRequest) => prepare(target, { ...options, sentinelsOptional: true });
-  const plan = withThresholds(loaded, require);
+  const applications = requestedApplications(request, loaded);
+  const plan = withThresholds(loaded, require, applications);
   const withFault = withNamedFault(request, loaded);
   if (withFault !== request) return explainSimulation(load(withFault), withFault, output);
+  if (applications.length > 0 && request.fault === undefined) {
+    const withCrashes = { ...request, fault: builtInFaultsOf(loaded) };
+    return explainSimulation(load(withCrashes), withCrashes, output);
+  }
   const { prepared } = plan;
   assertWithinLimits(prepared);
   announceLongWork(output, [prepared.scenario], 1);
   const seed = request.seed ?? prepared.scenario.seed ?? DEFAULT_SEED;
   const thresholds = judgeThresholds(plan, require, seed);
   const reload: Reload = (change) =>
-    withThresholds(load(withFurtherChanges(request, change)), require).prepared;
+    withThresholds(load(withFurtherChanges(request, change)), require, applications).prepared;
   const result = simulate(prepared, seed);
   printText(
     output,

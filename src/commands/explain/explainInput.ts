@@ -38,11 +38,13 @@ export type ExplainInput =
     };
 
 /** A run result only warns of `--fault`, as of all options that load a deployment. */
-function assertCanBeSimulated({ kind }: ExplainInput, { fault, require }: ExplainRequest): void {
-  if (kind === 'simulation' || (!require && !(fault && kind === 'incident'))) return;
+function assertCanBeSimulated({ kind }: ExplainInput, { fault, require, client }: ExplainRequest): void {
+  const given = { '--require': require, '--client': client, '--fault': kind === 'incident' && fault };
+  const flag = Object.entries(given).find(([, value]) => value)?.[0];
+  if (kind === 'simulation' || flag === undefined) return;
   const evidence = kind === 'incident' ? 'logs or replies' : 'a stored run result';
   throw new UsageError(
-    `error: ${require ? '--require' : '--fault'} does not apply to ${evidence}, because nothing is simulated.\nFix: Name the deployment or scenario instead, as in: sentinelsim explain . --fault "crash @master" --require "downtime within 15s"`,
+    `error: ${flag} does not apply to ${evidence}, because nothing is simulated.\nFix: Name the deployment or scenario instead, as in: sentinelsim explain . --fault "crash @master" --require "downtime within 15s"`,
   );
 }
 
@@ -79,6 +81,7 @@ function classify(targets: readonly string[], request: ExplainRequest, prepare: 
   const isSimulated =
     request.seed !== undefined ||
     request.lab ||
+    request.client !== undefined ||
     request.require !== undefined ||
     loadOptionsToArgs(request).length > 0;
   const snapshot = isSimulated ? null : readSnapshot(target);

@@ -133,10 +133,9 @@ function footerOf(
       : libraries.map(({ library }) => ({ ...scenario.clients[0]!, library }));
   const clients = [...scenario.clients, ...libraryClients];
   const command = (name: string, ...more: readonly string[]) => suggestedCommand(name, request, more);
-  // `explain` and `lab` need Sentinels. They take no `--client`, so they would show another run of a `--fault`.
-  const isExplainable =
-    scenario.deployment.sentinels.length > 0 &&
-    (request.fault === undefined || clientArgs(request).length === 0);
+  // `explain` and `lab` need Sentinels. `lab` takes no `--client`, so it would show another run.
+  const isExplainable = scenario.deployment.sentinels.length > 0;
+  const suitsLab = isExplainable && !isDeployment && clientArgs(request).length === 0;
   const seed = request.seed === 1 ? [] : ['--seed', String(request.seed)];
   return {
     assumptions: assumptionsOfRun({ ...prepared, scenario: { ...scenario, clients } }),
@@ -149,8 +148,11 @@ function footerOf(
     dependence: runDependenceOf(scenario.deployment, podRuns),
     next: [
       ...(request.verbose || isExplainable ? [] : ['--verbose']),
-      ...(isExplainable ? [command('explain', ...requireArgs(request), ...seed)] : []),
-      ...(isDeployment ? [command('check')] : isExplainable ? [command('lab', ...seed)] : []),
+      ...(isExplainable
+        ? [command('explain', ...clientArgs(request), ...requireArgs(request), ...seed)]
+        : []),
+      ...(isDeployment ? [command('check')] : []),
+      ...(suitsLab ? [command('lab', ...seed)] : []),
     ],
   };
 }

@@ -5,22 +5,14 @@ import { hasFailed } from '../../cli/runScreen/masterOutcome.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import {
+  builtInFaultsOf,
   type RunWithThresholds,
   withNamedFault,
   withThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
-import { durationText } from '../../util/text/durations.ts';
 import type { RunRequest } from './arguments.ts';
-
-/** The crashes of the built-in failover test, which itself measures only the generic client. */
-const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>
-  failoverTestPlansOf(scenario.deployment, scenario).map(
-    ({ group, crashAt, backAt }) =>
-      `crash ${group.master} at ${durationText(1000 * crashAt)} for ${durationText(1000 * (backAt - crashAt))}`,
-  );
 
 function failsBuiltInTest(prepared: PreparedRun, seed: number): boolean {
   assertWithinLimits(prepared);

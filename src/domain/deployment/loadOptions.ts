@@ -90,13 +90,17 @@ export function loadOptionsToScenarioKeys(
   { file = [], profile = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
   pathOf: (path: string) => string,
 ): Record<string, unknown> {
+  // The order of changes counts, and a repeated key would keep its first place.
+  const lastChanges = change.filter(
+    ({ name }, index) => index === change.findLastIndex((each) => each.name === name),
+  );
   return {
     ...(file.length > 0 ? { file: file.map(pathOf) } : {}),
     ...(profile.length > 0 ? { profile } : {}),
     ...(set.length > 0 ? { set: settingsByKey(set) } : {}),
     ...(hosts.size > 0 ? { hosts: Object.fromEntries(hosts) } : {}),
     ...(change.length > 0
-      ? { change: Object.fromEntries(change.map(({ name, value }) => [name, value])) }
+      ? { change: Object.fromEntries(lastChanges.map(({ name, value }) => [name, value])) }
       : {}),
   };
 }

@@ -331,12 +331,16 @@ export const timeFields = lazy(() => ({
   },
 }));
 
+/** True if the action takes `for`. */
+export const canEnd = (name: ActionName): boolean =>
+  SYNTAX[name].hasDuration === true || isEndedByStart(name);
+
 /** Action name → the schema of a timeline entry with that action. */
 export const actionSchemas = lazy(() => {
   const { at, for: undoAfter, waiting } = timeFields();
   const entries = ACTION_NAMES.map((name): [string, z.ZodType] => {
-    const { schema, hasDuration } = SYNTAX[name];
-    const durationField = hasDuration === true || isEndedByStart(name) ? { for: undoAfter } : {};
+    const { schema } = SYNTAX[name];
+    const durationField = canEnd(name) ? { for: undoAfter } : {};
     return [
       name,
       z.strictObject({ at, [name]: schema().describe(ACTION_SUMMARIES[name]), ...durationField, ...waiting }),

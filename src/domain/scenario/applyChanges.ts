@@ -3,14 +3,14 @@ import { rangeHint } from '../../util/parsing/rangeHint.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
+import { withoutScope } from '../deployment/changes/changeScope.ts';
 import {
   applyChange,
   type Change,
   inOrderOfApplication,
-  isChangeable,
-  settingSuggestion,
+  isChangeableIn,
 } from '../deployment/changes/changes.ts';
-import { expectedSettings } from '../deployment/changes/settingTable.ts';
+import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
@@ -21,8 +21,9 @@ import { overriddenWorkload } from './workloadSettings.ts';
 
 /** Undefined if the name is unknown. */
 function applySetting(deployment: Deployment, change: Change, isStored: boolean): ChangeResult | undefined {
-  if (isChangeable(change.name)) return applyChange(deployment, { ...change, value: inConfigUnits(change) });
-  rememberPasswordsIn(`${change.name}=${change.value}`);
+  if (isChangeableIn(deployment, change.name))
+    return applyChange(deployment, { ...change, value: inConfigUnits(change) });
+  rememberPasswordsIn(`${withoutScope(change.name)}=${change.value}`);
   const { conditions, libraries: used = [] } = deployment;
   const read = readCondition(
     change,
@@ -44,8 +45,7 @@ export function applyChanges(
     const at = fileStart(`--change ${name}=${value}`);
     const next = applySetting(current, requested, isStored === true);
     if (next === undefined) {
-      const hint = settingSuggestion(name);
-      addError(problems, at, `unknown setting ${name}`, { found: name, expected: expectedSettings(), hint });
+      reportUnknownSetting(problems, at, name, current);
       return current;
     }
     if ('deployment' in next) return next.deployment;

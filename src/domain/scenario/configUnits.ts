@@ -2,11 +2,13 @@ import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { parseMemory } from '../../../models/redis/config/directiveValues.ts';
+import { withoutScope } from '../deployment/changes/changeScope.ts';
 import type { Change } from '../deployment/changes/changes.ts';
 import { parseSize, sizeText } from './byteRates.ts';
 
 /** Converts a size that redis.conf would refuse, such as `2Gi` or `1.5gb`, for a directive that takes sizes. */
-export function inConfigUnits({ name, value }: Change): string {
+export function inConfigUnits({ name: fullName, value }: Change): string {
+  const name = withoutScope(fullName);
   const directive = [...MODELLED, ...UNMODELLED].find((each) => each.name === canonicalDirective(name));
   if (!directive?.value.type.startsWith('memory') && name !== 'client-output-buffer-limit') return value;
   // One size stands for both limits of replicas.

@@ -4,9 +4,11 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { isRestartRequirement } from '../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
+import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { firstOfEach } from '../../util/sorted.ts';
+import { durationText } from '../../util/text/durations.ts';
 import { withWritingClient } from '../faults/testClients.ts';
 import { type Application, withClientLibraries } from '../runner/applications.ts';
 import { underNamedFaults } from './namedFaults.ts';
@@ -89,6 +91,13 @@ export function withNamedFault<Request extends LoadOptions & { readonly require?
     ? { ...request, fault }
     : request;
 }
+
+/** The crashes of the built-in failover test, which itself measures only the generic client. */
+export const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>
+  failoverTestPlansOf(scenario.deployment, scenario).map(
+    ({ group, crashAt, backAt }) =>
+      `crash ${group.master} at ${durationText(1000 * crashAt)} for ${durationText(1000 * (backAt - crashAt))}`,
+  );
 
 /** The thresholds whose runs have other faults than `prepared`. */
 export function separateThresholdsOf(prepared: PreparedRun, namedRuns: readonly PreparedRun[]): string[] {

@@ -2,7 +2,7 @@
 
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type Document, type Node, parseDocument, visit, YAMLSeq } from 'yaml';
-import { isChangeable } from '../../domain/deployment/changes/changes.ts';
+import { isChangeableIn } from '../../domain/deployment/changes/changes.ts';
 import { timingSectionOf } from '../../domain/deployment/changes/kubernetesTiming.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
@@ -173,9 +173,14 @@ function rebaseSchemaPath(
 }
 
 /** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
-function deploymentValue(folder: string, path: string, options: LoadOptions = {}): unknown {
+function deploymentValue(
+  deployment: Deployment,
+  folder: string,
+  path: string,
+  options: LoadOptions = {},
+): unknown {
   // The file has its own keys for the network, the data and the clients.
-  const change = (options.change ?? []).filter(({ name }) => isChangeable(name));
+  const change = (options.change ?? []).filter(({ name }) => isChangeableIn(deployment, name));
   const optionFields = loadOptionsToScenarioKeys({ ...options, change }, (file) => targetText(folder, file));
   const deploymentPath = targetText(folder, path);
   return Object.keys(optionFields).length === 0 ? deploymentPath : { path: deploymentPath, ...optionFields };
@@ -252,7 +257,10 @@ function baseDocument(scenario: Scenario, origin: CounterexampleOrigin, folder: 
   document.set('name', '');
   document.set('about', '');
   if (origin.kind === 'deployment')
-    document.set('deployment', document.createNode(deploymentValue(folder, origin.path, origin.reading)));
+    document.set(
+      'deployment',
+      document.createNode(deploymentValue(scenario.deployment, folder, origin.path, origin.reading)),
+    );
   else setTopology(document, 'topology', withoutUnusedAliases(scenario));
   if (scenario.next !== undefined) {
     setTopology(document, 'nextTopology', withoutUnusedAliases(scenario, scenario.next.deployment));

@@ -33,6 +33,7 @@ export function serverSettingOf(
   return sourcedSettingOf(runningVersionOf(cluster, server), name, {
     present,
     change: reading?.change,
+    deployment: cluster.scenario.deployment,
   });
 }
 
@@ -47,7 +48,12 @@ function sentinelSetting(
   const { record, name: sentinel } = ordered.slice(0, field === 'downAfterMs' ? quorum : 1).at(-1)!;
   // A leader needs a majority, however low the quorum is.
   if (field === 'quorum' && quorum <= majority(record.sentinelIds.length + 1)) return undefined;
-  const context = { masterName, present: record, change: prepared.reading?.change };
+  const context = {
+    masterName,
+    present: record,
+    change: prepared.reading?.change,
+    deployment: prepared.scenario.deployment,
+  };
   return sourcedSettingOf(runningVersionOf(cluster, sentinel), name, context);
 }
 

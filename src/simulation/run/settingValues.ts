@@ -2,6 +2,7 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { getDirectives } from '../../../models/redis/config/directives.ts';
 import type { ModelledName } from '../../../models/redis/config/directiveTable.ts';
+import { narrowedTo, nodesInScope, withoutScope } from '../../domain/deployment/changes/changeScope.ts';
 import {
   TIMING_NAMES,
   type TimingName,
@@ -51,6 +52,9 @@ export const MASTER_SETTING_NAMES = Object.keys(SETTINGS).filter((name) => maste
 /** Returns one value for each node or monitored master that has the setting, or one for the whole scenario. */
 export function settingValuesOf(scenario: Scenario, name: string): readonly unknown[] {
   const { deployment } = scenario;
+  const nodes = nodesInScope(name, deployment);
+  if (nodes !== null)
+    return settingValuesOf({ ...scenario, deployment: narrowedTo(deployment, nodes) }, withoutScope(name));
   const read = lookUp(READERS, name);
   if (read !== undefined) return read(scenario);
   if (MASTER_SETTING_NAMES.includes(name))

@@ -12,6 +12,8 @@ const PREFIX = 'example:';
 export const EXAMPLE_DEPLOYMENTS: Readonly<Record<string, string>> = {
   basic: `redis-1 (master) to redis-3 and sentinel-1 to sentinel-3, with quorum 2,
 down-after 5 s, appendonly yes and min-replicas-to-write 1`,
+  defaults: `the same nodes and quorum with Redis's own defaults: down-after 30 s,
+failover-timeout 3 min, appendonly no and min-replicas-to-write 0`,
   recommended: 'a sound Compose project',
   kubernetes: 'sound Kubernetes manifests',
   'redis-ha': 'a Compose project with typical flaws',

@@ -5,11 +5,12 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { directiveNames } from '../../../../models/redis/config/directives.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import type { ChangeRefusal } from '../../../domain/deployment/changes/changeResult.ts';
+import { withoutScope } from '../../../domain/deployment/changes/changeScope.ts';
 import {
   applyChange,
   CHANGEABLE_NAMES,
   type Change,
-  isChangeable,
+  isChangeableIn,
 } from '../../../domain/deployment/changes/changes.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { readCondition } from '../../../domain/scenario/conditionSettings.ts';
@@ -39,7 +40,7 @@ export interface RequestedSetting {
 /** All values to try for one setting. */
 export type Dimension = readonly RequestedSetting[];
 
-const takesMs = (name: string): boolean => lookUp(SETTINGS, name)?.unit === 'milliseconds';
+const takesMs = (name: string): boolean => lookUp(SETTINGS, withoutScope(name))?.unit === 'milliseconds';
 export const LATENCY = 'latency';
 export const CLIENT = 'client';
 export const DATA = 'data';
@@ -126,7 +127,7 @@ export function withSetting(
   setting: Change,
   isStored: boolean,
 ): SettingResult | undefined {
-  if (!isChangeable(setting.name)) {
+  if (!isChangeableIn(scenario.deployment, setting.name)) {
     const read = readCondition(
       setting,
       scenario.clients[0]?.library,

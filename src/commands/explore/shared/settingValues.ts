@@ -2,6 +2,7 @@
 
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
+import { withoutScope } from '../../../domain/deployment/changes/changeScope.ts';
 import { SERVER } from '../../../domain/deployment/changes/serverChange.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
@@ -29,7 +30,8 @@ const SIZE_UNITS = [
 export function valueText(name: string, value: string): string {
   const number = Number(value);
   if (name === DATA) return `${formatNumber(Math.round(number / 1_000_000))} MB`;
-  const unit = SIZE_NAME.test(name) && number > 0 && SIZE_UNITS.find(([, bytes]) => number % bytes === 0);
+  const unit =
+    SIZE_NAME.test(withoutScope(name)) && number > 0 && SIZE_UNITS.find(([, bytes]) => number % bytes === 0);
   if (unit) return `${number / unit[1]}${unit[0]}`;
   return isCountSetting(name) ? value : settingOf({ name, value }).text || '""';
 }
@@ -81,7 +83,9 @@ const TUNING_SETTINGS = [
 
 /** The numeric settings that `variant` raises or lowers. A value between those of two nodes does both. */
 export function adviceOf(variant: Variant, current: Variant): Advice[] {
-  const own = settingNamesOf([variant]).map((name) => canonicalDirective(name) ?? name);
+  const own = settingNamesOf([variant])
+    .map(withoutScope)
+    .map((name) => canonicalDirective(name) ?? name);
   return [...new Set([...own, ...TUNING_SETTINGS])].flatMap((setting): Advice[] => {
     const [to = [], from = []] = [variant, current].map(({ scenario }) =>
       valuesOf(scenario, setting).map(Number),

@@ -4,11 +4,12 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
 import { UNMODELLED } from '../../../../models/redis/config/directiveTableUnmodelled.ts';
+import { withoutScope } from '../../../domain/deployment/changes/changeScope.ts';
 import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTiming.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
-import { withShortTimes } from '../../../input/load/faultOptions.ts';
+import { withShortTimes } from '../../../input/load/faultText/faultWords.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { type RequestedSetting, standardName } from './dimensions.ts';
@@ -94,7 +95,8 @@ const PERCENT: Scale = {
 };
 
 /** Null for a setting that is no number. */
-export function scaleOf({ name, value }: RequestedSetting): Scale | null {
+export function scaleOf({ name: fullName, value }: RequestedSetting): Scale | null {
+  const name = withoutScope(fullName);
   if (name === OUTPUT_LIMIT) return BYTES;
   const directive = [...MODELLED, ...UNMODELLED].find((each) => each.name === canonicalDirective(name));
   if (directive?.value.type === 'integer') return directive.field?.endsWith('Sec') ? SECONDS : COUNT;
@@ -116,7 +118,7 @@ export function isRange(setting: RequestedSetting): boolean {
   const { name, value } = setting;
   if (!value.includes('..') || TIMING_NAMES.includes(name) || isSecretName(name)) return false;
   return (
-    name === OUTPUT_LIMIT ||
+    withoutScope(name) === OUTPUT_LIMIT ||
     /^\w+\.\.\w+$/.test(value) ||
     (scaleOf(setting) !== null && /^[-\d.]/.test(value))
   );
@@ -130,7 +132,9 @@ export function parseRange(
 ): ValueRange | null {
   const { name, valueAt } = setting;
   const value =
-    name === OUTPUT_LIMIT ? [...new Set(setting.value.match(RANGE_WORD))].join(' ') : setting.value;
+    withoutScope(name) === OUTPUT_LIMIT
+      ? [...new Set(setting.value.match(RANGE_WORD))].join(' ')
+      : setting.value;
   const reject = (message: string, expected = `MIN..MAX, such as ${scale?.example}`) => {
     addError(problems, valueAt, message, { found: value, expected });
     return null;
@@ -175,7 +179,7 @@ export function parseFaultRanges(text: string, problems: Problems): ValueRange[]
 /** The text of the setting or fault, with one value in place of the range. */
 export function textWithValue(range: ValueRange, value: number): string {
   const argument = argumentOf(range, value);
-  return range.isOfFault || range.name === OUTPUT_LIMIT
+  return range.isOfFault || withoutScope(range.name) === OUTPUT_LIMIT
     ? withShortTimes(range.setting.value).replace(RANGE_WORD, argument)
     : argument;
 }

@@ -1,18 +1,20 @@
 /** Builds the variants of a study: every combination of the varied values, and the named variants. */
 
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import { nodesInScope } from '../../../domain/deployment/changes/changeScope.ts';
 import {
   inOrderOfApplication,
-  isChangeable,
-  settingSuggestion,
+  isChangeableIn,
+  isNodeCount,
 } from '../../../domain/deployment/changes/changes.ts';
-import { expectedSettings } from '../../../domain/deployment/changes/settingTable.ts';
+import { reportUnknownSetting } from '../../../domain/deployment/changes/unknownSetting.ts';
 import { withHostNamesFreeFor } from '../../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isAsLoaded } from '../../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';
 import { assignMachines } from '../../../experiment/faults/machines.ts';
+import { prepare } from '../../../input/load/prepare.ts';
 import { firstMaster } from '../../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { rangeHint } from '../../../util/parsing/rangeHint.ts';
@@ -69,12 +71,7 @@ function applySetting(scenario: Scenario, requested: RequestedSetting, problems:
   const setting = settingOf(requested);
   const result = withSetting(scenario, changeOf(setting), requested.isStored === true);
   if (result === undefined) {
-    const hint = settingSuggestion(name, settingNames(scenario));
-    addError(problems, nameAt, `unknown setting ${name}`, {
-      found: name,
-      expected: expectedSettings(),
-      hint,
-    });
+    reportUnknownSetting(problems, nameAt, name, scenario.deployment, settingNames(scenario));
     return scenario;
   }
   if ('scenario' in result) return result.scenario;
@@ -103,6 +100,16 @@ export interface VariantBase {
   readonly scenario: Scenario;
 }
 
+/** Loads the nodes again if their number is varied, so that an added node does not copy the `--change` of another. */
+function withNodeCounts(base: Scenario, prepared: PreparedRun, settings: readonly StudySetting[]): Scenario {
+  const { change = [], ...reading } = prepared.reading ?? {};
+  const counts = settings.filter(({ name }) => isNodeCount(name));
+  const hasScope = change.some(({ name }) => nodesInScope(name, base.deployment) !== null);
+  if (counts.length === 0 || !hasScope || !isAsLoaded(prepared)) return base;
+  const { deployment } = prepare(prepared.path, { ...reading, change: [...change, ...counts] }).scenario;
+  return { ...base, deployment };
+}
+
 export function buildVariant(
   { prepared, scenario: base, originOf }: VariantBase,
   requestedSettings: readonly RequestedSetting[],
@@ -114,10 +121,10 @@ export function buildVariant(
   const scenario = finalize(
     inOrderOfApplication(requestedSettings).reduce(
       (current, requested) => applySetting(current, requested, problems),
-      base,
+      withNodeCounts(base, prepared, settings),
     ),
   );
-  const changes = settings.map(changeOf).filter((each) => isChangeable(each.name));
+  const changes = settings.map(changeOf).filter((each) => isChangeableIn(scenario.deployment, each.name));
   return {
     name,
     label: null,

@@ -11,7 +11,7 @@ import {
   setDirective,
 } from '../../../../models/redis/config/directives.ts';
 import { MODELLED, type ModelledName } from '../../../../models/redis/config/directiveTable.ts';
-import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
 import { splitWords } from '../config/confFile.ts';
@@ -19,6 +19,7 @@ import type { MasterSettingName } from '../config/masterSettings.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
+import { narrowedTo, nodesInScope, scopeOf, withoutScope } from './changeScope.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
 import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
 import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
@@ -132,34 +133,71 @@ export const CHANGEABLE_NAMES: readonly string[] = [
 /**
  * The version and the client library come first, because they decide which settings exist, and so does
  * `value-size`, which discards an earlier `key-memory`. Nodes are counted
- * before they are spread over hosts, and hosts before they are spread over sites.
+ * before they are spread over hosts, and hosts before they are spread over sites. A change of one node may name
+ * an added node, and must not be copied to one. Otherwise the later change wins.
  */
 export function inOrderOfApplication<Setting extends { readonly name: string }>(
   settings: readonly Setting[],
 ): Setting[] {
-  const rankOf = ({ name }: Setting) =>
-    name === SERVER || name === 'client' || name === 'value-size'
-      ? -1
-      : 1 + ['hosts', 'machines', 'sites', SITE_LATENCY].indexOf(name);
+  const hasScope = settings.some(({ name }) => scopeOf(name) !== '');
+  const rankOf = ({ name }: Setting): number => {
+    if (hasScope && isNodeCount(name)) return -2;
+    if (withoutScope(name) === SERVER || name === 'client' || name === 'value-size') return -1;
+    return 1 + ['hosts', 'machines', 'sites', SITE_LATENCY].indexOf(name);
+  };
   return settings.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** A hint for an unknown setting. Reports shorten some names, such as `down-after`, so a part of a name matches too. */
-export function settingSuggestion(
-  name: string,
-  known: readonly string[] = [...CHANGEABLE_NAMES, ...Object.keys(SETTINGS), ...directiveNames()],
-): string {
+export const isNodeCount = (name: string): boolean => name === 'replicas' || name === 'sentinels';
+
+const allSettingNames = (): string[] => [...CHANGEABLE_NAMES, ...Object.keys(SETTINGS), ...directiveNames()];
+
+/** Reports shorten some names, such as `down-after`, so a part of a name matches too. */
+export function intendedSetting(name: string, known: readonly string[] = allSettingNames()): string | null {
+  if (known.includes(name)) return name;
   const longer = known.find((each) => each.startsWith(`${name}-`) || each.endsWith(`-${name}`));
-  return longer === undefined ? typoSuggestion(name, known) : `did you mean ${longer}?`;
+  return longer ?? intendedWord(name, known);
+}
+
+/** A hint for an unknown setting. */
+export function settingSuggestion(name: string, known: readonly string[] = allSettingNames()): string {
+  const intended = intendedSetting(name, known);
+  return intended === null ? typoSuggestion(name, known) : `did you mean ${intended}?`;
 }
 
 export function isChangeable(name: string): boolean {
   return CHANGEABLE_NAMES.includes(name) || canonicalDirective(name) !== null;
 }
 
-/** Applies an override to every node that has the directive. The name must satisfy {@link isChangeable}. */
+/** The name may also begin with a node or a role of the deployment. */
+export function isChangeableIn(deployment: Deployment, name: string): boolean {
+  return isChangeable(nodesInScope(name, deployment) === null ? name : withoutScope(name));
+}
+
+function applyScopedChange(
+  deployment: Deployment,
+  nodes: readonly string[],
+  { name, value }: Change,
+): ChangeResult {
+  const setting = withoutScope(name);
+  const unscoped = `${setting} without "${scopeOf(name)}."`;
+  if (nodes.length === 0) return refuseChange(`the deployment has no ${scopeOf(name)}`, unscoped);
+  let changed = deployment;
+  for (const node of nodes) {
+    if (!isSettingOfNode(deployment, node, setting))
+      return refuseChange(`${setting} is not a setting of ${node}`, unscoped);
+    const result = applyNodeChange(changed, node, { name: setting, value });
+    if ('refusal' in result) return result;
+    changed = result.deployment;
+  }
+  return { deployment: changed };
+}
+
+/** Applies an override to the nodes that it names, or else to all. The name must satisfy {@link isChangeableIn}. */
 export function applyChange(deployment: Deployment, requested: Change): ChangeResult {
-  rememberPasswordsIn(`${requested.name}=${requested.value}`);
+  rememberPasswordsIn(`${withoutScope(requested.name)}=${requested.value}`);
+  const nodes = nodesInScope(requested.name, deployment);
+  if (nodes !== null) return applyScopedChange(deployment, nodes, requested);
   const unit = timeUnitOf(requested.name);
   const value = unit === undefined ? requested.value : inUnit(requested.value, unit);
   if (value === null)
@@ -182,19 +220,24 @@ export function applyChange(deployment: Deployment, requested: Change): ChangeRe
     : withDirective(deployment, normalized);
 }
 
+const SENTINEL_SETTINGS: readonly string[] = ['quorum', ...MASTER_DIRECTIVES];
+
+export function isSettingOfNode({ redis }: Deployment, node: string, setting: string): boolean {
+  if (setting === SERVER) return true;
+  if (redis.some(({ name }) => name === node)) return canonicalDirective(setting) !== null;
+  return SENTINEL_SETTINGS.includes(setting);
+}
+
 /** Applies a directive, or the version, to one node. */
 export function applyNodeChange(deployment: Deployment, node: string, change: Change): ChangeResult {
   const isMeant = ({ name }: RedisNode | SentinelNode) => name === node;
-  const [redis, sentinels] = [deployment.redis.filter(isMeant), deployment.sentinels.filter(isMeant)];
-  const ofSentinels = ['quorum', ...MASTER_DIRECTIVES];
-  const isServer = redis.length > 0;
-  const isOwn = isServer ? canonicalDirective(change.name) !== null : ofSentinels.includes(change.name);
-  if (!isOwn && change.name !== SERVER)
+  const isServer = deployment.redis.some(isMeant);
+  if (!isSettingOfNode(deployment, node, change.name))
     return refuseChange(
       `not a setting of one ${isServer ? 'server' : 'Sentinel'}`,
-      `${SERVER} or ${isServer ? 'a directive of redis.conf' : `one of ${ofSentinels.join(', ')}`}`,
+      `${SERVER} or ${isServer ? 'a directive of redis.conf' : `one of ${SENTINEL_SETTINGS.join(', ')}`}`,
     );
-  const result = applyChange({ ...deployment, redis, sentinels }, change);
+  const result = applyChange(narrowedTo(deployment, [node]), change);
   if ('refusal' in result) return result;
   const changed = result.deployment;
   return {

@@ -2,6 +2,7 @@
 import { pluralize } from '../../../util/text/format.ts';
 import type { Deployment } from '../deployment.ts';
 import { placementOf } from '../placement.ts';
+import { nodesInScope, settingOnNode, withoutScope } from './changeScope.ts';
 import type { Change } from './changes.ts';
 
 interface UnmetChange {
@@ -9,11 +10,26 @@ interface UnmetChange {
   readonly message: string;
 }
 
+/** The changes of some nodes that a later, wider one undoes. */
+function overriddenChanges(deployment: Deployment, changes: readonly Change[]): UnmetChange[] {
+  return changes.flatMap((change, index) => {
+    const nodes = nodesInScope(change.name, deployment);
+    const covers = ({ name }: Change): boolean | undefined =>
+      nodes?.every((node) => settingOnNode(name, node, deployment) === withoutScope(change.name));
+    const later = changes.slice(index + 1).findLast(covers);
+    if (later === undefined || later.name === change.name) return [];
+    return {
+      change,
+      message: `the later change of ${later.name} overrides this one; to keep it, give it last`,
+    };
+  });
+}
+
 /** `deployment` is the result of `changes`. */
 export function unmetChanges(deployment: Deployment, changes: readonly Change[]): UnmetChange[] {
   const { redis, sentinels } = deployment;
   const blame = (names: readonly string[], message: string): UnmetChange[] => {
-    const change = changes.findLast(({ name }) => names.includes(name));
+    const change = changes.findLast(({ name }) => names.includes(withoutScope(name)));
     return change === undefined ? [] : [{ change, message }];
   };
   const quorum = Math.max(
@@ -27,6 +43,7 @@ export function unmetChanges(deployment: Deployment, changes: readonly Change[])
   const replicas = redis.length - 1;
   const hosts = placementOf(deployment).hosts.length;
   return [
+    ...overriddenChanges(deployment, changes),
     ...(quorum > sentinels.length
       ? blame(
           ['quorum', 'sentinels'],

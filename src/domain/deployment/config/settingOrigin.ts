@@ -7,7 +7,8 @@ import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
 import { defaultMonitoredMaster } from '../../../../models/sentinel/config.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
-import type { RedisNode, SentinelNode } from '../deployment.ts';
+import { settingOnNode } from '../changes/changeScope.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import { masterFieldOf } from './masterSettings.ts';
 
 export interface SourcedSetting<Value = string> {
@@ -26,8 +27,12 @@ interface SettingContext {
   readonly masterName?: string;
   /** What the running process has. Default: what the node starts with. */
   readonly present?: Settings | undefined;
-  readonly change?: readonly { readonly name: string }[] | undefined;
 }
+
+/** The deployment says which nodes a change names. */
+type Changes =
+  | { readonly change: readonly { readonly name: string }[] | undefined; readonly deployment: Deployment }
+  | { readonly change?: never; readonly deployment?: never };
 
 const DEFAULTS = { redis: defaultRedisConfig(), sentinel: defaultMonitoredMaster('', '', 0, 0) };
 
@@ -48,13 +53,14 @@ function lineOf(
 export function sourcedSettingOf(
   node: RedisNode | SentinelNode,
   name: string,
-  { masterName = '', present, change = [] }: SettingContext = {},
+  { masterName = '', present, change = [], deployment }: SettingContext & Changes = {},
 ): SourcedSetting {
   const initial =
     node.kind === 'redis' ? node.config : node.config.masters.find((each) => each.name === masterName);
   const value = valueIn(present ?? initial!, name);
   if (initial === undefined || value !== valueIn(initial, name)) return { name, value, origin: 'run-time' };
-  if (change.some((each) => (canonicalDirective(each.name) ?? each.name) === name))
+  const changed = change.flatMap((each) => settingOnNode(each.name, node.name, deployment!) ?? []);
+  if (changed.some((each) => (canonicalDirective(each) ?? each) === name))
     return { name, value, origin: 'change' };
   const at = lineOf(node, name, masterName);
   if (at !== undefined) return { name, value, origin: 'line', at };
