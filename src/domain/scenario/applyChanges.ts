@@ -14,6 +14,7 @@ import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
+import { isSecretName } from '../secrets/redactCommands.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';
@@ -50,7 +51,7 @@ export function applyChanges(
     }
     if ('deployment' in next) return next.deployment;
     addError(problems, at, next.refusal.message, {
-      found: value,
+      found: isSecretName(name) ? '' : value,
       expected: next.refusal.expected,
       hint: rangeHint(value),
     });

@@ -174,8 +174,8 @@ function spellingsIn(text: string, known = passwords): Map<string, string> {
 
 const DIGEST = /^[0-9a-f]{64}$/;
 
-/** What follows a whole word, unlike the `-master` of `redis-master` or the `.5` of `1.5`. */
-const WORD_END = /^(?![\w-]|[.:][\w/])/;
+/** What follows a whole word, unlike the `-master` of `redis-master` or the `.5` of `1.5`. An option is followed by its position. */
+const WORD_END = /^(?![\w-]|[.:][\w/])|^:1:\d+(?![\w@])/;
 
 function maskInPosition(text: string, password: string, mask: string): string {
   return text.replaceAll(password, (_, offset: number) => {
@@ -183,7 +183,7 @@ function maskInPosition(text: string, password: string, mask: string): string {
     // As `echo $PASSWORD` prints it.
     const isWholeLine = (text[offset - 1] ?? '\n') === '\n' && text[end] === '\n';
     if (isWholeLine && !isShortOrName(password)) return mask;
-    return WORD_END.test(text.slice(end, end + 2)) && isPasswordPosition(text, offset) ? mask : password;
+    return WORD_END.test(text.slice(end, end + 8)) && isPasswordPosition(text, offset) ? mask : password;
   });
 }
 
