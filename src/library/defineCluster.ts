@@ -2,7 +2,7 @@
 
 import { lookUp } from '../../models/lookUp.ts';
 import { gatherEvidence } from '../analysis/verdict/evidence.ts';
-import { withoutScope } from '../domain/deployment/changes/changeScope.ts';
+import { withoutScope } from '../domain/deployment/changeScope.ts';
 import type { Change } from '../domain/deployment/changes/changes.ts';
 import {
   applyNodeChange,

@@ -28,6 +28,7 @@ export function helpOverview(program: Command, help: Help, primary: readonly str
     program.description(),
     `Usage: ${program.name()} <command> [target] [options]`,
     `Target: your files, or ${Object.keys(EXAMPLE_DEPLOYMENTS)
+      .slice(0, 4)
       .map((name) => `example:${name}`)
       .join(', ')}`,
     ...Object.entries({ 'Commands:': primary, 'More commands:': others }).flatMap(([heading, names]) => [

@@ -1,7 +1,7 @@
 /** Finds the flags that have no effect whatever the target, mostly because of other flags. */
 
 import type { Command } from 'commander';
-import { withoutScope } from '../../domain/deployment/changes/changeScope.ts';
+import { withoutScope } from '../../domain/deployment/changeScope.ts';
 import type { Change } from '../../domain/deployment/changes/changes.ts';
 import { SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';

@@ -148,7 +148,7 @@ function simulationText(
   result: RunResult,
   diagnosis: RunDiagnosis,
   thresholds: readonly JudgedThreshold[],
-  { json, verbose }: ExplainRequest,
+  { json, verbose, client }: ExplainRequest,
   output: Output,
 ): string {
   const warnings = printWarnings(output, uncheckedOptionTexts(diagnosis.original().prepared.scenario));
@@ -165,8 +165,8 @@ function simulationText(
   const head = thresholdLines(thresholds, paint);
   const maxLines = Math.max(SCREEN_LINES - head.length - warnings.length, SCREEN_LINES / 2);
   const body = verbose
-    ? verboseSimulationText(diagnosis, paint)
-    : simulationScreen(result, diagnosis, output, maxLines);
+    ? verboseSimulationText(diagnosis, paint, client !== undefined)
+    : simulationScreen(result, diagnosis, output, maxLines, client !== undefined);
   // An action without effect is told first.
   if (ineffectiveActions) return [body, '', ...head].join('\n').trimEnd();
   return [...head, body].join('\n');

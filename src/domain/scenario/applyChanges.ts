@@ -1,9 +1,9 @@
 import { addError, addWarning, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { rangeHint } from '../../util/parsing/rangeHint.ts';
-import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { likelyPasswordsIn, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { planOfUsed } from '../clients/libraryChoice.ts';
+import { withoutScope } from '../deployment/changeScope.ts';
 import type { ChangeResult } from '../deployment/changes/changeResult.ts';
-import { withoutScope } from '../deployment/changes/changeScope.ts';
 import {
   applyChange,
   type Change,
@@ -14,7 +14,6 @@ import { reportUnknownSetting } from '../deployment/changes/unknownSetting.ts';
 import { unmetChanges } from '../deployment/changes/unmetChanges.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { LoadOptions } from '../deployment/loadOptions.ts';
-import { isSecretName } from '../secrets/redactCommands.ts';
 import { readCondition } from './conditionSettings.ts';
 import { inConfigUnits } from './configUnits.ts';
 import { rateWarningsOf } from './unitWarnings.ts';
@@ -51,7 +50,7 @@ export function applyChanges(
     }
     if ('deployment' in next) return next.deployment;
     addError(problems, at, next.refusal.message, {
-      found: isSecretName(name) ? '' : value,
+      found: likelyPasswordsIn(`${withoutScope(name)}=${value}`).includes(value) ? '' : value,
       expected: next.refusal.expected,
       hint: rangeHint(value),
     });

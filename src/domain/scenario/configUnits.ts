@@ -2,7 +2,7 @@ import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../models/redis/config/directiveTable.ts';
 import { UNMODELLED } from '../../../models/redis/config/directiveTableUnmodelled.ts';
 import { parseMemory } from '../../../models/redis/config/directiveValues.ts';
-import { withoutScope } from '../deployment/changes/changeScope.ts';
+import { withoutScope } from '../deployment/changeScope.ts';
 import type { Change } from '../deployment/changes/changes.ts';
 import { parseSize, sizeText } from './byteRates.ts';
 

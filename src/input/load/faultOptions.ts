@@ -85,7 +85,10 @@ function readFault(text: string, scenario: Scenario, firstActionUs: number): Tim
     if (correction !== undefined) return `write ${shellCommand([correction])}`;
     const example = examples.find(works);
     if (example === undefined) return hint;
-    return [hint, `a form that works is ${shellCommand([example])}`].filter(Boolean).join('; ');
+    return [hint, `a form that works is ${shellCommand([example])}`]
+      .filter(Boolean)
+      .join('; ')
+      .replace('?; a', '? A');
   };
   // Further errors are mostly about the other words of the same mistake.
   const first = read.diagnostics[0]!;

@@ -2,7 +2,7 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { getDirectives } from '../../../models/redis/config/directives.ts';
 import type { ModelledName } from '../../../models/redis/config/directiveTable.ts';
-import { narrowedTo, nodesInScope, withoutScope } from '../../domain/deployment/changes/changeScope.ts';
+import { narrowedTo, nodesInScope, withoutScope } from '../../domain/deployment/changeScope.ts';
 import {
   TIMING_NAMES,
   type TimingName,

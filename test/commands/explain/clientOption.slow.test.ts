@@ -8,6 +8,7 @@ test('explain --client explains the run that run --client shows and suggests', a
   const run = await runCli(['run', ...QUESTION, '--client', 'ioredis']);
   const explained = await runCli(['explain', ...QUESTION, '--client', 'ioredis']);
   expect(run.out).toMatch(/sentinelsim explain .*--client ioredis/);
+  expect(explained.out).not.toContain('--lab');
   expect(firstLineOf(explained)).toBe(firstLineOf(run));
   expect(firstLineOf(explained)).not.toBe(firstLineOf(await runCli(['explain', ...QUESTION])));
 });

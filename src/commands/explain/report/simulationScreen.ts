@@ -34,15 +34,19 @@ function protocolStepsOf({ findings }: Explanation): Step[] {
     );
 }
 
-function footerOf(prepared: PreparedRun, { seed, durationMs }: Explanation): Footer {
+function footerOf(
+  prepared: PreparedRun,
+  { seed, durationMs }: Explanation,
+  hasClientOption: boolean,
+): Footer {
   return {
     assumptions: assumptionsOfRun(prepared),
     alsoAssumes: [
       `seed ${seed}`,
       prepared.isDeployment ? 'built-in failover test' : `${formatExactMs(durationMs)} run`,
     ],
-    // The lab needs a Sentinel.
-    next: prepared.scenario.deployment.sentinels.length === 0 ? [] : [LAB_HINT],
+    // The lab needs a Sentinel, and takes no `--client`.
+    next: hasClientOption || prepared.scenario.deployment.sentinels.length === 0 ? [] : [LAB_HINT],
   };
 }
 
@@ -51,6 +55,7 @@ export function simulationScreen(
   diagnosis: RunDiagnosis,
   options: ReportOptions,
   maxLines: number,
+  hasClientOption: boolean,
 ): string {
   const { prepared, datasetKeys } = diagnosis.original();
   const { deployment } = prepared.scenario;
@@ -62,16 +67,20 @@ export function simulationScreen(
     knownFailures: gatherEvidence('run', { prepared, run: { document, tests } }, LEADING_ROWS),
     exhaustedResources: exhaustedResourceTexts(prepared.scenario, document),
     steps: protocolStepsOf(diagnosis.explanation()),
-    footer: footerOf(prepared, diagnosis.explanation()),
+    footer: footerOf(prepared, diagnosis.explanation(), hasClientOption),
   };
   return runScreenText(document, context, options, maxLines);
 }
 
 /** Every step of every finding, and all parts and fixes. */
-export function verboseSimulationText(diagnosis: RunDiagnosis, paint: Paint): string {
+export function verboseSimulationText(
+  diagnosis: RunDiagnosis,
+  paint: Paint,
+  hasClientOption = false,
+): string {
   const explanation = explainWithDefects(diagnosis);
   const text = explanationText(explanation, paint);
-  const footer = footerOf(diagnosis.original().prepared, explanation);
+  const footer = footerOf(diagnosis.original().prepared, explanation, hasClientOption);
   const { ineffectiveActions = [] } = diagnosis.original().document;
   const paragraphs = [
     ineffectiveActions.flatMap((each) => wrap(ineffectiveActionText(each), PAGE_WIDTH)),

@@ -4,8 +4,8 @@ import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
 import { directiveNames } from '../../../../models/redis/config/directives.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
+import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import type { ChangeRefusal } from '../../../domain/deployment/changes/changeResult.ts';
-import { withoutScope } from '../../../domain/deployment/changes/changeScope.ts';
 import {
   applyChange,
   CHANGEABLE_NAMES,

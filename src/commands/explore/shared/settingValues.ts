@@ -2,7 +2,7 @@
 
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
-import { withoutScope } from '../../../domain/deployment/changes/changeScope.ts';
+import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import { SERVER } from '../../../domain/deployment/changes/serverChange.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../../domain/secrets/redactCommands.ts';

@@ -4,7 +4,7 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
 import { MODELLED } from '../../../../models/redis/config/directiveTable.ts';
 import { UNMODELLED } from '../../../../models/redis/config/directiveTableUnmodelled.ts';
-import { withoutScope } from '../../../domain/deployment/changes/changeScope.ts';
+import { withoutScope } from '../../../domain/deployment/changeScope.ts';
 import { TIMING_NAMES } from '../../../domain/deployment/changes/kubernetesTiming.ts';
 import { SETTINGS } from '../../../domain/deployment/changes/settingTable.ts';
 import { parseRate, parseSize } from '../../../domain/scenario/byteRates.ts';

@@ -1,7 +1,7 @@
 /** Builds the variants of a study: every combination of the varied values, and the named variants. */
 
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
-import { nodesInScope } from '../../../domain/deployment/changes/changeScope.ts';
+import { nodesInScope } from '../../../domain/deployment/changeScope.ts';
 import {
   inOrderOfApplication,
   isChangeableIn,

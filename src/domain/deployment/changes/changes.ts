@@ -14,12 +14,12 @@ import { MODELLED, type ModelledName } from '../../../../models/redis/config/dir
 import { intendedWord, typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { rememberPasswordsIn } from '../../../util/text/knownPasswords.ts';
+import { narrowedTo, nodesInScope, scopeOf, withoutScope } from '../changeScope.ts';
 import { splitWords } from '../config/confFile.ts';
 import type { MasterSettingName } from '../config/masterSettings.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from '../config/sentinelMasters.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import { type ChangeResult, refuseChange } from './changeResult.ts';
-import { narrowedTo, nodesInScope, scopeOf, withoutScope } from './changeScope.ts';
 import { TIMING_NAMES, type TimingName, withTiming } from './kubernetesTiming.ts';
 import { COUNT_NAMES, type CountName, changeCount } from './nodeChanges.ts';
 import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';

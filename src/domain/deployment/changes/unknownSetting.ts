@@ -3,8 +3,8 @@
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { intendedWord } from '../../../util/parsing/typoSuggestion.ts';
+import { nodesInScope, scopeOf, scopesOf, withoutScope } from '../changeScope.ts';
 import type { Deployment } from '../deployment.ts';
-import { nodesInScope, scopeOf, scopesOf, withoutScope } from './changeScope.ts';
 import { intendedSetting, isChangeable, isSettingOfNode, settingSuggestion } from './changes.ts';
 import { expectedSettings, SETTINGS } from './settingTable.ts';
 

@@ -1,8 +1,8 @@
 /** Finds overrides that Redis accepts, but that the resulting layout can never satisfy. */
 import { pluralize } from '../../../util/text/format.ts';
+import { nodesInScope, settingOnNode, withoutScope } from '../changeScope.ts';
 import type { Deployment } from '../deployment.ts';
 import { placementOf } from '../placement.ts';
-import { nodesInScope, settingOnNode, withoutScope } from './changeScope.ts';
 import type { Change } from './changes.ts';
 
 interface UnmetChange {

@@ -7,7 +7,7 @@ import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
 import { defaultMonitoredMaster } from '../../../../models/sentinel/config.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { lineText } from '../../../util/parsing/diagnostic.ts';
-import { settingOnNode } from '../changes/changeScope.ts';
+import { settingOnNode } from '../changeScope.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import { masterFieldOf } from './masterSettings.ts';
 

@@ -153,6 +153,7 @@ function readNetwork(fault: Fault): Entry {
     .replace(/,(?=\w+=)/g, ' ');
   for (const word of text.match(/\S+/g) ?? []) {
     const [name = '', value] = word.replace(/^(?=[^=]+%$)/, 'loss=').split(/=(.*)/);
+    if (/^\d*\.?\d+$/.test(word)) rejectFault(`${word} has no unit`);
     if (value === undefined) words.push(word);
     else if (Object.hasOwn(conditions, name)) rejectFault(`${name} is given twice`);
     else conditions[name] = value;

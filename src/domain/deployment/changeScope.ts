@@ -1,7 +1,7 @@
 /** The nodes that the name of a change begins with, as in `redis-3.replica-priority` and `@replicas.appendonly`. */
 
-import type { Deployment } from '../deployment.ts';
-import { replicationRootsOf } from '../replicationRoots.ts';
+import type { Deployment } from './deployment.ts';
+import { replicationRootsOf } from './replicationRoots.ts';
 
 /** The name of a node may have dots, and that of a directive has none. */
 export const withoutScope = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
