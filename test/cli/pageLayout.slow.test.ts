@@ -126,6 +126,24 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
     await expectClearReport();
   });
 
+  test('the report of a comparison of two settings', async () => {
+    const file = join(temporaryFolder(), 'page.html');
+    const lists = ['--vary', 'down-after-milliseconds=2s,5s', '--vary', 'min-replicas-to-write=0,1'];
+    await runCli([
+      'explore',
+      'example:basic',
+      ...lists,
+      '--fault',
+      'partition @master for 20s',
+      '--runs',
+      '1',
+      '--html',
+      file,
+    ]);
+    await page.goto(pathToFileURL(file).href);
+    await expectClearReport();
+  });
+
   test('the report of survive', async () => {
     await page.goto(pathToFileURL((await exampleSurvival()).pageFile).href);
     await expectClearReport();

@@ -2,9 +2,9 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { bestFixOf } from '../../src/analysis/diagnosis/adviseOnRun.ts';
-import { lostMsOf } from '../../src/analysis/diagnosis/harms.ts';
 import { replay } from '../../src/analysis/diagnosis/replay.ts';
 import { figuresOf, LOSS_FIGURES, sizeOf } from '../../src/analysis/explain/figures.ts';
+import { lostMsOf } from '../../src/analysis/search/runEnding.ts';
 import { writeDowntimeOf } from '../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { breakDownGap, breakdownOf } from '../../src/simulation/conditions/breakdown.ts';

@@ -2,7 +2,7 @@
 
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
-import { lostLoadOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
+import { mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { countFalseFailovers, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
@@ -14,6 +14,7 @@ import { masterGroupOf, masterGroupsOf, replicationRootOf } from '../../simulati
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf, unitOf } from '../explain/figures.ts';
+import { lostMsOf } from '../search/runEnding.ts';
 import type { Replay } from './replay.ts';
 
 export interface Harm {
@@ -48,15 +49,6 @@ export function mainConditionOf(run: Replay): string {
 function hasAvoidableDowntime(run: Replay): boolean {
   const extra = run.breakdown()?.parts.filter(({ condition }) => !conditionNamed(condition).isRoutine) ?? [];
   return extra.reduce((sum, { ms }) => sum + ms, 0) > MAX_EXTRA_DOWNTIME_MS;
-}
-
-/** The time in which the lost writes were written, by which a loss compares with a downtime. */
-export function lostMsOf({ document, prepared, strandedWrites }: Replay): number {
-  const times = prepared.scenario.clients.map(({ name, writeUs, connections = 1 }) => {
-    const count = document.clients.find((each) => each.name === name)?.lost?.count ?? strandedWrites;
-    return (count * (writeUs ?? 0)) / 1000 / connections;
-  });
-  return Math.max(1000 * (lostLoadOf(document)?.seconds ?? 0), ...times);
 }
 
 /** The failovers of a master that was serving the application. */

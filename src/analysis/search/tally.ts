@@ -11,6 +11,7 @@ import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { compareMeasured, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import type { MasterFault } from './masterFaults.ts';
+import type { RunEnding } from './runEnding.ts';
 import { addFigures, NO_FIGURES, type SubjectFigures } from './subjectFigures.ts';
 
 export interface RunOutcome {
@@ -33,6 +34,8 @@ export interface RunOutcome {
   readonly missedSelection?: string | null;
   /** Such a run seeks the worst case, and would distort any other percentile. */
   readonly isVariation?: boolean;
+  /** Set for a run of a timeline in a study. */
+  readonly ending?: RunEnding;
   /** Set for a single fault. */
   readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */

@@ -19,12 +19,14 @@ interface Heights {
   readonly narrow: number;
 }
 
+export const CHART_WIDTHS = { wide: 800, narrow: 350 } as const;
+
 const LEFT = 48;
 const TOP = 32;
 const BOTTOM = 48;
 
 function frameOf(isNarrow: boolean, heights: Heights): ChartFrame {
-  const width = isNarrow ? 350 : 800;
+  const width = isNarrow ? CHART_WIDTHS.narrow : CHART_WIDTHS.wide;
   const height = isNarrow ? heights.narrow : heights.wide;
   return {
     isNarrow,
@@ -95,7 +97,7 @@ export interface LabelPosition {
   readonly anchor: Anchor;
 }
 
-const CHAR_WIDTH = 7.4;
+export const CHAR_WIDTH = 7.4;
 
 export function labelBoxOf({ x, y, anchor }: LabelPosition, label: string, scale = 1): BoundingBox {
   const width = label.length * CHAR_WIDTH * scale;

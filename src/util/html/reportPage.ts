@@ -39,6 +39,15 @@ ${content}
 </section>`;
 }
 
+/** A section of short paragraphs. Null if there are none. */
+export function renderNotes(title: string, notes: readonly Markup[]): Markup | null {
+  if (notes.length === 0) return null;
+  return renderSection(
+    { title },
+    notes.map((note) => html`<p class="note">${note}</p> `),
+  );
+}
+
 /** Questions with more characters than this are set in smaller type. */
 const LONG_QUESTION_LENGTH = 60;
 

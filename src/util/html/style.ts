@@ -1,13 +1,13 @@
 /**
  * The style sheet of all HTML reports. It has two accent colours: `good` (writes are safe, requirement met,
  * recommended) and `bad` (no reply, data loss, refusal, requirement missed). Colour is always backed up by a
- * word or a symbol.
+ * word or a symbol. The `part` colours tell the parts of a bar apart.
  */
 
 const LIGHT =
-  '--bg:#FBFAF7;--ink:#1A1C20;--muted:#5F646D;--line:#DEDBD3;--good:#1D5BD0;--good-soft:#DFE9FB;--bad:#B4440A;--bad-soft:#FAE3D4;color-scheme:light';
+  '--bg:#FBFAF7;--ink:#1A1C20;--muted:#5F646D;--line:#DEDBD3;--good:#1D5BD0;--good-soft:#DFE9FB;--bad:#B4440A;--bad-soft:#FAE3D4;--part-1:#1D5BD0;--part-2:#E69F00;--part-3:#00875F;--part-4:#C2559A;--part-5:#6CC0EE;color-scheme:light';
 const DARK =
-  '--bg:#121418;--ink:#EEECE7;--muted:#A0A5AF;--line:#2E323A;--good:#82B1FF;--good-soft:#1B2C4A;--bad:#FFA06B;--bad-soft:#43291B;color-scheme:dark';
+  '--bg:#121418;--ink:#EEECE7;--muted:#A0A5AF;--line:#2E323A;--good:#82B1FF;--good-soft:#1B2C4A;--bad:#FFA06B;--bad-soft:#43291B;--part-1:#5C94F5;--part-2:#F0B73F;--part-3:#2FB58C;--part-4:#E08CC0;--part-5:#B5E2FA;color-scheme:dark';
 const PRINT = `${LIGHT};--bg:#fff;--ink:#000;--muted:#444;--line:#bbb`;
 
 const MONOSPACE = '"JetBrains Mono",ui-monospace,Menlo,Consolas,monospace';
@@ -28,6 +28,7 @@ h2{font-size:20px;line-height:28px;font-weight:600;letter-spacing:-.012em}
 section{margin-top:56px}
 section:has(svg){break-inside:avoid}
 section>p{color:var(--muted);max-width:68ch;text-wrap:pretty}
+section>.note{color:var(--ink);margin-top:8px}
 b{font-weight:600}
 h1.long{font-size:28px;line-height:36px}
 .small{font-size:13px;line-height:20px;color:var(--muted)}

@@ -48,9 +48,9 @@ test('a built-in check that fails inside a passing range, but at neither end, is
   expect([blank, status]).toEqual(['', 0]);
 });
 
-test('the row of a variant that fails a built-in check says what failed', async () => {
+test('the headline says which variant fails a built-in check', async () => {
   const { out } = await explored('quorum=2,3', 'down host-1');
-  expect(out).toMatch(/^✗ quorum 3 +no failover happens/m);
+  expect(out).toMatch(/^Writes .* do not resume with 3\.\nWith quorum 3, no failover happens/);
 });
 
 test('without a fault, studyOf judges a range by the single faults of test', async () => {

@@ -23,7 +23,8 @@ import {
   sizeOf,
   unitOf,
 } from '../../explain/figures.ts';
-import { hasLoss, isSerious, lostMsOf, mainConditionOf } from '../harms.ts';
+import { lostMsOf } from '../../search/runEnding.ts';
+import { hasLoss, isSerious, mainConditionOf } from '../harms.ts';
 import { otherSeedsOf, type Replay, replay } from '../replay.ts';
 import { actionFixes } from './actionFixes.ts';
 import { applyFix, type Fix, optionsOf, type Reload } from './fix.ts';

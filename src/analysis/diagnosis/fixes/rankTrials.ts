@@ -1,4 +1,5 @@
 /** Orders the replayed fixes of an incident, and chooses those to show. */
+
 import { saferAlternativeTo } from '../../../domain/deployment/changes/tradeOffs.ts';
 import { promptFailoverMs } from '../../../domain/scenario/timeSpans.ts';
 import {
@@ -12,7 +13,8 @@ import {
   LOSS_FIGURES,
   sizeOf,
 } from '../../explain/figures.ts';
-import { hasLoss, lostMsOf, MINOR_LOSS_WRITES } from '../harms.ts';
+import { lostMsOf } from '../../search/runEnding.ts';
+import { hasLoss, MINOR_LOSS_WRITES } from '../harms.ts';
 import type { Replay } from '../replay.ts';
 import type { Fix } from './fix.ts';
 

@@ -87,7 +87,12 @@ export function reportFaultStudy(
   else
     printText(
       output,
-      faultStudyText(answer, createPaint(output.colour), linesLeftAfter(warningLines, request.verbose)),
+      faultStudyText(
+        answer,
+        createPaint(output.colour),
+        linesLeftAfter(warningLines, request.verbose),
+        request.html !== undefined,
+      ),
     );
   return interrupted.aborted ? EXIT_INTERRUPTED : exitStatusOf(answer.verdict, {});
 }

@@ -11,7 +11,7 @@ import { parseRequirement } from '../../../experiment/requirements/parseRequirem
 import { fitsOneRun } from '../../../experiment/requirements/runThresholds.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { faultsIn } from '../shared/configuration.ts';
-import { settingOf } from '../shared/dimensions.ts';
+import { type RequestedSetting, settingOf } from '../shared/dimensions.ts';
 import type { FaultVariant, JudgedThreshold, WorstFigure } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import type { Trial } from './trial.ts';
@@ -70,42 +70,51 @@ function failureOf({ results, unmetFindings: [finding] }: Trial): string | null 
   return `"${check.name}" is not met${when}: ${noun ? observed.replace(/^\d+/, (count) => pluralize(Number(count), noun)) : observed}${note}`;
 }
 
-export function describeTrial(trial: Trial, { fault, require }: FaultStudy): FaultVariant {
-  const {
-    configuration,
-    results,
-    seeds,
-    unmetFindings: [unmet],
-  } = trial;
-  const { name, source, isCurrent } = configuration;
-  const { plan, summary } = results.at(-1)!;
-  const settings = configuration.settings.map((each) => ({
+function maskedSettingsOf({ configuration }: Trial): RequestedSetting[] {
+  return configuration.settings.map((each) => ({
     ...each,
     value: each.placeholder ?? maskPasswordsIn(each.value),
   }));
+}
+
+/** The command that shows the run with `runSeed`, or else the failure, or else the first run. */
+export function commandOf(trial: Trial, { fault, require }: FaultStudy, runSeed?: number): string {
+  const { configuration, results } = trial;
+  const { source } = configuration;
+  const { plan } = results.at(-1)!;
+  const unmet = runSeed === undefined ? trial.unmetFindings[0] : undefined;
   const target = {
     ...source.reading,
     target: source.path,
     fault: faultsIn(configuration, fault),
-    change: [...(source.reading.change ?? []), ...settings],
+    change: [...(source.reading.change ?? []), ...maskedSettingsOf(trial)],
   };
   const named = unmet?.check.requirement?.faults;
   const isTest = plan.space.kind === 'single' && !named;
-  const seed = isTest ? plan.seed : (unmet?.counterexample?.seed ?? plan.seed);
+  const seed = isTest ? plan.seed : (runSeed ?? unmet?.counterexample?.seed ?? plan.seed);
   // The fault that one threshold names must not be judged by the general ones.
   const suitsRun = (text: string) => fitsOneRun(text) && (!named || parseRequirement(text)?.when);
+  return suggestedCommand(isTest ? 'test' : 'run', { ...target, fault: named ?? target.fault }, [
+    ...requireArgs({ require: isTest ? require : require.filter(suitsRun) }),
+    ...(seed === 1 ? [] : ['--seed', String(seed)]),
+  ]);
+}
+
+export function describeTrial(trial: Trial, study: FaultStudy): FaultVariant {
+  const { configuration, results, seeds } = trial;
+  const [unmet] = trial.unmetFindings;
+  const { name, isCurrent, varied } = configuration;
+  const { summary } = results.at(-1)!;
   return {
     name,
     configuration: name,
-    settings: settings.map(settingOf),
+    settings: maskedSettingsOf(trial).map(settingOf),
+    ...(varied?.length && { varied }),
     value: null,
     isCurrent,
     verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',
     failure: failureOf(trial),
-    command: suggestedCommand(isTest ? 'test' : 'run', { ...target, fault: named ?? target.fault }, [
-      ...requireArgs({ require: isTest ? require : require.filter(suitsRun) }),
-      ...(seed === 1 ? [] : ['--seed', String(seed)]),
-    ]),
+    command: commandOf(trial, study),
     seeds,
     runs: results.reduce((sum, each) => sum + each.summary.runs, 0),
     runsWithFailover: results.reduce((sum, each) => sum + each.summary.reached.failover, 0),

@@ -118,10 +118,15 @@ export function planFaultStudy(original: StudyRequest, extent: FaultStudyExtent)
   });
   const labels = deploymentNames(sources);
   const lists = dimensions.filter((values) => !values.some(isRange));
+  const variedOf = (settings: readonly RequestedSetting[]): Configuration['varied'] =>
+    settings
+      .filter((_, index) => lists[index]!.length > 1)
+      .map((each) => ({ title: titleOf(each), text: settingOf(each).text }));
   const grid = sources.flatMap((source, index) =>
-    combinations(lists).map((settings) =>
-      configurationOf([labels[index] ?? [], ...settings.map(titleOf)].flat().join(', '), source, settings),
-    ),
+    combinations(lists).map((settings) => ({
+      ...configurationOf([labels[index] ?? [], ...settings.map(titleOf)].flat().join(', '), source, settings),
+      ...(sources.length === 1 && { varied: variedOf(settings) }),
+    })),
   );
   const all = [
     ...(lists.length > 0 || namedVariants.length === 0 ? grid : []),

@@ -6,14 +6,18 @@ import {
   type WorstOutage,
   worstPartsOf,
 } from '../../../analysis/search/worstOutage.ts';
-import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
+import type { DowntimePart } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
+import { lazy } from '../../../util/memoize.ts';
 import { asLowerBound, formatDowntime } from '../../../util/text/format.ts';
 import type { FaultVariant } from '../shared/faultAnswer.ts';
 import type { Judged } from './searchRange.ts';
-import { quotedNameOf } from './sentences.ts';
+import { nameAfter, plainNameOf } from './variantNames.ts';
 
-type BrokenDownVariant = FaultVariant & WorstOutage;
+/** With the parts of its typical downtime. */
+type BrokenDownVariant = FaultVariant & {
+  readonly parts: readonly Pick<DowntimePart, 'condition' | 'text' | 'ms'>[];
+};
 
 const totalMsOf = ({ parts }: BrokenDownVariant): number => parts.reduce((sum, { ms }) => sum + ms, 0);
 
@@ -24,11 +28,13 @@ function differenceSentences(pairs: readonly Pair[]): string[] {
   const [widest] = pairs.toSorted((a, b) => spreadMsOf(b) - spreadMsOf(a));
   if (widest === undefined || spreadMsOf(widest) < MIN_PART_MS) return [];
   const [shorter, longer] = widest;
+  // The length of an outage that does not end is only that of its run.
+  if (shorter.figures[0]!.median!.isLowerBound) return [];
   const grown = mostGrownPartOf(shorter.parts, longer.parts);
   if (grown === undefined) return [];
-  const longest = asLowerBound(formatDowntime(grown.part.ms), longer.figures[0]!.isLowerBound);
+  const longest = asLowerBound(formatDowntime(grown.part.ms), longer.figures[0]!.median!.isLowerBound);
   return [
-    `The downtime differs most while ${grown.part.text}: ${longest} with ${quotedNameOf(longer)}, and ${formatDowntime(grown.beforeMs)} with ${quotedNameOf(shorter)}.`,
+    `The typical downtime differs most while ${grown.part.text}: ${longest} with ${plainNameOf(longer)}, and ${formatDowntime(grown.beforeMs)} with ${nameAfter(longer, shorter)}.`,
   ];
 }
 
@@ -39,7 +45,14 @@ function haveSameFigures([one, other]: Pair): boolean {
     if (isLowerBound && second?.isLowerBound) return true;
     return Math.abs((value ?? -1) - (second?.value ?? -1)) < (unit === 'ms' ? MIN_PART_MS : 1);
   });
-  return areEqual && one.verdict === other.verdict && one.runsWithFailover === other.runsWithFailover;
+  const isTypicalEqual =
+    totalMsOf(other) - totalMsOf(one) < MIN_PART_MS || one.figures[0]!.median!.isLowerBound;
+  return (
+    areEqual &&
+    isTypicalEqual &&
+    one.verdict === other.verdict &&
+    one.runsWithFailover === other.runsWithFailover
+  );
 }
 
 function differingSettingsOf(pair: Pair, names: readonly string[]): string[] {
@@ -49,12 +62,21 @@ function differingSettingsOf(pair: Pair, names: readonly string[]): string[] {
 }
 
 export function movedPartSentences(judged: readonly Judged[]): string[] {
-  const variants = judged
-    .filter(({ trial }) => hasTimeline(trial.prepared) && trial.results[0]!.plan.space.kind === 'around')
-    .map(({ trial, variant }) => ({
-      ...variant,
+  const measured = judged.filter(({ variant }) => variant.figures[0]!.median);
+  const worstOutages = lazy((): WorstOutage[] =>
+    measured.map(({ trial }) => ({
       scenario: trial.prepared.scenario,
       parts: worstPartsOf(trial.results[0]!),
+    })),
+  );
+  const variants = measured
+    .map(({ variant }) => ({
+      ...variant,
+      parts: variant.figures[0]!.median!.parts.map(({ condition, text, value }) => ({
+        condition: condition!,
+        text,
+        ms: value,
+      })),
     }))
     .sort((a, b) => totalMsOf(a) - totalMsOf(b));
   const names = [...new Set(variants.flatMap(({ settings }) => settings.map(({ name }) => name)))];
@@ -70,7 +92,8 @@ export function movedPartSentences(judged: readonly Judged[]): string[] {
   return [
     ...differenceSentences(comparable.length > 0 ? comparable : all),
     ...unused.map(
-      (name) => unusedSettingText(name, variants) ?? `The setting ${name} changed none of these figures.`,
+      (name) =>
+        unusedSettingText(name, worstOutages()) ?? `The setting ${name} changed none of these figures.`,
     ),
   ];
 }

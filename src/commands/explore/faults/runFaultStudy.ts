@@ -4,8 +4,9 @@ import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVer
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
-import { type CheckStatus, decideVerdict, type KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { type CheckStatus, decideVerdict } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
+import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -13,6 +14,7 @@ import { VERSION } from '../../../util/version.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
+import { comparisonSentences, lossNotes, otherEndingSentences } from './comparison.ts';
 import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
 import { withValue } from './faultStudy.ts';
@@ -21,15 +23,17 @@ import { movedPartSentences } from './movedParts.ts';
 import { regressionSentences } from './regressions.ts';
 import { type Judge, type Judged, type RangeSearch, searchRange } from './searchRange.ts';
 import {
-  fullNameOf,
   goalHint,
   type Point,
+  passingSentence,
   questionOf,
   rangeSentences,
+  type Scope,
   scopeOf,
-  variantSentences,
 } from './sentences.ts';
-import { ineffectiveActionsOf, runTrial, type Trial, type TrialHost } from './trial.ts';
+import { failureSentences, knownFailuresIn } from './sharedFailures.ts';
+import { ineffectiveActionsOf, runTrial, type TrialHost } from './trial.ts';
+import { withTypicalRuns } from './typicalRuns.ts';
 
 /** The configuration with its own value of the range's setting, if it can run the faults that way. */
 export function typicalRunOf({ range, fault }: FaultStudy, configuration: Configuration): PreparedRun {
@@ -43,21 +47,18 @@ const failsBesideThresholds = ({ trial, variant }: Judged): boolean =>
   variant.verdict === 'PASS' &&
   trial.results[0]!.summary.findings.some(({ verdict }) => verdict === 'falsified');
 
-/** A failure that only some of them have names the first of those. */
-async function knownFailuresIn(
-  accepted: readonly Judged[],
-  stop: AbortSignal,
-  failuresOf = async (trial: Trial): Promise<KnownFailure[]> => trial.knownFailures(),
-): Promise<KnownFailure[]> {
-  const found: (KnownFailure & { name: string })[] = [];
-  for (const { trial, variant } of accepted)
-    if (!stop.aborted)
-      found.push(...(await failuresOf(trial)).map((each) => ({ ...each, name: fullNameOf(variant) })));
-  return [...groupBy(found, ({ code }) => code).values()].map((alike) => {
-    const { name, ...failure } = alike[0]!;
-    const clause = failure.text.replace(/^(?!Redis|Sentinel)[A-Z][a-z]* /, (word) => word.toLowerCase());
-    return alike.length >= accepted.length ? failure : { ...failure, text: `With ${name}, ${clause}` };
-  });
+/** Thresholds ask which variants pass. Without any, the answer is what changes, unless none passes. */
+function listSentences(study: FaultStudy, listed: readonly Judged[], scope: Scope): string[] {
+  const variants = listed.map(({ variant }) => variant);
+  const passing = passingSentence(study, variants, scope);
+  const failures = failureSentences(listed);
+  const [change, ...changes] = comparisonSentences(variants);
+  if (change === undefined) return [passing, ...failures];
+  const details = [...changes, ...lossNotes(variants), ...otherEndingSentences(variants)];
+  if (variants.every(({ verdict }) => verdict !== 'PASS')) return [passing, ...failures, change, ...details];
+  if (variants.some(({ requirements }) => requirements.length > 0))
+    return [passing, change, ...failures, ...details];
+  return [change, ...failures, ...details];
 }
 
 /** Leaves out the hosts and the workload if they are varied. */
@@ -90,7 +91,8 @@ async function judgeConfigurations(study: FaultStudy, host: TrialHost) {
     if (host.stop.aborted) return null;
     const variant = describeTrial(trial, study);
     runs += variant.runs;
-    return { trial, variant };
+    if (range !== null) return { trial, variant };
+    return { trial, variant: await interruptibly(() => withTypicalRuns({ trial, variant }, study)) };
   };
   const rangeSearches: RangeSearch[] = [];
   const listed: Judged[] = [];
@@ -147,10 +149,14 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   ];
   // A race can fail a built-in check between two limits, and at neither of them.
   const inside = accepted.some(failsBesideThresholds) ? [] : judged.filter(failsBesideThresholds).slice(0, 1);
-  const knownFailures = await knownFailuresIn(isOutOfTime ? [] : [...accepted, ...inside], host.stop);
+  const knownFailures = await knownFailuresIn(
+    isOutOfTime ? [] : [...accepted, ...inside],
+    variants,
+    host.stop,
+  );
   if (accepted.length + inside.length === 0)
     knownFailures.push(
-      ...(await knownFailuresIn(judged, host.stop, async (trial) => ineffectiveActionsOf(trial))),
+      ...(await knownFailuresIn(judged, variants, host.stop, async (trial) => ineffectiveActionsOf(trial))),
     );
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
   const targets = [...groupBy(judged, ({ trial }) => trial.configuration.source).values()];
@@ -180,9 +186,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   const conclude = () => [
     ...knownFailures.flatMap(({ required, text }) => (required ? text : [])),
     ...regressions,
-    ...(range === null
-      ? variantSentences(study, variants, scope)
-      : rangeSentences(study, range, searches, scope)),
+    ...(range === null ? listSentences(study, listed, scope) : rangeSentences(study, range, searches, scope)),
     ...movedPartSentences(listed),
     ...(accepted.length === 0 && !timelines.includes(true) ? goalHint(study) : []),
     ...confirmationSentences(intervals, !hasTimeline(typical)),

@@ -63,6 +63,8 @@ export function fullNameOf({ name, configuration, value }: FaultVariant): string
 
 export function questionOf(study: FaultStudy): string {
   const { question, range, fault } = study;
+  if (range === null && fault.length > 0 && study.require.length === 0)
+    return question ?? `How do the variants compare under ${quoted(fault)}?`;
   const subject = range === null ? 'variants' : `values of ${range.name}`;
   return (
     question ??
@@ -129,11 +131,7 @@ export const quotedNameOf = ({ name }: FaultVariant): string =>
 
 const MAX_NAMED = 3;
 
-export function variantSentences(
-  study: FaultStudy,
-  variants: readonly FaultVariant[],
-  scope: Scope,
-): string[] {
+export function passingSentence(study: FaultStudy, variants: readonly FaultVariant[], scope: Scope): string {
   const passing = variants.filter(({ failure }) => failure === null);
   const [count, all] = [passing.length, pluralize(variants.length, 'variant')];
   const subject =
@@ -141,10 +139,7 @@ export function variantSentences(
   const isSome = count > 0 && count < variants.length;
   const names = isSome && count <= MAX_NAMED ? `: ${formatList(passing.map(quotedNameOf))}` : '';
   const goals = [names, ''].flatMap((end) => goalWordings(study, scope).map((goal) => goal + end));
-  return [
-    fittingWording(...goals.map((goal) => `${subject} ${isSome && count > 1 ? 'meet' : 'meets'} ${goal}.`)),
-    ...variants
-      .flatMap((each) => (each.failure === null ? [] : `With ${quotedNameOf(each)}, ${each.failure}.`))
-      .slice(0, MAX_NAMED),
-  ];
+  return fittingWording(
+    ...goals.map((goal) => `${subject} ${isSome && count > 1 ? 'meet' : 'meets'} ${goal}.`),
+  );
 }

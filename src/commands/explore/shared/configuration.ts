@@ -1,4 +1,5 @@
 /** A variant as `run` and `test` load it. */
+
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { withFaults, withOnlyFaults } from '../../../input/load/faultOptions.ts';
@@ -7,6 +8,7 @@ import { withChanges } from '../../../library/defineCluster.ts';
 import { isInputError } from '../../../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../../../util/parsing/problems.ts';
 import { CLIENT, type RequestedSetting } from './dimensions.ts';
+import type { FaultVariant } from './faultAnswer.ts';
 
 /** The path of a deployment with its load options. */
 export interface DeploymentSource {
@@ -23,6 +25,7 @@ export interface Configuration {
   readonly source: DeploymentSource;
   readonly settings: readonly RequestedSetting[];
   readonly isCurrent: boolean;
+  readonly varied?: FaultVariant['varied'];
   /** A fault that has a range, and the same with one value. */
   readonly chosenFault?: readonly [string, string];
 }

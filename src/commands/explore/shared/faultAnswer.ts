@@ -25,6 +25,24 @@ export interface WorstFigure {
   readonly isLowerBound: boolean;
 }
 
+/** One figure of one run. */
+export interface RunFigure extends Pick<WorstFigure, 'value' | 'isLowerBound'> {
+  readonly seed: number;
+}
+
+export interface FigurePart {
+  /** Of a downtime: its name in docs/reference/downtime.md. */
+  readonly condition?: string;
+  readonly text: string;
+  readonly value: number;
+}
+
+/** `median` and `runs` are set for a listed variant under named faults or a timeline. */
+export interface VariantFigure extends WorstFigure {
+  readonly median?: RunFigure & { readonly parts: readonly FigurePart[] };
+  readonly runs?: readonly RunFigure[];
+}
+
 export interface JudgedThreshold extends WorstFigure {
   readonly text: string;
   readonly limit: number | null;
@@ -48,7 +66,20 @@ export interface FaultVariant {
   readonly seeds: number;
   readonly runs: number;
   readonly runsWithFailover: number;
-  readonly figures: readonly WorstFigure[];
+  /** Write downtime, then lost writes. */
+  readonly figures: readonly VariantFigure[];
+  /** Its value from each list of several, such as `{ title: 'quorum 2', text: '2' }`. */
+  readonly varied?: readonly { readonly title: string; readonly text: string }[];
+  /** The number of runs that end clearly otherwise than most, and the worst of them. */
+  readonly otherEndings?: {
+    readonly count: number;
+    readonly seed: number;
+    readonly text: string;
+    readonly cause: string | null;
+    readonly command: string;
+  };
+  /** The clients that only measure loss, if the worst loss is theirs. */
+  readonly lossOnlyClients?: readonly string[];
   readonly requirements: readonly JudgedThreshold[];
 }
 

@@ -11,7 +11,7 @@ import {
   roundPixels,
   svgText,
 } from '../../../../util/html/plot.ts';
-import { renderReportPage, renderSection } from '../../../../util/html/reportPage.ts';
+import { renderNotes, renderReportPage, renderSection } from '../../../../util/html/reportPage.ts';
 import { renderTable } from '../../../../util/html/table.ts';
 import { groupBy } from '../../../../util/sorted.ts';
 import { pluralize } from '../../../../util/text/format.ts';
@@ -25,7 +25,8 @@ import {
   legendOf,
   tableOf,
 } from './columns.ts';
-import { sentencesOf } from './text.ts';
+import { comparisonSections } from './comparisonSections.ts';
+import { sentencesOf, withVerdict } from './text.ts';
 
 const CELL_VERDICTS = { PASS: 'met', FAIL: 'missed', INCONCLUSIVE: 'open' } as const;
 /** Keeps the markers at both ends inside the plot. */
@@ -124,8 +125,8 @@ function chartSections(answer: FaultAnswer): Markup[] {
 }
 
 export function faultStudyPage(answer: FaultAnswer): string {
-  const { deployment, runs, question, verdict, variants, source, command } = answer;
-  const [first, ...others] = sentencesOf(answer);
+  const { deployment, runs, question, variants, source, command } = answer;
+  const [first, second, ...others] = sentencesOf(answer);
   const [heads, ...rows] = tableOf(answer);
   const title = answer.searched === null ? 'Variants' : 'Values tried';
   const table = renderTable({
@@ -142,9 +143,14 @@ export function faultStudyPage(answer: FaultAnswer): string {
   return renderReportPage({
     about: `${deployment} · ${pluralize(runs, 'run')}`,
     question,
-    answer: [verdict === 'PASS' ? first! : `${verdict}: ${first}`],
-    condition: prose(others.join(' ')),
-    sections: [...chartSections(answer), renderSection({ title, about: legendOf(answer) }, table)],
+    answer: [withVerdict(answer, first!)],
+    condition: second === undefined ? null : prose(second),
+    sections: [
+      ...comparisonSections(variants),
+      ...chartSections(answer),
+      renderSection({ title, about: legendOf(answer) }, table),
+      renderNotes('Notes', others.map(prose)),
+    ],
     foot: html`Assumes: ${[...assumptionItems(answer.setup), ...extentItems(answer)].join(' · ')}<br>Simulated by ${source}. To reproduce:<br><code>${command}</code>`,
   });
 }

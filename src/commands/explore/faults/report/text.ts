@@ -1,27 +1,44 @@
 /** The terminal, Markdown and CSV reports of a study with named faults or a range. */
 
 import { assumptionItems, footerLines } from '../../../../cli/footer.ts';
-import { briefLine, headlineOf, knownFailureTexts, noteLines } from '../../../../cli/screen.ts';
+import {
+  briefLine,
+  type Headline,
+  headlineOf,
+  knownFailureTexts,
+  noteLines,
+} from '../../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../../cli/testAdvice.ts';
 import { alignColumns } from '../../../../util/text/columns.ts';
 import { csvCell, escapeMarkdown, markdownCode } from '../../../../util/text/escapes.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../../util/text/wrap.ts';
 import type { FaultAnswer, FaultVariant } from '../../shared/faultAnswer.ts';
-import { bordersLimit, extentItems, figureColumnsOf, legendOf, MARKS, tableOf } from './columns.ts';
+import { hasTypicalRuns } from '../comparison.ts';
+import {
+  bordersLimit,
+  extentItems,
+  figureColumnsOf,
+  legendOf,
+  MARKS,
+  shownVerdictOf,
+  tableOf,
+} from './columns.ts';
 
 const BAR_WIDTH = 20;
 const MIN_FAILURE_WIDTH = 32;
 const MIN_ROWS = 4;
+/** A long list makes the report longer, and does not displace its notes. */
+const MIN_LIST_NOTE_LINES = 4;
 const COLOURS = { PASS: 'green', FAIL: 'red', INCONCLUSIVE: 'yellow' } as const;
 
-/** Keeps the limits, the current value and the ends, and thins out the values that are closest together. */
-function mainVariants({ variants }: FaultAnswer, count: number): FaultVariant[] {
+/** Keeps all of a list. Of a range it keeps the limits, the current value and the ends, and thins out the values that are closest together. */
+function mainVariants({ variants, searched }: FaultAnswer, count: number): FaultVariant[] {
   const shown = [...variants];
+  if (searched === null) return shown;
   const weightOf = (variant: FaultVariant, index: number): number => {
     if (bordersLimit(variant, variants)) return 3;
     if (variant.isCurrent) return 2;
-    if (variant.value === null) return Number(variant.verdict === 'PASS');
     const [low, high] = [shown[index - 1]?.value ?? 0, shown[index + 1]?.value ?? 0];
     return low < high ? 1 - low / high : 1;
   };
@@ -32,6 +49,37 @@ function mainVariants({ variants }: FaultAnswer, count: number): FaultVariant[] 
   return shown;
 }
 
+/** The rows with a bar of the typical downtime, if there is room. The legend of the bars is their head. */
+function withDowntimeBars(table: string[][], variants: readonly FaultVariant[]): string[][] {
+  if (!hasTypicalRuns(variants)) return table;
+  const medians = variants.map(({ figures }) => figures[0]!.median!);
+  const longestMs = Math.max(...medians.map(({ value }) => value!));
+  const bars = medians.map(({ value, parts }) => {
+    const detectionMs = parts.find(({ condition }) => condition === 'detection')?.value ?? 0;
+    const detection = '█'.repeat(Math.round((BAR_WIDTH * detectionMs) / Math.max(1, longestMs)));
+    return detection.padEnd(Math.ceil(BAR_WIDTH * (value! / longestMs)), '▒');
+  });
+  const cells = ['█ detection ▒ rest', ...bars];
+  const wider = table.map((row, index) => [...row, cells[index]!]);
+  const fits = alignColumns(wider, 3).every(({ length }) => length <= PAGE_WIDTH - 2);
+  return fits && longestMs > 0 ? wider : table;
+}
+
+/** Moves the settings of long names into the head, with a column for each. */
+function withSettingColumns(table: string[][], variants: readonly FaultVariant[]): string[][] {
+  const first = variants.at(-1)!.varied;
+  const isNamedByValues = ({ name, varied }: FaultVariant): boolean =>
+    name === 'current' || name === varied?.map(({ title }) => title).join(', ');
+  if (!hasTypicalRuns(variants) || first === undefined || !variants.every(isNamedByValues)) return table;
+  const heads = first.map(({ title, text }) => title.slice(0, title.length - text.length).trim());
+  const rows = variants.map(({ varied, isCurrent }) => {
+    if (varied === undefined) return first.map(() => 'current');
+    const texts = varied.map(({ text }) => text);
+    return isCurrent ? texts.with(-1, `${texts.at(-1)} (current)`) : texts;
+  });
+  return [heads, ...rows].map((cells, index) => [...cells, ...table[index]!.slice(1)]);
+}
+
 /** In a range, the first figure is also drawn as a bar. */
 function chartLines(
   answer: FaultAnswer,
@@ -39,7 +87,7 @@ function chartLines(
   paint: Paint,
   isVerbose: boolean,
 ): string[] {
-  const table = tableOf(answer, variants);
+  const table = withDowntimeBars(withSettingColumns(tableOf(answer, variants), variants), variants);
   const [column] = figureColumnsOf(answer);
   const values = variants.map((each) => column!.of(each).value ?? 0);
   const width = Math.max(...table.slice(1).map((row) => row[1]!.length));
@@ -49,10 +97,11 @@ function chartLines(
   const [head, ...rows] = alignColumns(table, 3);
   const nameWidth = Math.max(...table.map(([name]) => name!.length)) + 3;
   const rowOf = ({ verdict, failure, requirements }: FaultVariant, row: string) => {
-    // Unless a threshold is missed, the figures of a failed variant can look harmless.
+    // Unless a threshold is missed, the figures of a failed variant can look harmless. A comparison tells each failure.
     const showsFigures =
       verdict !== 'FAIL' ||
       isVerbose ||
+      hasTypicalRuns(variants) ||
       requirements.some((each) => each.verdict === 'missed' && each.limit !== null);
     const text = showsFigures
       ? row
@@ -68,21 +117,40 @@ export function sentencesOf({ sentences: [first, ...others], knownFailures }: Fa
   return [first!, ...knownFailureTexts(knownFailures), ...others];
 }
 
-export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: number): string {
-  const { verdict, variants, knownFailures } = answer;
-  const [result = '', reason, ...notes] = answer.sentences;
-  const { lines: head, rest } = headlineOf({ verdict, result, knownFailures, reason, notes }, paint);
+function headlineOfStudy(answer: FaultAnswer, paint: Paint): Headline {
+  const { variants, knownFailures } = answer;
+  const [result = '', ...notes] = answer.sentences;
+  const parts = { verdict: shownVerdictOf(answer), result, knownFailures };
+  if (hasTypicalRuns(variants) && variants.every(({ failure }) => failure === null))
+    return headlineOf({ ...parts, notes }, paint);
+  return headlineOf({ ...parts, reason: notes[0], notes: notes.slice(1) }, paint);
+}
+
+function nextStepsOf({ variants }: FaultAnswer, hasPage: boolean): string[] {
   const failed = variants.filter(({ failure }) => failure !== null);
   const example = failed.find((each) => bordersLimit(each, variants)) ?? failed[0];
+  if (example !== undefined) return [example.command];
+  const replays = variants.flatMap(({ otherEndings }) => otherEndings?.command ?? []).slice(0, 1);
+  if (!hasPage) return [...replays, '--html report.html (writes a report with charts)'];
+  return [...replays, ...variants.map(({ command }) => command)].slice(0, 1);
+}
+
+export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: number, hasPage = false): string {
+  const { variants, searched } = answer;
+  const { lines: head, rest } = headlineOfStudy(answer, paint);
   const footer = footerLines({
     assumptions: answer.setup,
     alsoAssumes: extentItems(answer),
-    next: [example?.command ?? '--html report.html (writes a report with charts)'],
+    next: nextStepsOf(answer, hasPage),
   });
   // Two blank lines, the heads, and a legend of up to two lines.
   const freeLines = maxLines - head.length - footer.length - 5;
   const advice = knownAdviceLines(answer);
-  const note = [...advice, ...noteLines(rest, Math.max(1, freeLines - MIN_ROWS - advice.length))];
+  const noteRoom = freeLines - advice.length - (searched === null ? variants.length : MIN_ROWS);
+  const note = [
+    ...advice,
+    ...noteLines(rest, Math.max(searched === null ? MIN_LIST_NOTE_LINES : 1, noteRoom)),
+  ];
   const shown = mainVariants(answer, freeLines - note.length);
   const hidden =
     shown.length < variants.length ? ` --verbose shows ${variants.length - shown.length} more.` : '';
@@ -98,6 +166,11 @@ export function faultStudyText(answer: FaultAnswer, paint: Paint, maxLines: numb
   ].join('\n');
 }
 
+export function withVerdict(answer: FaultAnswer, sentence: string): string {
+  const verdict = shownVerdictOf(answer);
+  return verdict === null ? sentence : `${verdict}: ${sentence}`;
+}
+
 export function faultStudyMarkdown(answer: FaultAnswer): string {
   const [first, ...others] = sentencesOf(answer).map(escapeMarkdown);
   const [heads, ...rows] = tableOf(answer).map((row) => row.map(escapeMarkdown));
@@ -107,7 +180,7 @@ export function faultStudyMarkdown(answer: FaultAnswer): string {
     ...rows.map((row, index) => [MARKS[answer.variants[index]!.verdict], ...row]),
   ];
   return [
-    [`**${answer.verdict}: ${first}**`, ...others].join(' '),
+    [`**${withVerdict(answer, first!)}**`, ...others].join(' '),
     table.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     legendOf(answer),
     `Assumes: ${escapeMarkdown([...assumptionItems(answer.setup), ...extentItems(answer)].join(' · '))}`,

@@ -2,7 +2,7 @@
 
 import { knownFailureTexts } from '../../../../cli/screen.ts';
 import { html, type Markup, prose } from '../../../../util/html/markup.ts';
-import { renderReportPage } from '../../../../util/html/reportPage.ts';
+import { renderNotes, renderReportPage } from '../../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../../util/text/format.ts';
 import { formatYearlyCount } from '../../../../util/text/formatEstimates.ts';
 import type { Answer } from '../../shared/studyResult.ts';
@@ -55,23 +55,25 @@ export function studyPage(
   lab: Markup | null = null,
 ): string {
   const { deployment, runs, end, question, sentences, source, command, knownFailures = [] } = answer;
+  const [first = '', ...findings] = sentences;
+  const [failure, ...furtherFailures] = knownFailureTexts(knownFailures);
+  const verdict = answer.verdict === 'FAIL' ? 'FAIL' : 'WARN';
+  const lead = knownFailures.length === 0 ? first : `${verdict}: ${first}`;
+  const [firstChart = null, ...otherCharts] = [tradeOffSection(answer), outageSection(answer)].filter(
+    (each) => each !== null,
+  );
   return renderReportPage({
     about: `${deployment} · ${pluralize(runs, 'run')}, ${END_TEXTS[end]}`,
     question,
-    answer:
-      knownFailures.length === 0
-        ? sentences
-        : [
-            `${answer.verdict === 'FAIL' ? 'FAIL' : 'WARN'}: ${knownFailureTexts(knownFailures).join(' ')}`,
-            ...sentences,
-          ],
-    condition: caveatMarkup(answer),
+    answer: [lead],
+    condition: failure === undefined ? null : prose(failure),
     sections: [
+      firstChart,
+      renderNotes('Findings', [...[...findings, ...furtherFailures].map(prose), caveatMarkup(answer)]),
       singleFaultsSection(answer),
       yearlyCostsSection(answer),
       requirementsSection(answer),
-      tradeOffSection(answer),
-      outageSection(answer),
+      ...otherCharts,
       worstRunsSection(answer, links),
       assumptionsSection(answer),
     ],

@@ -1,0 +1,80 @@
+/** How a run ends, and whether another ends clearly otherwise. */
+
+import { lostLoadOf } from '../../domain/metrics/resyncs.ts';
+import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
+import { type BadOutcome, OUTCOME_TEXTS, outcomeRankOf } from '../../domain/verdict/outcomes.ts';
+import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
+import { formatDowntime, pluralize } from '../../util/text/format.ts';
+
+interface EndedRun {
+  readonly document: RunDocument;
+  readonly prepared: PreparedRun;
+  readonly strandedWrites?: number;
+}
+
+export interface RunEnding {
+  readonly seed: number;
+  readonly outcome: BadOutcome | undefined;
+  readonly downtimeMs: number;
+  /** Writes have not resumed. */
+  readonly isOpen: boolean;
+  /** Null if unknown. */
+  readonly lostWrites: number | null;
+  readonly lostMs: number;
+  readonly failovers: number;
+}
+
+/** The time in which the lost writes were written, by which a loss compares with a downtime. */
+export function lostMsOf({ document, prepared, strandedWrites = 0 }: EndedRun): number {
+  const times = prepared.scenario.clients.map(({ name, writeUs, connections = 1 }) => {
+    const count = document.clients.find((each) => each.name === name)?.lost?.count ?? strandedWrites;
+    return (count * (writeUs ?? 0)) / 1000 / connections;
+  });
+  return Math.max(1000 * (lostLoadOf(document)?.seconds ?? 0), ...times);
+}
+
+export function endingOf(run: EndedRun): RunEnding {
+  const { document } = run;
+  const { scenario } = run.prepared;
+  const downtime = writeDowntimeOf(document);
+  return {
+    seed: document.seed,
+    outcome: worstOutcomeOf(document, scenario.deployment, keysAtTimeZeroOf(scenario))?.outcome,
+    downtimeMs: downtime?.ms ?? 0,
+    isOpen: downtime?.isOpen ?? false,
+    lostWrites: lostWritesOf(document.clients),
+    lostMs: lostMsOf(run),
+    failovers: promotionsOf(document).length,
+  };
+}
+
+/** The timers of Sentinel and Redis alone move a figure by a few seconds. */
+const differsClearly = (aMs: number, bMs: number, marginMs: number): boolean =>
+  Math.abs(aMs - bMs) > Math.max(marginMs, Math.min(aMs, bMs) / 2);
+
+/** How `other` ends, the gravest difference first. Empty if it ends much like `run`. */
+export function endingDifferencesOf(run: RunEnding, other: RunEnding): string[] {
+  const { outcome, lostWrites, failovers } = other;
+  const downtime = `${formatDowntime(other.downtimeMs)} of downtime`;
+  if (outcome !== run.outcome)
+    return [outcome === undefined ? `recovery after ${downtime}` : OUTCOME_TEXTS[outcome]];
+  const texts: string[] = [];
+  if (outcome !== 'writes-stop' && differsClearly(run.downtimeMs, other.downtimeMs, 4000))
+    texts.push(downtime);
+  if (lostWrites !== null && differsClearly(run.lostMs, other.lostMs, 1500))
+    texts.push(pluralize(lostWrites, 'lost write'));
+  if (failovers !== run.failovers) texts.push(pluralize(failovers, 'failover'));
+  return texts;
+}
+
+/** Those of `others` that end clearly otherwise than `run`, the worst first. */
+export function endingsUnlike(run: RunEnding, others: readonly RunEnding[]): RunEnding[] {
+  const harmMsOf = ({ downtimeMs, lostMs }: RunEnding): number => downtimeMs + lostMs;
+  return others
+    .filter((each) => endingDifferencesOf(run, each).length > 0)
+    .sort((a, b) => outcomeRankOf(a.outcome) - outcomeRankOf(b.outcome) || harmMsOf(b) - harmMsOf(a));
+}

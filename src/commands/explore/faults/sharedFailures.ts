@@ -1,0 +1,64 @@
+/** Says each failure once, with the variants that have it. */
+
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import type { FaultVariant } from '../shared/faultAnswer.ts';
+import { hasTypicalRuns } from './comparison.ts';
+import type { Judged } from './searchRange.ts';
+import { fullNameOf } from './sentences.ts';
+import type { Trial } from './trial.ts';
+import { namesOf, plainNameOf } from './variantNames.ts';
+
+/** Outages within this share of each other are the same harm. */
+const SAME_OUTAGE_SHARE = 0.15;
+
+/** The check of an outage has a time limit, and much the same outage can fall on either side of it. */
+function hasSameOutage({ figures: [own] }: FaultVariant, { figures: [other] }: FaultVariant): boolean {
+  if (!own?.median || !other?.median || own.isLowerBound !== other.isLowerBound) return false;
+  return Math.abs(own.value! - other.value!) <= SAME_OUTAGE_SHARE * own.value!;
+}
+
+/** A failure that only some of them have names those, or in a range the first. */
+export async function knownFailuresIn(
+  accepted: readonly Judged[],
+  all: readonly FaultVariant[],
+  stop: AbortSignal,
+  failuresOf = async (trial: Trial): Promise<KnownFailure[]> => trial.knownFailures(),
+): Promise<KnownFailure[]> {
+  const found: { failure: KnownFailure; variant: FaultVariant }[] = [];
+  for (const { trial, variant } of accepted)
+    if (!stop.aborted) found.push(...(await failuresOf(trial)).map((failure) => ({ failure, variant })));
+  return [...groupBy(found, ({ failure }) => failure.code).values()].map((alike) => {
+    const { failure, variant: first } = alike[0]!;
+    const isAffected = (variant: FaultVariant): boolean =>
+      alike.some((each) => each.variant === variant) ||
+      (failure.code === 'writes-go-on' && hasSameOutage(first, variant));
+    const affected = accepted.map(({ variant }) => variant).filter(isAffected);
+    if (affected.length === accepted.length) return failure;
+    const names = first.value === null ? namesOf(affected, all) : fullNameOf(first);
+    const clause = failure.text.replace(/^(?!Redis|Sentinel)[A-Z][a-z]* /, (word) => word.toLowerCase());
+    return { ...failure, text: `With ${names}, ${clause}` };
+  });
+}
+
+/** One for each check that is the first unmet one of a listed variant, with all variants that do not meet it. */
+export function failureSentences(listed: readonly Judged[]): string[] {
+  const all = listed.map(({ variant }) => variant);
+  const keysOf = ({ trial }: Judged): string[] =>
+    trial.unmetFindings.map(({ check, verdict }) => `${verdict} ${check.name}`);
+  const failed = listed.filter(({ variant }) => variant.failure !== null);
+  return firstOfEach(failed, (each) => keysOf(each)[0]).map((first) => {
+    const alike = failed
+      .filter((each) => keysOf(each).includes(keysOf(first)[0]!))
+      .map(({ variant }) => variant);
+    const { failure, verdict } = first.variant;
+    const lead = `With ${namesOf(alike, all)},`;
+    if (alike.every((each) => each.failure === failure)) return `${lead} ${failure}.`;
+    const { name, requirement } = first.trial.unmetFindings[0]!.check;
+    const example = `For example, with ${plainNameOf(first.variant)}, ${failure}.`;
+    if (verdict !== 'FAIL') return `${lead} the runs are inconclusive. ${example}`;
+    // The table has the figures of a threshold.
+    if (requirement !== null && hasTypicalRuns(all)) return `${lead} "${name}" is not met.`;
+    return `${lead} the same check fails. ${example}`;
+  });
+}

@@ -1,0 +1,104 @@
+/** Adds to a listed variant the figures of each run, its typical runs, and the runs that end otherwise. */
+
+import { causeText, observedCauseOf } from '../../../analysis/diagnosis/cause.ts';
+import { lossPartsOf } from '../../../analysis/diagnosis/lossParts.ts';
+import { type Replay, replay } from '../../../analysis/diagnosis/replay.ts';
+import { endingDifferencesOf, endingsUnlike, type RunEnding } from '../../../analysis/search/runEnding.ts';
+import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
+import { quantile } from '../../../domain/metrics/quantile.ts';
+import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import { formatList } from '../../../util/text/format.ts';
+import type { FaultVariant, FigurePart, RunFigure } from '../shared/faultAnswer.ts';
+import type { FaultStudy } from '../shared/studyDefinition.ts';
+import { commandOf } from './describeTrial.ts';
+import type { Judged } from './searchRange.ts';
+import type { Trial } from './trial.ts';
+
+/** An outage that has not ended, and an unknown loss, rank above every other. */
+export function compareRuns(a: RunFigure, b: RunFigure): number {
+  const rankOf = ({ value, isLowerBound }: RunFigure): number => Number(value === null || isLowerBound);
+  return rankOf(a) - rankOf(b) || (a.value ?? 0) - (b.value ?? 0);
+}
+
+const medianOf = (runs: readonly RunFigure[]): RunFigure => quantile(runs.toSorted(compareRuns), 50)!;
+
+function downtimePartsOf(run: Replay): FigurePart[] {
+  return (run.breakdown()?.parts ?? [])
+    .toSorted((a, b) => a.spans[0]![0] - b.spans[0]![0])
+    .map(({ condition, text, ms }) => ({ condition, text, value: ms }));
+}
+
+function lossPartsIn({ prepared }: Trial, { seed, value }: RunFigure): FigurePart[] {
+  if (!value) return [];
+  return lossPartsOf(replay(prepared, seed)).map(({ text, count }) => ({ text, value: count }));
+}
+
+/** Looks at the run with the largest loss. */
+function lossOnlyClientsOf({ prepared }: Trial, losses: readonly RunFigure[]): string[] {
+  const worst = losses.toSorted(compareRuns).findLast(({ value }) => value);
+  if (worst === undefined || !prepared.scenario.clients.some((each) => each.measuresLossOnly)) return [];
+  return clientsWithCountedLoss(replay(prepared, worst.seed).document.clients)
+    .filter(({ measuresLossOnly, lost }) => measuresLossOnly && lost?.count)
+    .map(({ name }) => name);
+}
+
+/** A run like most others. One with a median figure can be an exception in another respect. */
+function usualEndingOf(endings: readonly RunEnding[], medians: readonly RunFigure[]): RunEnding {
+  const candidates = [
+    ...endings.filter(({ seed }) => medians.some((each) => each.seed === seed)),
+    ...endings,
+  ];
+  const majority = candidates.find((each) => endingsUnlike(each, endings).length <= endings.length / 2);
+  return majority ?? candidates[0]!;
+}
+
+/** The only fault of a timeline is the trigger of every run, so it is left out. */
+function causeOfSeed({ prepared }: Trial, seed: number): string | null {
+  const cause = observedCauseOf(replay(prepared, seed));
+  const trigger = prepared.scenario.timeline.length > 1 ? cause.trigger : undefined;
+  return causeText({ ...cause, trigger }) ?? null;
+}
+
+function otherEndingsIn(
+  trial: Trial,
+  study: FaultStudy,
+  usual: RunEnding,
+  endings: readonly RunEnding[],
+): Pick<FaultVariant, 'otherEndings'> {
+  const others = endingsUnlike(usual, endings);
+  const [worst] = others;
+  if (worst === undefined) return {};
+  return {
+    otherEndings: {
+      count: others.length,
+      seed: worst.seed,
+      text: formatList(endingDifferencesOf(usual, worst)),
+      cause: causeOfSeed(trial, worst.seed),
+      command: commandOf(trial, study, worst.seed),
+    },
+  };
+}
+
+/** The single faults of `test` are different incidents, so they have no typical run. */
+export function withTypicalRuns({ trial, variant }: Judged, study: FaultStudy): FaultVariant {
+  const endings = trial.results[0]!.outcomes.flatMap(({ ending }) => ending ?? []);
+  if (endings.length === 0) return variant;
+  const downtimes = endings.map(({ seed, downtimeMs, isOpen }) => ({
+    seed,
+    value: downtimeMs,
+    isLowerBound: isOpen,
+  }));
+  const losses = endings.map(({ seed, lostWrites }) => ({ seed, value: lostWrites, isLowerBound: false }));
+  const [downtime, loss] = [medianOf(downtimes), medianOf(losses)];
+  const typical = replay(trial.prepared, downtime.seed);
+  if (writeDowntimeOf(typical.document) === null) return variant;
+  return {
+    ...variant,
+    figures: [
+      { ...variant.figures[0]!, median: { ...downtime, parts: downtimePartsOf(typical) }, runs: downtimes },
+      { ...variant.figures[1]!, median: { ...loss, parts: lossPartsIn(trial, loss) }, runs: losses },
+    ],
+    lossOnlyClients: lossOnlyClientsOf(trial, losses),
+    ...otherEndingsIn(trial, study, usualEndingOf(endings, [downtime, loss]), endings),
+  };
+}
