@@ -94,7 +94,9 @@ test('a threshold that all miss fails all, even if one misses another first', as
 
 test('much the same outage is not blamed on the variant in which it fails a check', async () => {
   const flags = '--vary down-after-milliseconds=5s,30s --fault "partition @replicas for 30s" --runs 1';
-  expect((await compared(flags)).variants.map(({ verdict }) => verdict)).toEqual(['FAIL', 'PASS']);
+  const { variants, sentences } = await compared(flags);
+  expect(sentences[1]).toMatch(/^Writes stop with each variant/);
+  expect(variants.map(({ verdict }) => verdict)).toEqual(['FAIL', 'PASS']);
   const { knownFailures } = await compared(`${flags} --require "lostWrites atMost 1000"`);
   expect(knownFailures[0].text).toMatch(/^Writes stop/);
 });

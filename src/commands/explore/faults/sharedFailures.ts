@@ -52,9 +52,12 @@ export function failureSentences(listed: readonly Judged[]): string[] {
       .filter((each) => keysOf(each).includes(keysOf(first)[0]!))
       .map(({ variant }) => variant);
     const { failure, verdict } = first.variant;
+    const { name, requirement } = first.trial.unmetFindings[0]!.check;
+    const stopped = all.filter((each) => alike.includes(each) || hasSameOutage(first.variant, each));
+    if (name === 'writes-go-on' && verdict === 'FAIL' && stopped.length > alike.length)
+      return `Writes stop with ${namesOf(stopped, all)}, but that fails a check only with ${namesOf(alike, all)}. Its time limit grows with down-after-milliseconds. The failure: ${failure}.`;
     const lead = `With ${namesOf(alike, all)},`;
     if (alike.every((each) => each.failure === failure)) return `${lead} ${failure}.`;
-    const { name, requirement } = first.trial.unmetFindings[0]!.check;
     const example = `For example, with ${plainNameOf(first.variant)}, ${failure}.`;
     if (verdict !== 'FAIL') return `${lead} the runs are inconclusive. ${example}`;
     // The table has the figures of a threshold.
