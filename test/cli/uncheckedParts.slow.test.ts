@@ -32,5 +32,5 @@ test('run says when the lost writes stand for the whole dataset', async () => {
 test('run suggests no command that would drop the client library', async () => {
   const args = ['run', 'example:basic', '--fault', 'pause @master for 8s'];
   expect(await screenOf(...args)).toContain('sentinelsim explain');
-  expect(await screenOf(...args, '--client', 'ioredis')).toMatch(/Next --verbose $/);
+  expect(await screenOf(...args, '--client', 'ioredis')).toMatch(/Next .*explain .*--client ioredis/);
 });

@@ -49,5 +49,5 @@ test('down and up follow depends_on, and inject takes the bare word', () => {
 
 test.each([
   ['restart nobody', /unknown target nobody/],
-  ['restart for 5s', /unknown key for/],
+  ['restart for 5s', /restart takes no "for"/],
 ])('refuses %s', (fault, message) => expect(() => simulationOf('examples/basic', fault)).toThrow(message));
