@@ -45,11 +45,11 @@ const holdersOf = ({ by, trace }: LostWrite): string[] => [
   ...new Set(trace?.copies.map(({ node }) => node).filter((node) => node !== by)),
 ];
 
-function restartTexts({ run, settingOf }: Loss, { node, at }: WriteTrace): PartTexts {
+function restartTexts({ writes, run, settingOf }: Loss, { node, at }: WriteTrace): PartTexts {
   const text = `${node} restarted without them`;
-  const restart = `${node} restarted without its latest writes, and was the master afterwards`;
-  const end = run.document.actions.findLast(
-    (each) => each.t <= at && endsProcess(each) && each.args.includes(node),
+  const restart = `${node} restarted without data that it had held, and was the master afterwards`;
+  const end = run.document.actions.find(
+    (each) => each.t >= writes[0]!.t && each.t <= at && endsProcess(each) && each.args.includes(node),
   );
   const aof = settingOf(node, 'appendonly');
   if (aof.value === 'yes' && !isPowerLoss(end?.do ?? '')) return { text, reason: restart };
@@ -68,7 +68,7 @@ function unreplicatedText({ by, reason }: LostWrite, successor: string): string 
 function unreplicatedTexts({ writes, run, settingOf }: Loss, { node }: WriteTrace): PartTexts {
   const [write] = writes as [LostWrite];
   const text = unreplicatedText(write, node);
-  const loss = `${write.by} acknowledged writes that did not reach ${node}, which became the master`;
+  const loss = `${write.by} acknowledged writes that did not reach ${node}, which ${write.reason === 'stale-server' ? 'was down then and ' : ''}became the master`;
   const holders = holdersOf(write);
   const wait = { name: 'WAIT', value: String(run.prepared.scenario.workload?.waitReplicas ?? 0) };
   const metBy = (setting: SourcedSetting): PartTexts => ({

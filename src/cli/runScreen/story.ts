@@ -68,10 +68,11 @@ export function storySection(context: EventContext, namedMs: readonly number[], 
     ({ step }) => step!,
   );
   const lastFault = events.findLast(({ step }) => step === 'fault');
+  const lastChange = events.findLast(({ step }) => step === 'change');
 
   const rankOf = (event: StoryEvent): number => {
     if (namedMs.includes(event.at)) return RANK.failure;
-    if (firstSteps.includes(event) || event === lastFault)
+    if (firstSteps.includes(event) || event === lastFault || event === lastChange)
       return event.rank === RANK.high ? RANK.mainStep : RANK.step;
     return event.rank;
   };
@@ -253,6 +254,11 @@ function attemptEvents(context: EventContext, failover: RunFailover): StoryEvent
       },
     ];
   }
+  const isAsked = context.document.actions.some(({ t }) => Math.abs(t - failover.tryAt) < START_UP_MS);
+  if (isForced(failover) && !isAsked)
+    return [
+      { at: failover.tryAt, text: `${leader} receives SENTINEL FAILOVER`, rank: RANK.high, step: 'change' },
+    ];
   if (isForced(failover) || electedAt === null) return [];
   const [votes, needed] = [votesFor(context, leader, epoch), configuredVotesNeeded(context, master)];
   // The number required comes from the configuration, which commands in the timeline can override.

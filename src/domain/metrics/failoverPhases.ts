@@ -118,6 +118,19 @@ function sdownsBehind(failover: RunFailover, events: readonly RunEvent[]): DownS
   );
 }
 
+/** Such a Sentinel has never reached the master, so its timer says nothing about the start of the outage. */
+function hasStartedInOutage(
+  sentinel: string,
+  sinceMs: number,
+  { tryAt, lastOkAt }: RunFailover,
+  events: readonly RunEvent[],
+): boolean {
+  const start = events.findLast(
+    ({ t, node, event }) => node === sentinel && event === '+monitor' && t > sinceMs && t < tryAt,
+  );
+  return start !== undefined && (lastOkAt?.[sentinel] ?? Infinity) <= start.t;
+}
+
 /** A script forces a failover because its pod or container ends. An operator may force one long after a fault. */
 function forcedStartAt(
   { from, leader }: RunFailover,
@@ -149,6 +162,10 @@ export function outageStartAt(
   const quorum = (odown && parseQuorum(odown.message)?.needed) ?? 1;
   // The outage began between these times. Logs and recordings may give no lower bound.
   const { earliest, latest } = sdownsBehind(failover, run.events)
+    .filter(
+      ({ sentinel }, index, [first]) =>
+        index === 0 || !hasStartedInOutage(sentinel, first!.from, failover, run.events),
+    )
     .map(({ sentinel, from }) => {
       const lastOkAt = failover.lastOkAt?.[sentinel];
       const since = unreachableSince(run, master, sentinel, from);

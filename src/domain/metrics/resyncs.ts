@@ -58,7 +58,7 @@ export function mainFullResyncOf(resyncs: readonly FullResync[] = []): FullResyn
   )[0];
 }
 
-export const AOF_WITHOUT_OFFSET = 'it restarted from its AOF, which keeps no replication offset';
+export const AOF_WITHOUT_OFFSET = 'it restarted with its AOF on, which keeps no replication offset';
 
 /** The master's reason, or the restart that is behind it. */
 export function fullResyncReasonOf(
@@ -70,14 +70,19 @@ export function fullResyncReasonOf(
   const syncedAt = earlier.findLast(
     ({ node, event }) => node === replica && ['partial-resync', 'full-resync-done'].includes(event),
   )?.t;
-  const hasRestartedFromAof = (name: string | undefined): boolean =>
-    deployment?.redis.find((each) => each.name === name)?.config.appendonly === true &&
-    earlier.some((each) => each.node === name && each.event === 'ready' && each.t > (syncedAt ?? -Infinity));
+  const hasRestartedFromAof = (name: string | undefined): boolean => {
+    const node = deployment?.redis.find((each) => each.name === name);
+    const has = (event: string): boolean =>
+      earlier.some((each) => each.node === name && each.event === event && each.t > (syncedAt ?? -Infinity));
+    const hasLastingVolume = deployment?.containerSetup?.volumes.some(({ kind }) => kind === 'persistent');
+    if (node?.dataFolder === 'tmpfs' || (has('pod-started') && !hasLastingVolume)) return false;
+    return node?.config.appendonly === true && has('ready');
+  };
   if (cause !== 'no-history' && cause !== 'id-mismatch') return FULL_RESYNC_REASONS[cause];
   if (hasRestartedFromAof(replica)) return AOF_WITHOUT_OFFSET;
   const master = earlier.findLast(({ event }) => event === 'partial-resync-refused')?.node;
   if (cause === 'id-mismatch' && hasRestartedFromAof(master))
-    return `${master} restarted from its AOF, which keeps no replication ID`;
+    return `${master} restarted with its AOF on, which keeps no replication ID`;
   return FULL_RESYNC_REASONS[cause];
 }
 

@@ -136,7 +136,7 @@ function isDemoted(by: string, t: number, events: readonly RunEvent[]): boolean 
   );
 }
 
-const SYNC_EVENTS = new Set(['full-resync-done', 'partial-resync']);
+export const SYNC_EVENTS: ReadonlySet<string> = new Set(['full-resync-done', 'partial-resync']);
 
 /** True if the node restarted after `t` and has not synchronized from a master since. */
 function hasRestartedWithoutSync(node: string, t: number, events: readonly RunEvent[]): boolean {

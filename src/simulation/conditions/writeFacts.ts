@@ -5,6 +5,7 @@ import type { RedisState } from '../../../models/redis/state.ts';
 import { serverBehind } from '../../domain/deployment/platforms/proxy.ts';
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import { SYNC_EVENTS } from '../../domain/runResult/lostWrites.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { firstMaster, masterGroupsOf } from '../run/masterGroups.ts';
@@ -46,9 +47,25 @@ export interface WriteFacts extends RunInstant {
 export const canLead = (sentinel: SentinelFacts, votes: number): boolean =>
   votes >= sentinel.votesNeeded || sentinel.attempt === 'promotion';
 
-function shortageOf({ cluster, client, master, server, replicas }: WriteFacts): WriteFacts['shortage'] {
+function shortageOf({
+  cluster,
+  client,
+  master,
+  server,
+  replicas,
+  document,
+  nowMs,
+}: WriteFacts): WriteFacts['shortage'] {
   if (server === null) return undefined;
-  const stages = replicaFactsOf(cluster, replicas, master);
+  const syncMsOf = (name: string): number =>
+    document.events.find(({ t, node, event }) => node === name && t >= nowMs && SYNC_EVENTS.has(event))?.t ??
+    document.durationMs;
+  // Of two replicas at one stage, the master waits for the one that gets in sync first.
+  const stages = replicaFactsOf(
+    cluster,
+    replicas.toSorted((a, b) => syncMsOf(a) - syncMsOf(b)),
+    master,
+  );
   const refusal = whyWritesRefused(server);
   if (refusal?.kind === 'NOREPLICAS')
     return { setting: 'min-replicas-to-write', needed: refusal.needed, awaited: stages[refusal.needed - 1] };

@@ -15,6 +15,7 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.ts';
 import { copyOf } from '../../support/editedExamples.ts';
+import { explainTexts } from '../../support/pastedLogs.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import {
   HANDOVER_SCENARIOS,
@@ -154,6 +155,20 @@ function* explanations(): Generator<Explanation> {
   for (const handover of HANDOVER_SCENARIOS) yield explainRun(handover(), 1);
   yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
   yield explainRun(prepare(withoutSentinelPassword()), 1);
+  const lines = [
+    '+sdown master m 10.0.0.1 6379',
+    '+odown master m 10.0.0.1 6379 #quorum 1/1',
+    '+new-epoch 1',
+    '+try-failover master m 10.0.0.1 6379',
+    '+elected-leader master m 10.0.0.1 6379',
+    ...['selected', 'promoted'].map(
+      (step) => `+${step}-slave slave 10.0.0.2:6379 10.0.0.2 6379 @ m 10.0.0.1 6379`,
+    ),
+    '+switch-master m 10.0.0.1 6379 10.0.0.2 6379',
+  ];
+  yield explainTexts({
+    's1.log': lines.map((line, index) => `1:X 01 Mar 2026 10:00:0${index}.000 # ${line}\n`).join(''),
+  });
   const repointed = ['pause redis-1 for 10s', 'at: 11s, command: [redis-1, REPLICAOF, 10.0.0.3, 6379]'];
   for (const fault of [repointed, ['command: [redis-1, CLIENT, PAUSE, 15000, WRITE]', 'failover']])
     yield explainRun(prepare('examples/basic', { fault }), 1);

@@ -189,5 +189,5 @@ test('a restart from an AOF is the reason for a full resync', () => {
   const log = [...replica.slice(1), 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', ...replica]
     .map((text, index) => `1:S 01 Jan 2024 10:00:0${index}.000 * ${text}\n`)
     .join('');
-  expect(explainPastes({ 'r2.log': log }).findings.map(textOf).join()).toContain('restarted from its AOF');
+  expect(explainPastes({ 'r2.log': log }).findings.map(textOf).join()).toContain('restarted with its AOF on');
 });
