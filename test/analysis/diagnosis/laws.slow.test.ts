@@ -16,6 +16,9 @@ test.each(shareOf(SMALL_INCIDENTS, 61))('$name', async (incident) => {
 });
 
 test('a replica that misses the failover exercises every law', async () => {
-  const results = await violationsOf({ config: 'min-replicas', faults: ['crash r3 for 14s', 'crash r1 at 2s'] });
+  const results = await violationsOf({
+    config: 'min-replicas',
+    faults: ['crash r3 for 14s', 'crash r1 at 2s'],
+  });
   expect(Object.values(results)).toEqual(Object.keys(LAWS).map(() => []));
 });
