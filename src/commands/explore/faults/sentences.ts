@@ -126,7 +126,7 @@ export function goalHint({ range, fault, require, isComparison }: FaultStudy): s
   return [`To search all settings, give explore only ${options.join(' ')}.`];
 }
 
-export const quotedNameOf = ({ name }: FaultVariant): string =>
+const quotedNameOf = ({ name }: FaultVariant): string =>
   name === 'current' ? 'the current configuration' : `“${name}”`;
 
 const MAX_NAMED = 3;

@@ -138,11 +138,13 @@ export function studyText(
   if (isVerbose) return reportLines(answer, paint, variants.length, explanations, true).join('\n');
   // To fit the screen, drop the less important rows, then the notes from the last, then the best trade-offs.
   let notes = [...explanations, ...caveats, ...excludedFaultsText(answer)];
-  let rowCount = Math.min(variants.length, MAX_ROWS);
+  // The user has written each value of a single list, so only a grid loses rows.
+  const minRows = variants.every(({ values }) => values.length === 1) ? variants.length : 2;
+  let rowCount = Math.min(variants.length, Math.max(minRows, MAX_ROWS));
   for (;;) {
     const lines = reportLines(answer, paint, rowCount, notes, false);
-    if (lines.length <= maxLines || (notes.length === 0 && rowCount <= 2)) return lines.join('\n');
-    if (rowCount > Math.max(essentialCount(answer), 3) || notes.length === 0) rowCount--;
+    if (lines.length <= maxLines || (notes.length === 0 && rowCount <= minRows)) return lines.join('\n');
+    if (rowCount > Math.max(essentialCount(answer), minRows, 3) || notes.length === 0) rowCount--;
     else notes = notes.slice(0, -1);
   }
 }

@@ -72,3 +72,10 @@ describe.each([4, 9])('24 variants of %i settings', (count) => {
     }
   });
 });
+
+test('every value of a single list has its row, however short the screen is', () => {
+  const answer = gridAnswer(GRID_SETTINGS.slice(0, 1));
+  const variants = answer.variants.map((each, index) => ({ ...each, values: [`value-${index}`] }));
+  const rows = linesOf({ ...answer, variants }, { maxLines: 20 }).filter((line) => /value-\d/.test(line));
+  expect(rows).toHaveLength(variants.length);
+});
