@@ -8,8 +8,10 @@ import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { hasDataOrLoad } from '../../domain/scenario/snapshotCosts.ts';
 import { breakdownOf, type DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
+import { packetLossBetween } from '../../simulation/conditions/reachability.ts';
 import { type UnsyncedServer, unsyncedServersOf } from '../../simulation/conditions/replicaFacts.ts';
 import { findClientLostWrites } from '../../simulation/run/clientLostWrites.ts';
+import type { Cluster } from '../../simulation/run/cluster.ts';
 import {
   clusterStateOf,
   hasExtraMaster,
@@ -17,7 +19,12 @@ import {
   isServing,
   isWritable,
 } from '../../simulation/run/clusterHealth.ts';
-import { currentMaster, masterForClient } from '../../simulation/run/nodeRoles.ts';
+import {
+  currentMaster,
+  masterForClient,
+  runningRedis,
+  runningSentinels,
+} from '../../simulation/run/nodeRoles.ts';
 import { simulateLazily } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { timelineEndUs } from '../../simulation/run/timeline.ts';
@@ -55,11 +62,18 @@ function canEndEarly({ test, cluster: { scenario } }: Simulation): boolean {
   );
 }
 
+/** The nodes notice a partition only after their timeouts, so until then they seem healthy. */
+function hasPartition(cluster: Cluster): boolean {
+  const nodes = [...runningRedis(cluster), ...runningSentinels(cluster)];
+  return nodes.some((one) => nodes.some((other) => packetLossBetween(cluster, one.name, other.name) === 1));
+}
+
 /** True if writes succeed, and all running nodes have their roles. */
 function isSettled({ cluster, timeline }: Simulation): boolean {
   return (
     !timeline.isOperating &&
     isServing(cluster) &&
+    !hasPartition(cluster) &&
     healthProblemsOf(clusterStateOf(cluster), cluster.scenario.deployment).every(
       ({ code }) => code === 'not-running',
     )

@@ -42,6 +42,7 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
     steps.push(demotionStep(evidence, demotionEvent));
   if (demoted !== undefined && isReplicaBefore(evidence, demoted)) {
     steps.push(step(demoted.t, from, `becomes a ${demoted.message.replace(' ', ' of ')}`));
+    steps.push(...syncSteps(evidence, from, demoted.t, until));
   } else if (demoted !== undefined) {
     const backAt = [returned?.t, ready?.t].find((t) => t !== undefined && t <= demoted.t);
     const since = backAt ?? replicaPromotedAt(failover, evidence.document.events) ?? promotedAt;

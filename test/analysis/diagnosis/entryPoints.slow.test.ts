@@ -23,5 +23,5 @@ test('the loss of a host under a quorum of all Sentinels', async () => {
   expect(await causeOf('explain', 'new', ...fault)).toContain(cause);
   expect(await causeOf('test', 'new', ...limit)).toContain(cause);
   expect(await causeOf('test', 'new', '--baseline', 'old', ...limit)).toContain(cause);
-  expect(await causeOf('survive', 'new', ...once)).toContain(cause);
+  expect(await causeOf('survive', 'new', '--runs', '1')).toContain(cause);
 });

@@ -2,7 +2,7 @@
  * Checks that every sentence that explain can print is produced by some scenario, so that no text goes
  * untested.
  */
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { explainDocument, explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
@@ -155,23 +155,12 @@ function* explanations(): Generator<Explanation> {
   for (const handover of HANDOVER_SCENARIOS) yield explainRun(handover(), 1);
   yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
   yield explainRun(prepare(withoutSentinelPassword()), 1);
-  const lines = [
-    '+sdown master m 10.0.0.1 6379',
-    '+odown master m 10.0.0.1 6379 #quorum 1/1',
-    '+new-epoch 1',
-    '+try-failover master m 10.0.0.1 6379',
-    '+elected-leader master m 10.0.0.1 6379',
-    ...['selected', 'promoted'].map(
-      (step) => `+${step}-slave slave 10.0.0.2:6379 10.0.0.2 6379 @ m 10.0.0.1 6379`,
-    ),
-    '+switch-master m 10.0.0.1 6379 10.0.0.2 6379',
-  ];
-  yield explainTexts({
-    's1.log': lines.map((line, index) => `1:X 01 Mar 2026 10:00:0${index}.000 # ${line}\n`).join(''),
-  });
+  const logs = 'test/input/logs/fixtures/three-hosts';
+  yield explainTexts(
+    Object.fromEntries(readdirSync(logs).map((name) => [name, readFileSync(join(logs, name), 'utf8')])),
+  );
   const repointed = ['pause redis-1 for 10s', 'at: 11s, command: [redis-1, REPLICAOF, 10.0.0.3, 6379]'];
-  for (const fault of [repointed, ['command: [redis-1, CLIENT, PAUSE, 15000, WRITE]', 'failover']])
-    yield explainRun(prepare('examples/basic', { fault }), 1);
+  yield explainRun(prepare('examples/basic', { fault: repointed }), 1);
   for (const id of ['no-sentinel', 'peer-rights']) yield explainRun(prepare(`examples/causes/${id}.yaml`), 1);
   for (const folder of ['examples/scenarios', 'examples/surprises']) {
     for (const file of readdirSync(folder)) yield explainRun(prepare(join(folder, file)), 1);
