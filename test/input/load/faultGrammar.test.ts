@@ -114,12 +114,8 @@ test.each([
   ['partition between redis-1 and redis-2', 'partition redis-1 from redis-2'],
   ['command: [redis-1, BGSAVE at 2s', 'command redis-1 BGSAVE at 2s'],
   ['command [redis-1, DEBUG, SLEEP, 9]', 'command redis-1 DEBUG SLEEP 9'],
-  ['command redis-1 [DEBUG, SLEEP, 9]', 'command redis-1 DEBUG SLEEP 9'],
   ['command: redis-1 BGSAVE', 'command redis-1 BGSAVE'],
-  ['command redis-1 BGSAVE after 5 s', 'command redis-1 BGSAVE at 5s'],
-  ['command redis-1 after 5s BGSAVE', 'command redis-1 BGSAVE at 5s'],
   ['command redis-1 BGSAVE for 5s', 'command redis-1 BGSAVE'],
-  ['command redis-2 and redis-3 BGSAVE', 'command redis-2,redis-3 BGSAVE'],
   ['command redis-2,redis-3 BGSAVE at 5', 'command redis-2,redis-3 BGSAVE at 5s'],
   ['command redis-2', 'command redis-2 CLIENT PAUSE 9000'],
   ['SENTINEL RESET *', 'command @sentinels SENTINEL RESET *'],
@@ -127,4 +123,19 @@ test.each([
   ['', 'crash @master for 30s'],
 ])('refuses "%s", and suggests "%s"', (text, form) => {
   expect(refusalOf(text).form).toBe(form);
+});
+
+test.each([
+  'BGSAVE after 5s',
+  'SET a in 5s',
+  'my-config GET hz',
+  'cfg1 SET hz 9',
+  'JSON.get a',
+  'SET a "b',
+  '[PING]',
+  'and redis-2 PING',
+])('sends %s as it is written, as 0.9.0 did', (words) => {
+  expect(timelineOf(`command redis-1 ${words}`)).toEqual([
+    { at: '0s', command: ['redis-1', ...words.split(' ')] },
+  ]);
 });

@@ -17,7 +17,7 @@ import {
 } from '../../../domain/scenario/faultTable.ts';
 import { isOperation, OPERATION_NAMES } from '../../../domain/scenario/operations.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
-import { parseDuration, SPELT_DURATION, withShortUnits } from '../../../util/text/durations.ts';
+import { parseDuration, withShortUnits } from '../../../util/text/durations.ts';
 import { splitRedisArgs } from '../../../util/text/redisCliQuoting.ts';
 import { initialNodesOf, otherNodesOf } from './faultTargets.ts';
 import { listOf, rejectFault, splitTimes } from './faultWords.ts';
@@ -52,7 +52,7 @@ function targetOf({ kind, words }: Fault): string[] {
 
 /** Null unless the fault names both sides, as `A from B` or `A B`. */
 function namedSidesOf({ words }: Fault, separator = 'from'): string[][] | null {
-  const index = words.indexOf(separator, 1);
+  const index = words.slice(0, -1).indexOf(separator, 1);
   const sides = index === -1 ? words.map((word) => [word]) : [words.slice(0, index), words.slice(index + 1)];
   const named = sides
     .map((side) => side.filter((word) => word !== 'from').flatMap(listOf))
@@ -106,17 +106,13 @@ function readFailover({ words }: Fault): Entry {
 
 function unquoted(word: string): string[] {
   if (!/^["']/.test(word)) return [word];
-  return splitRedisArgs(word) ?? rejectFault('a quote of the command is not closed');
+  return splitRedisArgs(word) ?? [word];
 }
 
 /** Unlike most names of nodes, a command or an option of redis-cli has no digit and no inner dash. */
 const COMMAND_START = /^(?:[a-zA-Z]+$|[A-Z_.]+$|-|["'][a-zA-Z]+[ "'])/;
 
-const MISPLACED_TIME = new RegExp(
-  String.raw`(?<!\S)(?:after|in|until|at|for)[ =:]${SPELT_DURATION.source}`,
-  'i',
-);
-
+/** The server judges the words of the command, and a run warns if it rejects them. */
 function readCommand(fault: Fault): Entry {
   const { kind, key, words, deployment } = fault;
   if (key === 'failover') return readFailover(fault);
@@ -128,16 +124,15 @@ function readCommand(fault: Fault): Entry {
   );
   if (items.length < 2 || (start === -1 && words.length === 1))
     rejectFault(`${kind} needs a target and a command`, { expected: `${kind} TARGET COMMAND [at TIME]` });
-  // A renamed command may look like the name of a node.
-  const target = start === -1 ? listOf(words[0]!) : items.slice(0, start);
+  // A renamed command may look like the name of a node, so only a real target continues the first word.
+  const first = listOf(words[0]!);
+  const further = items.slice(first.length, start);
+  const isKnown = start !== -1 && further.every((name) => name.startsWith('@') || nodes.includes(name));
+  const target = isKnown ? items.slice(0, start) : first;
   // Commas separate the arguments only if one is next to the name of the command.
   const wordIndex = words.indexOf(items[target.length]!, 1);
   const written = wordIndex === -1 ? items.slice(target.length) : words.slice(wordIndex);
-  if (MISPLACED_TIME.test(written.filter((word) => !/^["']/.test(word)).join(' ')))
-    rejectFault('the time of a command follows "at"; put these words in quotes if they are arguments');
   const [name = '', ...args] = written.flatMap(unquoted);
-  if (/^(?:and$|[[@]|$)/.test(name) || (name !== 'sentinel' && nodes.includes(name)))
-    rejectFault(`expected a command after the target, and found "${name}"`);
   if (key === 'redis-cli' && target.length > 1)
     rejectFault('redis-cli takes one target, and command takes several');
   const names = target.flatMap(unquoted);
