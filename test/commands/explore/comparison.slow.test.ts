@@ -101,6 +101,31 @@ test('much the same outage is not blamed on the variant in which it fails a chec
   expect(knownFailures[0].text).toMatch(/^Writes stop/);
 });
 
+test('a list can name a node, and the current row shows its own value', async () => {
+  const answer = await compared(
+    '--change redis-2.replica-priority=0 --vary redis-3.replica-priority=0,10 --fault "crash @master" --runs 1',
+  );
+  expect(answer.variants.map(({ runsWithFailover }) => runsWithFailover)).toEqual([1, 0, 1]);
+  expect(screenOf(answer)).toContain('✓ 100 (current)');
+});
+
+test('a difference leads even if all variants fail a built-in check', async () => {
+  const answer = await compared(
+    '--vary appendfsync=always,no --fault "down redis-1,redis-2,redis-3 for 20s" --runs 1',
+  );
+  expect(screenOf(answer)).toMatch(/^FAIL {2}A typical run loses no write .*\n +With each variant/);
+});
+
+test('a run tells the end of packet loss from its start', async () => {
+  const { out } = await runCli(['run', 'example:basic', '--fault', 'packet-loss @master 1% for 5s']);
+  expect(out).toContain('5.0 s  The change of network conditions ends');
+});
+
+test('a rejected command is told', async () => {
+  const answer = await compared('--vary quorum=2,3 --fault "command redis-1 BGSAVE after 5s" --runs 1');
+  expect(screenOf(answer)).toContain('With each variant, redis-1 rejected the command BGSAVE');
+});
+
 test('names stay text in charts and grids', async () => {
   const text = JSON.stringify(await grid()).replace(/min-replicas-to-write|redis-1/g, '<img>');
   const page = faultStudyPage(JSON.parse(text));

@@ -109,6 +109,9 @@ function failoverSentences(variants: readonly FaultVariant[]): string[] {
   ];
 }
 
+export const differTypically = (variants: readonly FaultVariant[]): boolean =>
+  (['ms', 'count'] as const).some((unit) => contrastOf(entriesOf(variants, unit, 'median'), unit));
+
 /** What differs comes first, then what all variants share. */
 export function comparisonSentences(variants: readonly FaultVariant[]): string[] {
   if (!hasTypicalRuns(variants)) return [];
@@ -151,6 +154,14 @@ export function otherEndingSentences(variants: readonly FaultVariant[]): string[
     ...endings,
     ...known.map(([cause, alike]) => `Cause of that run with ${namesOf(alike, variants)}: ${cause}.`),
   ];
+}
+
+/** Without these, a mistyped command would look harmless. The first of each variant is enough. */
+export function rejectionSentences(variants: readonly FaultVariant[]): string[] {
+  const affected = variants.filter(({ rejectedCommands }) => rejectedCommands?.length);
+  return [...groupBy(affected, ({ rejectedCommands }) => rejectedCommands![0]!)].map(
+    ([text, alike]) => `With ${namesOf(alike, variants)}, ${text.replace(/\.$/, '')}.`,
+  );
 }
 
 /** What the reader must know to read the lost writes. */

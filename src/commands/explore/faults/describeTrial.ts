@@ -11,8 +11,9 @@ import { parseRequirement } from '../../../experiment/requirements/parseRequirem
 import { fitsOneRun } from '../../../experiment/requirements/runThresholds.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { faultsIn } from '../shared/configuration.ts';
-import { type RequestedSetting, settingOf } from '../shared/dimensions.ts';
+import { type RequestedSetting, settingOf, standardName } from '../shared/dimensions.ts';
 import type { FaultVariant, JudgedThreshold, WorstFigure } from '../shared/faultAnswer.ts';
+import { valuesOf, valueText } from '../shared/settingValues.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
 import type { Trial } from './trial.ts';
 
@@ -100,6 +101,14 @@ export function commandOf(trial: Trial, { fault, require }: FaultStudy, runSeed?
   ]);
 }
 
+function currentValuesOf({ prepared }: Trial, { configurations }: FaultStudy): Record<string, string> {
+  const entries = configurations.at(-1)!.settings.flatMap(({ name }) => {
+    const values = valuesOf(prepared.scenario, name);
+    return values.length === 1 ? [[standardName(name), valueText(name, values[0]!)]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
 export function describeTrial(trial: Trial, study: FaultStudy): FaultVariant {
   const { configuration, results, seeds } = trial;
   const [unmet] = trial.unmetFindings;
@@ -110,6 +119,7 @@ export function describeTrial(trial: Trial, study: FaultStudy): FaultVariant {
     configuration: name,
     settings: maskedSettingsOf(trial).map(settingOf),
     ...(varied?.length && { varied }),
+    ...(name === 'current' && study.range === null && { currentValues: currentValuesOf(trial, study) }),
     value: null,
     isCurrent,
     verdict: unmet === undefined ? 'PASS' : unmet.verdict === 'falsified' ? 'FAIL' : 'INCONCLUSIVE',

@@ -14,7 +14,13 @@ import { VERSION } from '../../../util/version.ts';
 import { type Configuration, prepareConfiguration } from '../shared/configuration.ts';
 import type { FaultAnswer } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
-import { comparisonSentences, lossNotes, otherEndingSentences } from './comparison.ts';
+import {
+  comparisonSentences,
+  differTypically,
+  lossNotes,
+  otherEndingSentences,
+  rejectionSentences,
+} from './comparison.ts';
 import { confirmationSentences, failureRateOf, halfSpeedSentence } from './confidence.ts';
 import { describeTrial } from './describeTrial.ts';
 import { withValue } from './faultStudy.ts';
@@ -47,17 +53,19 @@ const failsBesideThresholds = ({ trial, variant }: Judged): boolean =>
   variant.verdict === 'PASS' &&
   trial.results[0]!.summary.findings.some(({ verdict }) => verdict === 'falsified');
 
-/** Thresholds ask which variants pass. Without any, the answer is what changes, unless none passes. */
+/** Thresholds ask which variants pass. Without any, the answer is what changes, even if none passes. */
 function listSentences(study: FaultStudy, listed: readonly Judged[], scope: Scope): string[] {
   const variants = listed.map(({ variant }) => variant);
   const passing = passingSentence(study, variants, scope);
-  const failures = failureSentences(listed);
+  const failures = [...failureSentences(listed), ...rejectionSentences(variants)];
   const [change, ...changes] = comparisonSentences(variants);
   if (change === undefined) return [passing, ...failures];
   const details = [...changes, ...lossNotes(variants), ...otherEndingSentences(variants)];
-  if (variants.every(({ verdict }) => verdict !== 'PASS')) return [passing, ...failures, change, ...details];
-  if (variants.some(({ requirements }) => requirements.length > 0))
-    return [passing, change, ...failures, ...details];
+  const hasThresholds = variants.some(({ requirements }) => requirements.length > 0);
+  const nonePasses = variants.every(({ verdict }) => verdict !== 'PASS');
+  if (nonePasses && (hasThresholds || !differTypically(variants)))
+    return [passing, ...failures, change, ...details];
+  if (hasThresholds) return [passing, change, ...failures, ...details];
   return [change, ...failures, ...details];
 }
 

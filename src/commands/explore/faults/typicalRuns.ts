@@ -7,6 +7,7 @@ import { endingDifferencesOf, endingsUnlike, type RunEnding } from '../../../ana
 import { clientsWithCountedLoss } from '../../../domain/metrics/countedLoss.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import { writeDowntimeOf } from '../../../domain/metrics/writeOutage.ts';
+import { rejectedCommandTexts } from '../../../domain/runResult/actions/rejectedCommands.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { FaultVariant, FigurePart, RunFigure } from '../shared/faultAnswer.ts';
 import type { FaultStudy } from '../shared/studyDefinition.ts';
@@ -98,6 +99,7 @@ export function withTypicalRuns({ trial, variant }: Judged, study: FaultStudy): 
       { ...variant.figures[0]!, median: { ...downtime, parts: downtimePartsOf(typical) }, runs: downtimes },
       { ...variant.figures[1]!, median: { ...loss, parts: lossPartsIn(trial, loss) }, runs: losses },
     ],
+    rejectedCommands: rejectedCommandTexts(typical.document.actions),
     lossOnlyClients: lossOnlyClientsOf(trial, losses),
     ...otherEndingsIn(trial, study, usualEndingOf(endings, [downtime, loss]), endings),
   };

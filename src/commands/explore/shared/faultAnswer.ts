@@ -70,6 +70,8 @@ export interface FaultVariant {
   readonly figures: readonly VariantFigure[];
   /** Its value from each list of several, such as `{ title: 'quorum 2', text: '2' }`. */
   readonly varied?: readonly { readonly title: string; readonly text: string }[];
+  /** If no list has the current configuration: its value of each varied setting on which its nodes agree. */
+  readonly currentValues?: Readonly<Record<string, string>>;
   /** The number of runs that end clearly otherwise than most, and the worst of them. */
   readonly otherEndings?: {
     readonly count: number;
@@ -78,6 +80,8 @@ export interface FaultVariant {
     readonly cause: string | null;
     readonly command: string;
   };
+  /** One clause for each command of the timeline that got an error in the typical run. */
+  readonly rejectedCommands?: readonly string[];
   /** The clients that only measure loss, if the worst loss is theirs. */
   readonly lossOnlyClients?: readonly string[];
   readonly requirements: readonly JudgedThreshold[];

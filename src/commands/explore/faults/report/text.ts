@@ -72,9 +72,9 @@ function withSettingColumns(table: string[][], variants: readonly FaultVariant[]
     name === 'current' || name === varied?.map(({ title }) => title).join(', ');
   if (!hasTypicalRuns(variants) || first === undefined || !variants.every(isNamedByValues)) return table;
   const heads = first.map(({ title, text }) => title.slice(0, title.length - text.length).trim());
-  const rows = variants.map(({ varied, isCurrent }) => {
-    if (varied === undefined) return first.map(() => 'current');
-    const texts = varied.map(({ text }) => text);
+  const rows = variants.map(({ varied, isCurrent, currentValues }) => {
+    const texts = varied?.map(({ text }) => text) ?? heads.flatMap((head) => currentValues?.[head] ?? []);
+    if (texts.length < heads.length) return heads.map(() => 'current');
     return isCurrent ? texts.with(-1, `${texts.at(-1)} (current)`) : texts;
   });
   return [heads, ...rows].map((cells, index) => [...cells, ...table[index]!.slice(1)]);
