@@ -74,7 +74,7 @@ function defectsText(advice: Diagnosis & Partial<FailureAdvice>): string {
 /** The Cause of the worst failing run, and the defects. */
 function causeText(advice: Diagnosis & Partial<FailureAdvice>): string | undefined {
   const { suspect, run, seeksCause } = advice;
-  const isGuessed = suspect?.evidence === null && !run?.fixes.length;
+  const isGuessed = suspect?.evidence === null && !run?.isComplete;
   const guess = isGuessed ? `Likely, but not confirmed by a replay: ${suspectTexts(advice).join('; ')}` : '';
   const text = joinSentences([run?.cause, defectsText(advice), guess]);
   if (text !== '') return text;

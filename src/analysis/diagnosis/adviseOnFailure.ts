@@ -15,6 +15,7 @@ import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
 import { lintContextOf } from '../check/loadLintContext.ts';
 import { simulateCost } from '../check/simulateCost.ts';
+import { LOSS_FIGURES } from '../explain/figures.ts';
 import { type FoundCause, findDecidingVersion } from '../repair/findCause.ts';
 import { findPlan, findRepairs } from '../repair/findRepairs.ts';
 import { blocksEveryFailover, type RemainingCause, remainingCauseOf } from '../repair/remainingCause.ts';
@@ -46,6 +47,8 @@ interface AdvisedRepair extends Pick<Repair, 'text' | 'at' | 'move' | 'steps' | 
 
 interface RunAccount {
   readonly cause: string | undefined;
+  /** True if it has a defect, or the trace of lost writes, so that a guess would add nothing. */
+  readonly isComplete: boolean;
   /** The settings that it cites. */
   readonly settings: readonly string[];
   /** Those of its defect, unless the test has shown the defects. */
@@ -131,6 +134,9 @@ function accountOfWorstRun({ summary }: RecordedSearch, hasDefect: boolean): Run
   if (!cause.harm?.needsFix) return undefined;
   return {
     cause: causeText(cause),
+    isComplete:
+      cause.defects.length > 0 ||
+      (LOSS_FIGURES.includes(cause.harm.figure) && cause.reasons.some(({ setting }) => setting)),
     settings: cause.reasons.flatMap(({ setting }) => setting ?? []),
     fixes: defectFixesOf(cause),
   };

@@ -118,7 +118,7 @@ function textsOf(loss: Loss): PartTexts {
 }
 
 /** When the event happened that loses this write. */
-function lossOnsetMs({ t, trace }: LostWrite): number {
+export function lossOnsetMs({ t, trace }: LostWrite): number {
   return trace?.gap === 'restart' || trace?.gap === 'deletion' ? trace.at : t;
 }
 

@@ -6,6 +6,7 @@ import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { applicationClientsOf, gapsOfAll } from '../../domain/metrics/writeOutage.ts';
 import { isFault, isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
 import { plainFaultText, sentenceAbout } from '../../domain/runResult/actions/timelineEntryText.ts';
+import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { isOperation } from '../../domain/scenario/operations.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
@@ -15,7 +16,7 @@ import { toMs } from '../../util/time.ts';
 import type { FigureName } from '../explain/figures.ts';
 import { figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
-import { lossPartsOf } from './lossParts.ts';
+import { lossOnsetMs, lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';
 import { replay, withActions } from './replay.ts';
 
@@ -59,8 +60,14 @@ function onsetOf(figure: FigureName, run: Replay): Onset {
   const occursIn = (other: Replay): boolean =>
     2 * sizeOf(figuresOf(other)[figure]) > sizeOf(figuresOf(run)[figure]);
   const [loss] = LOSS_FIGURES.includes(figure) && run.evictedKeys() === 0 ? lossPartsOf(run) : [];
-  // Writes in flight precede the crash that loses them.
-  if (loss !== undefined) return { latestMs: loss.onsetMs + SHIFT_MS, occursIn };
+  if (loss !== undefined) {
+    const beginsAlike = (write: LostWrite): boolean => Math.abs(lossOnsetMs(write) - loss.onsetMs) < SHIFT_MS;
+    // Writes in flight precede the crash that loses them.
+    return {
+      latestMs: loss.onsetMs + SHIFT_MS,
+      occursIn: (other) => occursIn(other) && other.lostWrites().some(beginsAlike),
+    };
+  }
   const { durationMs, fullResyncs } = run.document;
   if (figure === 'fullResyncs') return { latestMs: mainFullResyncOf(fullResyncs)?.t ?? durationMs, occursIn };
   if (figure !== 'falseFailovers') return { latestMs: durationMs, occursIn };

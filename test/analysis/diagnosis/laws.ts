@@ -5,9 +5,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
+import { causeText, causeOf as runCauseOf } from '../../../src/analysis/diagnosis/cause.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { figuresOf, LOSS_FIGURES } from '../../../src/analysis/explain/figures.ts';
-import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
+import { failedWorstFirst } from '../../../src/analysis/verdict/faultSummary.ts';
+import { asSentence, causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
 import { diagnosisTexts } from '../../../src/cli/testAdvice.ts';
 import { failedRunLines } from '../../../src/library/failedRunLines.ts';
@@ -216,9 +218,6 @@ function storyHasItsEvents({ run, screen }) {
   ];
 }
 
-/** The client of `test` begins to write earlier. */
-const withoutFigures = (cause = '') => cause.replace(/lost writes \d+ →|has \d+ acknowledged/, '');
-
 /** Precondition: the run does harm. `test` is asked if a threshold can fail for that harm. */
 async function hasOneCause({ run, advice, figure }) {
   const cause = causeOf(advice);
@@ -233,18 +232,12 @@ async function hasOneCause({ run, advice, figure }) {
   if (figure !== 'downtimeMs' && figure !== 'lostWrites') return violations;
   const require = [LOSS_FIGURES.includes(figure) ? 'lostWrites atMost 0' : 'downtime within 100ms'];
   const settings = { require, runs: 1 };
-  const ofTest = await diagnosisTexts(
-    run.prepared,
-    await searchTest(run.prepared, settings),
-    setupOf(settings),
-  );
-  return [
-    ...violations,
-    ...unless(
-      withoutFigures(ofTest.cause) === withoutFigures(cause),
-      `test says ${ofTest.cause}, and run ${cause}`,
-    ),
-  ];
+  const test = await searchTest(run.prepared, settings);
+  const ofTest = await diagnosisTexts(run.prepared, test, setupOf(settings));
+  // The client of `test` begins to write earlier, so its run is another one.
+  const { prepared, seed } = failedWorstFirst(test.summary.findings)[0].counterexample;
+  const ofRun = asSentence(causeText(runCauseOf(replay(prepared, seed), { missed: [figure] })));
+  return [...violations, ...unless(ofTest.cause === ofRun, `test says ${ofTest.cause}, and run ${ofRun}`)];
 }
 
 export const LAWS = {
