@@ -1,12 +1,14 @@
 /** The cause and the fix of a failed test, as the record that reports print and as JSON. */
 
-import type { Diagnosis, diagnose, FailureAdvice } from '../analysis/diagnosis/adviseOnFailure.ts';
+import type { Diagnosis, FailureAdvice } from '../analysis/diagnosis/adviseOnFailure.ts';
 import type { RepairCost } from '../analysis/repair/repairCosts.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
 import { durationCell } from '../analysis/verdict/measuredValues.ts';
+import type { DeploymentTest, TestSetup } from '../analysis/verdict/testDeployment.ts';
 import { briefTradeOff, describeTradeOff } from '../domain/deployment/changes/tradeOffs.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import type { KnownFailure, Verdict } from '../domain/verdict/verdict.ts';
 import { repairSentence } from '../input/lint/repairs/repair.ts';
 import { asLowerBound, capitalize, formatList, joinSentences, pluralize } from '../util/text/format.ts';
@@ -130,12 +132,19 @@ function versionText({ parts: [part], cured, replayed }: NonNullable<FailureAdvi
   return `${part!.cause}, and ${cured} of ${replayed} failing runs pass ${part!.ideal!.condition}. ${part!.text}.`;
 }
 
-/** The cause and the fix of a failed test that a command reports as a known failure. */
+/** The cause and the fix of a failed test that a command reports as a known failure. If brief, a defect stands alone. */
 export async function diagnosisTexts(
-  ...args: Parameters<typeof diagnose>
+  prepared: PreparedRun,
+  test: DeploymentTest,
+  setup: TestSetup,
+  isBrief = false,
 ): Promise<Pick<KnownFailure, 'cause' | 'fix'>> {
-  const diagnosis = await (await import('../analysis/diagnosis/adviseOnFailure.ts')).diagnose(...args);
-  const cause = causeText(diagnosis);
+  const diagnosis = await (await import('../analysis/diagnosis/adviseOnFailure.ts')).diagnose(
+    prepared,
+    test,
+    setup,
+  );
+  const cause = isBrief && diagnosis.suspect?.evidence ? defectsText(diagnosis) : causeText(diagnosis);
   return {
     ...(cause && { cause: asSentence(cause) }),
     ...((diagnosis.suspect || diagnosis.run?.fixes[0]) && { fix: asSentence(fixText(diagnosis)) }),

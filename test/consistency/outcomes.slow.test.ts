@@ -119,7 +119,7 @@ test('the removal of a safety setting comes with alternatives, its measured cost
   expect(after).toBeGreaterThan(5 * before);
   expect(flat(screen.out)).toMatch(
     new RegExp(
-      `subscribe.* as a trade-off: Remove .* lost writes from ${before} to ${after}.* allow=no-write-fence`,
+      `raise the threshold.* as a trade-off: Remove .* lost writes from ${before} to ${after}.* allow=no-write-fence`,
     ),
   );
 });
@@ -173,6 +173,6 @@ test('the cause of an endless load is the probe that fails, not the one that pas
     timeline: [{ at: '0s', crash: '@master', for: '20s' }],
   });
   expect(flat((await runCli(['explain', file])).out)).toMatch(
-    new RegExp(`Cause A probe fails while.*redis.yaml:${line}\\).*Use a startupProbe`),
+    new RegExp(`Cause .*A probe fails while.*redis.yaml:${line}\\).*Use a startupProbe`),
   );
 });

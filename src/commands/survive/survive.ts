@@ -171,7 +171,8 @@ function withReason(row: SurvivalRow, base: Scenario, firstSeed: number, runs: n
     if (text === undefined) return row;
     const told = seed === firstSeed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
     const sentence = `${joinSentences([told, ...defectFixesOf(cause)])}.`;
-    return { ...row, cause: sentence, why: row.why ?? sentence };
+    if (row.why !== null && cause.defects.length === 0) return { ...row, cause: sentence };
+    return { ...row, why: sentence };
   }
   return row;
 }

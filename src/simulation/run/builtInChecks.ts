@@ -205,9 +205,11 @@ export function clientsAwaitingRepair(run: CheckedRun, scenario: Scenario): RunC
   );
 }
 
-/** A new master refuses writes briefly after most failovers, which does not explain an outage that goes on. */
-const lacksReplicas = ({ client, from, to }: Outage) =>
-  (client.refusedAt.NOREPLICAS?.[1] ?? from) > (from + to) / 2;
+/** A master refuses writes briefly after its promotion or its return, which does not explain an outage that goes on. */
+function lacksReplicas({ client, from, to }: Outage): boolean {
+  const [firstAt, lastAt] = client.refusedAt.NOREPLICAS ?? [to, from];
+  return lastAt > (from + to) / 2 && firstAt < to - (to - from) / 4;
+}
 
 function checkWritesContinue(facts: RunFacts): PropertyVerdict {
   const { scenario, writers } = facts;

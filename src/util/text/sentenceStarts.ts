@@ -1,6 +1,6 @@
 /** The words that begin our clauses and advice. Any other first word may be the name of a node, or a setting. */
 export const SENTENCE_STARTS: ReadonlySet<string> = new Set(
-  `a about add addresses after all allow also although an and announce another any applications as at back
+  `a about add addresses after all allow also although an and announce another any applications as at authentication back
   because before both but by call cannot change check choose clients connect container correct data delete
   deleting detection disable do downtime drain drop during each earlier either enable even every exactly
   failed failing failover faults fewer fix for free freeing from full give heal however if in instead invalid

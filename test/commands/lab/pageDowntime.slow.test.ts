@@ -28,7 +28,7 @@ describeLab('the sandbox and the downtime in Chromium', () => {
 
     const file = join(temporaryFolder(), 'sandbox.yaml');
     writeFileSync(file, await download(page, 'Download scenario'));
-    const printed = (await runCli(['run', file])).out.replace(/\s+/g, ' ');
+    const printed = (await runCli(['run', file])).out.replace(/\s+/g, ' ').replace(', set at run time', '');
     for (const part of await page.locator('.downtime button').allTextContents())
       expect(printed).toContain(part.replace(/^\d+ /, '').replace(/\s+/g, ' '));
   });

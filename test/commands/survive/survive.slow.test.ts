@@ -127,6 +127,6 @@ test('a fatal single failure has its Cause and Fix above the table', async () =>
   const folder = editedExample('basic', (text) => text.replace('6379 2', '6379 3'));
   const survival = await survivalOf(folder, { runs: 1 });
   const text = surviveText([survival], { next: '', maxLines: 30 }, createPaint(false));
-  expect(text).toMatch(/\nCause +No leader.*\nFix +Set the quorum to 2.*Single failure/s);
+  expect(text).toMatch(/\nCause +redis-1 is down.*quorum 3.*\nFix +Set the quorum to 2.*Single failure/s);
   expect(text).not.toContain('Improve');
 });

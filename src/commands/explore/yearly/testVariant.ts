@@ -71,7 +71,7 @@ export async function testVariant(
       value: worst == null || worst.isOpen ? Number.MAX_VALUE : worst.value,
     },
     failure: failed?.counterexample ? failureText(failed, plan) : null,
-    advice: () => diagnosisTexts(prepared, test, setup),
+    advice: () => diagnosisTexts(prepared, test, setup, true),
     knownFailures: async () => [...unmeasured, ...(await judge()).knownFailures],
   };
 }

@@ -26,7 +26,7 @@ import { PairedComparison } from '../../../domain/metrics/pairedComparison.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../../domain/verdict/propertyVerdict.ts';
 import { defectOf, fixWithoutRemark } from '../../../input/lint/runRules.ts';
-import { partText } from '../../../simulation/conditions/breakdown.ts';
+import { mainPartOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { formatDowntime } from '../../../util/text/format.ts';
@@ -105,7 +105,9 @@ function grownPartText(run: Replay, index: number, { before, after }: Sides): st
   const grown = mostGrownPartOf(replay(old.prepared, old.seed).breakdown()?.parts ?? [], breakdown.parts);
   if (grown === undefined) return undefined;
   const former = grown.beforeMs === 0 ? 'never' : formatDowntime(grown.beforeMs);
-  return `For ${formatDowntime(grown.part.ms)} (baseline: ${former}), ${partText(grown.part)}`;
+  const time = `${formatDowntime(grown.part.ms)} (baseline: ${former})`;
+  if (grown.part === mainPartOf(breakdown)) return `That takes ${time}`;
+  return `For ${time}, ${partText(grown.part)}`;
 }
 
 /** What the run shows of the harm, and then the edit that is to blame. */
@@ -117,7 +119,7 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const run = replay(prepared, seed);
   const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
   const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
-  const clauses = [causeText(observedCauseOf(run, [figure])), advice.cause, grown];
+  const clauses = [causeText(observedCauseOf(run, [figure])), grown, advice.cause];
   return {
     ...advice,
     defect: advice.cause,
