@@ -8,6 +8,7 @@ import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText, causeOf as runCauseOf } from '../../../src/analysis/diagnosis/cause.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { figuresOf, LOSS_FIGURES } from '../../../src/analysis/explain/figures.ts';
+import { figureOfCheck } from '../../../src/analysis/search/checkAdvice.ts';
 import { failedWorstFirst } from '../../../src/analysis/verdict/faultSummary.ts';
 import { asSentence, causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
 import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
@@ -235,8 +236,13 @@ async function hasOneCause({ run, advice, figure }) {
   const test = await searchTest(run.prepared, settings);
   const ofTest = await diagnosisTexts(run.prepared, test, setupOf(settings));
   // The client of `test` begins to write earlier, so its run is another one.
-  const { prepared, seed } = failedWorstFirst(test.summary.findings)[0].counterexample;
-  const ofRun = asSentence(causeText(runCauseOf(replay(prepared, seed), { missed: [figure] })));
+  const [
+    {
+      check,
+      counterexample: { prepared, seed },
+    },
+  ] = failedWorstFirst(test.summary.findings);
+  const ofRun = asSentence(causeText(runCauseOf(replay(prepared, seed), { missed: [figureOfCheck(check)] })));
   return [...violations, ...unless(ofTest.cause === ofRun, `test says ${ofTest.cause}, and run ${ofRun}`)];
 }
 
