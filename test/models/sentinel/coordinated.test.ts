@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkRun } from '../../../properties/runner/checkRun.ts';
 import { catalogue } from '../../../properties/subjects/catalogue.ts';
-import { plannedFailoverFixes } from '../../../src/analysis/diagnosis/fixes/timelineFixes.ts';
+import { actionFixes } from '../../../src/analysis/diagnosis/fixes/actionFixes.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { knownViolationOf } from '../../../src/domain/deployment/versions/versions.ts';
@@ -161,7 +161,7 @@ describe('a plain failover', () => {
     ['redis:8.8', false],
   ])('that loses writes on %s gets the advice to coordinate: %s', (server, isAdvised) => {
     const plan = { server, timeline: [failover('0s')], durationS: 20 };
-    const fixes = [...plannedFailoverFixes(replay(prepareTimeline(plan), 1))];
+    const fixes = [...actionFixes(replay(prepareTimeline(plan), 1))];
     expect(fixes.some(({ text }) => text.includes('COORDINATED'))).toBe(isAdvised);
   });
 });
