@@ -1,5 +1,6 @@
 /** The Cause and the Fix of a finding, as every command prints them. */
 
+import { withExampleNames } from '../util/text/exampleNames.ts';
 import { capitalizeWord } from '../util/text/format.ts';
 import { shellCommand } from '../util/text/shellCommand.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../util/text/wrap.ts';
@@ -39,7 +40,8 @@ export const asSentence = (clause: string): string => capitalizeWord(clause).rep
 function rowLines(label: string, { text, options = [] }: Instruction): string[] {
   if (label === 'Replay') return withLabelColumn(label, [text], LABEL_WIDTH);
   const width = PAGE_WIDTH - LABEL_WIDTH;
-  const lines = wrapKeepingUnits(text, width);
+  // The line breaks must not depend on where the package is installed.
+  const lines = wrapKeepingUnits(withExampleNames(text), width);
   if (options.length === 0) return withLabelColumn(label, lines, LABEL_WIDTH);
   // The options are never wrapped, so that they can be copied.
   const hint = `Try ${shellCommand(options)}`;

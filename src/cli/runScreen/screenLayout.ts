@@ -1,4 +1,5 @@
 /** Fits the sections of a report on one screen, by leaving out the least important entries. */
+import { withExampleNames } from '../../util/text/exampleNames.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapKeepingUnits } from '../../util/text/wrap.ts';
 
 /** How important an entry is. `always` entries are shown even if the screen overflows, and `verbose` ones only counted. */
@@ -39,7 +40,8 @@ export function moreLineFor(noun: string, indent = 2): NonNullable<Section['more
 
 /** Wraps text after a prefix, with the following lines indented to match. */
 export function hangingLines(prefix: string, text: string): string[] {
-  return withLabelColumn(prefix, wrapKeepingUnits(text, PAGE_WIDTH - prefix.length), prefix.length);
+  const lines = wrapKeepingUnits(withExampleNames(text), PAGE_WIDTH - prefix.length);
+  return withLabelColumn(prefix, lines, prefix.length);
 }
 
 export function sectionLines(
