@@ -58,7 +58,7 @@ const MAX_SAMPLES = 600;
 /** Shorter gaps between replies are just the normal PING interval. */
 const MIN_SILENCE_MS = 1200;
 
-function appendIfChanged<Snapshot>(track: Track<Snapshot>, t: number, snapshot: Snapshot): void {
+export function appendIfChanged<Snapshot>(track: Track<Snapshot>, t: number, snapshot: Snapshot): void {
   const last = track.at(-1);
   if (last !== undefined && isSame(last.snapshot, snapshot)) return;
   if (last?.t === t) track.pop();
@@ -89,11 +89,17 @@ export function logMessages(simulation: Simulation): { readonly log: ExchangeLog
 export function recordTrace(prepared: PreparedRun, seed: number): Trace {
   assertFitsInLab(prepared);
   const simulation = new Simulation(withActualDuration(prepared, seed), seed);
-  const recorder = new SnapshotRecorder(simulation);
   const { log, startUs } = logMessages(simulation);
+  return recordFrom(simulation, log, startUs);
+}
+
+/** Runs a simulation to its end, and records the part from `startUs` on. `log` must be observing its traffic. */
+export function recordFrom(simulation: Simulation, log: ExchangeLog, startUs: number): Trace {
+  const recorder = new SnapshotRecorder(simulation);
   simulation.runTo(startUs);
   recorder.sample();
-  const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(simulation.endUs / MAX_SAMPLES));
+  const lengthUs = simulation.endUs - Math.max(0, startUs);
+  const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(lengthUs / MAX_SAMPLES));
   const sample = () => recorder.sample();
   for (let us = startUs + intervalUs; us < simulation.endUs; us += intervalUs) simulation.at(us, sample);
   let hasNewEvent = false;
@@ -106,6 +112,8 @@ export function recordTrace(prepared: PreparedRun, seed: number): Trace {
     if (hasNewEvent) recorder.sample();
     hasNewEvent = false;
   }
+  simulation.bus.off('announce', onEvent);
+  simulation.bus.off('acted', onEvent);
   recorder.sample();
   const tracks = recorder.finish();
   const names = simulation.cluster.world.state.processes.map(({ name }) => name);

@@ -47,6 +47,8 @@ interface LabInputBase {
   readonly parts?: VisibleParts;
   /** The reader has left the steps, to see the whole run. */
   readonly isExploring?: boolean;
+  /** A sandbox, whose run grows while it plays. */
+  readonly isLive?: boolean;
   readonly prediction: Prediction | null;
   /** Set in a link that was copied after the question was answered. */
   readonly quizChoice?: QuizChoice | null;

@@ -57,6 +57,7 @@ const frontMatterSchema = z.strictObject({
       maxHosts: countSchema,
       minReplicasToWrite: countSchema,
       maxDowntime: timeSchema.optional(),
+      splitVote: z.boolean().optional(),
     })
     .optional(),
 });
@@ -177,6 +178,7 @@ function exerciseOf(
     minReplicasToWrite: countOf('minReplicasToWrite'),
     maxDowntimeMs: parseTimeMs(childText(goal, 'maxDowntime') ?? ''),
     ...(childText(goal, 'recommended')?.toLowerCase() === 'true' && { isRecommended: true }),
+    ...(childText(goal, 'splitVote')?.toLowerCase() === 'true' && { hasSplitVote: true }),
     solution,
   };
   return { title, ask, layout: layout!, exercise };

@@ -13,6 +13,7 @@ import { requestRunView } from './workerClient.ts';
 export const inputList = signal<readonly InputListEntry[]>([]);
 export const inputListKind = signal<InputListKind>('Lesson');
 export const labInput = signal<LabInput | null>(null);
+export const isLive = computed(() => labInput.value?.isLive === true);
 export const seed = signal(1);
 export const changes = signal<readonly ScenarioChange[]>([]);
 /**

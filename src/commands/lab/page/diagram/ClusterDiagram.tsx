@@ -10,7 +10,7 @@ import { isNodeShown, isPanelShown, visibleParts } from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
 import { now } from '../playback.ts';
 import { SentinelTables } from '../SentinelTables.tsx';
-import { shownRun, shownView } from '../store.ts';
+import { isLive, shownRun, shownView } from '../store.ts';
 import { isPresentationMode } from '../theme.ts';
 import { DomainFrames } from './DomainFrames.tsx';
 import { type Layout, layoutOf, type Point } from './diagramLayout.ts';
@@ -26,7 +26,7 @@ const currentLayout = computed(() =>
   shownRun.value === null
     ? null
     : layoutOf(shownRun.value.scenario, containerSize.value, {
-        maxScale: isPresentationMode.value ? 2.4 : 1.35,
+        maxScale: isPresentationMode.value || isLive.value ? 2.4 : 1.35,
         hasFrames: isPanelShown('hosts'),
         isShown: isNodeShown,
       }),
