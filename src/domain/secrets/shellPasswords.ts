@@ -11,6 +11,7 @@ import {
 } from './scriptPasswords.ts';
 
 export class ShellPasswords {
+  entersEveryBranch = false;
   readonly #scripts = new Set<string>();
   readonly #seen = new Set<string>();
   readonly #pending: Binding[] = [];

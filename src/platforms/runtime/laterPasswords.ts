@@ -29,7 +29,10 @@ function answerAlone(
       return { kind: 'done' };
     case 'sleep':
     case 'skip':
+    case 'signal-server':
       return { kind: 'done' };
+    case 'serve':
+      return request.as === 'background' ? { kind: 'done' } : { kind: 'exited', status: 0 };
     case 'now':
       return { kind: 'time', wallUs: 0 };
     case 'resolve':
@@ -78,13 +81,19 @@ function laterStartsOf({ containerSetup, kubernetes }: Deployment): ScriptStart[
   });
 }
 
-/** Runs each of those commands on the files of the first start, and remembers its passwords. */
+/**
+ * Runs each of those commands on the files of the first start, and remembers its passwords.
+ * A second pass enters the branches that depend on a server's reply or on the pod.
+ */
 export function rememberLaterPasswords(deployment: Deployment): void {
   const starts = laterStartsOf(deployment).filter((start) => plainScriptOf(start) === null);
   if (starts.length === 0) return;
   const code = textsOf(containersOf(deployment)).filter(isCode);
   if (!code.some(({ text }) => mayHavePassword(text) || /key/i.test(text))) return;
-  observePasswords(loadShell(), () => {
-    for (const start of starts) runAlone(start, new FileStores(deployment));
+  observePasswords(loadShell(), (found) => {
+    for (const entersEveryBranch of [false, true]) {
+      found.entersEveryBranch = entersEveryBranch;
+      for (const start of starts) runAlone(start, new FileStores(deployment));
+    }
   });
 }

@@ -54,6 +54,20 @@ test.each([
   'for each in §; do echo "user ops on >$each +@all"; done > f',
   '{ echo §; } > password.txt',
   'if [ -f started ]; then printf -v DB_PASSWORD %s §; fi; touch started',
+  ...[
+    'if [ "$ROLE" = slave ]; then ¶; fi',
+    'case $ROLE in sentinel) exit 1 ;; slave) ¶ ;; esac',
+    '[ "$ROLE" != slave ] || { false; ¶; }',
+    'while [ "$ROLE" = slave ]; do ¶; break; done',
+    'for each in $(echo "$ROLE" | grep slave); do ¶; done',
+    'rejoin() { [ "$ROLE" = slave ] || return 0; ¶; }; rejoin',
+    `if [ "$ROLE" != slave ]; then ${START}; fi; ¶`,
+    'retry() { [ "$ROLE" = slave ] || return 0; ¶; retry; retry; }; retry',
+    'stop() { ¶; }; trap stop TERM',
+  ].map(
+    (branch) =>
+      `ROLE=$(redis-cli -h r1 role | head -1); ${branch.replace('¶', () => 'set -- §; DB_PASSWORD=$1')}`,
+  ),
 ])('the password of `%s` is not saved, and the saved run is the same', (line) => {
   for (const password of ['Tulip1971', 'tulipfield']) {
     const prepared = prepare(withScript(line.replaceAll('§', password)));

@@ -8,12 +8,14 @@ import { statusOfSignal } from '../tools/signals.ts';
 import { isEndlessWriter, PLAIN_USE, useOf } from './commandUse.ts';
 import { runCompound } from './compoundCommands.ts';
 import { type Dialect, isLikeBash } from './dialects.ts';
+import { withEveryBranch } from './everyBranch.ts';
 import { neededTextOf } from './grepPipes.ts';
 import { outputsOfPipeline, outputsOfSubstitution } from './inheritedOutputs.ts';
 import type { LineObserver } from './lineObserver.ts';
 import { parseScript } from './parser.ts';
 import { redirect } from './redirections.ts';
 import type { Shell } from './shell.ts';
+import { shellObserver } from './shellObserver.ts';
 import { arrayOf, copyState, exportedOf, type ShellState } from './shellState.ts';
 import { runNamed, runSimple } from './simpleCommands.ts';
 import { givesUp, hasNoEffect } from './skippedCommands.ts';
@@ -102,7 +104,8 @@ export class ScriptShell implements Shell {
     return this.#runScript(parseScript(text, this.dialect));
   }
 
-  async #runScript({ statements, error }: Script): Promise<number> {
+  async #runScript(script: Script): Promise<number> {
+    const { statements, error } = shellObserver?.entersEveryBranch ? withEveryBranch(script) : script;
     let status = 0;
     let skipsLine = false;
     for (const statement of statements) {

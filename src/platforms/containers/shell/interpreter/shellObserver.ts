@@ -1,6 +1,7 @@
 /** Shows what scripts do to the code that looks for their passwords. */
 
 interface ShellObserver {
+  readonly entersEveryBranch: boolean;
   /** Gets each text before it runs: a command, a script, a sourced file or the argument of `eval`. */
   runs(script: string): void;
   /** `name` is that of a variable, or a key of an array. */
