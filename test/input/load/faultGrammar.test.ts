@@ -28,7 +28,6 @@ function refusalOf(text, scenario = hosts) {
 function reasonAgainst(kind, target, hasLength) {
   if (kind === 'failover' && target !== '@master') return 'always @master';
   if (kind === 'heal' && !target.includes(',')) return 'both sides';
-  if (kind === 'redis-cli' && target.includes(',')) return 'takes one target';
   if (hasLength && !canEnd(actionOf(kind))) return 'takes no "for"';
   if (kind === 'add-node' && target.startsWith('@')) return 'unknown target';
   return null;
@@ -60,7 +59,8 @@ describe.each(FAULT_KINDS)('%s', (kind) => {
       }
       const [entry, start] = timelineOf(text, scenario);
       const atSec = times.includes('at') ? 2 : 0;
-      expect(entry, text).toMatchObject({ at: `${atSec}s`, [actionOf(kind)]: expect.anything() });
+      const action = kind === 'redis-cli' && target.includes(',') ? 'command' : actionOf(kind);
+      expect(entry, text).toMatchObject({ at: `${atSec}s`, [action]: expect.anything() });
       if (start) expect(start.at, text).toBe(`${atSec + 5}s`);
       else expect(entry.for, text).toBe(times.includes('for') ? '5s' : undefined);
     }
@@ -97,6 +97,11 @@ test.each([
   ['network all latency=20 ms, jitter=5ms', { network: { latency: '20ms', jitter: '5ms' } }],
   ['partition redis-1 sentinel-1 from redis-2', { cut: [['redis-1', 'sentinel-1'], 'redis-2'] }],
   ['cut-one-way redis-1 to @sentinels', { 'cut-one-way': ['redis-1', '@sentinels'] }],
+  ['? crash : redis-1', { kill: 'redis-1' }],
+  ['redis-cli redis-1', { 'redis-cli': ['redis-1'] }],
+  ['command redis-1,redis-2', { command: ['redis-1', 'redis-2'] }],
+  ['command redis-1 at 2s SET at 1', { at: '2s', command: ['redis-1', 'SET', 'at', '1'] }],
+  ['command: [redis-1, SET, a, for 5 seconds]', { command: ['redis-1', 'SET', 'a', 'for 5 seconds'] }],
   ['clock sentinel-1 by -5s', { clock: { node: 'sentinel-1', by: '-5s' } }],
 ])('reads %s', (text, entry) => {
   expect(timelineOf(text)).toMatchObject([entry]);
@@ -133,6 +138,7 @@ test.each([
   'JSON.get a',
   'SET a "b',
   '[PING]',
+  'GET at:',
   'and redis-2 PING',
 ])('sends %s as it is written, as 0.9.0 did', (words) => {
   expect(timelineOf(`command redis-1 ${words}`)).toEqual([

@@ -41,7 +41,7 @@ const onNodes = (
 
 export const command = (node: string, words: string): OperatorAction => ({
   text: `run ${words} on ${node}`,
-  faultsAt: (atMs) => [`at: ${timeOf(atMs)}, command: [${node}, ${words.replaceAll(' ', ', ')}]`],
+  faultsAt: (atMs) => [`command ${node} ${words} at ${timeOf(atMs)}`],
 });
 
 /** Long enough for the Sentinels to learn the effect of the action before, from INFO or a hello message. */
@@ -58,7 +58,7 @@ export function followedBy(fix: Fix, atMs: number, { text, faultsAt }: OperatorA
 
 const HEAL: OperatorAction = {
   text: 'heal the partition',
-  faultsAt: (atMs) => [`at: ${timeOf(atMs)}, heal: all`],
+  faultsAt: (atMs) => [`heal all at ${timeOf(atMs)}`],
 };
 
 function fixOf(group: string, atMs: number, actions: readonly OperatorAction[]): Fix {

@@ -122,10 +122,10 @@ function readCommand(fault: Fault): Entry {
   const start = items.findIndex(
     (item, index) => index > 0 && COMMAND_START.test(item) && !listed.includes(item),
   );
-  if (items.length < 2 || (start === -1 && words.length === 1))
+  if (items.length < (key === 'redis-cli' ? 1 : 2))
     rejectFault(`${kind} needs a target and a command`, { expected: `${kind} TARGET COMMAND [at TIME]` });
   // A renamed command may look like the name of a node, so only a real target continues the first word.
-  const first = listOf(words[0]!);
+  const first = start === -1 && words.length === 1 ? items.slice(0, 1) : listOf(words[0]!);
   const further = items.slice(first.length, start);
   const isKnown = start !== -1 && further.every((name) => name.startsWith('@') || nodes.includes(name));
   const target = isKnown ? items.slice(0, start) : first;
@@ -133,10 +133,11 @@ function readCommand(fault: Fault): Entry {
   const wordIndex = words.indexOf(items[target.length]!, 1);
   const written = wordIndex === -1 ? items.slice(target.length) : words.slice(wordIndex);
   const [name = '', ...args] = written.flatMap(unquoted);
-  if (key === 'redis-cli' && target.length > 1)
-    rejectFault('redis-cli takes one target, and command takes several');
   const names = target.flatMap(unquoted);
-  return { [key]: [names.length === 1 ? names[0] : names, ...(splitRedisArgs(name) ?? [name]), ...args] };
+  const command = [...(splitRedisArgs(name) ?? [name]), ...args];
+  if (names.length === 1) return { [key]: [names[0], ...command] };
+  // A `redis-cli` entry has one target.
+  return { command: [names, ...command] };
 }
 
 function readNetwork(fault: Fault): Entry {

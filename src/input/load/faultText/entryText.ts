@@ -6,7 +6,7 @@ import { QUOTED, rejectFault, splitTimes, withShortTimes } from './faultWords.ts
 
 const TIME = String.raw`(?:at|for)\s+[^\s\]}"']+`;
 const PARTS = new RegExp(String.raw`^((?:${TIME}\s+)*)(.*?)((?:\s+${TIME})*)$`, 's');
-const ENTRY_START = new RegExp(String.raw`^\s*(?:${TIME}\s+)*(?:\{|["']?[\w-]+["']?\s*:)`);
+const ENTRY_START = new RegExp(String.raw`^\s*(?:${TIME}\s+)*(?:[{?&!#]|["']?[\w-]+["']?\s*:)`);
 /** A role or a pattern, which would need quotes in a file. */
 const BARE_VALUE = new RegExp(String.raw`${QUOTED}|(?<=[[,]\s*|:\s+)(@[\w-]+|\*)(?=\s*[,\]}])`, 'g');
 

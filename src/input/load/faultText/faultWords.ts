@@ -31,7 +31,10 @@ export function rejectFault(
 
 export const QUOTED = String.raw`(?<![^\s,:[{])(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')`;
 const WORD = new RegExp(String.raw`(?:${QUOTED}|\s*,\s*|\S)+`, 'g');
-const SPELT_TIME = new RegExp(String.raw`(${QUOTED})|\b(?:at|for):?\s+${SPELT_DURATION.source}`, 'gi');
+const SPELT_TIME = new RegExp(
+  String.raw`(${QUOTED}|\[[^\]"']*\])|\b(?:at|for):?\s+${SPELT_DURATION.source}`,
+  'gi',
+);
 
 /** Makes one word of each time in a fault. Names and the arguments of a command stay as they are. */
 export const withShortTimes = (fault: string): string =>
@@ -46,15 +49,19 @@ export const listOf = (word: string): string[] => word.split(/\s*,\s*/);
 export function splitTimes(text: string): { readonly words: string[]; readonly times: FaultTimes } {
   const words = wordsOf(text);
   const times: FaultTimes = {};
+  // The arguments of a command can be any words, so there only the first `at` is ours.
+  const isCommand = words[0] === 'command' || words[0] === 'redis-cli';
   for (const keyword of ['at', 'for'] as const) {
-    const isKeyword = (word: string): boolean => word === keyword || word === `${keyword}:`;
+    const isKeyword = (word: string, index: number): boolean =>
+      word === keyword || (word === `${keyword}:` && index < words.length - 1);
     const index = words.findIndex(isKeyword);
     if (index === -1) continue;
     const [, time] = words.splice(index, 2);
     if (time === undefined) rejectFault(`"${keyword}" needs a time, such as 10s`);
     const us = parseDuration(time);
     if (us === null || us < 0) rejectFault(describeInvalidDuration(time));
-    if (words.some(isKeyword)) rejectFault(`"${keyword}" is given twice; for a sequence, repeat --fault`);
+    if (!isCommand && words.some(isKeyword))
+      rejectFault(`"${keyword}" is given twice; for a sequence, repeat --fault`);
     times[keyword] = durationText(us);
   }
   return { words, times };
