@@ -41,6 +41,7 @@ export const nodeShims: Plugin = {
     onResolve({ filter: /^node:/ }, ({ path }) => shim(path.slice('node:'.length)));
     onResolve({ filter: /\/runScripts\.ts$/ }, () => shim('runScripts'));
     onResolve({ filter: /\/examplesFolder\.ts$/ }, () => shim('examplesFolder'));
+    onResolve({ filter: /\/renderedTargets\.ts$/ }, () => shim('renderedTargets'));
     onResolve({ filter: /\/loadShell\.ts$/ }, () => shim('loadShell'));
   },
 };

@@ -9,11 +9,8 @@ import { rateWarningsOf, warnOfRatesIn } from '../../domain/scenario/unitWarning
 import { readWorkload, workloadPlacesOf } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
-import {
-  composeDetailsOf,
-  type DeploymentSource,
-  readDeploymentSource,
-} from '../../input/load/loadDeployment.ts';
+import type { DeploymentSource } from '../../input/load/deploymentSource.ts';
+import { composeDetailsOf, readDeploymentSource } from '../../input/load/loadDeployment.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { readScenarioSource } from '../../input/load/scenarioSource.ts';
 import { type Diagnostic, InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';

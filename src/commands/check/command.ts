@@ -189,7 +189,7 @@ export async function checkCommand(
       request.fix === true &&
       (await (
         await import('./report/offerFixes.ts')
-      ).offerFixes(result.context, request, worker, output, interrupted));
+      ).offerFixes(result.context, result.found.findings, request, worker, output, interrupted));
     return { found: result.found, isFixed };
   });
   if (interrupted.aborted) return EXIT_INTERRUPTED;

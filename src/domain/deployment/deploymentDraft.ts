@@ -60,6 +60,8 @@ export interface DeploymentDraft
     readonly at: Position;
   })[];
   readonly hasChartTls?: true;
+  /** Set if the positions are those of templates, which no fix edits. */
+  readonly renderedBy?: 'Helm' | 'Ansible';
   /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */
   readonly findChartValue?: (key: string) => Position | undefined;
   /** Set if the nodes are defined in a scenario. */

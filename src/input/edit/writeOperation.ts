@@ -90,6 +90,7 @@ function writeStructure(
 
 /** The ways to write the operation, the best first. Each has the edited files by absolute path. */
 export function waysToWrite(context: LintContext, operation: RepairOperation): [string, string][][] {
+  if (context.draft.renderedBy !== undefined) return [];
   const ways = (operation.do === 'set' ? WRITER_ORDERS : [[]]).flatMap((writers) => {
     const editor = new FileEditor();
     try {

@@ -5,6 +5,7 @@ import type { ConfLine } from '../../domain/deployment/config/confFile.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { Manifests } from '../kubernetes/objects.ts';
+import { SourceLines } from '../kubernetes/sourceLines.ts';
 import { CHART_SCRIPTS } from './chartScripts.ts';
 import {
   type ChartValues,
@@ -264,6 +265,6 @@ export function chartManifests(
       ...(budget === null ? [] : [object('PodDisruptionBudget', `${name}-node`, { spec: budget })]),
     ],
     clusterDomain: textAt(values, 'clusterDomain'),
-    lines: new Map([[at.file, []]]),
+    lines: new SourceLines([]),
   };
 }

@@ -65,6 +65,17 @@ function chartValuesBeside(files: readonly string[]): string[] {
     : [];
 }
 
+function mergeDocuments(documents: readonly YamlNode[]): YamlNode {
+  return documents.reduce((earlier, later) => merge(earlier, later));
+}
+
+/** For any chart. Undefined if the files are empty. */
+export function mergeValues(files: readonly string[], problems: Problems): YamlNode | undefined {
+  const documents = files.flatMap((file) => documentsOf(requireText(file), file, problems));
+  throwIfErrors(problems);
+  return documents.length === 0 ? undefined : mergeDocuments(documents);
+}
+
 /** @throws InputError if a file is missing or holds no values. */
 export function mergeValuesFiles(files: readonly string[], problems: Problems): YamlNode {
   const documents = [...chartValuesBeside(files), ...files].flatMap((file) =>
@@ -78,7 +89,7 @@ export function mergeValuesFiles(files: readonly string[], problems: Problems): 
   for (const { at } of documents.filter(isOtherFormat))
     addError(problems, at, 'this cannot be merged with Helm values', details);
   throwIfErrors(problems);
-  const root = documents.reduce((earlier, later) => merge(earlier, later));
+  const root = mergeDocuments(documents);
   if (!isHelmValues(root))
     addError(problems, fileStart(files.at(-1)!), 'the merged values set no Sentinel value', {
       hint: 'set sentinel.enabled: true',

@@ -134,8 +134,8 @@ function routeToServers(
 
 export function readApplications(draft: DeploymentDraft, manifests: Manifests): ApplicationWiring[] {
   // A script that labels the master makes a Service follow it.
-  const movesLabels = [...manifests.lines.values()]
-    .flat()
+  const movesLabels = manifests.lines.files
+    .flatMap(({ text }) => text.split('\n'))
     .some((line) => /kubectl\b.* (?:label|patch) /.test(line));
   if (draft.sentinels.length === 0 || draft.redis.length < 2) return [];
   const others = manifests.objects.filter(

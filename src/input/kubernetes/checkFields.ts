@@ -53,7 +53,7 @@ function refuse({ object, problems }: Walk, at: Position, reason: string, hint: 
 /** Kubernetes reads YAML 1.1, in which an unquoted `yes` is no text. */
 function scalarTypeOf({ value, text, at }: YamlScalar, { lines }: Manifests): string {
   if (typeof value === 'number') return 'int';
-  const isPlain = () => lines.get(at.file)?.[at.line - 1]?.startsWith(text, at.column - 1) === true;
+  const isPlain = () => lines.lineAt(at)?.text.startsWith(text, at.column - 1) === true;
   return typeof value === 'boolean' || (YAML_1_1_BOOLEAN.test(text) && isPlain()) ? 'bool' : 'string';
 }
 

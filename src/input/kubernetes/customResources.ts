@@ -3,7 +3,8 @@ import { entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.t
 import { field, textAt } from './fields.ts';
 import type { ManifestFile } from './manifestFiles.ts';
 import { type KubernetesObject, parseManifests } from './objects.ts';
-import { COUNT_KEY } from './operatorSettings.ts';
+
+const COUNT_KEY = /^(?:replicas|replicaCount|size|count|instances|clusterSize)$/;
 
 /** These API groups and kinds only refer to Redis: they monitor it, route to it or install a chart. */
 const REFERRING =

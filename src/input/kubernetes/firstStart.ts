@@ -55,10 +55,8 @@ export function isOrdered({ kind, root }: KubernetesObject): boolean {
 /** The lines of a value, at their own positions if it is a block. */
 function linesOf({ text, at }: YamlScalar, { lines }: Manifests): readonly SourceLine[] {
   return text.split('\n').map((line, index) => {
-    const written = lines.get(at.file)?.[at.line + index];
-    return written?.trim() === line.trim()
-      ? { text: written, file: at.file, line: at.line + index + 1 }
-      : { text: line, ...at };
+    const written = lines.lineAt(at, index + 1);
+    return written?.text.trim() === line.trim() ? { ...written, file: at.file } : { text: line, ...at };
   });
 }
 

@@ -5,6 +5,8 @@ import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts'
 export interface ManifestFile {
   readonly file: string;
   readonly text: string;
+  /** Set if `text` was rendered from `file`: the line there of each of its lines, as far as known. */
+  readonly lineNumbers?: readonly number[];
 }
 
 /** Whether a text has a Kubernetes object at its top level, in YAML or JSON. */

@@ -5,6 +5,7 @@ import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { splitAppended } from './appendedObjects.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { ManifestFile } from './manifestFiles.ts';
+import { SourceLines } from './sourceLines.ts';
 
 export interface KubernetesObject {
   readonly kind: string;
@@ -26,8 +27,7 @@ export interface Manifests {
   readonly assumedSecret?: AssumedSecret | undefined;
   readonly objects: readonly KubernetesObject[];
   readonly clusterDomain: string;
-  /** The lines of each file. */
-  readonly lines: ReadonlyMap<string, readonly string[]>;
+  readonly lines: SourceLines;
 }
 
 /** Kinds that are large or numerous, and never concern Redis. */
@@ -135,7 +135,13 @@ export function parseManifests(
   namespace: string | undefined,
   problems: Problems,
 ): Manifests {
-  const roots = files.flatMap((file) => documentsOf(file, problems));
+  const lines = new SourceLines(files);
+  const roots = files.flatMap((file) => {
+    const found: Problems = [];
+    const documents = documentsOf(file, found);
+    problems.push(...found.map((each) => ({ ...each, at: lines.inTemplate(each.at, file) })));
+    return documents.map((root) => lines.withTemplatePositions(root, file));
+  });
   const inferred = inferNames(roots);
   const objects = roots.map((root) => ({
     kind: textAt(root, 'kind')!,
@@ -147,7 +153,7 @@ export function parseManifests(
   return {
     objects: withoutReplaced(objects, problems),
     clusterDomain: inferred.clusterDomain,
-    lines: new Map(files.map(({ file, text }) => [file, text.split('\n')])),
+    lines,
   };
 }
 

@@ -9,7 +9,6 @@ import {
 import { isSentinelResource } from './customResources.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
-import { exampleCommandFor } from './operatorSettings.ts';
 
 /** By API group. */
 const OPERATORS: readonly (readonly [RegExp, string])[] = [
@@ -63,19 +62,7 @@ function isOperatorResource(object: KubernetesObject): boolean {
   );
 }
 
-/** Some operators have one resource for the servers and another for the Sentinels, so those of other kinds count too. */
-function operatorHint(resource: KubernetesObject, objects: readonly KubernetesObject[]): string {
-  const others = objects.filter((each) => each.kind !== resource.kind && isOperatorResource(each));
-  const command = exampleCommandFor([resource, ...others]);
-  return command === null
-    ? SNAPSHOT_HINT
-    : `test a plain cluster with its counts and timers, which leaves the operator out: ${command} (other values are the example's). Or ${SNAPSHOT_HINT}`;
-}
-
-function describe(
-  object: KubernetesObject,
-  objects: readonly KubernetesObject[],
-): readonly [message: string, hint: string] | null {
+function describe(object: KubernetesObject): readonly [message: string, hint: string] | null {
   const { kind, name, root } = object;
   const apiVersion = textAt(root, 'apiVersion') ?? '';
   const mentionsRedis = (...keys: string[]) =>
@@ -103,14 +90,14 @@ function describe(
   if (isOperatorResource(object))
     return [
       `the ${kind} ${name} is a custom resource of ${operatorOf(apiVersion)}, which is not modelled`,
-      operatorHint(object, objects),
+      SNAPSHOT_HINT,
     ];
   if (
     RELEASE_KINDS.includes(kind) &&
     (mentionsRedis('spec', 'chart') || mentionsRedis('spec', 'source', 'chart'))
   )
     return [
-      `the ${kind} ${name} installs a Helm chart, which sentinelsim does not render`,
+      `the ${kind} ${name} installs a Helm chart, which sentinelsim does not download`,
       'run helm template with its chart and values, and pipe the result into sentinelsim check -',
     ];
   if (!OTHER_WORKLOADS.includes(kind) || !runsRedis(object)) return null;
@@ -123,7 +110,7 @@ function describe(
 /** They are errors if the simulated workloads lack a server or a Sentinel, which these objects may provide. */
 export function reportUnreadObjects({ objects }: Manifests, isComplete: boolean, problems: Problems): void {
   for (const object of objects) {
-    const [message, hint = ''] = describe(object, objects) ?? [];
+    const [message, hint = ''] = describe(object) ?? [];
     if (message === undefined) continue;
     if (isComplete && problems.some(({ at, notChecked }) => at === object.at && notChecked)) continue;
     if (isComplete)

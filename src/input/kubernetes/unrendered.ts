@@ -52,7 +52,8 @@ export function reportUnrendered(files: readonly ManifestFile[], problems: Probl
     );
     return;
   }
-  for (const { file, text } of files) {
+  for (const { file, text, lineNumbers } of files) {
+    if (lineNumbers !== undefined) continue;
     const chart = chartOf(file);
     const offset = templateOffset(text) ?? (chart === undefined ? null : HELM_ACTION.exec(text)?.index);
     if (offset == null) continue;
@@ -69,10 +70,12 @@ export function reportUnrendered(files: readonly ManifestFile[], problems: Probl
     addError(
       problems,
       positionAt(file, text, offset),
-      `this is a ${isHelm ? 'Helm ' : ''}template, which sentinelsim does not render`,
+      isHelm
+        ? 'this is a Helm template, which needs its whole chart'
+        : 'this is a template, which sentinelsim does not render',
       {
         hint: isHelm
-          ? pipeHint(`helm template ${chart === undefined ? 'CHART' : shellQuote(chart)}`)
+          ? `run sentinelsim check ${chart === undefined ? 'CHART' : shellQuote(chart)}`
           : 'render it, and pipe the result into sentinelsim check -',
         rule: UNSUPPORTED_RULE,
       },

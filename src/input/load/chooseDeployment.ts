@@ -1,7 +1,6 @@
 /** Decides which deployment a folder stands for: its own, or else the only one with Sentinels below it. */
 
-import { basename, dirname, join, resolve } from 'node:path';
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { basename, dirname, resolve } from 'node:path';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { checkStructure } from '../../domain/deployment/validation/checkStructure.ts';
 import { type Diagnostic, InputError, readOrError } from '../../util/parsing/diagnostic.ts';
@@ -19,9 +18,8 @@ import { formatList, formatNumber } from '../../util/text/format.ts';
 import { sentinelsimCommand, shellCommand } from '../../util/text/shellCommand.ts';
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
-import type { ComposeDeployment } from '../compose/readNodes.ts';
-import { isSubchart } from '../helm/chartDetection.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { CONF_FOLDER, type FoundDeployment } from './foundDeployment.ts';
 import { rejectProvisioningFolder } from './provisioningFiles.ts';
@@ -29,21 +27,13 @@ import { rejectProvisioningFolder } from './provisioningFiles.ts';
 const LISTED_MAX = 24;
 const NAMED_MAX = 3;
 
-/** What the choice needs to know of a deployment that was read. */
-interface ReadFiles {
-  readonly draft: DeploymentDraft;
-  readonly containers: boolean;
-  readonly dockerfile?: string | undefined;
-  readonly compose?: ComposeDeployment;
-}
-
-type Read<Source> = (path: string, options: LoadOptions) => Source;
+type Read = (path: string, options: LoadOptions) => DeploymentSource;
 
 function argumentsOf({ path, overrides }: FoundDeployment): string {
   return [path, ...loadOptionsToArgs({ file: overrides })].join(' ');
 }
 
-function severalError(folder: string, deployments: readonly FoundDeployment[]): InputError {
+export function severalError(folder: string, deployments: readonly FoundDeployment[]): InputError {
   const problems: Problems = [];
   const unlisted = deployments.length > LISTED_MAX ? `. The first ${LISTED_MAX} follow` : '';
   const text = `the folder has ${formatNumber(deployments.length)} deployments with Sentinels${unlisted}`;
@@ -58,40 +48,44 @@ function severalError(folder: string, deployments: readonly FoundDeployment[]): 
 }
 
 function unrenderedError(chart: string): InputError {
-  if (isSubchart(chart)) return unrenderedError(join(chart, '../..'));
   const problems: Problems = [];
-  addError(problems, fileStart(chart), 'this Helm chart has templates, which sentinelsim does not render', {
-    hint: `run ${shellCommand(['helm', 'template', basename(resolve(chart)), chart])} > manifests.yaml, and pass that file`,
-  });
+  addError(
+    problems,
+    fileStart(chart),
+    'this Helm chart has templates, which only the command line and the library render',
+    {
+      hint: `run ${shellCommand(['helm', 'template', basename(resolve(chart)), chart])} > manifests.yaml, and pass that file`,
+    },
+  );
   return toInputError(problems);
 }
 
-function isLoadable({ draft }: ReadFiles): boolean {
+export function isLoadable({ draft }: DeploymentSource): boolean {
   const problems = [...draft.problems];
   checkStructure({ ...draft, problems }, true, false);
   return !hasErrors(problems);
 }
 
 /** Loose config files may belong to a Compose project elsewhere, so they count only if they fit together. */
-function hasOwnSentinels(source: ReadFiles): boolean {
+function hasOwnSentinels(source: DeploymentSource): boolean {
   if (source.compose !== undefined) return definesSentinels(source.compose);
   if (source.draft.kubernetes !== undefined && !isLoadable(source)) return false;
   return source.draft.sentinels.length > 0 && (source.containers || isLoadable(source));
 }
 
-function withNote<Source extends ReadFiles>(source: Source, file: string, text: string): Source {
+function withNote(source: DeploymentSource, file: string, text: string): DeploymentSource {
   const notes: Problems = [];
   addNote(notes, fileStart(file), text, { rule: CHOICE_RULE });
   source.draft.problems.unshift(...notes);
   return source;
 }
 
-function readFound<Source extends ReadFiles>(
+function readFound(
   found: FoundDeployment,
   folder: string,
   options: LoadOptions,
-  read: Read<Source>,
-): Source {
+  read: Read,
+): DeploymentSource {
   const { path, overrides } = found;
   const subject = overrides.length === 0 ? '' : ` with ${formatList([...overrides])}`;
   const text = `using this${subject}, the only deployment with Sentinels in ${basename(resolve(folder))}`;
@@ -103,7 +97,7 @@ function readFound<Source extends ReadFiles>(
 }
 
 /** Config files in the subfolders of a repository may be one of its several deployments. */
-function withOthersNamed<Source extends ReadFiles>(own: Source, folder: string): Source {
+function withOthersNamed(own: DeploymentSource, folder: string): DeploymentSource {
   const { containers, compose, draft } = own;
   if (containers || compose !== undefined || listFolder(folder).some((name) => name.endsWith('.conf')))
     return own;
@@ -125,11 +119,7 @@ function withOthersNamed<Source extends ReadFiles>(own: Source, folder: string):
  * files are searched.
  * @throws InputError if there are several deployments, with a note for each.
  */
-export function readFolder<Source extends ReadFiles>(
-  folder: string,
-  options: LoadOptions,
-  read: Read<Source>,
-): Source {
+export function readFolder(folder: string, options: LoadOptions, read: Read): DeploymentSource {
   const own = readOrError(() => read(folder, options));
   const isRejected = own instanceof InputError;
   if (!isRejected && hasOwnSentinels(own) && (options.isStored || own.dockerfile === undefined))
@@ -154,11 +144,11 @@ export function readFolder<Source extends ReadFiles>(
   return readFound(deployments[0]!, folder, options, read);
 }
 
-function problemsOf(read: ReadFiles | InputError): readonly Diagnostic[] {
+function problemsOf(read: DeploymentSource | InputError): readonly Diagnostic[] {
   return read instanceof InputError ? read.diagnostics : read.draft.problems;
 }
 
-function errorCountOf(read: ReadFiles | InputError): number {
+function errorCountOf(read: DeploymentSource | InputError): number {
   return problemsOf(read).filter(({ severity, rule }) => severity === 'error' || rule === 'does-not-start')
     .length;
 }
@@ -167,11 +157,7 @@ function errorCountOf(read: ReadFiles | InputError): number {
  * Reads a file. A Compose file that is incomplete alone is read as an override of the default file of its
  * folder, if that supplies what it lacks.
  */
-export function readFileWithBase<Source extends ReadFiles>(
-  file: string,
-  options: LoadOptions,
-  read: Read<Source>,
-): Source {
+export function readFileWithBase(file: string, options: LoadOptions, read: Read): DeploymentSource {
   const own = readOrError(() => read(file, options));
   const base = findDefaultComposeFile(dirname(file));
   const isRejected = own instanceof InputError;

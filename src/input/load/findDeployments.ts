@@ -18,7 +18,7 @@ import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
 export interface SearchResult {
   readonly deployments: readonly FoundDeployment[];
-  /** The folders of Helm charts whose templates mention Sentinel. They can be read only once rendered. */
+  /** The folders of Helm charts that may run Sentinels. They can be read only once rendered. */
   readonly charts: readonly string[];
 }
 
@@ -40,6 +40,20 @@ function chartsIn(folders: readonly RepositoryFolder[], mention: RegExp): readon
     .map(({ path }) => path);
 }
 
+function chartsWithRedis(folders: readonly RepositoryFolder[]): readonly string[] {
+  return folders
+    .flatMap(({ yamlFiles }) => yamlFiles)
+    .filter(
+      ({ path, text }) => basename(path) === 'Chart.yaml' && /^[ -]+name: *["']?(?:redis|valkey)/m.test(text),
+    )
+    .map(({ path }) => dirname(path));
+}
+
+const topChartOf = (chart: string): string =>
+  isSubchart(chart) ? topChartOf(join(chart, '../..')) : join(chart);
+
+const HELM_VALUES = 'Helm values';
+
 function helmValuesIn({ yamlFiles }: RepositoryFolder): readonly FoundDeployment[] {
   return yamlFiles
     .filter(({ path, text }) => {
@@ -50,7 +64,7 @@ function helmValuesIn({ yamlFiles }: RepositoryFolder): readonly FoundDeployment
     .map(({ path }) => ({
       path,
       overrides: [],
-      summary: 'Helm values',
+      summary: HELM_VALUES,
       parts: [resolve(path)],
       isPartial: false,
     }));
@@ -166,5 +180,8 @@ export function findDeployments(root: string): SearchResult {
   if (found.length === 0 && running.every(isBitnamiCopy)) found.push(...all.flatMap(copiedChartValuesIn));
   const whole = found.filter(({ isPartial }) => !isPartial);
   const deployments = (whole.length > 0 ? whole : found).sort((a, b) => (a.path < b.path ? -1 : 1));
-  return { deployments, charts };
+  const withValues = found.filter(({ summary }) => summary === HELM_VALUES).map(({ path }) => dirname(path));
+  const likely = [...running, ...withValues.filter((path) => pathKind(join(path, 'Chart.yaml')) === 'file')];
+  const candidates = likely.length > 0 ? likely : [...charts, ...chartsWithRedis(all)];
+  return { deployments, charts: [...new Set(candidates.map(topChartOf))] };
 }

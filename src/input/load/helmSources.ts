@@ -13,23 +13,17 @@ import { mergeValuesFiles } from '../helm/valuesFiles.ts';
 import { isKustomization, type ManifestFile } from '../kubernetes/manifestFiles.ts';
 import { definesRedis } from '../kubernetes/relatedManifests.ts';
 import { readAllowKey } from '../lint/readAllowed.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
 import { hasPatches, overlaysOf } from './overlays.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import type { ReadFiles } from './unreadInstructions.ts';
 
-interface HelmSource {
-  readonly name: string;
-  readonly draft: DeploymentDraft;
-  readonly containers: true;
-  readonly readFiles: ReadFiles;
-}
-
-function helmSource(
+export function helmSource(
   name: string,
   draft: DeploymentDraft,
   values: YamlNode | undefined,
   files: Pick<ReadFiles, 'withSection' | 'others'>,
-): HelmSource {
+): DeploymentSource {
   const section = child(values, 'x-sentinelsim');
   return {
     name,
@@ -43,7 +37,11 @@ function helmSource(
   };
 }
 
-export function readHelm(file: string, { file: more = [] }: LoadOptions, notes: Problems = []): HelmSource {
+export function readHelm(
+  file: string,
+  { file: more = [] }: LoadOptions,
+  notes: Problems = [],
+): DeploymentSource {
   const root = mergeValuesFiles([file, ...more], notes);
   const name = basename(resolve(dirname(file)));
   const draft = readHelmValues(root, file);
@@ -55,7 +53,7 @@ export function readHelm(file: string, { file: more = [] }: LoadOptions, notes: 
 }
 
 /** Null if the files have no release of Flux or Argo CD, or also a StatefulSet or patches, which must not be dropped. */
-export function readRelease(files: readonly ManifestFile[]): HelmSource | null {
+export function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
   const hasMore = ({ file, text }: ManifestFile) =>
     isKustomization(file)
       ? hasPatches(text)

@@ -1,4 +1,5 @@
 /** Finds the load options that do not apply to a kind of target. */
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -12,10 +13,20 @@ const TARGETS = {
     hint: 'put values in another file, and add it with -f',
   },
   'config files': { reads: ['--hosts', '--change', '--fault'], hint: '' },
+  'an Ansible project': {
+    reads: ['--file', '--hosts', '--change', '--fault'],
+    hint: 'put variables in a file, and add it with -f',
+  },
   'a single config file': { reads: ['--change'], hint: 'pass the folder with all files' },
   'a scenario': { reads: ['--change', '--fault'], hint: 'edit deployment or topology in the scenario' },
   'a run result': { reads: [], hint: 'pass its scenario or deployment' },
 } as const;
+
+export function formatOf({ renderedBy, kubernetes, chart }: DeploymentDraft): keyof typeof TARGETS {
+  if (renderedBy === 'Ansible') return 'an Ansible project';
+  if (kubernetes === undefined) return 'config files';
+  return chart === undefined ? 'manifests' : 'Helm values';
+}
 
 export function reportIgnoredOptions(
   options: LoadOptions,

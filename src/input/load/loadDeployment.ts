@@ -9,7 +9,7 @@ import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { withoutNode } from '../../domain/deployment/changes/nodeChanges.ts';
 import { podsWithNodes } from '../../domain/deployment/changes/podChanges.ts';
 import { changedServerOf, draftWithServer } from '../../domain/deployment/changes/serverChange.ts';
-import type { Deployment, UsedLibrary } from '../../domain/deployment/deployment.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { directivePositionsOf, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
@@ -29,7 +29,7 @@ import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { withValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { rememberDeployment } from '../../domain/secrets/rememberDeployment.ts';
 import { rememberLaterPasswords } from '../../platforms/runtime/laterPasswords.ts';
-import { type InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { InputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT, resolveExample } from '../../util/parsing/examples.ts';
 import {
   addError,
@@ -82,36 +82,17 @@ import {
 } from '../lint/readAllowed.ts';
 import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
-import type { FoundDeployment } from './foundDeployment.ts';
 import { readHelm, readRelease } from './helmSources.ts';
-import { reportIgnoredOptions } from './ignoredOptions.ts';
+import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
 import { dockerfilesOf, mayFillIn } from './imageFiles.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
+import { needsRendering, readRendered } from './renderedTargets.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
-import { type ReadFiles, reportUnreadInstructions } from './unreadInstructions.ts';
+import { reportUnreadInstructions } from './unreadInstructions.ts';
 import { rejectWrongPath } from './wrongFile.ts';
-
-export interface DeploymentSource {
-  readonly name: string;
-  readonly draft: DeploymentDraft;
-  /** True if each node runs in its own container. */
-  readonly containers: boolean;
-  readonly keepsNames?: true;
-  /** Set for config files that this Dockerfile copies into an image. */
-  readonly dockerfile?: string | undefined;
-  /** The mapping that has the keys `hosts` and `sites`. */
-  readonly placement?: YamlNode | undefined;
-  readonly libraries?: readonly UsedLibrary[];
-  /** Called once the nodes are known to be valid. */
-  readonly withProxies?: (draft: DeploymentDraft) => DeploymentDraft;
-  readonly compose?: ComposeDeployment;
-  /** Without it, only the files of the nodes were read. */
-  readonly readFiles?: ReadFiles;
-  /** Set if the deployment was read from other files than the given path. */
-  readonly found?: Pick<FoundDeployment, 'path' | 'overrides'>;
-}
 
 /** Whether a YAML file describes a deployment rather than a scenario. */
 export function isDeployment(root: YamlNode): boolean {
@@ -264,6 +245,19 @@ function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: 
   return published === null ? singleProjectSource(alone, options) : composeSource(published, false);
 }
 
+function readTarget(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
+  const read = (target: string, reading: LoadOptions) => readAnyFormat(target, reading, collectsAllErrors);
+  const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
+  const plain = readOrError(() => {
+    rejectWrongPath(path);
+    return (options.file ?? []).length === 0 ? choose(path, options, read) : read(path, options);
+  });
+  const rendered = needsRendering(path, plain) ? readRendered(path, options, collectsAllErrors) : null;
+  if (rendered !== null) return rendered;
+  if (plain instanceof InputError) throw plain;
+  return plain;
+}
+
 /**
  * Reads a deployment's files without validating the result. `check` sets `collectsAllErrors` to collect as many
  * problems as possible.
@@ -273,21 +267,14 @@ export function readDeploymentSource(
   options: LoadOptions,
   collectsAllErrors = false,
 ): DeploymentSource {
-  rejectWrongPath(path);
   // `allow` applies to every format, and adds to what the files allow.
   const { set: settings = [] } = options;
   const set = settings.filter((each) => !isAllowSetting(each));
-  const read = (target: string, reading: LoadOptions) =>
-    readAnyFormat(target, { ...reading, set }, collectsAllErrors);
-  const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
-  const source = (options.file ?? []).length === 0 ? choose(path, options, read) : read(path, options);
+  const source = readTarget(path, { ...options, set }, collectsAllErrors);
   rememberDeployment(source.name, source.draft);
   if (pathKind(path) === 'folder' && source.found === undefined) noteUnreadManifests(path, source.draft);
   if (source.compose === undefined) {
-    const { chart, kubernetes, problems } = source.draft;
-    const format =
-      kubernetes === undefined ? 'config files' : chart === undefined ? 'manifests' : 'Helm values';
-    problems.unshift(...reportIgnoredOptions(options, format, path));
+    source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));
   }
   const { kubernetes, snapshot } = source.draft;
   const { readFiles = { withSection: [], others: [] } } = source;

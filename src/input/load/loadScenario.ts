@@ -33,7 +33,7 @@ import { scenarioWithValuesToMask } from '../../domain/secrets/ownSecrets.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { normalizeText } from '../../util/parsing/decodeText.ts';
-import { InputError } from '../../util/parsing/diagnostic.ts';
+import { InputError, isInputError, readOrError } from '../../util/parsing/diagnostic.ts';
 import { resolveExample, targetFrom } from '../../util/parsing/examples.ts';
 import {
   addError,
@@ -61,6 +61,7 @@ import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
 import { isDeployment, type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
 import { readTopology } from './readTopology.ts';
+import { readRendered } from './renderedTargets.ts';
 import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';
 
 function stem(file: string): string {
@@ -353,6 +354,13 @@ export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}
     areHelmValues([path, ...(options.file ?? [])])
   )
     return { kind: 'deployment', ...locateDeployment(path, options) };
+  const loaded = readOrError(() => loadFile(path, options));
+  if (!isInputError(loaded)) return loaded;
+  if (readOrError(() => readRendered(path, options, false)) === null) throw loaded;
+  return { kind: 'deployment', ...locateDeployment(path, options) };
+}
+
+function loadFile(path: string, options: LoadOptions): ScenarioOrDeployment {
   rejectWrongPath(path);
   const text = requireText(path);
   const problems: Problems = [];

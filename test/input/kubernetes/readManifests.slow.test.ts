@@ -96,11 +96,7 @@ describe('a refusal names the reason', () => {
       },
       /could not simulate .* kubectl/,
     ],
-    [
-      'Helm template',
-      { 'replicas: 3': 'replicas: {{ .Values.count }}' },
-      /helm template CHART \| sentinelsim check -/,
-    ],
+    ['Helm template', { 'replicas: 3': 'replicas: {{ .Values.count }}' }, /sentinelsim check CHART/],
     ['envsubst template', { 'replicas: 3': 'replicas: $COUNT' }, /envsubst </],
   ])('%s', (_, edits, reason) => {
     const [first] = diagnosticsOf(() => load(edited(edits)));

@@ -12,7 +12,9 @@ import { UsageError } from '../../../cli/usageError.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
 import { instructionsFor, OWN_CONFIG_CAVEAT } from '../../../input/lint/repairs/steps.ts';
+import { fixWithoutRemark, type LintFinding } from '../../../input/lint/runRules.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
+import { lineText } from '../../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
 import { pathKind, requireText } from '../../../util/parsing/readFiles.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -71,13 +73,24 @@ function sourceOf(request: CheckRequest): RevisionSource {
 /** Returns whether files were written. */
 export async function offerFixes(
   context: LintContext,
+  findings: readonly LintFinding[],
   request: CheckRequest,
   worker: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<boolean> {
-  const { file: main, snapshot } = context.draft;
+  const { file: main, snapshot, renderedBy } = context.draft;
   const print = (lines: readonly string[]) => lines.length > 0 && printText(output, `\n${lines.join('\n')}`);
+  if (renderedBy !== undefined) {
+    const place = renderedBy === 'Helm' ? 'values' : 'variables';
+    const changes = findings
+      .filter(({ repairs, severity }) => repairs.length > 0 && (severity === 'error' || !request.errorsOnly))
+      .flatMap((finding) => listLines('  -', `${lineText(finding.at)}: ${fixWithoutRemark(finding)}`));
+    print([`--fix edits nothing that ${renderedBy} renders.`]);
+    if (changes.length > 0)
+      print([`Change these in the templates or their ${place}, and check again:`, ...changes]);
+    return false;
+  }
   if (snapshot !== undefined) print(['These files are a snapshot. Fixing them does not change the cluster.']);
   const progress = startProgress(output, MAX_REPAIR_RUNS, null, 'up to ');
   const setup = setupWith(progress, 'testing fixes', DEFAULT_TEST, { worker, interrupted });

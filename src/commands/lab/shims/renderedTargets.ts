@@ -1,0 +1,3 @@
+/** A browser cannot render charts or playbooks. */
+export const needsRendering = (): boolean => false;
+export const readRendered = (): null => null;

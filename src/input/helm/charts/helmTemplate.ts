@@ -1,0 +1,107 @@
+/** Calls the user's `helm template`, which contacts nothing and is limited in time, memory and output. */
+
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { devNull } from 'node:os';
+import { join, resolve } from 'node:path';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
+import { currentFileOverrides } from '../../../util/parsing/readFiles.ts';
+import { shellCommand } from '../../../util/text/shellCommand.ts';
+
+const TIME_LIMIT_SEC = 10;
+const OUTPUT_LIMIT_MIB = 16;
+const MEMORY_LIMIT_BYTES = 2 ** 30;
+const MAX_MESSAGE_LENGTH = 300;
+/** Node cannot limit the memory of a child process itself. */
+const PRLIMIT = '/usr/bin/prlimit';
+const NOT_FOUND_STATUS = 127;
+
+export interface ChartRelease {
+  readonly chart: string;
+  readonly name: string;
+  readonly namespace: string;
+  /** Later ones take precedence. */
+  readonly valuesFiles: readonly string[];
+}
+
+export function refuseChart(at: Position, reason: string, hint: string): never {
+  const problems: Problems = [];
+  addLimit(problems, at, 'this Helm chart', reason, { hint });
+  throw toInputError(problems);
+}
+
+/** Helm starts the path of a template with the chart's name, which may differ from that of its folder. */
+export const templatePathOf = (chart: string, source: string): string =>
+  join(chart, ...source.split('/').slice(1));
+
+function runHelm({ chart, name, namespace, valuesFiles }: ChartRelease): SpawnSyncReturns<string> {
+  // Helm takes no absolute path for a URL or an option.
+  const files = valuesFiles.map((file) => resolve(file));
+  const piped = files.find((file) => currentFileOverrides().has(file));
+  const [program, ...args] = [
+    ...(existsSync(PRLIMIT) ? [PRLIMIT, `--data=${MEMORY_LIMIT_BYTES}`, '--'] : []),
+    ...['helm', 'template', `--namespace=${namespace}`, '--skip-tests'],
+    // Validation would download the references of a schema.
+    '--skip-schema-validation',
+    // The value of this option is a row of CSV.
+    ...files.map((file) => `--values="${file === piped ? '-' : file.replaceAll('"', '""')}"`),
+    ...['--', name, resolve(chart)],
+  ];
+  const inherited = Object.entries(process.env).filter(([key]) => !/^(?:HELM_|KUBE)/.test(key));
+  return spawnSync(program!, args, {
+    env: { ...Object.fromEntries(inherited), KUBECONFIG: devNull, HELM_NO_PLUGINS: '1' },
+    input: currentFileOverrides().get(piped ?? '') ?? '',
+    encoding: 'utf8',
+    timeout: TIME_LIMIT_SEC * 1000,
+    killSignal: 'SIGKILL',
+    maxBuffer: OUTPUT_LIMIT_MIB * 2 ** 20,
+  });
+}
+
+function refuseForMessage(chart: string, stderr: string): never {
+  const start = fileStart(join(chart, 'Chart.yaml'));
+  if (stderr.includes('unknown flag'))
+    refuseChart(start, 'this helm is too old', 'install Helm 3.16 or newer');
+  if (stderr.includes('missing in charts/ directory'))
+    refuseChart(
+      start,
+      'its dependencies are not in charts/, and sentinelsim downloads nothing',
+      `run ${shellCommand(['helm', 'dependency', 'build', chart])}`,
+    );
+  const [, text = stderr] = /^Error: (.*?)(?:\n\n|$(?!\n.))/ms.exec(stderr) ?? [];
+  const [, source, line = '1', column = '1'] =
+    /([^\s(]+\/templates\/[^\s:]+)(?::(\d+))?(?::(\d+))?/.exec(text) ?? [];
+  const at = source && {
+    file: templatePathOf(chart, source),
+    line: Number(line),
+    column: Number(column) || 1,
+  };
+  // A word that is cut in two might be a password that can no longer be masked.
+  const message = `${text} `
+    .replace(/\s+/g, ' ')
+    .slice(0, MAX_MESSAGE_LENGTH)
+    .replace(/ ?\S*$/, '');
+  refuseChart(
+    at || start,
+    `helm template fails: ${message}`,
+    'add your values files with -f, or correct this',
+  );
+}
+
+/** @throws InputError if Helm is missing, fails or exceeds a limit. */
+export function helmTemplate(release: ChartRelease): string {
+  const { status, stdout, stderr, error } = runHelm(release);
+  if (status === 0 && error === undefined) return stdout;
+  const at = fileStart(join(release.chart, 'Chart.yaml'));
+  const code = (error as NodeJS.ErrnoException | undefined)?.code;
+  const pipe = 'pipe the output of helm template into sentinelsim check -';
+  if (code === 'ENOENT' || status === NOT_FOUND_STATUS)
+    refuseChart(at, 'it needs helm, which is not on the PATH', `install Helm 3.16 or newer, or ${pipe}`);
+  const hint = `look for a loop in the templates, or ${pipe}`;
+  if (code === 'ETIMEDOUT') refuseChart(at, `helm template takes over ${TIME_LIMIT_SEC} s`, hint);
+  if (code === 'ENOBUFS') refuseChart(at, `helm template writes over ${OUTPUT_LIMIT_MIB} MiB`, hint);
+  if (/^(?:fatal error|runtime).*(?:memory|stack|pthread_create)/m.test(stderr))
+    refuseChart(at, 'helm template runs out of memory', hint);
+  return refuseForMessage(release.chart, stderr || String(error ?? 'it was killed'));
+}

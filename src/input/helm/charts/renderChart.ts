@@ -1,0 +1,89 @@
+/** Turns a chart into manifests that are the same each time, and that cite its templates. */
+
+import { createHash } from 'node:crypto';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join, resolve, sep } from 'node:path';
+import { addNotChecked } from '../../../domain/deployment/coverage.ts';
+import { LIMITS } from '../../../util/limits.ts';
+import { fileStart, type Problems } from '../../../util/parsing/problems.ts';
+import { listFolder, pathKind, readBytes, readText } from '../../../util/parsing/readFiles.ts';
+import type { ManifestFile } from '../../kubernetes/manifestFiles.ts';
+import { type ChartRelease, helmTemplate, refuseChart, templatePathOf } from './helmTemplate.ts';
+import { withFixedValues } from './randomValues.ts';
+import { templateLinesOf } from './templateLines.ts';
+
+/** A command loads its target several times, and the gate has two. */
+const MAX_CACHED = 4;
+const renderings = new Map<string, readonly [string, string]>();
+
+function repositoryOf(folder: string): string | null {
+  if (existsSync(join(folder, '.git'))) return folder;
+  return dirname(folder) === folder ? null : repositoryOf(dirname(folder));
+}
+
+/** Helm follows symbolic links, and a template can print any file of its chart. */
+function filesOf(chart: string): string[] {
+  const realChart = realpathSync(chart);
+  const projects = [repositoryOf(realChart) ?? realChart, repositoryOf(realpathSync('.')) ?? realChart];
+  const seen = new Set<string>();
+  const below = (path: string): string[] => {
+    const kind = pathKind(path);
+    if (kind === 'missing') return [];
+    const real = realpathSync(path);
+    if (!projects.some((project) => `${real}${sep}`.startsWith(join(project, sep))))
+      refuseChart(fileStart(path), 'this link leads out of the project', 'replace the link by a copy');
+    if (seen.has(real)) return [];
+    seen.add(real);
+    return kind === 'folder' ? listFolder(path).flatMap((name) => below(join(path, name))) : [path];
+  };
+  return below(chart).filter(
+    (file) =>
+      !/(?:^|[\\/])(?:\.git|node_modules|\.sentinelsim)[\\/]/.test(
+        resolve(file).slice(resolve(chart).length),
+      ),
+  );
+}
+
+/** Reading the files also tells `--watch` and the gate about them. */
+function fingerprintOf(release: ChartRelease): string {
+  const hash = createHash('sha256').update(JSON.stringify([release, resolve('.')]));
+  for (const file of [...filesOf(release.chart), ...release.valuesFiles]) {
+    const opened = readBytes(file, LIMITS.resultFileBytes);
+    hash.update(file).update('bytes' in opened ? opened.bytes : opened.error);
+  }
+  return hash.digest('hex');
+}
+
+function renderTwice(release: ChartRelease): readonly [string, string] {
+  const key = fingerprintOf(release);
+  if (!renderings.has(key)) {
+    const [first, second] = [helmTemplate(release), helmTemplate(release)];
+    if (renderings.size >= MAX_CACHED) renderings.clear();
+    renderings.set(key, [withFixedValues(first, second), withFixedValues(second, first)]);
+  }
+  return renderings.get(key)!;
+}
+
+/** The template of a packed dependency is not on disk, so its lines are those of the rendered object. */
+function manifestOf(document: string, chart: string, files: readonly string[]): ManifestFile {
+  const [, source = '', text = ''] = /^(.*)\n([\s\S]*)/.exec(document) ?? [];
+  const file = templatePathOf(chart, source.replaceAll('..', '').trim());
+  const template = files.includes(file) ? readText(file) : null;
+  if (template === null || 'error' in template) return { file, text, lineNumbers: [] };
+  return { file, text, lineNumbers: templateLinesOf(template.text, text) };
+}
+
+export function renderChart(release: ChartRelease, problems: Problems): ManifestFile[] {
+  const { chart } = release;
+  const [text, again] = renderTwice(release);
+  if (text !== again)
+    addNotChecked(
+      problems,
+      fileStart(join(chart, 'Chart.yaml')),
+      'random-values',
+      'the chart renders differently each time, so a seed may not repeat its run. Set its random values in a values file',
+    );
+  const files = filesOf(chart);
+  const [, ...documents] = text.split(/^---\n# Source: /m);
+  return documents.map((document) => manifestOf(document, chart, files));
+}
