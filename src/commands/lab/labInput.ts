@@ -52,6 +52,8 @@ interface LabInputBase {
   readonly prediction: Prediction | null;
   /** Set in a link that was copied after the question was answered. */
   readonly quizChoice?: QuizChoice | null;
+  /** The mark that the answer got when it was given. */
+  readonly wasAnswerRight?: boolean | undefined;
   readonly seed: number;
   /**
    * Initial timeline range, in ms after time zero. Null shows the first failover, or the whole run if there

@@ -82,7 +82,8 @@ describe.each([
     name: '23-repair-timing',
     repair: setting({ downAfterMs: 5000, failoverTimeoutMs: 10_000 }),
     poor: [
-      ['split vote', setting({ failoverTimeoutMs: 180_000 })],
+      ['after a split vote', setting({ failoverTimeoutMs: 30_000 })],
+      ['split vote costs', setting({ failoverTimeoutMs: 180_000 })],
       ['aborted', setting({ failoverTimeoutMs: 2000 })],
       ['within 30 s', setting({ downAfterMs: 30_000 })],
       ['a pause', setting({ downAfterMs: 500 })],

@@ -15,6 +15,8 @@ export interface Exercise {
   readonly maxDowntimeMs: number | null;
   /** The layout must have no design flaw. */
   readonly isRecommended?: boolean;
+  /** Writes must also resume after a split vote, within `maxDowntimeMs`. */
+  readonly hasSplitVote?: boolean;
   /** Shown once the exercise is solved, or on request. */
   readonly solution: RichText;
 }
@@ -24,6 +26,9 @@ interface Goal {
   /** Null until the simulation has settled it. */
   readonly isMet: boolean | null;
 }
+
+export const survivesSplitVote = ({ maxDowntimeMs }: Exercise, run: LayoutReport['splitVote']): boolean =>
+  run?.downtimeMs != null && run.downtimeMs <= (maxDowntimeMs ?? Infinity);
 
 export function goalsOf(exercise: Exercise, layout: ClusterLayout, report: LayoutReport | null): Goal[] {
   const { minSites, maxHosts, minReplicasToWrite, maxDowntimeMs } = exercise;
@@ -35,6 +40,13 @@ export function goalsOf(exercise: Exercise, layout: ClusterLayout, report: Layou
     goals.push({
       text: `Resume writes within ${formatExactMs(maxDowntimeMs)}`,
       isMet: !isExceeded && (isPassed || null),
+    });
+  }
+  if (exercise.hasSplitVote) {
+    const limit = maxDowntimeMs === null ? '' : ` within ${formatExactMs(maxDowntimeMs)}`;
+    goals.push({
+      text: `Resume writes${limit} after a split vote`,
+      isMet: isPassed ? survivesSplitVote(exercise, report!.splitVote) : null,
     });
   }
   if (minSites !== null)

@@ -16,6 +16,7 @@ import { CaseSampler } from '../../../experiment/runner/caseSampler.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../experiment/runner/singleFaults.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { domainLabel } from '../failureDomains.ts';
+import { type SplitVoteRun, splitVoteRunOf } from './splitVoteRun.ts';
 
 /** One fault of one node, host or site, over all its durations and masters. */
 export interface FailureRow {
@@ -39,6 +40,8 @@ export interface LayoutReport {
   readonly knownFailures: readonly KnownFailure[];
   /** How to place the nodes better. A layout can pass and still get advice, such as one with a single Sentinel. */
   readonly advice: string | null;
+  /** Null until every failure is survived, and if the vote cannot be split. */
+  readonly splitVote: SplitVoteRun | null;
 }
 
 const SEED = 1;
@@ -121,6 +124,7 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
       isDone && holds ? gatherEvidence('lab', { prepared, singleFaults, ineffectiveActions }) : [];
     const verdict =
       holds && !isDone ? null : decideVerdict([{ status: checkStatusOf(holds) }], knownFailures);
-    yield { rows, runs, finishedRuns, verdict, knownFailures, advice };
+    const splitVote = isDone && holds ? splitVoteRunOf(base) : null;
+    yield { rows, runs, finishedRuns, verdict, knownFailures, advice, splitVote };
   }
 }

@@ -4,6 +4,8 @@
 
 import type { JSX } from 'preact';
 import { isLesson } from '../labInput.ts';
+import { PARAMETERS } from '../parameters.ts';
+import { pricesOf } from '../prices.ts';
 import { describeChange } from '../scenarioChanges.ts';
 import { LessonText } from './LessonText.tsx';
 import {
@@ -16,8 +18,9 @@ import {
 } from './lessonProgress.ts';
 import { showEditor } from './loadInput.ts';
 import { NextButton, openInputList, openMainMenu } from './menus.tsx';
-import { Quiz } from './Quiz.tsx';
+import { Mark, Quiz } from './Quiz.tsx';
 import { renderRichText } from './renderRichText.tsx';
+import { isLecture } from './Sandbox.tsx';
 import { openShareMenu } from './ShareMenu.tsx';
 import { shortenNames } from './shortNames.ts';
 import {
@@ -86,7 +89,7 @@ export function Header(): JSX.Element {
         {input === null ? (layout?.title ?? 'sentinelsim lab') : shortenNames.value(input.title)}
       </h1>
       {isEditorShown.value && <div class="ask prose">{renderRichText(layout!.ask)}</div>}
-      {input !== null && (
+      {input !== null && !isLecture.value && (
         <div class="lesson">
           <div class="ask prose" aria-live={step === undefined ? 'off' : 'polite'} aria-atomic="true">
             <LessonText text={step?.text ?? input.ask} />
@@ -95,6 +98,7 @@ export function Header(): JSX.Element {
                 {isGoalMet.value ? '✓ Solved.' : 'Not solved yet. Change an underlined value.'}
               </p>
             )}
+            {isGoalMet.value && <Prices />}
             {step?.text == null &&
               isLesson(input) &&
               (!fitsLesson.value || question.value !== input.prediction) && (
@@ -102,6 +106,9 @@ export function Header(): JSX.Element {
               )}
           </div>
           {question.value !== null && step?.text == null && <Quiz prediction={question.value} />}
+          {question.value === null && step?.text == null && input.prediction !== null && (
+            <Mark prediction={input.prediction} />
+          )}
         </div>
       )}
       <div class="actions">
@@ -115,6 +122,22 @@ export function Header(): JSX.Element {
         {(input !== null || errorMessage.value !== '') && <StatusLine />}
       </div>
     </header>
+  );
+}
+
+function Prices(): JSX.Element {
+  const { scenario } = labInput.value!.prepared!;
+  const moves = changes.value
+    .filter((change) => change.kind === 'value')
+    .map(({ dial, value }) => ({ dial, from: PARAMETERS[dial].read(scenario) ?? value, to: value }));
+  return (
+    <>
+      {pricesOf(moves).map((text) => (
+        <p key={text} class="price">
+          {text}
+        </p>
+      ))}
+    </>
   );
 }
 

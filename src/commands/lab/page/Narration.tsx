@@ -22,6 +22,7 @@ import { RuleButton } from './RuleButton.tsx';
 import { shortenNames } from './shortNames.ts';
 import {
   isAnalysisPending,
+  isLive,
   isQuizOpen,
   isRecorded,
   labInput,
@@ -43,6 +44,8 @@ const isPhone = () => innerWidth <= 800;
 /** Capitalizes a leading plain word, but not a node name such as `redis-1`, `r1` or `app:`. */
 const capitalize = (text: string) =>
   /^[a-z]+(?![\w:-])/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+export const asHeadline = (text: string): string =>
+  /^(the|no|an?|every|site|host) /.test(text) ? capitalize(text) : text;
 const toSentence = (text: string) => (text === '' ? '' : capitalize(text).replace(/\.?$/, '.'));
 /** Formats a time in seconds without a unit, short enough for the step list. */
 export const formatSeconds = (t: number) =>
@@ -109,6 +112,7 @@ function CurrentStep(): JSX.Element {
         {step !== undefined &&
           next === undefined &&
           !isAnalysisPending.value &&
+          !isLive.value &&
           quizChoice.value === null &&
           layoutInput.value === null && <NextButton />}
       </div>
@@ -136,7 +140,7 @@ function CurrentStep(): JSX.Element {
           </p>
         )
       ) : (
-        step !== undefined && <ClosingRemarks />
+        step !== undefined && !isLive.value && <ClosingRemarks />
       )}
     </section>
   );
@@ -176,7 +180,7 @@ function SentenceView({
     );
   return (
     <>
-      <h2>{/^(the|no|an?|every|site|host) /.test(text) ? capitalize(text) : text}</h2>
+      <h2>{asHeadline(text)}</h2>
       {(because !== '' || rule !== null) && <p>{reason}</p>}
     </>
   );

@@ -86,7 +86,7 @@ function SpeedAndAxis(): JSX.Element {
         ))}
       </fieldset>
       <div class="room" />
-      <fieldset class="choice wide" aria-label="Time axis">
+      <fieldset class="choice wide axis" aria-label="Time axis">
         {[false, true].map((each) => (
           <button
             type="button"

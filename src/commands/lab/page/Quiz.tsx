@@ -9,7 +9,7 @@ import { lessonSteps } from './lessonProgress.ts';
 import { NextButton } from './menus.tsx';
 import { setPlaying } from './playback.ts';
 import { renderRichText } from './renderRichText.tsx';
-import { isOriginalRun, quizChoice, shownView } from './store.ts';
+import { isOriginalRun, quizChoice, shownView, wasAnswerRight } from './store.ts';
 
 const focusOnMount = (element: HTMLElement | null) => {
   // Stepping back to the answer must not take the focus from the player.
@@ -21,6 +21,26 @@ function takeFocusFromSteps(element: HTMLElement | null): void {
   if (document.activeElement?.closest('.steps')) element?.focus();
 }
 
+const acceptedNow = (prediction: Prediction): number[] =>
+  acceptedChoices(prediction, shownView.value!.heldConditions, isOriginalRun.value);
+
+/** An answer that was stored without its mark was given for the lesson's own run or for the one on display. */
+const isMarkedRight = (prediction: Prediction, chosen: number): boolean =>
+  wasAnswerRight.value ?? (prediction.choices[chosen]?.isTrue || acceptedNow(prediction).includes(chosen));
+
+/** The mark stays, whatever is edited later. */
+export function Mark({ prediction }: { readonly prediction: Prediction }): JSX.Element | null {
+  const chosen = quizChoice.value;
+  if (typeof chosen !== 'number' || prediction.choices[chosen] === undefined) return null;
+  const isRight = isMarkedRight(prediction, chosen);
+  return (
+    <div class="chosen" data-right={isRight}>
+      <b>{isRight ? '✓ Correct.' : '✗ Wrong.'}</b> You chose:{' '}
+      {withValues(plainTextOf(prediction.choices[chosen].text))}{' '}
+    </div>
+  );
+}
+
 function Answer({
   prediction,
   chosen,
@@ -28,23 +48,18 @@ function Answer({
   readonly prediction: Prediction;
   readonly chosen: QuizChoice;
 }): JSX.Element {
-  const accepted = acceptedChoices(prediction, shownView.value!.heldConditions, isOriginalRun.value);
+  const accepted = acceptedNow(prediction);
   const index = accepted.find((each) => each === chosen) ?? accepted[0];
   const right = prediction.choices[index ?? -1];
-  const own = chosen === 'skipped' ? undefined : prediction.choices[chosen];
   const isRight = index === chosen;
+  const hasChanged = chosen !== 'skipped' && isRight !== isMarkedRight(prediction, chosen);
+  const lead = hasChanged ? 'The run has changed since you answered. The answer is now' : 'Correct answer';
   const correction =
-    right === undefined
-      ? 'None of the answers fits this run.'
-      : `Correct answer: ${plainTextOf(right.text)}.`;
+    right === undefined ? 'None of the answers fits this run.' : `${lead}: ${plainTextOf(right.text)}.`;
   return (
     <>
-      {own !== undefined && (
-        <div class="chosen" data-right={isRight}>
-          <b>{isRight ? '✓ Correct.' : '✗ Wrong.'}</b> You chose: {withValues(plainTextOf(own.text))}{' '}
-        </div>
-      )}
-      {!isRight && <b>{withValues(correction)}</b>}{' '}
+      <Mark prediction={prediction} />
+      {(!isRight || hasChanged) && <b>{withValues(correction)}</b>}{' '}
       <LessonText text={right?.answer ?? ((right?.isTrue ?? isOriginalRun.value) ? prediction.answer : [])} />
     </>
   );
@@ -70,6 +85,7 @@ export function Quiz({ prediction }: { readonly prediction: Prediction }): JSX.E
           type="button"
           key={index}
           onClick={() => {
+            wasAnswerRight.value = acceptedNow(prediction).includes(index);
             quizChoice.value = index;
             setPlaying(!hasSteps);
           }}

@@ -3,12 +3,24 @@
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { runResultJson } from '../embeddedScenario.ts';
 import type { LabInput } from '../labInput.ts';
+import { endingAt } from '../sandbox.ts';
 import { download } from './download.ts';
 import { isExploring, lessonStepIndex } from './lessonProgress.ts';
 import { type FileSupport, loadFileSupportFactory } from './loadScript.ts';
 import { now } from './playback.ts';
 import type { Place } from './savedPlace.ts';
-import { changes, labInput, prepared, quizChoice, seed, shownRun, shownView, whileLoading } from './store.ts';
+import {
+  changes,
+  isLive,
+  labInput,
+  prepared,
+  quizChoice,
+  seed,
+  shownRun,
+  shownView,
+  wasAnswerRight,
+  whileLoading,
+} from './store.ts';
 
 export function currentProgress(): Place['progress'] {
   return {
@@ -16,6 +28,7 @@ export function currentProgress(): Place['progress'] {
     changes: changes.value,
     at: now.value,
     quizChoice: quizChoice.value,
+    wasAnswerRight: wasAnswerRight.value,
     stepIndex: lessonStepIndex.value,
     isExploring: isExploring.value,
   };
@@ -47,7 +60,7 @@ export async function downloadScenario(): Promise<void> {
 /** Downloads the run result, as `sentinelsim run --json` prints it. */
 export function downloadRunResult(): void {
   const { document: run } = shownView.value!.trace;
-  const simulated = shownRun.value;
+  const simulated = isLive.value ? endingAt(shownRun.value!, run.durationMs) : shownRun.value;
   const text = simulated === null ? JSON.stringify(run) : runResultJson(run, stringifyWithMaps(simulated));
   download(`${text}\n`, 'application/json', `${run.scenario}.json`);
 }

@@ -5,7 +5,7 @@ import type { Field } from '../../../analysis/trace/messageFields.ts';
 import { openPopover } from './Popover.tsx';
 import { now, setPlaying } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
-import { seed, shownRun, shownView, whileLoading } from './store.ts';
+import { isLive, liveFromMs, seed, shownRun, shownView, whileLoading } from './store.ts';
 import { requestFields } from './workerClient.ts';
 
 /** Pauses playback, so that the diagram and the fields show the same instant. */
@@ -15,11 +15,12 @@ export async function openInspector(
   target: InspectionTarget,
   { note, actions }: { readonly note?: ComponentChildren; readonly actions?: ComponentChildren } = {},
 ): Promise<void> {
-  setPlaying(false);
+  // The sandbox waits by itself while a popover is open.
+  if (!isLive.value) setPlaying(false);
   const [{ trace }, t] = [shownView.value!, now.value];
-  const fields = await whileLoading(requestFields(shownRun.value!, seed.value, target)).catch(
-    (error: Error): Field[] => [['Error', error.message]],
-  );
+  const fields = await whileLoading(
+    requestFields(shownRun.value!, seed.value, target, liveFromMs.value),
+  ).catch((error: Error): Field[] => [['Error', error.message]]);
   if (trace !== shownView.value?.trace || t !== now.value || !anchor.isConnected) return;
   openPopover(anchor, title, () => (
     <div class="inspector">

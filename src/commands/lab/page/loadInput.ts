@@ -16,14 +16,14 @@ import type {
 import { isLesson } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';
 import { initialTimeOf } from '../runView.ts';
-import { sandboxOf } from '../sandbox.ts';
+import { LIMIT_MS, sandboxOf } from '../sandbox.ts';
 import { decodeShareLink } from '../shareLink.ts';
 import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
 import { currentProgress, loadFileSupport } from './exportRun.ts';
 import { chosenStepIndex, isExploring, isGoalMet, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
 import { hasScript, loadScript } from './loadScript.ts';
-import { seek, setPlaying, visibleRange } from './playback.ts';
+import { now, prefersReducedMotion, seek, setPlaying, visibleRange } from './playback.ts';
 import {
   courseProgress,
   loadCourseProgress,
@@ -105,6 +105,7 @@ export async function showInput(input: PageInput, origin: LayoutInput | null = n
       visibleRange.value = [to > startAt.value ? Math.max(from, startAt.value) : from, to];
       chosenStepIndex.value = input.stepIndex ?? 0;
       seek(input.at ?? lessonSteps.value[0]?.t ?? initialTimeOf(shownView.value!));
+      if (input.isLive && now.value < LIMIT_MS) setPlaying(!prefersReducedMotion());
     });
   document.title = `${input.title} · sentinelsim lab`;
 }

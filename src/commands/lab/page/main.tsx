@@ -16,8 +16,9 @@ import { listenForDrops } from './openFiles.ts';
 import { PlaybackControls } from './PlaybackControls.tsx';
 import { Popover } from './Popover.tsx';
 import { keepFailoverInView } from './playback.ts';
+import { ActionList, isLecture, keepSandboxAhead, LiveSentence } from './Sandbox.tsx';
 import { StartPage } from './StartPage.tsx';
-import { errorMessage, isEditorShown, isRecorded, layoutInput, screen, shownView } from './store.ts';
+import { errorMessage, isEditorShown, isLive, isRecorded, layoutInput, screen, shownView } from './store.ts';
 import { applyTheme } from './theme.ts';
 import { Timeline } from './timeline/Timeline.tsx';
 
@@ -30,7 +31,9 @@ function Page(): JSX.Element {
     <>
       <div class="text-column">
         <Header />
+        {hasRun && isLive.value && <ActionList />}
         {hasRun &&
+          !isLecture.value &&
           (isNarrated ? (
             <aside>
               <Narration />
@@ -42,6 +45,7 @@ function Page(): JSX.Element {
             </aside>
           ))}
       </div>
+      {isLecture.value && <LiveSentence />}
       {errorMessage.value.includes('\n') ? (
         <ErrorPanel />
       ) : isEditorShown.value ? (
@@ -57,7 +61,7 @@ function Page(): JSX.Element {
           {isPanelShown('timeline') && (
             <>
               <PlaybackControls />
-              {isNarrated && <Headline />}
+              {isNarrated && !isLecture.value && <Headline />}
               <Timeline />
             </>
           )}
@@ -74,6 +78,7 @@ listenForShortcuts();
 listenForDrops();
 keepFailoverInView();
 keepStepAcrossEdits();
+keepSandboxAhead();
 trackProgress();
 // Start loading the first input while the empty page renders.
 void showInitialInput();

@@ -10,6 +10,7 @@ import { domainLabel, domainStateAt, type FailureDomain } from '../failureDomain
 import type { Sentence } from '../narration.ts';
 import { isDownAt } from '../nodeViewModels.ts';
 import { PARAMETERS } from '../parameters.ts';
+import { repairsOf } from '../repairs.ts';
 import { canRemoveNode } from '../scenarioChanges.ts';
 import { FAULT_DURATION_US, itemRenderer, type MenuAction } from './actionItems.tsx';
 import type { NodePosition } from './diagram/diagramLayout.ts';
@@ -20,7 +21,7 @@ import { MenuItem, openPopover } from './Popover.tsx';
 import { healActions, openPartitionMenu } from './partitionMenu.tsx';
 import { narrationSteps, now } from './playback.ts';
 import { shortenNames } from './shortNames.ts';
-import { addChange, prepared, shownView } from './store.ts';
+import { addChange, isLive, prepared, shownView } from './store.ts';
 
 const POD_FAULTS = [
   ['crash-container', 'Crash the container', 'the kubelet restarts it'],
@@ -33,18 +34,19 @@ const POD_FAULTS = [
 
 function nodeActions({ name, kind }: NodePosition): MenuAction[] {
   const target = [name];
+  const forUs = isLive.value ? null : FAULT_DURATION_US;
   const isolate: MenuAction = {
     label: 'Partition from all nodes',
-    note: 'for 20 s',
-    action: { do: 'isolate', target, forUs: FAULT_DURATION_US },
+    note: forUs === null ? 'until Reconnect' : 'for 20 s',
+    action: { do: 'isolate', target, forUs },
   };
   if (kind === 'client') return [isolate];
   if (isDownAt(shownView.value!.trace, name, now.value))
     return [{ label: 'Start', note: '', action: { do: 'start', target } }];
   const pause: MenuAction = {
     label: 'Pause',
-    note: 'for 20 s',
-    action: { do: 'pause', target, forUs: FAULT_DURATION_US },
+    note: forUs === null ? 'until Resume' : 'for 20 s',
+    action: { do: 'pause', target, forUs },
   };
   if (podOfNode(prepared.value!.scenario.deployment, name) !== undefined) {
     return [
@@ -184,13 +186,14 @@ export function openNodeMenu(place: NodePosition, anchor: Element): void {
       </button>
     ));
   const commands = commandsFor(place);
+  const repairs = repairsOf(place.name, prepared.value!.scenario.timeline, Math.round(now.value * 1000));
+  const faults = nodeActions(place).filter(({ action }) => !repairs.some(({ fault }) => fault === action.do));
   const actions = (
     <>
-      {renderItems(nodeActions(place))}
+      {renderItems([...repairs.map((each) => ({ ...each, note: '' })), ...healActions(), ...faults])}
       <button type="button" onClick={() => openPartitionMenu(place.name, anchor)}>
         Partition a group …
       </button>
-      {renderItems(healActions())}
       {place.kind === 'sentinel' && submenuButton('Change a setting …', 'Running Sentinels', settings)}
       {peers.length > 0 && submenuButton('Disrupt one link …', place.name, links)}
       {commands.length > 0 && submenuButton('Send a command …', place.name, () => renderItems(commands))}
@@ -204,12 +207,22 @@ export function openNodeMenu(place: NodePosition, anchor: Element): void {
     </>
   );
   const note = lessonSteps.value.length === 0 && <Reason name={place.name} />;
-  void openInspector(
-    anchor,
-    `${place.name}, ${from}`,
-    { node: place.name, atMs: now.value },
-    { note, actions },
-  );
+  const title = `${place.name}, ${from}`;
+  const target = { node: place.name, atMs: now.value };
+  if (!isLive.value) {
+    void openInspector(anchor, title, target, { note, actions });
+    return;
+  }
+  // The state of a node takes a simulation of the whole run, for which an action should not wait.
+  openPopover(anchor, title, () => (
+    <>
+      {actions}
+      <MenuItem
+        label="Show its state …"
+        onSelect={() => void openInspector(anchor, title, target, { note })}
+      />
+    </>
+  ));
 }
 
 function Reason({ name }: { readonly name: string }): JSX.Element | null {

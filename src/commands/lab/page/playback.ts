@@ -2,11 +2,14 @@
  * Playback state: current time, speed and visible timeline range. Run time is in ms; screen time is in real
  * seconds.
  */
+
 import { batch, computed, effect, signal } from '@preact/signals';
 import { clamp } from '../../../util/clamp.ts';
 import type { NarrationStep } from '../narration.ts';
+import { LIMIT_MS } from '../sandbox.ts';
+import { currentPopover } from './Popover.tsx';
 import { shortenNames } from './shortNames.ts';
-import { changedView, endAt, isQuizOpen, labInput, shownView, startAt } from './store.ts';
+import { changedView, endAt, isLive, isLoading, isQuizOpen, labInput, shownView, startAt } from './store.ts';
 
 export type Speed = 'auto' | number;
 export const SPEEDS: readonly Speed[] = ['auto', 0.01, 0.1, 1, 10];
@@ -41,10 +44,17 @@ const autoMapping = computed((): TimeMapping => {
   const seconds = [0];
   for (let i = 1; i < runMs.length; i++) {
     const gap = runMs[i]! - runMs[i - 1]!;
-    seconds.push(seconds[i - 1]! + (gap < 40 ? 1.5 : gap < 1500 ? 2 : Math.min(5.2, 2 + gap / 1500)));
+    seconds.push(seconds[i - 1]! + screenSecondsOf(gap));
   }
   return { runMs, seconds };
 });
+
+function screenSecondsOf(gapMs: number): number {
+  if (gapMs < 40) return 1.5;
+  if (gapMs < 1500) return 2;
+  // The sandbox is never faster than real time, because the user may act at any moment.
+  return isLive.value ? Math.max(2, gapMs / 1000) : Math.min(5.2, 2 + gapMs / 1500);
+}
 
 function interpolate(from: readonly number[], to: readonly number[], value: number): number {
   let low = 1;
@@ -100,29 +110,39 @@ export const revealedSteps = computed(() =>
 export const stopAt = signal(Number.POSITIVE_INFINITY);
 let targetStepIndex = -1;
 let lastFrameAt = 0;
+let frameId = 0;
 
 function onFrame(at: number): void {
   if (!isPlaying.value) return;
-  const seconds = Math.min(0.05, (at - lastFrameAt) / 1000);
+  const seconds = clamp((at - lastFrameAt) / 1000, 0, isLive.value ? 0.25 : 0.05);
   lastFrameAt = at;
+  // The sandbox waits while the user chooses an action, and until it is simulated.
+  if (!isLive.value || (currentPopover.value === null && !isLoading.value)) playFor(seconds);
+  frameId = requestAnimationFrame(onFrame);
+}
+
+/** At its present end, the sandbox only waits for more. */
+const isAtEnd = (): boolean => now.value >= (isLive.value ? LIMIT_MS : endAt.value);
+
+function playFor(seconds: number): void {
   const next = Math.min(endAt.value, stopAt.value, fromScreen(toScreen(now.value) + seconds));
   batch(() => {
     now.value = next;
     keepInView();
-    if (next >= endAt.value || next >= stopAt.value) isPlaying.value = false;
+    if (isAtEnd() || next >= stopAt.value) isPlaying.value = false;
   });
-  requestAnimationFrame(onFrame);
 }
 
 export function setPlaying(on: boolean): void {
   stopAt.value = Number.POSITIVE_INFINITY;
   targetStepIndex = -1;
-  if (on && now.value >= endAt.value) now.value = startAt.value;
+  if (on && isAtEnd()) now.value = startAt.value;
   const starts = on && !isPlaying.value;
   isPlaying.value = on;
   if (!starts) return;
   lastFrameAt = performance.now();
-  requestAnimationFrame(onFrame);
+  cancelAnimationFrame(frameId);
+  frameId = requestAnimationFrame(onFrame);
 }
 
 export function seek(t: number): void {
@@ -172,7 +192,12 @@ function keepInView(): void {
   const [from, to] = visibleRange.value;
   if (now.value >= from && now.value <= to) return;
   const width = to - from;
-  const left = clamp(now.value - width * 0.15, startAt.value, Math.max(startAt.value, endAt.value - width));
+  // The sandbox shows no future, so it keeps more of the past.
+  const left = clamp(
+    now.value - width * (isLive.value ? 0.7 : 0.15),
+    startAt.value,
+    Math.max(startAt.value, endAt.value - width),
+  );
   visibleRange.value = [left, left + width];
 }
 

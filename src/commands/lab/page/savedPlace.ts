@@ -8,7 +8,7 @@ import { inputList, listIndex } from './store.ts';
 export interface Place {
   readonly title: string;
   readonly progress: Partial<
-    Pick<LabInput, 'seed' | 'changes' | 'at' | 'quizChoice' | 'stepIndex' | 'isExploring'>
+    Pick<LabInput, 'seed' | 'changes' | 'at' | 'quizChoice' | 'wasAnswerRight' | 'stepIndex' | 'isExploring'>
   >;
   /** The editor's histories, by title. */
   readonly layouts: readonly (readonly [string, readonly ClusterLayout[]])[];

@@ -2,10 +2,18 @@
 
 import { batch, computed, signal } from '@preact/signals';
 import type { Trace } from '../../../analysis/trace/recordTrace.ts';
-import type { InputListEntry, InputListKind, LabInput, LayoutInput, QuizChoice } from '../labInput.ts';
+import type {
+  InputListEntry,
+  InputListKind,
+  LabInput,
+  LayoutInput,
+  QuizChoice,
+  SimulatedInput,
+} from '../labInput.ts';
 import { conditionsOf, hasConditionalAnswer } from '../lessonRun.ts';
 import { compareOutcomes } from '../outcomeSummary.ts';
 import { analysisWithoutNarration, type RunView } from '../runView.ts';
+import { endingAt, windowAround } from '../sandbox.ts';
 import { applyChanges, type ScenarioChange, withChange } from '../scenarioChanges.ts';
 import { requestRunView } from './workerClient.ts';
 
@@ -25,7 +33,17 @@ export const changedView = signal<RunView | null>(null);
 export const showsOriginal = signal(false);
 /** Null until the user has answered or skipped the lesson's question. */
 export const quizChoice = signal<QuizChoice | null>(null);
+/** Whether the answer was right for the run that it was given for. Older links and progress do not say. */
+export const wasAnswerRight = signal<boolean | undefined>(undefined);
 export const errorMessage = signal('');
+
+/** What the page needs of the sandbox. Its details take a simulation of the whole run. */
+export const liveDemand = signal({ atMs: 0, isDetailed: false });
+/** Where the view of the sandbox begins. Undefined if it has the whole run. */
+export const liveFromMs = signal<number | undefined>(undefined);
+/** The furthest that the sandbox has been simulated. */
+const liveEndMs = signal(0);
+export const isSimulating = signal(false);
 
 /** The editor's input, while the editor or one of its runs is on display. */
 export const layoutInput = signal<LayoutInput | null>(null);
@@ -78,13 +96,16 @@ export const question = computed(() => {
 export const isQuizOpen = computed(() => question.value !== null && quizChoice.value === null);
 export const prepared = computed(() => {
   const base = labInput.value?.prepared ?? null;
-  return base === null ? null : applyChanges(base, changes.value);
+  if (base === null) return null;
+  return applyChanges(isLive.value ? endingAt(base, liveEndMs.value) : base, changes.value);
 });
 /** Whether the input is a recorded run, which cannot be simulated. */
 export const isRecorded = computed(() => labInput.value?.prepared === null);
 /** The scenario of the run on display. */
 export const shownRun = computed(() =>
-  shownView.value === originalView.value ? (labInput.value?.prepared ?? null) : prepared.value,
+  shownView.value === originalView.value && !isLive.value
+    ? (labInput.value?.prepared ?? null)
+    : prepared.value,
 );
 export const outcomeChange = computed(() =>
   originalView.value === null || changedView.value === null
@@ -95,12 +116,38 @@ export const startAt = computed(() => {
   const events = isRecorded.value ? (shownView.value?.trace.document.events ?? []) : [];
   return Math.min((shownView.value?.trace.startMs ?? 0) + 1, events[0]?.t ?? 0);
 });
-export const endAt = computed(() => shownView.value?.trace.document.durationMs ?? 0);
+export const endAt = computed(() =>
+  isLive.value ? liveEndMs.value : (shownView.value?.trace.document.durationMs ?? 0),
+);
 
 /** Id of the latest request; stale results are discarded. */
 let latestRequestId = 0;
 /** True until the first run's analysis has arrived; its trace may already be on display. */
 export const isAnalysisPending = signal(true);
+
+function restoreAnswer(input: LabInput): void {
+  quizChoice.value = input.quizChoice ?? null;
+  wasAnswerRight.value = input.wasAnswerRight;
+}
+
+/** The sandbox has one run, with the changes. It takes the place of the original. */
+async function simulateLive(next: SimulatedInput, nextSeed: number, nextChanges: readonly ScenarioChange[]) {
+  const isOpen = next === labInput.value;
+  const { atMs, isDetailed } = isOpen
+    ? liveDemand.value
+    : { atMs: next.at ?? 0, isDetailed: next.isExploring };
+  const run = applyChanges(next.prepared, nextChanges);
+  const [from, to] = windowAround(atMs);
+  const lastActionMs = (run.scenario.timeline.at(-1)?.atUs ?? 0) / 1000;
+  const endMs = Math.max(to, isOpen ? liveEndMs.value : windowAround(lastActionMs)[1]);
+  const fromMs = isDetailed ? undefined : from;
+  const view = await requestRunView({
+    prepared: endingAt(run, isDetailed ? endMs : to),
+    seed: nextSeed,
+    liveFromMs: fromMs,
+  });
+  return { view, fromMs, endMs };
+}
 
 /**
  * Simulates the input without and with the changes, then updates the state. Calls `onShown` once, when the
@@ -116,6 +163,7 @@ async function simulateAndShow(
   const isNew = next !== labInput.value || nextSeed !== seed.value || isAnalysisPending.value;
   const conditions = conditionsOf(next);
   let isShown = false;
+  isSimulating.value = true;
   try {
     // Show the very first trace without waiting for its analysis.
     const showEarly = (trace: Trace) => {
@@ -127,7 +175,7 @@ async function simulateAndShow(
         return;
       isShown = true;
       batch(() => {
-        quizChoice.value = next.quizChoice ?? null;
+        restoreAnswer(next);
         labInput.value = next;
         seed.value = nextSeed;
         originalView.value = { trace, ...analysisWithoutNarration(trace.document) };
@@ -135,21 +183,21 @@ async function simulateAndShow(
       });
     };
     const { prepared: run } = next;
-    const nextOriginal = !isNew
-      ? originalView.value
-      : run === null
-        ? await whileLoading(requestRunView({ told: next.told }))
-        : await whileLoading(requestRunView({ prepared: run, seed: nextSeed, conditions }, showEarly));
+    const live = run !== null && next.isLive ? await simulateLive(next, nextSeed, nextChanges) : null;
+    let nextOriginal = live?.view ?? (isNew ? null : originalView.value);
+    nextOriginal ??= await (run === null
+      ? requestRunView({ told: next.told })
+      : requestRunView({ prepared: run, seed: nextSeed, conditions }, showEarly));
     const nextChanged =
-      run === null || nextChanges.length === 0
+      run === null || live !== null || nextChanges.length === 0
         ? null
-        : await whileLoading(
-            requestRunView({ prepared: applyChanges(run, nextChanges), seed: nextSeed, conditions }),
-          );
+        : await requestRunView({ prepared: applyChanges(run, nextChanges), seed: nextSeed, conditions });
     if (requestId !== latestRequestId) return false;
     batch(() => {
       isAnalysisPending.value = false;
-      if (next !== labInput.value) quizChoice.value = next.quizChoice ?? null;
+      if (next !== labInput.value) restoreAnswer(next);
+      liveFromMs.value = live?.fromMs;
+      liveEndMs.value = live?.endMs ?? 0;
       labInput.value = next;
       seed.value = nextSeed;
       changes.value = nextChanges;
@@ -164,6 +212,8 @@ async function simulateAndShow(
     if (requestId === latestRequestId)
       errorMessage.value = error instanceof Error ? error.message : String(error);
     return false;
+  } finally {
+    if (requestId === latestRequestId) isSimulating.value = false;
   }
 }
 
@@ -178,20 +228,24 @@ export function openEditor(input: LayoutInput): void {
 }
 
 export function openInput(next: LabInput, onShown: () => void): Promise<boolean> {
-  return simulateAndShow(next, next.seed, next.changes, onShown);
+  return whileLoading(simulateAndShow(next, next.seed, next.changes, onShown));
 }
 
 export async function addChange(next: ScenarioChange): Promise<boolean> {
   const input = labInput.value!;
   if (input.prepared === null) return false;
-  return simulateAndShow(input, seed.value, withChange(changes.value, next, input.prepared));
+  return whileLoading(simulateAndShow(input, seed.value, withChange(changes.value, next, input.prepared)));
 }
 
+/** Simulates the part of the sandbox that `liveDemand` asks for. */
+export const refreshLiveView = (): Promise<boolean> =>
+  simulateAndShow(labInput.value!, seed.value, changes.value);
+
 export function undo(): Promise<boolean> {
-  return simulateAndShow(labInput.value!, seed.value, changes.value.slice(0, -1));
+  return whileLoading(simulateAndShow(labInput.value!, seed.value, changes.value.slice(0, -1)));
 }
 
 export async function changeSeed(next: number): Promise<boolean> {
   if (isRecorded.value) return false;
-  return simulateAndShow(labInput.value!, Math.max(0, next), changes.value);
+  return whileLoading(simulateAndShow(labInput.value!, Math.max(0, next), changes.value));
 }

@@ -7,6 +7,7 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
 import { installPlatforms } from '../../../simulation/run/platform.ts';
 import type { LessonCondition } from '../lessonSteps.ts';
+import { LiveRun } from '../liveRun.ts';
 import { analyzeRun, type RunAnalysis, recordedRunView } from '../runView.ts';
 import { loadPlatforms } from '../shims/containers.ts';
 import { missingScriptOf } from '../shims/lazyBundle.ts';
@@ -19,6 +20,8 @@ export type WorkerTask =
       readonly seed: number;
       readonly target?: InspectionTarget;
       readonly conditions?: readonly LessonCondition[];
+      /** Set for the sandbox: the start of the part that the page needs. */
+      readonly liveFromMs?: number | undefined;
     }
   | { readonly told: ExplainableRun };
 
@@ -33,14 +36,24 @@ export type WorkerResponse = { readonly number: number } & (
   | { readonly error: string }
 );
 
+const liveRun = new LiveRun();
+
 function perform(task: WorkerTask, onTrace: (trace: Trace) => void): RunAnalysis | Field[] {
   if ('told' in task) {
     const { trace, ...analysis } = recordedRunView(task.told);
     onTrace(trace);
     return analysis;
   }
-  const { prepared, seed, target } = task;
-  if (target !== undefined) return inspect(prepared, seed, target);
+  const { prepared, seed, target, liveFromMs } = task;
+  if (target !== undefined)
+    return liveFromMs !== undefined && 'row' in target
+      ? liveRun.fieldsOf(target.row)
+      : inspect(prepared, seed, target);
+  if (liveFromMs !== undefined) {
+    const { trace, ...analysis } = liveRun.view(prepared, seed, liveFromMs);
+    onTrace(trace);
+    return analysis;
+  }
   const trace = recordTrace(prepared, seed);
   onTrace(trace);
   return analyzeRun(prepared, seed, trace, task.conditions);

@@ -59,5 +59,9 @@ export async function requestRunView(task: WorkerTask, onTrace?: OnTrace): Promi
   return { trace: trace!, ...analysis };
 }
 
-export const requestFields = (prepared: PreparedRun, seed: number, target: InspectionTarget) =>
-  perform<Field[]>({ prepared, seed, target });
+export const requestFields = (
+  prepared: PreparedRun,
+  seed: number,
+  target: InspectionTarget,
+  liveFromMs?: number,
+) => perform<Field[]>({ prepared, seed, target, liveFromMs });

@@ -1,9 +1,12 @@
 /** The verdict on the layout, and one row for each single failure. */
+
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { formatRoughTime, pluralize } from '../../../../util/text/format.ts';
 import type { SimulatedInput } from '../../labInput.ts';
+import { type Exercise, survivesSplitVote } from '../../layout/exercise.ts';
 import type { FailureRow, LayoutReport } from '../../layout/testLayout.ts';
+import type { VisibleParts } from '../../visibleParts.ts';
 import { StatusMark } from '../StatusMark.tsx';
 import { type PageServices, problems, report } from './state.ts';
 
@@ -116,18 +119,56 @@ function runInputOf({ violation, worst }: FailureRow): SimulatedInput {
   return { title: label, ask, prediction: null, prepared, seed, view: null, at: -500, changes: [] };
 }
 
-type ResultsProps = Pick<PageServices, 'showRun'>;
+/** An exercise asks whether and when there is a failover. The data matters only if writes are lost. */
+function exerciseParts(hasLoss: boolean): VisibleParts {
+  return {
+    messages: ['writes', 'failover'],
+    panels: ['hosts', 'meters', 'timeline', ...(hasLoss ? ['data'] : [])],
+  };
+}
+
+type ResultsProps = Pick<PageServices, 'showRun'> & { readonly exercise: Exercise | null };
+
+function SplitVoteRow({ showRun, exercise }: ResultsProps): JSX.Element | null {
+  const run = report.value?.splitVote;
+  if (!exercise?.hasSplitVote || !run) return null;
+  const { prepared, seed, downtimeMs } = run;
+  const title = 'The master fails, and the vote splits';
+  const ask = 'The links between the Sentinels are slow at first, so that no candidate gets a majority.';
+  const parts = exerciseParts(false);
+  const input = { title, ask, prediction: null, prepared, seed, view: null, at: -500, changes: [], parts };
+  const isMet = survivesSplitVote(exercise, run);
+  return (
+    <ul>
+      <li data-failed={!isMet}>
+        <button type="button" onClick={() => showRun(input)}>
+          <StatusMark isMet={isMet} />
+          <b>{title}</b>{' '}
+          <small>
+            {downtimeMs === null ? 'writes do not resume' : `write downtime ${formatRoughTime(downtimeMs)}`}
+          </small>
+        </button>
+      </li>
+    </ul>
+  );
+}
 
 /** Outlasts a visit to a run. */
 const showsPassed = signal(false);
 
-export function Results({ showRun }: ResultsProps): JSX.Element {
+export function Results(props: ResultsProps): JSX.Element {
   const rows = (report.value?.rows ?? []).filter(({ worst }) => worst !== null);
   const passed = rows.filter((row) => !hasFailed(row));
   const longestMs = Math.max(0, ...passed.map(({ downtimeMs }) => downtimeMs));
+  const largestLoss = Math.max(0, ...passed.map(({ worst }) => worst!.lostWrites ?? 0));
+  const costs = [
+    longestMs > 0 && `${formatRoughTime(longestMs)} of downtime`,
+    largestLoss > 0 && pluralize(largestLoss, 'lost write'),
+  ].filter(Boolean);
   return (
     <div class="failures">
-      <Rows rows={rows.filter(hasFailed)} showRun={showRun} />
+      <Rows rows={rows.filter(hasFailed)} {...props} />
+      <SplitVoteRow {...props} />
       {passed.length > 0 && (
         <details
           open={showsPassed.value}
@@ -137,21 +178,30 @@ export function Results({ showRun }: ResultsProps): JSX.Element {
         >
           <summary>
             {passed.length} survived
-            {longestMs > 0 && `, with up to ${formatRoughTime(longestMs)} of downtime`}
+            {costs.length > 0 && `, with up to ${costs.join(' and ')}`}
           </summary>
-          <Rows rows={passed} showRun={showRun} />
+          <Rows rows={passed} {...props} />
         </details>
       )}
     </div>
   );
 }
 
-function Rows({ rows, showRun }: ResultsProps & { readonly rows: readonly FailureRow[] }): JSX.Element {
+function Rows({
+  rows,
+  showRun,
+  exercise,
+}: ResultsProps & { readonly rows: readonly FailureRow[] }): JSX.Element {
+  const show = (row: FailureRow): void =>
+    showRun({
+      ...runInputOf(row),
+      ...(exercise && { parts: exerciseParts(Boolean(row.worst!.lostWrites)) }),
+    });
   return (
     <ul>
       {rows.map((row) => (
         <li key={row.label} data-failed={hasFailed(row)}>
-          <button type="button" onClick={() => showRun(runInputOf(row))}>
+          <button type="button" onClick={() => show(row)}>
             <StatusMark isMet={!hasFailed(row)} />
             <b>{row.label}</b> <small>{outcomeText(row)}</small>
           </button>

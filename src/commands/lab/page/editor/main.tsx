@@ -19,7 +19,7 @@ export function mount(element: HTMLElement, input: LayoutInput, page: PageServic
     <>
       <main aria-label="Layout editor">
         {input.exercise !== null && (
-          <Goals exercise={input.exercise} next={page.next} onSolved={page.onSolved} />
+          <Goals initial={input.layout} exercise={input.exercise} next={page.next} onSolved={page.onSolved} />
         )}
         <Toolbar input={input} lastScenario={page.lastScenario} />
         <Board />
@@ -28,7 +28,7 @@ export function mount(element: HTMLElement, input: LayoutInput, page: PageServic
       </main>
       <section class="results" aria-label="Single failures">
         <VerdictLine isExercise={input.exercise !== null} />
-        <Results showRun={page.showRun} />
+        <Results exercise={input.exercise} showRun={page.showRun} />
       </section>
       <Popover />
     </>,

@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import { formatDowntime, formatRoughTime } from '../../../../util/text/format.ts';
 import { partAt } from '../../outages.ts';
+import { isBrief } from '../briefView.ts';
 import { isLaneShown, isNodeShown } from '../lessonProgress.ts';
 import { isPlaying, now, seek } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
@@ -22,7 +23,7 @@ export function DowntimeParts(): JSX.Element | null {
           </>
         )}
       </p>
-      {isLaneShown('causes') && (
+      {isLaneShown('causes') && !isBrief.value && (
         <ul aria-label="Parts of the downtime">
           {outages.length > 1 && <li>Outage from {formatRoughTime(Math.max(0, outage.fromMs))}:</li>}
           {outage.parts.map((part) => {

@@ -5,8 +5,10 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatTime } from '../../../../util/text/format.ts';
 import { focusedMasterAt } from '../../nodeViewModels.ts';
+import { isBrief } from '../briefView.ts';
 import { isLaneShown, isNodeShown } from '../lessonProgress.ts';
 import { isStretched, now, seek, visibleRange, zoom } from '../playback.ts';
+import { isLecture } from '../Sandbox.tsx';
 import { shortenNames } from '../shortNames.ts';
 import { changedView, endAt, isQuizOpen, isRecorded, originalView, shownView, startAt } from '../store.ts';
 import { uiScale } from '../theme.ts';
@@ -29,7 +31,9 @@ function shownLanes(master: string): Lane[] {
   // A run in which nothing happens is not worth a lane.
   const isCompared = isChanged && originalView.value!.trace.document.actions.length > 0;
   return lanesOf(shownView.value, isCompared ? originalView.value : null, master, startAt.value).filter(
-    ({ kind, node }) => isLaneShown(kind) && (node === undefined || isNodeShown(node)),
+    ({ kind, node }) =>
+      (isBrief.value ? kind === 'master' || kind === 'writes' : isLaneShown(kind)) &&
+      (node === undefined || isNodeShown(node)),
   );
 }
 
@@ -61,7 +65,7 @@ export function Timeline(): JSX.Element {
     shownLanes(master.value).map((lane) => ({ ...lane, label: shortenNames.value(lane.label) })),
   );
   const lanes = useComputed(() =>
-    isQuizOpen.value ? lanesUntil(allLanes.value, now.value) : allLanes.value,
+    isQuizOpen.value || isLecture.value ? lanesUntil(allLanes.value, now.value) : allLanes.value,
   );
   const axis = useComputed(() =>
     axisOf(

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
+import { liveSentenceAt } from '../../../src/commands/lab/liveSentence.ts';
+import { repairsOf } from '../../../src/commands/lab/repairs.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { LECTURE, LECTURE_MS, requestAt } from '../../support/lecture.ts';
+
+function expectSameAsInOneGo(live, [prepared, seed, fromMs]) {
+  const view = live.view(prepared, seed, fromMs);
+  expect(view.trace.document).toEqual(simulate(prepared, seed).document);
+  return view;
+}
+
+test('the sandbox runs for 30 simulated minutes with 20 actions', () => {
+  const live = new LiveRun();
+  for (const [index, { atUs, verb }] of LECTURE.entries()) {
+    const atMs = atUs / 1000;
+    live.view(...requestAt(atMs - 5000, LECTURE.slice(0, index)));
+    const view = live.view(...requestAt(atMs, LECTURE.slice(0, index + 1)));
+    expect(liveSentenceAt(view, atMs)).toContain(verb.target[0]);
+    const offered = repairsOf(verb.target[0], LECTURE, atUs - 1).map(({ action }) => action);
+    expect(offered).toEqual(['resume', 'rejoin'].includes(verb.do) ? [verb] : []);
+  }
+  const view = expectSameAsInOneGo(live, requestAt(LECTURE_MS, LECTURE));
+  expect(view.trace.document.actions).toHaveLength(20);
+  expect(liveSentenceAt(view, LECTURE_MS)).toMatch(/is the master; all nodes are up$/);
+  expect(view.trace.messages.sentAt[0]).toBeGreaterThan(LECTURE_MS - 30_000);
+  expect(view.trace.servers['redis-master'].find(({ snapshot }) => snapshot.status === 'down').t).toBeCloseTo(
+    30_000,
+  );
+});
+
+test('Undo, a step back and a new seed leave nothing of the run that they replace', () => {
+  const live = new LiveRun();
+  const pause = { atUs: 33_000_001, verb: { do: 'pause', target: ['redis-sentinel-1'], forUs: 20_000_000 } };
+  for (const [atMs, entries] of [
+    [30_000, [LECTURE[0]]],
+    [50_000, [LECTURE[0], pause]],
+    [70_000, [LECTURE[0], pause]],
+    [70_000, [pause]],
+    [0, [pause]],
+    [20_000, []],
+  ])
+    expectSameAsInOneGo(live, requestAt(atMs, entries));
+  expectSameAsInOneGo(live, requestAt(30_000, [LECTURE[0]]).with(1, 2));
+});
