@@ -12,6 +12,8 @@ export interface Exchange {
   readonly from: number;
   /** -1 if no process had accepted the connection when the message was sent. */
   to: number;
+  /** The address that the connection was opened to. */
+  readonly dialled: Connection['dialled'];
   readonly message: Message;
   readonly sentUs: number;
   arrivedUs: number;
@@ -85,6 +87,15 @@ export class ExchangeLog implements TrafficObserver {
 }
 
 function createExchange(end: End, message: Message, sentUs: number): Exchange {
-  const { process: from, peer } = end;
-  return { from, to: peer.process, message, sentUs, arrivedUs: -1, answer: null, answeredUs: -1 };
+  const { process: from, peer, connection } = end;
+  return {
+    from,
+    to: peer.process,
+    dialled: connection.dialled,
+    message,
+    sentUs,
+    arrivedUs: -1,
+    answer: null,
+    answeredUs: -1,
+  };
 }

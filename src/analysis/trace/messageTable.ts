@@ -2,10 +2,10 @@
  * Stores the messages of a run in typed-array columns, so that thousands of them pass cheaply from a web
  * worker to the browser UI.
  */
-import type { Hello } from '../../../models/commands.ts';
 import { toMs } from '../../util/time.ts';
 import type { Exchange } from './exchangeLog.ts';
-import { MESSAGE_KINDS, type MessageKind, messageKindOf } from './messageKinds.ts';
+import { MESSAGE_KINDS, messageKindOf } from './messageKinds.ts';
+import { helloOf, labelOf, type MessageLabel } from './messageLabels.ts';
 
 export interface MessageTable {
   readonly names: readonly string[];
@@ -20,20 +20,11 @@ export interface MessageTable {
   readonly to: Uint8Array;
   /** Indexes into {@link MESSAGE_KINDS}. */
   readonly kind: Uint8Array;
-  /** Labels for the few messages that drive a failover, by row. */
-  readonly notes: ReadonlyMap<number, MessageNote>;
+  /** By row. Equal labels are one object. */
+  readonly labels: readonly (MessageLabel | null)[];
 }
 
-/**
- * Labels for a message and its reply: a down query, a vote request, a REPLICAOF, or a hello that announces a
- * new master.
- */
-export interface MessageNote {
-  readonly text: string;
-  readonly answer: string;
-}
-
-/** Value of `to` for a message that no process accepted. */
+/** Value of `to` for a message whose address leads to no node. */
 export const NO_RECIPIENT = 255;
 
 const delayMs = (us: number, sentUs: number) => (us < 0 ? -1 : toMs(us - sentUs));
@@ -49,52 +40,58 @@ export function buildMessageTable(
   nameOf: (host: string, port: number, from: string) => string,
 ): MessageTable {
   const rows = rowsOf(exchanges);
-  const notes = new Map<number, MessageNote>();
-  const labelHello = createHelloLabeler();
-  rows.forEach((exchange, row) => {
-    const { message, from, to } = exchange;
-    const note =
-      message.kind === 'REPLICAOF' && message.to !== null
-        ? { text: `replicate ${nameOf(message.to.host, message.to.port, names[from]!)}`, answer: 'ok' }
-        : message.kind === 'PUBLISH' && typeof message.payload === 'object'
-          ? labelHello(to, message.payload)
-          : noteOf(messageKindOf(message), exchange);
-    if (note !== null) notes.set(row, note);
+  const news = newMasterHellos(rows);
+  const distinct = new Map<string, MessageLabel>();
+  const labels = rows.map((exchange) => {
+    const label = labelOf(
+      exchange,
+      (host, port) => nameOf(host, port, names[exchange.from]!),
+      news.has(exchange),
+    );
+    if (label === null) return null;
+    const key = label.topic + label.text + label.answer;
+    if (!distinct.has(key)) distinct.set(key, label);
+    return distinct.get(key)!;
   });
+  const recipientOf = ({ from, to, dialled }: Exchange): number => {
+    const index =
+      to < 0 && dialled !== undefined ? names.indexOf(nameOf(dialled.host, dialled.port, names[from]!)) : to;
+    return index < 0 ? NO_RECIPIENT : index;
+  };
   return {
     names,
     sentAt: Float64Array.from(rows, ({ sentUs }) => toMs(sentUs - zeroUs)),
     arrivedAfter: Float32Array.from(rows, ({ arrivedUs, sentUs }) => delayMs(arrivedUs, sentUs)),
     answeredAfter: Float32Array.from(rows, ({ answeredUs, sentUs }) => delayMs(answeredUs, sentUs)),
     from: Uint8Array.from(rows, ({ from }) => from),
-    to: Uint8Array.from(rows, ({ to }) => (to < 0 ? NO_RECIPIENT : to)),
+    to: Uint8Array.from(rows, recipientOf),
     kind: Uint8Array.from(rows, ({ message }) => MESSAGE_KINDS.indexOf(messageKindOf(message))),
-    notes,
+    labels,
   };
 }
 
-/**
- * Returns a function that labels a Sentinel hello message "new master" if it is the first to bring its
- * recipient a newer config epoch for that master.
- */
-function createHelloLabeler(): (to: number, hello: Hello) => MessageNote | null {
+/** The hellos that are the first to bring their recipient a newer config epoch of a master. */
+function newMasterHellos(rows: readonly Exchange[]): Set<Exchange> {
   const knownEpochs = new Map<string, number>();
-  return (to, { masterName, masterConfigEpoch }) => {
-    const key = `${to} ${masterName}`;
-    const before = knownEpochs.get(key);
-    knownEpochs.set(key, Math.max(before ?? 0, masterConfigEpoch));
-    return before === undefined || before >= masterConfigEpoch ? null : { text: 'new master', answer: '' };
-  };
+  const news = new Set<Exchange>();
+  const delivered = rows.filter(({ message, arrivedUs }) => arrivedUs >= 0 && helloOf(message) !== null);
+  for (const exchange of delivered.sort((a, b) => a.arrivedUs - b.arrivedUs)) {
+    const { masterName, masterConfigEpoch } = helloOf(exchange.message)!;
+    if (masterConfigEpoch > (knownEpochs.get(`${exchange.to} ${masterName}`) ?? masterConfigEpoch))
+      news.add(exchange);
+    for (const key of [exchange.from, exchange.to].map((node) => `${node} ${masterName}`))
+      knownEpochs.set(key, Math.max(knownEpochs.get(key) ?? 0, masterConfigEpoch));
+  }
+  return news;
 }
 
-function noteOf(kind: MessageKind, { message, answer }: Exchange): MessageNote | null {
-  if (message.kind === 'REPLICAOF') return { text: 'become master', answer: 'ok' };
-  if (kind !== 'question' && kind !== 'vote') return null;
-  const items = answer?.kind === 'array' ? (answer.items ?? []) : [];
-  const [down, runId] = items;
-  const isDown = down?.kind === 'integer' && down.value === 1;
-  if (kind === 'question') return { text: 'down?', answer: isDown ? 'yes' : 'no' };
-  const senderRunId = message.kind === 'IS-MASTER-DOWN-BY-ADDR' ? message.runId : '';
-  const isForSender = runId?.kind === 'bulk' && runId.text === senderRunId;
-  return { text: 'vote for me', answer: isForSender ? 'my vote' : 'no vote' };
+export function firstRowFrom(sentAt: Float64Array, t: number): number {
+  let low = 0;
+  let high = sentAt.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (sentAt[middle]! < t) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }

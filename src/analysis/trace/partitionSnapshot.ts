@@ -9,18 +9,21 @@ export interface PartitionSnapshot {
   readonly sides: readonly (readonly string[])[];
   /** The blocked links that the sides do not explain. */
   readonly cuts: readonly (readonly [string, string])[];
+  /** The clients that reach several sides. */
+  readonly sharedClients: readonly string[];
+  /** By sender, the recipients that it cannot reach. */
+  readonly blocked: Readonly<Record<string, readonly string[]>>;
 }
 
 export function partitionSnapshot(cluster: Cluster, clients: readonly string[]): PartitionSnapshot {
   const { network } = cluster.world;
-  const isCut = (one: string, other: string): boolean => {
+  const isBlocked = (one: string, other: string): boolean => {
     const [a, b] = [processOf(cluster, one).machine, processOf(cluster, other).machine];
-    return (
-      network.isolation[a] !== network.isolation[b] ||
-      pathOf(network, a, b).cuts + pathOf(network, b, a).cuts > 0
-    );
+    return network.isolation[a] !== network.isolation[b] || pathOf(network, a, b).cuts > 0;
   };
-  if (network.paths.every(({ clear }) => clear)) return { sides: [], cuts: [] };
+  const isCut = (one: string, other: string): boolean => isBlocked(one, other) || isBlocked(other, one);
+  if (network.paths.every(({ clear }) => clear))
+    return { sides: [], cuts: [], sharedClients: [], blocked: {} };
   const { redis, sentinels } = cluster.scenario.deployment;
   const nodes = [...redis, ...sentinels].map(({ name }) => name);
   let sides: string[][] = [];
@@ -45,5 +48,11 @@ export function partitionSnapshot(cluster: Cluster, clients: readonly string[]):
         .map((other) => [one, other] as const),
     ),
   );
-  return { sides: sides.length > 1 ? sides : [], cuts };
+  const all = [...nodes, ...clients];
+  return {
+    sides: sides.length > 1 ? sides : [],
+    cuts,
+    sharedClients: clients.filter((client) => reachedBy(client).length > 1),
+    blocked: Object.fromEntries(all.map((from) => [from, all.filter((to) => isBlocked(from, to))])),
+  };
 }

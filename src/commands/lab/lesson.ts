@@ -22,6 +22,7 @@ import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import { child, childText, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { LayoutInput, SimulatedInput } from './labInput.ts';
 import { layoutOfScenario } from './layout/layoutScenario.ts';
+import { readArrows } from './lessonArrows.ts';
 import { type LessonBody, parseLessonBody } from './lessonBody.ts';
 import { readConditions } from './lessonConditions.ts';
 import { acceptedChoices, conditionsOf } from './lessonRun.ts';
@@ -150,8 +151,15 @@ function withParts(
     const { parts, rejected } = readPartLists(lists, defaults, scenario, warnings);
     previous = parts;
     const { rejected: unread, ...conditions } = readConditions(lists, scenario, warnings);
-    const content = [...rejected, ...unread].map((list) => list.text);
-    return { text: content.length === 0 ? text : [text, { tag: 'ul', content }], at, parts, ...conditions };
+    const { rejected: unknown, ...arrows } = readArrows(lists, text, scenario, warnings);
+    const content = [...rejected, ...unread, ...unknown].map((list) => list.text);
+    return {
+      text: content.length === 0 ? text : [text, { tag: 'ul', content }],
+      at,
+      parts,
+      ...arrows,
+      ...conditions,
+    };
   });
 }
 

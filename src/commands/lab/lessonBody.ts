@@ -15,7 +15,7 @@ import { PLACEHOLDER, plainTextOf, type RichElement, type RichText } from './ric
 import { warnOfUnrenderedMarkdown } from './unrenderedMarkdown.ts';
 import { PART_KEYS } from './visibleParts.ts';
 
-const STEP_KEYS = [...PART_KEYS, 'when', 'goal'] as const;
+const STEP_KEYS = [...PART_KEYS, 'arrows', 'when', 'goal'] as const;
 
 /** An item such as `nodes: r1, app` or `when: no failover`, in a list under a step or choice. */
 export interface KeyLine {

@@ -1,5 +1,6 @@
 /** The steps of a lesson, and their times in a run. */
 
+import type { MessageTopic } from '../../analysis/trace/messageLabels.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import { clamp } from '../../util/clamp.ts';
@@ -20,6 +21,15 @@ export const allHold = (
   held: readonly string[],
 ): boolean => conditions?.every(({ text }) => held.includes(text)) ?? true;
 
+/** An entry of `arrows`, such as `vote from {node}`. */
+export interface MessageSelector {
+  readonly topic: MessageTopic;
+  readonly from?: readonly string[];
+  readonly to?: readonly string[];
+  /** Taken from a word of the step's text. */
+  readonly isImplied?: boolean;
+}
+
 export interface LessonStep {
   /** Null for the step that shows the lesson's introduction and question. */
   readonly text: RichText | null;
@@ -29,6 +39,8 @@ export interface LessonStep {
     | number
     | null;
   readonly parts?: VisibleParts;
+  /** The messages that the step plays. */
+  readonly arrows?: readonly MessageSelector[];
   /** The step is shown only in a run of which all these are true. */
   readonly when?: readonly LessonCondition[];
   /** What the reader should make true with an edit. */
@@ -80,4 +92,12 @@ export function timeSteps(
     t = clamp(found.t + offsetMs, t, durationMs);
     return { ...step, index, t, node: found.node };
   });
+}
+
+/** A step with neither a time nor messages of its own keeps the arrows of the step before it. */
+export function withKeptArrows(steps: readonly TimedStep[], position: number): TimedStep {
+  const source = steps
+    .slice(0, position + 1)
+    .findLast(({ at, arrows }) => at !== null || arrows !== undefined);
+  return { ...steps[position]!, arrows: source?.arrows ?? [], node: source?.node };
 }

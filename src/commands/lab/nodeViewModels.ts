@@ -12,6 +12,8 @@ export interface NodeViewModel {
   /** A short label for the compact layout. */
   readonly brief: string;
   readonly tone: Tone;
+  /** A Sentinel's epoch, while it matters. */
+  readonly epoch?: { readonly number: number; readonly text: string } | undefined;
 }
 
 export interface ServerViewModel extends NodeViewModel {
@@ -58,6 +60,10 @@ export function isDownAt(trace: Trace, name: string, t: number): boolean {
 /** The id of the isolated group that a node or client is in, or 0. */
 export function isolationAt(trace: Trace, name: string, t: number): number {
   return processAt(trace, name, t)?.isolation ?? 0;
+}
+
+export function isBlockedAt({ partitions }: Trace, from: string, to: string, t: number): boolean {
+  return trackEntryAt(partitions, t).snapshot.blocked[from]?.includes(to) ?? false;
 }
 
 /**
@@ -209,8 +215,28 @@ export function sentinelViewModel(trace: Trace, name: string, master: string, t:
     isLeading,
     silence: snapshot.sdown ? 1 : Math.min(1, silentMs < 150 ? 0 : silentMs / snapshot.downAfterMs),
     head: isLeading ? `${name}, leader` : name,
+    epoch: epochOf(trace, snapshot, master, t),
     ...labels,
   };
+}
+
+/** The vote while the master is in doubt, or else the config epoch while the Sentinels differ in it. */
+function epochOf(
+  trace: Trace,
+  { vote, sdown, state, nextAttemptAt, discovered }: SentinelSnapshot,
+  master: string,
+  t: number,
+): NodeViewModel['epoch'] {
+  if (vote !== null && (sdown || state !== 'none' || (nextAttemptAt ?? t) > t))
+    return { number: vote.epoch, text: `voted for ${vote.candidate}, epoch ${vote.epoch}` };
+  const number = discovered?.configEpoch ?? 0;
+  const differs = Object.values(trace.sentinels).some((histories) => {
+    const track = histories[master]?.track ?? [];
+    return (
+      track.length > 0 && (trackEntryAt(track, t).snapshot?.discovered?.configEpoch ?? number) !== number
+    );
+  });
+  return differs ? { number, text: `config epoch ${number}` } : undefined;
 }
 
 const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], readonly [string, string]>>> =
@@ -233,10 +259,9 @@ function sentinelLabels(
   if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
   if (state !== 'none')
     return labels(`reports ${snapshot.reportedHost} as master`, `reports ${snapshot.reportedHost}`);
-  if (sdown && vote !== null)
-    return labels(`voted for ${vote.candidate}, epoch ${vote.epoch}`, `voted for ${vote.candidate}`);
-  if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');
-  if (sdown) return labels(`marks ${host} as down (SDOWN)`, 'SDOWN', 'bad');
+  const voted = vote && `voted for ${vote.candidate}`;
+  if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, voted ?? 'ODOWN', 'bad');
+  if (sdown) return labels(`marks ${host} as down (SDOWN)`, voted ?? 'SDOWN', 'bad');
   if (silentMs > MIN_SHOWN_SILENCE_MS && answersWithErrors)
     return labels(
       `only errors from ${host} for ${formatRoughTime(silentMs)}`,
@@ -247,6 +272,8 @@ function sentinelLabels(
       `no reply from ${host} for ${formatRoughTime(silentMs)}`,
       `no reply ${formatRoughTime(silentMs)}`,
     );
+  if (known === 1 && snapshot.discovered?.replicas.length === 0)
+    return labels(`knows only the master, ${host}`, `knows only ${host}`);
   return labels(`reports ${host} as master`, `reports ${host}`);
 }
 

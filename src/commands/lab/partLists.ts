@@ -25,7 +25,7 @@ export function readPartLists<List extends PartList>(
   const rejected: List[] = [];
   for (const list of lists) {
     const { key, value, position } = list;
-    if (key === 'when' || key === 'goal') continue;
+    if (key === 'arrows' || key === 'when' || key === 'goal') continue;
     const names = value.match(/[^\s,[\]]+/g) ?? ['none'];
     const unknown = names.find((name) => !known[key].includes(name));
     if (unknown !== undefined) {

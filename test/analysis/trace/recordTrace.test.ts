@@ -41,11 +41,13 @@ test('a killed server is down from that instant, and refuses writes after it res
 });
 
 test('S-VOTE-2 each granted vote appears as a request with its reply', () => {
-  const { kind, notes, sentAt } = trace.messages;
-  const votes = [...notes].filter(([row]) => MESSAGE_KINDS[kind[row]!] === 'vote' && sentAt[row]! < 6000);
+  const { kind, labels, sentAt } = trace.messages;
+  const votes = [...labels.entries()].filter(
+    ([row]) => MESSAGE_KINDS[kind[row]!] === 'vote' && sentAt[row]! < 6000,
+  );
   expect(votes.map(([, { text, answer }]) => [text, answer])).toEqual([
-    ['vote for me', 'my vote'],
-    ['vote for me', 'my vote'],
+    ['vote for me, epoch 1', 'my vote'],
+    ['vote for me, epoch 1', 'my vote'],
   ]);
 });
 

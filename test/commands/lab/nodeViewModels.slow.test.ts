@@ -96,6 +96,11 @@ const isSilent: LabelCheck = ({ trace, node, t }, [host, time]) => {
   });
 };
 
+function mastersOf({ simulation, node }) {
+  const { state } = processOf(simulation.cluster, node);
+  return state?.masterIds.map((id) => state.instances[id]) ?? [];
+}
+
 /** Each label pattern with the check that proves it. Empty labels are not checked. */
 const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   [/^down$/, (probe) => statusOf(probe) === 'down'],
@@ -132,6 +137,16 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
   [/^(?:accepts writes|ready for writes|its writes will be lost)$/, isMaster(false)],
   [/^(?:rejects writes.*|loading its dataset)$/, isMaster(true)],
   [/^reports (\S+) as master$/, sentinelSees(null)],
+  [
+    /^knows only the master, (\S+)$/,
+    (probe, captures) =>
+      sentinelSees(null)(probe, captures) &&
+      mastersOf(probe).some(({ replicaIds, sentinelIds }) => replicaIds.length + sentinelIds.length === 0),
+  ],
+  [
+    /^config epoch (\d+)$/,
+    (probe, [epoch]) => mastersOf(probe).some(({ configEpoch }) => configEpoch === Number(epoch)),
+  ],
   [/^marks (\S+) as down \(SDOWN\)$/, sentinelSees('s_down')],
   [/^ODOWN: \d+ of \d+ agree$/, sentinelSees('o_down')],
   [
@@ -173,8 +188,10 @@ function msSinceLastAck(probe: Probe): number {
   return (probe.simulation.cluster.world.nowUs - (recordOf(probe).ackedAtUs.at(-1) ?? 0)) / 1000;
 }
 
-function labelsOf({ head, detail }: NodeViewModel, node: string): string[] {
-  return [head, detail].filter((text) => text !== '' && text !== node && text !== `${node}, leader`);
+function labelsOf({ head, detail, epoch }: NodeViewModel, node: string): string[] {
+  return [head, detail, epoch?.text ?? ''].filter(
+    (text) => text !== '' && text !== node && text !== `${node}, leader`,
+  );
 }
 
 function isLabelTrue(probe: Probe, text: string): boolean {

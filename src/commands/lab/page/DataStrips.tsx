@@ -25,6 +25,14 @@ function describePart({ count, master, from, to, status }: StreamPart): string {
   return `${pluralize(count, 'write')} accepted by ${master} from ${formatTimeRange(from, to)}${fate}`;
 }
 
+/** Discarded writes must not cover those that another master accepted at the same time. */
+const needsTwoRows = (parts: readonly StreamPart[]): boolean =>
+  parts.some(
+    (lost) =>
+      lost.status !== 'held' &&
+      parts.some(({ status, from, to }) => status === 'held' && from < lost.to && to > lost.from),
+  );
+
 export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Element {
   const short = shortenNames.value;
   const servers = Object.entries(shownView.value!.trace.data).map(([name, track]) => ({
@@ -43,16 +51,11 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
   const label = (share: number, ...texts: string[]) => (
     <span>{texts.find((text) => textWidth(text, FONT_SIZE, 400) + 6 < share * stripWidth)}</span>
   );
-  const partLabel = ({ master, status, count, from, to }: StreamPart, others: readonly StreamPart[]) => {
+  const partLabel = ({ master, status, count, from, to }: StreamPart) => {
     const share = ((to - from) / (end - start)) * (hasInitial ? 1 - INITIAL_SHARE : 1);
     if (status !== 'held') return label(share, `${formatNumber(count)} discarded`, formatNumber(count));
-    // Discarded writes would hide a part of the label.
-    const middle = (from + to) / 2;
-    const gaps = others
-      .filter((each) => each.status !== 'held' && each.from < to && each.to > from)
-      .map((each) => Math.max(each.from - middle, middle - each.to));
     return label(
-      share * Math.min(1, ...gaps.map((gap) => gap / (middle - from))),
+      share,
       `${short(master)}: ${pluralize(count, 'write')}`,
       `${short(master)}: ${formatNumber(count)}`,
       short(master),
@@ -89,7 +92,7 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
                     label(INITIAL_SHARE, pluralize(initial.count, 'initial key'), 'initial')}
                 </i>
               )}
-              <div>
+              <div data-two-rows={needsTwoRows(own)}>
                 {own.map((part, index) => (
                   <i
                     key={index}
@@ -97,7 +100,7 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
                     title={describePart(part)}
                     style={{ left: percent(part.from - start), width: percent(part.to - part.from) }}
                   >
-                    {partLabel(part, own)}
+                    {partLabel(part)}
                   </i>
                 ))}
               </div>

@@ -2,17 +2,18 @@
 
 import { batch, computed, effect, signal } from '@preact/signals';
 import { withFigures } from '../lessonRun.ts';
-import { allHold, timeSteps } from '../lessonSteps.ts';
+import { allHold, timeSteps, withKeptArrows } from '../lessonSteps.ts';
 import { plainTextOf } from '../richText.ts';
+import { messageRoundsOf } from '../stepMessages.ts';
 import type { Panel, VisibleParts } from '../visibleParts.ts';
-import { fromScreen, now, playBetween, seek, setPlaying, stepBy, stopAt, toScreen } from './playback.ts';
+import { isPlaying, now, seek, setPlaying, stepBy } from './playback.ts';
+import { playedLegs, playStep, ROUNDING_MS, restAt } from './stepPlayer.ts';
 import { endAt, fitsLesson, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
 import { isPresentationMode } from './theme.ts';
 import type { Lane } from './timeline/timelineLanes.ts';
 
-/** Event times are rounded, so the state that an event causes may be recorded slightly later. */
-const ROUNDING_MS = 0.02;
-const LEAD_IN_SEC = 1.2;
+/** A stored position this near to its step still means that step, which an earlier release may have timed differently. */
+const SAME_STEP_MS = 15;
 
 /** The reader has left the steps, and sees the whole run with its narration. */
 export const isExploring = signal(false);
@@ -41,6 +42,8 @@ const openSteps = computed(() =>
   ),
 );
 
+const isAt = (t: number): boolean => playedLegs.value !== null || Math.abs(now.value - t) < SAME_STEP_MS;
+
 export const lessonStepIndex = computed(() => {
   const steps = openSteps.value;
   const reached = Math.max(
@@ -48,10 +51,31 @@ export const lessonStepIndex = computed(() => {
     steps.findLastIndex(({ t }) => t <= now.value),
   );
   const chosenAt = steps[chosenStepIndex.value]?.t;
-  return chosenAt === stopAt.value || chosenAt === steps[reached]?.t ? chosenStepIndex.value : reached;
+  if (chosenAt === undefined) return reached;
+  return isAt(chosenAt) || chosenAt === steps[reached]?.t ? chosenStepIndex.value : reached;
 });
 
 export const lessonStep = computed(() => lessonSteps.value[lessonStepIndex.value]);
+
+const roundsAt = (position: number): ReturnType<typeof messageRoundsOf> =>
+  messageRoundsOf(shownView.value!.trace, withKeptArrows(lessonSteps.value, position));
+
+/** False once the reader has moved the playback position away from the step. */
+const isAtStep = computed(
+  () => lessonStep.value !== undefined && !isPlaying.value && isAt(lessonStep.value.t),
+);
+
+export const stepRounds = computed(() => (isAtStep.value ? roundsAt(lessonStepIndex.value) : []));
+
+/** Plays a step from the last earlier time at which the lesson rests. */
+export function replayStep(): void {
+  const position = lessonStepIndex.value;
+  const { t } = lessonSteps.value[position]!;
+  batch(() => {
+    chosenStepIndex.value = position;
+    playStep(lessonSteps.value.findLast((step) => step.t < t)?.t ?? t, t, roundsAt(position));
+  });
+}
 
 export const visibleParts = computed(
   (): VisibleParts =>
@@ -117,11 +141,12 @@ export const isGoalMet = computed(() =>
 /** Moves by one step of the lesson, or by one event if it has no steps. */
 export function advance(direction: 1 | -1): void {
   const index = lessonStepIndex.value + direction;
-  const t = openSteps.value[index]?.t;
+  const step = openSteps.value[index];
   if (lessonSteps.value.length === 0) stepBy(direction);
-  else if (t !== undefined)
-    batch(() => {
-      chosenStepIndex.value = index;
-      playBetween(Math.max(now.value, fromScreen(toScreen(t) - LEAD_IN_SEC)), t);
-    });
+  if (step === undefined) return;
+  batch(() => {
+    chosenStepIndex.value = index;
+    if (direction === -1 || (step.at === null && step.arrows === undefined)) restAt(step.t);
+    else playStep(lessonSteps.value[index - 1]!.t, step.t, roundsAt(index));
+  });
 }

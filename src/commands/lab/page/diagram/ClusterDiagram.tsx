@@ -6,19 +6,31 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { focusedMasterAt, sentinelViewModel, trackEntryAt } from '../../nodeViewModels.ts';
 import { BacklogPanel } from '../BacklogPanel.tsx';
 import { DataStrips } from '../DataStrips.tsx';
-import { isNodeShown, isPanelShown, visibleParts } from '../lessonProgress.ts';
+import {
+  isNodeShown,
+  isPanelShown,
+  lessonStep,
+  lessonSteps,
+  stepRounds,
+  visibleParts,
+} from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
-import { now } from '../playback.ts';
+import { fromScreen, narrationSteps, now, playbackRate, toScreen } from '../playback.ts';
 import { SentinelTables } from '../SentinelTables.tsx';
-import { isLive, shownRun, shownView } from '../store.ts';
+import { shortenNames } from '../shortNames.ts';
+import { isLive, shownRun, shownView, startAt } from '../store.ts';
+import { textWidth } from '../textWidth.ts';
 import { isPresentationMode } from '../theme.ts';
+import { LABEL_FONT_SIZE, layOutArrows } from './arrowLayout.ts';
 import { DomainFrames } from './DomainFrames.tsx';
 import { type Layout, layoutOf, type Point } from './diagramLayout.ts';
 import { MessageLegend, Messages } from './Messages.tsx';
 import { MessageAnimator } from './messageAnimation.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { Partitions } from './Partitions.tsx';
+import { sideAreasOf } from './partitionAreas.ts';
 import { routeBetween, svgPathOf } from './routes.ts';
+import { StepArrows } from './StepArrows.tsx';
 
 const containerSize = signal<Point>([880, 390]);
 
@@ -28,18 +40,38 @@ const currentLayout = computed(() =>
     : layoutOf(shownRun.value.scenario, containerSize.value, {
         maxScale: isPresentationMode.value || isLive.value ? 2.4 : 1.35,
         hasFrames: isPanelShown('hosts'),
+        hasArrows: lessonSteps.value.some((step) => step.arrows !== undefined),
         isShown: isNodeShown,
       }),
 );
 
-const animator = computed(() => {
-  const { messages, document } = shownView.value!.trace;
-  return currentLayout.value && new MessageAnimator(messages, document.clients, currentLayout.value);
+const previousStepTime = (t: number): number =>
+  narrationSteps.value.findLast((step) => step.t < t - 0.5)?.t ?? startAt.value;
+
+const animator = computed(
+  () =>
+    currentLayout.value &&
+    new MessageAnimator(shownView.value!.trace, currentLayout.value, {
+      toScreen,
+      fromScreen,
+      previousStepTime,
+    }),
+);
+
+const arrows = computed(() => {
+  const layout = currentLayout.value;
+  if (layout === null || stepRounds.value.length === 0) return [];
+  const partition = trackEntryAt(shownView.value!.trace.partitions, lessonStep.value!.t).snapshot;
+  return layOutArrows(stepRounds.value, layout, sideAreasOf(partition, layout), (text) =>
+    textWidth(shortenNames.value(text), LABEL_FONT_SIZE),
+  );
 });
 
 const dots = computed(() =>
-  (animator.value?.dotsAt(now.value) ?? []).filter(
-    ({ group }) => visibleParts.value.messages?.includes(group) ?? true,
+  (animator.value?.dotsAt(now.value, playbackRate.value) ?? []).filter(
+    ({ group, row }) =>
+      (visibleParts.value.messages?.includes(group) ?? true) &&
+      !arrows.value.some(({ message }) => message.row === row),
   ),
 );
 
@@ -61,18 +93,19 @@ export function ClusterDiagram(): JSX.Element {
       <div class="stage" ref={container} style={{ minHeight: `${layout.minHeightPx}px` }}>
         {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
         <svg viewBox={`0 0 ${layout.width} ${layout.height}`}>
+          <Partitions layout={layout} />
           <DomainFrames layout={layout} />
           <ReplicationLinks layout={layout} />
           <ClientLinks layout={layout} />
-          <Partitions layout={layout} />
-          <Messages layout={layout} dots={dots} />
+          <Messages layout={layout} dots={dots} arrows={arrows.value} />
+          <StepArrows arrows={arrows.value} />
           {[...layout.places.values()].map((place) => (
             <NodeCard key={place.name} place={place} layout={layout} />
           ))}
         </svg>
       </div>
       <RingNote />
-      <MessageLegend dots={dots} />
+      <MessageLegend dots={dots} arrows={arrows.value} />
       {isPanelShown('data') && <DataStrips widthPx={containerSize.value[0]} />}
       {isPanelShown('backlog') && <BacklogPanel />}
       <SentinelTables />

@@ -5,24 +5,25 @@ import type { JSX } from 'preact';
 import { clamp } from '../../../../util/clamp.ts';
 import { MESSAGE_GROUPS } from '../../visibleParts.ts';
 import { openInspector } from '../inspector.tsx';
-import { visibleParts } from '../lessonProgress.ts';
+import { lessonStepIndex, replayStep, visibleParts } from '../lessonProgress.ts';
 import { colourClassOf } from '../masterColours.ts';
 import { MenuItem, openPopover } from '../Popover.tsx';
-import { setPlaying } from '../playback.ts';
+import { prefersReducedMotion, setPlaying } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen } from '../store.ts';
 import { textWidth } from '../textWidth.ts';
+import { type Arrow, boxAround, LABEL_FONT_SIZE, LABEL_HEIGHT, overlap } from './arrowLayout.ts';
 import type { Box, Layout } from './diagramLayout.ts';
 import type { Dot } from './messageAnimation.ts';
 import { PartitionLegend } from './Partitions.tsx';
 
-const LABEL_FONT_SIZE = 13;
-const LABEL_HEIGHT = 20;
 const DOT_SIZE = 9;
 const TOUCH_RADIUS = 16;
 
-const routeText = ({ from, to }: Dot) => shortenNames.value(`${from} → ${to}`);
-const inspectMessage = (dot: Dot, anchor: Element) =>
+type Listed = Pick<Dot, 'row' | 'from' | 'to'>;
+
+const routeText = ({ from, to }: Listed) => shortenNames.value(`${from} → ${to}`);
+export const inspectMessage = (dot: Listed, anchor: Element): void =>
   void openInspector(anchor, `Message ${routeText(dot)}`, { row: dot.row });
 
 /** Heartbeats are the subject of a step that names them. */
@@ -33,15 +34,6 @@ const classOf = (dot: Pick<Dot, 'group' | 'isReply'>) =>
 
 const colourOf = ({ master, isLostWrite }: Dot) =>
   isLostWrite && !isQuizOpen.value ? 'lost' : colourClassOf(master);
-
-const boxAround = (x: number, y: number, width: number, height: number): Box => ({
-  x: x - width / 2,
-  y: y - height / 2,
-  width,
-  height,
-});
-const overlap = (a: Box, b: Box) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** A label stays in the gap between two rows. If another is in its way, the message remains a dot. */
 function placeLabels(dots: readonly Dot[], { rows, gap, width }: Layout): Map<Dot, Box> {
@@ -65,17 +57,37 @@ function DotShape({ group }: Pick<Dot, 'group'>): JSX.Element {
   return <circle class="dot" r={group === 'writes' ? 4 : 2.6} />;
 }
 
+interface LabelProps {
+  readonly text: string;
+  readonly box: Box;
+  readonly look: string;
+  onClick(event: Event): void;
+}
+
+export function Label({ text, box, look, ...handlers }: LabelProps): JSX.Element {
+  return (
+    <g class={`message labelled ${look}`} {...handlers}>
+      <rect {...box} rx={4} />
+      <text x={box.x + box.width / 2} y={box.y + 14} font-size={LABEL_FONT_SIZE}>
+        {shortenNames.value(text)}
+      </text>
+    </g>
+  );
+}
+
 interface DotsProps {
+  readonly arrows: readonly Arrow[];
   readonly dots: ReadonlySignal<readonly Dot[]>;
 }
 
-export function Messages({ dots, layout }: DotsProps & { readonly layout: Layout }): JSX.Element {
-  const labels = placeLabels(dots.value, layout);
-  const isCovered = ({ x, y }: Dot) =>
-    [...labels.values()].some((box) => overlap(box, boxAround(x, y, DOT_SIZE, DOT_SIZE)));
+export function Messages({ dots, arrows, layout }: DotsProps & { readonly layout: Layout }): JSX.Element {
+  const isDimmed = arrows.length > 0;
+  const labels = placeLabels(isDimmed ? [] : dots.value, layout);
+  const boxes = [...labels.values(), ...arrows.flatMap((arrow) => arrow.labels.map(({ box }) => box))];
+  const isCovered = ({ x, y }: Dot) => boxes.some((box) => overlap(box, boxAround(x, y, DOT_SIZE, DOT_SIZE)));
   const plain = dots.value.filter((dot) => !labels.has(dot) && !isCovered(dot));
-  // A line would suggest a connection where a message is lost, and replication has its own lines.
-  const routed = dots.value.filter(({ group, opacity }) => group !== 'replication' && opacity === 1);
+  // Replication has its own lines.
+  const routed = isDimmed ? [] : dots.value.filter(({ group }) => group !== 'replication');
   const routesOf = (faint: boolean) =>
     [...new Set(routed.filter((dot) => isFaint(dot) === faint).map(({ path }) => path))].join('');
   const pointerProps = (dot: Dot) => ({
@@ -85,7 +97,7 @@ export function Messages({ dots, layout }: DotsProps & { readonly layout: Layout
   });
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing here takes the focus; the legend lists the same messages
-    <g aria-hidden="true">
+    <g aria-hidden="true" opacity={isDimmed ? 0.2 : 1}>
       <path class="routes" stroke-opacity={0.25} d={routesOf(true)} />
       <path class="routes" d={routesOf(false)} />
       {plain.map((dot) => (
@@ -110,24 +122,26 @@ export function Messages({ dots, layout }: DotsProps & { readonly layout: Layout
         </g>
       ))}
       {[...labels].map(([dot, box]) => (
-        <g
+        <Label
           key={`label ${dot.row}`}
-          class={`message labelled ${classOf(dot)} ${colourOf(dot)}`}
+          text={dot.text}
+          box={box}
+          look={`${classOf(dot)} ${colourOf(dot)}`}
           {...pointerProps(dot)}
-        >
-          <rect {...box} rx={LABEL_HEIGHT / 2} />
-          <text x={box.x + box.width / 2} y={box.y + 14} font-size={LABEL_FONT_SIZE}>
-            {shortenNames.value(dot.text)}
-          </text>
-        </g>
+        />
       ))}
     </g>
   );
 }
 
-function openMessageList(dots: readonly Dot[], anchor: Element): void {
+function openMessageList(dots: readonly Dot[], arrows: readonly Arrow[], anchor: Element): void {
   setPlaying(false);
-  const sorted = MESSAGE_GROUPS.flatMap((group) => dots.filter((dot) => dot.group === group));
+  const sorted = [
+    ...arrows.map(({ message, labels }) => ({ ...message, text: labels.map(({ text }) => text).join('; ') })),
+    ...MESSAGE_GROUPS.flatMap((group) =>
+      dots.filter((dot) => dot.group === group).map((dot) => ({ ...dot, text: dot.text || group })),
+    ),
+  ];
   openPopover(anchor, 'Messages in the diagram', () =>
     sorted.length === 0 ? (
       <p class="why" id="why">
@@ -138,7 +152,7 @@ function openMessageList(dots: readonly Dot[], anchor: Element): void {
         <MenuItem
           key={dot.row}
           label={routeText(dot)}
-          note={dot.text || dot.group}
+          note={dot.text}
           onSelect={() => inspectMessage(dot, anchor)}
         />
       ))
@@ -146,33 +160,43 @@ function openMessageList(dots: readonly Dot[], anchor: Element): void {
   );
 }
 
-export function MessageLegend({ dots }: DotsProps): JSX.Element | null {
+export function MessageLegend({ dots, arrows }: DotsProps): JSX.Element | null {
   const groups = MESSAGE_GROUPS.filter((group) => visibleParts.value.messages?.includes(group) ?? true);
-  if (groups.length === 0) return null;
+  const canReplay = (lessonStepIndex.value > 0 || arrows.length > 0) && !prefersReducedMotion();
+  if (groups.length + arrows.length === 0 && !canReplay) return null;
   const entries = [
     ...groups.map((group) => ({ group, isReply: false })),
     { group: groups[0]!, isReply: true },
   ];
   return (
     <ul class="message-legend" aria-label="Message legend">
+      {canReplay && (
+        <li>
+          <button type="button" id="replay" onClick={replayStep}>
+            <span aria-hidden="true">↻</span> Replay step
+          </button>
+        </li>
+      )}
       <li>
         <button
           type="button"
           id="messages"
           aria-haspopup="dialog"
-          onClick={(event) => openMessageList(dots.value, event.currentTarget)}
+          onClick={(event) => openMessageList(dots.value, arrows, event.currentTarget)}
         >
           Messages <span aria-hidden="true">▾</span>
         </button>
       </li>
-      {entries.map((entry) => (
-        <li key={classOf(entry)}>
-          <svg class={classOf(entry)} viewBox="-6 -6 12 12" aria-hidden="true">
-            <DotShape group={entry.group} />
-          </svg>
-          {entry.isReply ? 'replies' : entry.group}
-        </li>
-      ))}
+      {arrows.length === 0 &&
+        groups.length > 0 &&
+        entries.map((entry) => (
+          <li key={classOf(entry)}>
+            <svg class={classOf(entry)} viewBox="-6 -6 12 12" aria-hidden="true">
+              <DotShape group={entry.group} />
+            </svg>
+            {entry.isReply ? 'replies' : entry.group}
+          </li>
+        ))}
       <PartitionLegend />
     </ul>
   );

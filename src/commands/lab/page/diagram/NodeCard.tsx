@@ -1,11 +1,9 @@
 /** A server, Sentinel or client in the diagram: a card with its symbol and labels. */
 import type { JSX } from 'preact';
 import { pluralize } from '../../../../util/text/format.ts';
-import { discardsOf } from '../../dataNotes.ts';
 import {
   clientViewModel,
   focusedMasterAt,
-  isolationAt,
   type NodeViewModel,
   type SentinelViewModel,
   type ServerViewModel,
@@ -22,6 +20,7 @@ import { shortenNames } from '../shortNames.ts';
 import { isQuizOpen, shownView } from '../store.ts';
 import { firstFitting } from '../textWidth.ts';
 import type { Layout, NodePosition } from './diagramLayout.ts';
+import { partitionNow } from './Partitions.tsx';
 
 interface NodeProps {
   readonly place: NodePosition;
@@ -39,26 +38,35 @@ const SYMBOL_WIDTH = 56;
 /** Whether a name is short enough to be drawn inside a server's symbol. */
 const fitsInSymbol = (name: string) => name.length <= 3;
 
+function sideNoteOf(name: string): string {
+  const { sides, sharedClients } = partitionNow.value;
+  if (sharedClients.includes(name))
+    return sides.length > 2 ? ', reaches several sides' : ', reaches both sides';
+  return sides.slice(1).some((side) => side.includes(name)) ? ', partitioned' : '';
+}
+
 function labelsOf(
   { place: { name, kind }, layout: { isCompact } }: NodeProps,
-  { head, detail, brief, tone }: NodeViewModel,
-  isPartitioned: boolean,
+  { head, detail, brief, tone, epoch }: NodeViewModel,
 ): Label[] {
   const look = tone === 'bad' ? 'bad' : 'plain';
   const title = (text: string, shortest = text): Label => ({
-    texts: [isPartitioned && !isCompact ? `${text}, partitioned` : text, text, shortest],
+    texts: [isCompact ? text : text + sideNoteOf(name), text, shortest],
     look: 'title',
   });
   const status = (...texts: string[]): Label => ({
     texts: [...texts, brief, brief.replace(/^voted | (?:writes|[\d.]+ \w+)$/, '').replace(/^reports /, '→ ')],
     look,
   });
+  if (epoch !== undefined) {
+    const short = `epoch ${epoch.number}`;
+    if (isCompact) return [{ texts: [`${head}, ${short}`, head, name], look: 'title' }, status(detail)];
+    return [title(head, name), status(detail), { texts: [epoch.text, short], look: 'plain' }];
+  }
   if (kind !== 'server') return [title(head, name), status(detail)];
   const data = trackEntryAt(shownView.value!.trace.data[name]!, now.value).snapshot;
   const keys: Label[] =
-    data.keys === null
-      ? []
-      : [{ texts: [pluralize(data.keys, 'key'), ''], look: discardsOf(data).length > 0 ? 'bad' : 'plain' }];
+    data.keys === null ? [] : [{ texts: [pluralize(data.keys, 'key'), ''], look: 'plain' }];
   if (isCompact) return fitsInSymbol(name) ? [status(), ...keys] : [title(name), status()];
   const whole = [head, detail].filter(Boolean).join(head === 'down' ? ' ' : ', ');
   return fitsInSymbol(name)
@@ -83,8 +91,7 @@ export function NodeCard(props: NodeProps): JSX.Element {
   const { place, layout } = props;
   const { name, x, y, width, height } = place;
   const [viewModel, symbol] = contentOf(props);
-  const isPartitioned = isolationAt(shownView.value!.trace, name, now.value) !== 0;
-  const labels = labelsOf(props, viewModel, isPartitioned);
+  const labels = labelsOf(props, viewModel);
   const isCentred = layout.isCompact || symbol === null;
   const fontSize = layout.isCompact ? 13 : 13.5;
   const lineHeight = fontSize + 3.5;
@@ -97,7 +104,9 @@ export function NodeCard(props: NodeProps): JSX.Element {
       class="node"
       transform={`translate(${x} ${y})`}
       aria-description={shortenNames.value(
-        [...new Set([name, viewModel.head, viewModel.detail])].filter(Boolean).join(', '),
+        [...new Set([name, viewModel.head, viewModel.detail, viewModel.epoch?.text])]
+          .filter(Boolean)
+          .join(', '),
       )}
       data-node={name}
       data-highlighted={highlightedNames.value.has(name)}

@@ -1,18 +1,22 @@
-/** The boundaries between the sides of a partition. They run in the gaps between the cards. */
+/** The sides of a partition, each as one tinted area. Their boundaries run in the gaps between the cards. */
 
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
-import { clamp } from '../../../../util/clamp.ts';
 import { trackEntryAt } from '../../nodeViewModels.ts';
 import { isNodeShown } from '../lessonProgress.ts';
 import { now } from '../playback.ts';
 import { shownView } from '../store.ts';
-import type { Layout, NodePosition, Point } from './diagramLayout.ts';
+import type { Layout, NodePosition } from './diagramLayout.ts';
+import { outlineOf, type SideArea, sideAreasOf } from './partitionAreas.ts';
 import { routeBetween, svgPathOf } from './routes.ts';
+
+export const partitionNow = computed(
+  () => trackEntryAt(shownView.value!.trace.partitions, now.value).snapshot,
+);
 
 /** Only a partition between nodes on display can be drawn. */
 const shownPartition = computed(() => {
-  const { sides, cuts } = trackEntryAt(shownView.value!.trace.partitions, now.value).snapshot;
+  const { sides, cuts } = partitionNow.value;
   return {
     enclosed: sides
       .map((side) => side.filter(isNodeShown))
@@ -22,53 +26,43 @@ const shownPartition = computed(() => {
   };
 });
 
-/** The outline of the area that these cards and half of the gaps around them cover. */
-function outlineOf(cards: readonly NodePosition[], { gutters, rows, gap, width, height }: Layout): string {
-  const pitch = gutters[1]! - gutters[0]!;
-  const within = (value: number, max: number): number => Math.round(clamp(value + 0.001, 1, max - 1));
-  const cells = cards.map((card) => ({
-    xs: [-pitch, pitch].map((reach) => within(card.x + (card.width + reach) / 2, width)),
-    ys: [rows[card.row]!.top - gap / 2, rows[card.row]!.bottom + gap / 2].map((y) => within(y, height)),
-  }));
-  const [xs, ys] = (['xs', 'ys'] as const).map((axis) =>
-    [...new Set(cells.flatMap((cell) => cell[axis]))].sort((a, b) => a - b),
-  ) as [number[], number[]];
-  const isInside = (x: number, y: number): boolean =>
-    cells.some((cell) => cell.xs[0]! <= x && x < cell.xs[1]! && cell.ys[0]! <= y && y < cell.ys[1]!);
-  const edges: Point[][] = [];
-  for (const [column, x] of xs.entries())
-    for (const [row, y] of ys.entries()) {
-      if (isInside(x, y) !== isInside(x - 1, y))
-        edges.push([
-          [x, y],
-          [x, ys[row + 1]!],
-        ]);
-      if (isInside(x, y) !== isInside(x, y - 1))
-        edges.push([
-          [x, y],
-          [xs[column + 1]!, y],
-        ]);
-    }
-  return edges.map(svgPathOf).join('');
-}
+const fillOf = ({ cells }: SideArea): string =>
+  cells.map(([left, top, right, bottom]) => `M${left} ${top}H${right}V${bottom}H${left}z`).join('');
 
 export function Partitions({ layout }: { readonly layout: Layout }): JSX.Element {
-  const { enclosed, cuts } = shownPartition.value;
+  const { cuts } = shownPartition.value;
+  const areas = sideAreasOf(partitionNow.value, layout);
   const cardsOf = (names: readonly string[]): NodePosition[] =>
     names.flatMap((name) => layout.places.get(name) ?? []);
+  // A boundary is open towards the clients that reach both sides.
+  const openY = Math.min(
+    ...cardsOf(partitionNow.value.sharedClients).map(({ row }) => layout.rows[row]!.top - layout.gap / 2 - 1),
+  );
+  const boundaryOf = (area: SideArea): string =>
+    outlineOf(area)
+      .filter(([start]) => start![1] < openY)
+      .map(svgPathOf)
+      .join('');
   return (
-    <g class="partition">
-      {enclosed.map((side) => (
-        <path key={side.join()} data-side={side.join(' ')} d={outlineOf(cardsOf(side), layout)} />
-      ))}
-      {cuts
-        .map(cardsOf)
-        .map(
-          ([a, b]) =>
-            a &&
-            b && <path key={`${a.name} ${b.name}`} class="cut" d={svgPathOf(routeBetween(a, b, layout))} />,
-        )}
-    </g>
+    <>
+      <g class="sides">
+        {areas.map((area) => (
+          <path key={area.names[0]} d={fillOf(area)} />
+        ))}
+      </g>
+      <g class="partition">
+        {areas.slice(1).map((area) => (
+          <path key={area.names[0]} data-side={area.names.join(' ')} d={boundaryOf(area)} />
+        ))}
+        {cuts
+          .map(cardsOf)
+          .map(
+            ([a, b]) =>
+              a &&
+              b && <path key={`${a.name} ${b.name}`} class="cut" d={svgPathOf(routeBetween(a, b, layout))} />,
+          )}
+      </g>
+    </>
   );
 }
 

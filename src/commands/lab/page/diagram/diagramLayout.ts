@@ -47,12 +47,14 @@ const MAX_CARD_WIDTH = 260;
 const FRAME_TITLE_HEIGHT = 22;
 const MARGIN = 6;
 const [MIN_GAP, USUAL_GAP, MAX_GAP] = [44, 80, 125];
+const NARROW_WIDTH_PX = 600;
+const NARROW_ARROW_GAP = 104;
 /** As a fraction of the gap between two rows. */
 export const ARC_DEPTH = 0.75;
 /** A smaller scale would draw labels below 13 px. */
 const MIN_SCALE = 1;
 const CARD_HEIGHTS = {
-  wide: { sentinel: 50, server: 62, client: 44 },
+  wide: { sentinel: 58, server: 62, client: 44 },
   compact: { sentinel: 70, server: 76, client: 40 },
 } as const;
 
@@ -95,13 +97,15 @@ interface LayoutOptions {
   /** In pixels per SVG unit. */
   readonly maxScale: number;
   readonly hasFrames: boolean;
+  /** Whether the gaps must hold the labels of arrows. */
+  readonly hasArrows?: boolean;
   isShown(node: string): boolean;
 }
 
 export function layoutOf(
   scenario: Scenario,
   [widthPx, heightPx]: Point,
-  { maxScale, hasFrames, isShown }: LayoutOptions,
+  { maxScale, hasFrames, hasArrows, isShown }: LayoutOptions,
 ): Layout {
   const { columns, spans } = columnsOf(scenario, isShown, hasFrames);
   const remoteClients = scenario.clients
@@ -130,7 +134,9 @@ export function layoutOf(
     maxScale,
   );
   const [width, height] = [widthPx / scale, heightPx / scale];
-  const gap = clamp((height - fixedHeight) / gapCount, MIN_GAP, MAX_GAP);
+  // A narrow diagram has room for those labels only above one another.
+  const minGap = hasArrows && widthPx < NARROW_WIDTH_PX ? NARROW_ARROW_GAP : MIN_GAP;
+  const gap = clamp((height - fixedHeight) / gapCount, minGap, MAX_GAP);
   const pitch = Math.min(MAX_COLUMN, width / columnCount);
   const left = (width - pitch * columnCount) / 2;
   const inset = Math.min(MARGIN, pitch / 40);
@@ -165,6 +171,6 @@ export function layoutOf(
     };
   });
   const gutters = Array.from({ length: columnCount + 1 }, (_, index) => left + index * pitch);
-  const minHeightPx = Math.ceil((fixedHeight + gapCount * MIN_GAP) * MIN_SCALE);
+  const minHeightPx = Math.ceil((fixedHeight + gapCount * minGap) * MIN_SCALE);
   return { width, height, isCompact, places, frames, rows: extents, gap, gutters, minHeightPx };
 }

@@ -2,17 +2,19 @@
  * Animates messages in flight. A frame depends only on time and speed, so seeking backwards plays messages in
  * reverse. Every message stays on screen long enough to follow, at any speed. REPLICAOF, votes and new-master
  * hellos arrive at their simulated time, so that no node appears to change before its message arrives. To be
- * visible they are drawn leaving early, but never before the narration step that caused them.
+ * visible they are drawn leaving early, but never before the narration step that caused them. A message
+ * stops at a partition, and goes on from there only when it is delivered.
  */
 
 import { MESSAGE_KINDS, type MessageKind } from '../../../../analysis/trace/messageKinds.ts';
-import { type MessageTable, NO_RECIPIENT } from '../../../../analysis/trace/messageTable.ts';
-import type { RunClient } from '../../../../domain/runResult/runDocument.ts';
+import type { MessageTopic } from '../../../../analysis/trace/messageLabels.ts';
+import { firstRowFrom } from '../../../../analysis/trace/messageTable.ts';
+import type { Trace } from '../../../../analysis/trace/recordTrace.ts';
+import { isBlockedAt, trackEntryAt } from '../../nodeViewModels.ts';
 import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
-import { visibleParts } from '../lessonProgress.ts';
-import { fromScreen, narrationSteps, playbackRate, toScreen } from '../playback.ts';
-import { startAt } from '../store.ts';
+import { LOST_AT } from './arrowLayout.ts';
 import type { Layout } from './diagramLayout.ts';
+import { sideAreasOf, stopOn } from './partitionAreas.ts';
 import { pointOn, type Route, routeBetween, svgPathOf } from './routes.ts';
 
 export interface Dot {
@@ -25,7 +27,7 @@ export interface Dot {
   readonly master: string;
   readonly x: number;
   readonly y: number;
-  /** The SVG path of its route. */
+  /** The SVG path of its route. Empty if it does not travel all of it. */
   readonly path: string;
   readonly isReply: boolean;
   readonly isLostWrite: boolean;
@@ -38,29 +40,38 @@ interface DrawnRoute {
   readonly path: string;
 }
 
-const TRAVEL_SEC = 0.9;
-const LABELLED_TRAVEL_SEC = 1.6;
+/** Converts between run time in ms and screen time in seconds. */
+interface Clock {
+  toScreen(t: number): number;
+  fromScreen(sec: number): number;
+  /** The time of the last narration step before `t`. A message sent at `t` must not appear earlier. */
+  previousStepTime(t: number): number;
+}
+
+/** Where a message or its reply is, as a fraction of the message's route. */
+interface Position {
+  readonly fraction: number;
+  readonly isReply?: boolean;
+  readonly opacity?: number;
+}
+
+const LEG_SEC = 0.45;
+const LABELLED_LEG_SEC = 0.8;
+/** The delivery of an older message is not drawn, so that a frame costs the same in a run of any length. */
+const MAX_DELAY_MS = 60_000;
+/** The messages that drive a failover. */
+const LABELLED_TOPICS: ReadonlySet<MessageTopic | undefined> = new Set([
+  'is-master-down',
+  'vote',
+  'promotion',
+  'REPLICAOF',
+  'new-master',
+]);
 /**
  * At most one message per kind, sender and recipient is drawn in this interval of screen time; more would
  * blur.
  */
 const MIN_INTERVAL_SEC = 0.3;
-
-function firstRowFrom(sentAt: Float64Array, t: number): number {
-  let low = 0;
-  let high = sentAt.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sentAt[middle]! < t) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** Returns the time of the last narration step before `t`. A message sent at `t` must not appear earlier. */
-function previousStepTime(t: number): number {
-  return narrationSteps.value.findLast((step) => step.t < t - 0.5)?.t ?? startAt.value;
-}
 
 /**
  * Unless they have a label, messages of these kinds are hidden at playback rates above `BACKGROUND_MAX_RATE`.
@@ -68,57 +79,23 @@ function previousStepTime(t: number): number {
 const BACKGROUND_KINDS: ReadonlySet<MessageKind> = new Set(['hello', 'ack', 'other']);
 const BACKGROUND_MAX_RATE = 0.1;
 
-function previousSimilarRows({ from, to, kind }: MessageTable): Int32Array {
-  const last = new Map<number, number>();
-  return Int32Array.from(from, (sender, row) => {
-    const key = (sender * 256 + to[row]!) * 256 + kind[row]!;
-    const before = last.get(key) ?? -1;
-    last.set(key, row);
-    return before;
-  });
-}
-
 export class MessageAnimator {
-  readonly #table: MessageTable;
-  readonly #clients: readonly RunClient[];
+  readonly #trace: Trace;
   readonly #layout: Layout;
+  readonly #clock: Clock;
   readonly #routes = new Map<number, DrawnRoute | null>();
-  /**
-   * For each message (a row of the table), the row of the previous one with the same kind, sender and
-   * recipient; -1 if there is none.
-   */
-  readonly #previousRows: Int32Array;
 
-  constructor(table: MessageTable, clients: readonly RunClient[], layout: Layout) {
-    this.#table = table;
-    this.#clients = clients;
+  constructor(trace: Trace, layout: Layout, clock: Clock) {
+    this.#trace = trace;
     this.#layout = layout;
-    this.#previousRows = previousSimilarRows(table);
-  }
-
-  #isBackground(row: number): boolean {
-    const kind = MESSAGE_KINDS[this.#table.kind[row]!]!;
-    if (kind === 'hello' && visibleParts.value.panels?.includes('discovery')) return false;
-    return playbackRate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(kind);
-  }
-
-  /**
-   * Whether to skip a message that follows a similar one too closely. Depends only on time and speed, so
-   * every frame skips the same messages.
-   */
-  #isCrowded(row: number): boolean {
-    const before = this.#previousRows[row]!;
-    if (before < 0) return false;
-    const { sentAt } = this.#table;
-    const slot = (each: number) => Math.floor(toScreen(sentAt[each]!) / MIN_INTERVAL_SEC);
-    return slot(row) === slot(before);
+    this.#clock = clock;
   }
 
   #route(from: number, to: number): DrawnRoute | null {
     const key = from * 256 + to;
     let route = this.#routes.get(key);
     if (route === undefined) {
-      const { names } = this.#table;
+      const { names } = this.#trace.messages;
       const [a, b] = [names[from], names[to]].map((name) => this.#layout.places.get(name ?? ''));
       const points = a === undefined || b === undefined || a === b ? null : routeBetween(a, b, this.#layout);
       route = points && { points, path: svgPathOf(from < to ? points : points.toReversed()) };
@@ -127,78 +104,96 @@ export class MessageAnimator {
     return route;
   }
 
-  dotsAt(now: number): Dot[] {
-    const { sentAt, notes } = this.#table;
-    const at = toScreen(now);
-    const first = firstRowFrom(sentAt, fromScreen(at - LABELLED_TRAVEL_SEC - 0.1));
-    const last = firstRowFrom(sentAt, fromScreen(at + LABELLED_TRAVEL_SEC / 2 + 0.05));
+  /** `rate` is in simulated seconds per real second. */
+  dotsAt(now: number, rate: number): Dot[] {
+    const { sentAt, arrivedAfter, answeredAfter, from, to, kind, labels, names } = this.#trace.messages;
+    const { toScreen, fromScreen } = this.#clock;
+    const since = fromScreen(toScreen(now) - 2 * LABELLED_LEG_SEC - MIN_INTERVAL_SEC);
+    const last = firstRowFrom(sentAt, fromScreen(toScreen(now) + LABELLED_LEG_SEC));
+    const slots = new Set<string>();
     const dots: Dot[] = [];
-    for (let row = first; row < last; row++) {
-      const isLabelled = notes.has(row);
-      if (!isLabelled && (this.#isCrowded(row) || this.#isBackground(row))) continue;
-      const dot = this.#dot(row, at, isLabelled);
-      if (dot !== null) dots.push(dot);
+    for (let row = firstRowFrom(sentAt, since - MAX_DELAY_MS); row < last; row++) {
+      const sent = sentAt[row]!;
+      if (sent + Math.max(0, arrivedAfter[row]!, answeredAfter[row]!) < since) continue;
+      const messageKind = MESSAGE_KINDS[kind[row]!]!;
+      const label = LABELLED_TOPICS.has(labels[row]?.topic) ? labels[row]! : null;
+      if (label === null && rate > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(messageKind)) continue;
+      const shownAt = sent < since ? sent + arrivedAfter[row]! : sent;
+      const slot = [
+        from[row],
+        to[row],
+        messageKind,
+        label?.text,
+        Math.floor(toScreen(shownAt) / MIN_INTERVAL_SEC),
+      ].join();
+      if (slots.has(slot)) continue;
+      slots.add(slot);
+      const route = this.#route(from[row]!, to[row]!);
+      const position = route && this.#position(row, now, route.points);
+      if (route === null || position === null) continue;
+      const { fraction, isReply = false, opacity } = position;
+      const [x, y] = pointOn(route.points, fraction);
+      const isLabelHidden = fraction < 0.16 || (messageKind === 'question' && rate > 0.6);
+      dots.push({
+        row,
+        group: label === null ? MESSAGE_GROUP_BY_KIND[messageKind] : 'failover',
+        from: names[from[row]!]!,
+        to: names[to[row]!]!,
+        master: names[(messageKind === 'data' ? from : to)[row]!]!,
+        x,
+        y,
+        path: opacity === undefined ? route.path : '',
+        isReply,
+        isLostWrite: messageKind === 'write' && this.#isLostWrite(from[row]!, sent),
+        opacity: opacity ?? 1,
+        text: label === null || isLabelHidden ? '' : label[isReply ? 'answer' : 'text'],
+      });
     }
     return dots;
   }
 
-  #dot(row: number, at: number, isLabelled: boolean): Dot | null {
-    const { sentAt, arrivedAfter, answeredAfter, from, to, kind, notes, names } = this.#table;
-    if (to[row] === NO_RECIPIENT) return null;
-    const route = this.#route(from[row]!, to[row]!);
-    if (route === null) return null;
-    const sent = sentAt[row]!;
-    const messageKind = MESSAGE_KINDS[kind[row]!]!;
-    const isAnswered = answeredAfter[row]! >= 0;
-    const isLost = arrivedAfter[row]! < 0;
-    const realSec = toScreen(sent + Math.max(0, answeredAfter[row]!, arrivedAfter[row]!)) - toScreen(sent);
-    const note = notes.get(row);
-    const changesState = isLabelled && messageKind !== 'question';
-    const minSec = isLabelled ? LABELLED_TRAVEL_SEC : TRAVEL_SEC;
-    const totalSec = Math.max(isAnswered ? minSec : minSec / 2, realSec);
-    const outboundSec = isAnswered ? totalSec / 2 : totalSec;
-    // A message that changes a node's state must arrive when that change is shown, so it is drawn leaving
-    // early.
-    const leadSec = changesState
-      ? Math.min(outboundSec, toScreen(sent) - toScreen(previousStepTime(sent)))
-      : 0;
-    const startSec = toScreen(sent) - leadSec;
-    const progress =
-      at < startSec
-        ? -1
-        : at - startSec < (leadSec || outboundSec)
-          ? (at - startSec) / (leadSec || outboundSec)
-          : 1 + (at - startSec - (leadSec || outboundSec)) / outboundSec;
-    if (progress < 0 || progress > (isAnswered ? 2 : 1)) return null;
-    const isReturning = progress > 1;
-    if (isLost && isReturning) return null;
-    const fraction = isReturning ? 2 - progress : progress;
-    const [x, y] = pointOn(route.points, isLost ? fraction * 0.82 : fraction);
-    const isLostWrite = messageKind === 'write' && this.#isLostWrite(from[row]!, sent);
-    const isLabelHidden =
-      fraction < 0.16 ||
-      (isLost && fraction > 0.8) ||
-      (messageKind === 'question' && playbackRate.value > 0.6);
-    return {
-      row,
-      // A hello has a label if it announces a new master.
-      group: isLabelled && messageKind === 'hello' ? 'failover' : MESSAGE_GROUP_BY_KIND[messageKind],
-      from: names[from[row]!]!,
-      to: names[to[row]!]!,
-      master: names[(messageKind === 'data' ? from : to)[row]!]!,
-      x,
-      y,
-      path: route.path,
-      isReply: isReturning,
-      isLostWrite,
-      opacity: isLost ? 1 - fraction : 1,
-      text: note === undefined || isLabelHidden ? '' : isReturning ? note.answer : note.text,
-    };
+  #position(row: number, now: number, route: Route): Position | null {
+    const trace = this.#trace;
+    const { sentAt, arrivedAfter, answeredAfter, from, to, labels, names } = trace.messages;
+    const { toScreen, previousStepTime } = this.#clock;
+    const [sender, recipient, sent] = [names[from[row]!]!, names[to[row]!]!, sentAt[row]!];
+    const screenAfter = (delay: number): number =>
+      delay < 0 ? Number.POSITIVE_INFINITY : toScreen(sent + delay);
+    const [at, sentSec, arrivedSec] = [toScreen(now), toScreen(sent), screenAfter(arrivedAfter[row]!)];
+    const topic = labels[row]?.topic;
+    const legSec = LABELLED_TOPICS.has(topic) ? LABELLED_LEG_SEC : LEG_SEC;
+    const isBlocked = isBlockedAt(trace, sender, recipient, now);
+    // It was delivered before the partition began, and only its animation is late.
+    if (isBlocked && at >= arrivedSec) return null;
+    if (isBlocked || isBlockedAt(trace, sender, recipient, sent)) {
+      const isDelivered = at >= arrivedSec;
+      const progress = (at - (isDelivered ? arrivedSec : sentSec)) / legSec;
+      if (progress < 0 || progress > (isDelivered ? 1 : 2)) return null;
+      const partition = trackEntryAt(trace.partitions, isBlocked ? now : sent).snapshot;
+      const stop = stopOn(route, sideAreasOf(partition, this.#layout));
+      if (isDelivered) return { fraction: stop + (1 - stop) * progress };
+      return { fraction: stop * Math.min(1, progress), opacity: Math.min(1, 2 - progress) };
+    }
+    if (arrivedAfter[row]! < 0) {
+      const progress = (at - sentSec) / legSec;
+      return progress < 0 || progress > 1 ? null : { fraction: progress * LOST_AT, opacity: 1 - progress };
+    }
+    const changesState = LABELLED_TOPICS.has(topic) && topic !== 'is-master-down';
+    const leadSec = changesState ? Math.min(legSec, sentSec - toScreen(previousStepTime(sent))) : 0;
+    const startSec = sentSec - leadSec;
+    const endSec = Math.max(arrivedSec, startSec + (leadSec || legSec));
+    if (at < startSec) return null;
+    if (at <= endSec) return { fraction: (at - startSec) / (endSec - startSec) };
+    const fraction = (Math.max(endSec + legSec, screenAfter(answeredAfter[row]!)) - at) / legSec;
+    if (fraction < 0 || fraction > 1 || isBlockedAt(trace, recipient, sender, now)) return null;
+    return { fraction, isReply: true };
   }
 
   /** Whether a write sent at `t` falls in the period of the client's acknowledged but lost writes. */
   #isLostWrite(client: number, t: number): boolean {
-    const lost = this.#clients.find(({ name }) => name === this.#table.names[client])?.lost;
+    const lost = this.#trace.document.clients.find(
+      ({ name }) => name === this.#trace.messages.names[client],
+    )?.lost;
     return lost != null && lost.first !== null && t >= lost.first - 1 && t <= lost.last!;
   }
 }

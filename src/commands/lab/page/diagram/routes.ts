@@ -19,8 +19,9 @@ function curve([x0, y0]: Point, controlY: number, [x1, y1]: Point): Point[] {
 
 const descent = (from: Point, to: Point) => curve(from, (from[1] + to[1]) / 2, to);
 
-export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout): Route {
-  if (a.row > b.row) return routeBetween(b, a, layout).toReversed();
+/** `offset` moves the route aside, for a second arrow between the same cards. */
+export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout, offset = 0): Route {
+  if (a.row > b.row) return routeBetween(b, a, layout, offset).toReversed();
   const { rows, gap, gutters } = layout;
   const above = (row: number, x: number): Point => [x, rows[row]!.top - CLEARANCE];
   const below = (row: number, x: number): Point => [x, rows[row]!.bottom + CLEARANCE];
@@ -28,11 +29,13 @@ export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout): 
   if (a.row === b.row) {
     // An arc to a farther node starts nearer the middle of the card and hangs lower, so that arcs nest.
     const columns = Math.abs(toX - fromX) / (gutters[1]! - gutters[0]!);
-    const shift = (Math.sign(toX - fromX) * a.width * 0.3) / columns;
+    const shift = Math.sign(toX - fromX) * ((a.width * 0.3) / columns - offset);
     const from = below(a.row, fromX + shift);
-    return curve(from, from[1] + gap * (ARC_DEPTH - 0.45 / columns), below(a.row, toX - shift));
+    return curve(from, from[1] + offset + gap * (ARC_DEPTH - 0.45 / columns), below(a.row, toX - shift));
   }
-  const [from, to] = [below(a.row, fromX), above(b.row, toX)];
+  // The ends lean towards each other, so that the arrowheads at one card stay apart.
+  const lean = ((toX - fromX) / layout.width) * a.width * 0.45;
+  const [from, to] = [below(a.row, fromX + lean + offset), above(b.row, toX - lean + offset)];
   if (b.row === a.row + 1) return descent(from, to);
   const distanceTo = (x: number) => Math.abs(x - (fromX + toX) / 2);
   const inner = gutters.length > 2 ? gutters.slice(1, -1) : gutters;
@@ -46,6 +49,12 @@ export function pointOn(route: Route, fraction: number): Point {
   const [[x0, y0], [x1, y1]] = [route[Math.floor(position)]!, route[Math.ceil(position)]!];
   return [x0 + (x1 - x0) * (position % 1), y0 + (y1 - y0) * (position % 1)];
 }
+
+/** The beginning of a route, up to this fraction. */
+export const partOf = (route: Route, fraction: number): Route => [
+  ...route.slice(0, Math.ceil(fraction * (route.length - 1))),
+  pointOn(route, fraction),
+];
 
 export const svgPathOf = (route: Route) =>
   `M${route.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;

@@ -1,0 +1,127 @@
+/** Lays out the messages of a step as numbered arrows, with labels that cover no card and no other label. */
+import { clamp } from '../../../../util/clamp.ts';
+import type { StepMessage } from '../../stepMessages.ts';
+import type { Box, Layout, Point } from './diagramLayout.ts';
+import { type SideArea, stopOn } from './partitionAreas.ts';
+import { partOf, pointOn, type Route, routeBetween } from './routes.ts';
+
+export const LABEL_HEIGHT = 20;
+export const LABEL_FONT_SIZE = 13;
+const PARALLEL_OFFSET = 16;
+/** The fraction of its route at which a message ends that nobody receives. */
+export const LOST_AT = 0.85;
+
+export interface Arrow {
+  readonly message: StepMessage;
+  readonly round: number;
+  /** As far as the message gets. */
+  readonly route: Route;
+  /** The request, and then its outcome if it has one. */
+  readonly labels: readonly { readonly text: string; readonly box: Box }[];
+  /** The point of the route that the labels belong to. */
+  readonly anchor: Point;
+}
+
+export const boxAround = (x: number, y: number, width: number, height: number): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+});
+
+export const overlap = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
+function outcomeOf({ state, label, to }: StepMessage): string {
+  if (state === 'blocked') return `cannot reach ${to}`;
+  if (state === 'lost') return 'no reply';
+  return state === 'answered' && label.answer !== '' ? `${to}: ${label.answer}` : '';
+}
+
+/** Positions along the route, on it and beside it, with the two labels in one line or in two. */
+function* candidatesFor(
+  route: Route,
+  widths: readonly number[],
+  layout: Layout,
+): Generator<{ anchor: Point; boxes: Box[]; bounds: Box; cost: number }> {
+  for (const isStacked of [true, false]) {
+    const width = isStacked ? Math.max(...widths) : widths[0]! + (widths[1] ?? 0);
+    const height = LABEL_HEIGHT * (isStacked ? widths.length : 1);
+    for (let tenth = 1; tenth < 10; tenth++) {
+      const anchor = pointOn(route, tenth / 10);
+      for (const dx of [0, -0.3, 0.3, -0.6, 0.6, -1.2, 1.2])
+        for (const dy of [0, 10, -10, 22, -22, 36, -36, 54, -54, 76]) {
+          const middle = clamp(anchor[0] + dx * width, width / 2 + 2, layout.width - width / 2 - 2);
+          const { x, y } = boxAround(middle, anchor[1] + dy, width, height);
+          if (y < 0 || y + height > layout.height) continue;
+          const boxes = widths.map((own, index): Box => {
+            if (isStacked) return { x, y: y + index * LABEL_HEIGHT, width, height: LABEL_HEIGHT };
+            return { x: x + index * widths[0]!, y, width: own, height: LABEL_HEIGHT };
+          });
+          const cost =
+            Math.abs(tenth - 5) * 3 +
+            Math.abs(middle - anchor[0]) / 4 +
+            Math.abs(dy) / 2 +
+            (isStacked ? 0 : 15);
+          yield { anchor, boxes, bounds: boxAround(middle, anchor[1] + dy, width + 6, height + 4), cost };
+        }
+    }
+  }
+}
+
+export function layOutArrows(
+  rounds: readonly (readonly StepMessage[])[],
+  layout: Layout,
+  areas: readonly SideArea[],
+  widthOf: (text: string) => number,
+): Arrow[] {
+  const all = rounds.flatMap((messages, round) => messages.map((message) => ({ message, round })));
+  const routes = all.map(({ message: { from, to, state } }, index) => {
+    const earlier = all
+      .slice(0, index)
+      .filter(({ message }) => [from, to].includes(message.from) && [from, to].includes(message.to));
+    const route = routeBetween(
+      layout.places.get(from)!,
+      layout.places.get(to)!,
+      layout,
+      earlier.length * PARALLEL_OFFSET,
+    );
+    if (state === 'blocked') return partOf(route, stopOn(route, areas));
+    return state === 'lost' ? partOf(route, LOST_AT) : route;
+  });
+  // Each has the cost of covering it.
+  const obstacles: (readonly [Box, number])[] = [
+    ...[...layout.places.values()].map((card) => [card, 5000] as const),
+    ...layout.frames.map((frame) => [{ ...frame, height: LABEL_HEIGHT }, 5000] as const),
+    ...routes.flatMap((route) => [
+      [boxAround(...route.at(-1)!, 18, 22), 300] as const,
+      [boxAround(...route[0]!, 10, 14), 100] as const,
+    ]),
+  ];
+  const lines = routes.map((route) => route.map((point) => boxAround(...point, 4, 4)));
+  return all.map(({ message, round }, index) => {
+    const route = routes[index]!;
+    const texts = [`${round + 1}. ${message.label.text}`, outcomeOf(message)].filter(Boolean);
+    let best = { anchor: route[0]!, boxes: [] as Box[], cost: Number.POSITIVE_INFINITY };
+    for (const candidate of candidatesFor(
+      route,
+      texts.map((text) => widthOf(text) + 12),
+      layout,
+    )) {
+      for (const [box, cost] of obstacles) if (overlap(box, candidate.bounds)) candidate.cost += cost;
+      if (candidate.cost >= best.cost) continue;
+      for (const [other, points] of lines.entries())
+        candidate.cost +=
+          points.filter((box) => overlap(box, candidate.bounds)).length * (other === index ? 2 : 12);
+      if (candidate.cost < best.cost) best = candidate;
+    }
+    for (const box of best.boxes) obstacles.push([box, 5000]);
+    return {
+      message,
+      round,
+      route,
+      anchor: best.anchor,
+      labels: best.boxes.map((box, line) => ({ text: texts[line]!, box })),
+    };
+  });
+}
