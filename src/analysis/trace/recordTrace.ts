@@ -13,6 +13,7 @@ import { withActualDuration } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
 import { ExchangeLog } from './exchangeLog.ts';
+import { type LossPeriod, lossPeriodsOf } from './lossPeriods.ts';
 import { buildMessageTable, type MessageTable } from './messageTable.ts';
 import {
   type ClientSnapshot,
@@ -46,6 +47,7 @@ export interface Trace {
   readonly sentinels: Readonly<Record<string, Readonly<Record<string, MonitorHistory>>>>;
   readonly clients: Readonly<Record<string, Track<ClientSnapshot>>>;
   readonly partitions: Track<PartitionSnapshot>;
+  readonly losses: readonly LossPeriod[];
   readonly messages: MessageTable;
 }
 
@@ -120,7 +122,14 @@ export function recordFrom(simulation: Simulation, log: ExchangeLog, startUs: nu
   const nameOf = (host: string, port: number, from: string) =>
     nodeAt(simulation.cluster, { host, port }, from) ?? host;
   const messages = buildMessageTable(log.exchanges, names, simulation.zeroUs, nameOf);
-  return { document: simulation.document(), startMs: toMs(startUs), ...tracks, messages };
+  const document = simulation.document();
+  return {
+    document,
+    losses: lossPeriodsOf(simulation, document),
+    startMs: toMs(startUs),
+    ...tracks,
+    messages,
+  };
 }
 
 class SnapshotRecorder {
@@ -189,7 +198,7 @@ class SnapshotRecorder {
     else this.#silenceStarts.set(history, since);
   }
 
-  finish(): Omit<Trace, 'document' | 'startMs' | 'messages'> {
+  finish(): Omit<Trace, 'document' | 'losses' | 'startMs' | 'messages'> {
     const t = toMs(this.#simulation.nowUs);
     for (const histories of Object.values(this.#sentinels))
       for (const history of Object.values(histories)) this.#trackSilence(history, null, t);

@@ -86,9 +86,9 @@ export function focusedMasterAt({ sentinels }: Trace, t: number): string {
 
 /** Whether the server is acknowledging writes at time `t` that will later be lost. */
 function isLosingWrites(trace: Trace, server: string, t: number): boolean {
-  return trace.document.clients.some(({ name, lost }) => {
-    if (lost === null || lost.first === null || t < lost.first || t > lost.last!) return false;
-    return trackEntryAt(trace.clients[name]!, t).snapshot.server === server;
+  return trace.losses.some(({ client, first, last }) => {
+    if (t < first || t > last) return false;
+    return trackEntryAt(trace.clients[client]!, t).snapshot.server === server;
   });
 }
 

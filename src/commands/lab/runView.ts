@@ -88,6 +88,7 @@ export function recordedRunView(recording: ExplainedRecording): RunView {
       document,
       startMs: -TRACE_LEAD_MS,
       partitions: [],
+      losses: [],
       replication: {},
       servers: {},
       data: {},

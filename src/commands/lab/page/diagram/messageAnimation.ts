@@ -191,9 +191,9 @@ export class MessageAnimator {
 
   /** Whether a write sent at `t` falls in the period of the client's acknowledged but lost writes. */
   #isLostWrite(client: number, t: number): boolean {
-    const lost = this.#trace.document.clients.find(
-      ({ name }) => name === this.#trace.messages.names[client],
-    )?.lost;
-    return lost != null && lost.first !== null && t >= lost.first - 1 && t <= lost.last!;
+    const { losses, messages } = this.#trace;
+    return losses.some(
+      (each) => each.client === messages.names[client] && t >= each.first - 1 && t <= each.last,
+    );
   }
 }

@@ -180,7 +180,12 @@ function podLanes({ pods }: RunView): Lane[] {
   }));
 }
 
-function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): LaneSpan[] {
+function writeSpans(
+  { name, gaps, lost }: RunClient,
+  startAt: number,
+  end: number,
+  losses?: Trace['losses'],
+): LaneSpan[] {
   const spans: LaneSpan[] = [];
   let from = startAt;
   for (const [gapFrom, gapTo] of gaps) {
@@ -196,8 +201,14 @@ function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): La
   }
   if (from < end) spans.push({ from, to: end, look: 'neutral', text: '' });
   if (lost === null || lost.count === 0) return spans;
-  const text = `${pluralize(lost.count, 'lost write')}`;
-  return [...spans, { from: lost.first!, to: Math.max(lost.last!, lost.first! + 1), look: 'lost', text }];
+  for (const { first, last, count } of losses?.filter(({ client }) => client === name) ?? [lost])
+    spans.push({
+      from: first!,
+      to: Math.max(last!, first! + 1),
+      look: 'lost',
+      text: pluralize(count, 'lost write'),
+    });
+  return spans;
 }
 
 function causeLanes({ outages, trace }: RunView): Lane[] {
@@ -226,12 +237,13 @@ export function writesLanes(
   startOf: (client: string) => number,
   label: string,
   lookOf: (span: LaneSpan) => LaneSpan['look'],
+  losses?: Trace['losses'],
 ): Lane[] {
   return clients.map((client) => ({
     label: clients.length > 1 ? `${label}: ${client.name}` : label,
     node: client.name,
     kind: 'writes',
-    spans: writeSpans(client, startOf(client.name), durationMs).map((each) => ({
+    spans: writeSpans(client, startOf(client.name), durationMs, losses).map((each) => ({
       ...each,
       look: lookOf(each),
     })),
@@ -247,7 +259,7 @@ export function lanesOf(runView: RunView, original: RunView | null, master: stri
     ...masterLanes(trace),
     ...sentinelLanes(trace, master),
     ...podLanes(runView),
-    ...writesLanes(trace.document, startOf, 'Writes', ({ look }) => look),
+    ...writesLanes(trace.document, startOf, 'Writes', ({ look }) => look, trace.losses),
     ...causeLanes(runView),
     ...writesLanes(originalDocument, startOf, 'Original', ({ look }) =>
       look === 'gap' ? 'grey gap' : 'grey',
