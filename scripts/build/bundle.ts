@@ -3,7 +3,7 @@
 import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { parseRuleCatalogue } from '../rules/catalogue.ts';
 import { bundleLua } from './bundle/lua.ts';
-import { bundleCommonJsTesting, bundleModules } from './bundle/node.ts';
+import { bundleCommonJsTesting, bundleJinja, bundleModules } from './bundle/node.ts';
 import { NOTICES_FILE, noticesText } from './bundle/notices.ts';
 import { shellExpressions } from './bundle/shell.ts';
 
@@ -27,7 +27,7 @@ function installCommand(): void {
 
 const PARTS: Readonly<Record<string, (packages: Set<string>) => Promise<void>>> = {
   async node(packages) {
-    await Promise.all([bundleModules(packages), bundleLua('dist/lua', packages)]);
+    await Promise.all([bundleModules(packages), bundleJinja(packages), bundleLua('dist/lua', packages)]);
     // `explain --glossary` reads the protocol rules from this file.
     const { rules } = parseRuleCatalogue(readFileSync('docs/reference/protocol-rules.md', 'utf8'));
     writeFileSync('dist/rules.json', JSON.stringify(rules));

@@ -59,6 +59,14 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
   });
 }
 
+/** The reader of Ansible projects loads the parser with `require`, when it first needs it. */
+export async function bundleJinja(packages: Set<string>): Promise<void> {
+  await bundle(packages, {
+    stdin: { contents: "export { parse, tokenize } from '@huggingface/jinja';", resolveDir: '.' },
+    outfile: 'dist/jinja.cjs', format: 'cjs', sourcemap: false,
+  });
+}
+
 /** Builds `sentinelsim/testing` for `require`, because Jest cannot load ES modules by default. */
 export async function bundleCommonJsTesting(packages: Set<string>): Promise<void> {
   await bundle(packages, {

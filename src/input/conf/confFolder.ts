@@ -140,8 +140,9 @@ export function readRedis(
   name: string,
   problems: Problems,
   server?: ServerVersion,
+files: FileView = viewFrom(path),
 ): RedisDraft {
-  const lines = readConfLines(path, fileStart(path), viewFrom(path), problems);
+  const lines = readConfLines(path, fileStart(path), files, problems);
   const { config, places } = readAsIntended(lines, problems, (each, found) => {
     const config = defaultRedisConfig();
     return { config, places: applyRedisLines(config, each, found, server) };
@@ -157,8 +158,9 @@ export function readSentinel(
   name: string,
   problems: Problems,
   server?: ServerVersion,
+files: FileView = viewFrom(path),
 ): SentinelDraft {
-  const lines = readConfLines(path, fileStart(path), viewFrom(path), problems);
+  const lines = readConfLines(path, fileStart(path), files, problems);
   const { config, places } = readAsIntended(lines, problems, (each, found) =>
     readSentinelLines(each, found, server),
   );
@@ -179,7 +181,7 @@ export function readSentinel(
  * A config file does not say which version reads it. Returns the first version that has all its directives,
  * with a note, or undefined if the simulated version has them.
  */
-function requiredServer(files: readonly ConfFile[], problems: Problems): ServerVersion | undefined {
+export function requiredServer(files: readonly ConfFile[], problems: Problems): ServerVersion | undefined {
   const newer = files.flatMap((file) =>
     tokensAt(file, 0)
       .map((word) => word.toLowerCase())

@@ -1,0 +1,74 @@
+/** Tells which files of a machine configure a server or a Sentinel. */
+import { posix } from 'node:path';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
+import type { HostFile, Machine, Walk } from './hosts.ts';
+import type { Line } from './jinja/render.ts';
+import { PLACEHOLDERS } from './jinja/values.ts';
+import { ABOUT_REDIS } from './projectFiles.ts';
+import { unquote } from './variables.ts';
+
+export interface ConfigFile extends HostFile {
+  readonly machine: Machine;
+  readonly path: string;
+  readonly kind: 'redis' | 'sentinel';
+  readonly port: string;
+  /** With those of the files that it includes. */
+  readonly allLines: readonly Line[];
+}
+
+/** An unknown part is a `?`. */
+export const wordsOf = ({ text }: Line): string[] => text.replace(PLACEHOLDERS, '?').trim().split(/\s+/).map(unquote);
+
+/** The current name, without the word `sentinel`. Empty for a comment. */
+export function directiveOf(line: Line): string {
+  if (/^\s*(?:#|$)/.test(line.text)) return '';
+  const [first = '', second = first] = wordsOf(line).map((word) => word.toLowerCase());
+  return first === 'sentinel' ? second : (canonicalDirective(first) ?? first);
+}
+
+export const linesNamed = (lines: readonly Line[], directive: string): Line[] => lines.filter((line) => directiveOf(line) === directive);
+
+export function pathsMatching({ files }: Machine, pattern: string): string[] {
+  const name = segmentPattern(posix.basename(pattern));
+  const isInFolder = (path: string): boolean => !pattern.startsWith('/') || posix.dirname(path) === posix.dirname(posix.normalize(pattern));
+  return [...files.keys()].filter((path) => isInFolder(path) && name.test(posix.basename(path))).sort();
+}
+
+function withIncluded(machine: Machine, path: string, seen: Set<string>): Line[] {
+  if (seen.has(path)) return [];
+  seen.add(path);
+  return machine.files.get(path)!.lines.flatMap((line) => {
+    const directive = directiveOf(line);
+    if (directive !== 'include' && directive !== 'aclfile') return directive === '' ? [] : line;
+    return [line, ...pathsMatching(machine, wordsOf(line)[1] ?? '').flatMap((each) => withIncluded(machine, each, seen))];
+  });
+}
+
+function kindOf(path: string, lines: readonly Line[]): ConfigFile['kind'] | null {
+  if (/\.(?:sh|service|ya?ml|acl|md|py|env)$|\/(?:init\.d|logrotate\.d|systemd|default|sysconfig|haproxy|supervisor.*|(?:sysctl|limits|tmpfiles)\.d)\//.test(path)) return null;
+  const names = lines.map((line) => wordsOf(line)[0]!.toLowerCase());
+  const known = names.filter((name) => ['sentinel', 'include'].includes(name) || canonicalDirective(name) !== null);
+  const isUnknownConfig = names.includes('?') && ABOUT_REDIS.test(path) && path.endsWith('.conf');
+  if (known.length <= names.length / 2 && !isUnknownConfig) return null;
+  return names.includes('sentinel') || /sentinel/i.test(posix.basename(path)) ? 'sentinel' : 'redis';
+}
+
+export function configFilesOn(machine: Machine): ConfigFile[] {
+  const parts = new Set<string>();
+  const configs = [...machine.files].flatMap(([path, file]) => {
+    const seen = new Set<string>();
+    const allLines = withIncluded(machine, path, seen);
+    const kind = kindOf(path, allLines);
+    if (kind === null) return [];
+    for (const each of [...seen, file.copyOf ?? path]) if (each !== path) parts.add(each);
+    const ports = ['tls-port', 'port'].flatMap((name) => linesNamed(allLines, name).slice(-1)).map((line) => wordsOf(line)[1]);
+    const port = ports.findLast((each) => each !== '0') ?? (kind === 'redis' ? '6379' : '26379');
+    return { ...file, machine, path, kind, port, allLines };
+  });
+  return configs.filter(({ path }) => !parts.has(path));
+}
+
+export function machinesOf({ inventory, hosts }: Walk): Machine[] {
+  return [...new Set([...inventory.hosts.keys(), 'localhost'].flatMap((name) => hosts.get(name)?.machine ?? []))];
+}

@@ -1,0 +1,68 @@
+/** What `lineinfile`, `blockinfile` and `replace` make of the lines of a file. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { type Line, textOfLines } from './jinja/render.ts';
+import { expandMatch, isYes, replaceMatches, type Unknown, unsupported, withRegex } from './jinja/values.ts';
+
+export interface EditArguments {
+  readonly at: Position;
+  /** Empty if the task has none of these arguments. */
+  text(...names: string[]): string;
+  /** Like `text`, but an unknown part becomes a placeholder. */
+  lines(...names: string[]): Line[];
+}
+
+type Edit = (lines: readonly Line[], args: EditArguments) => readonly Line[];
+
+function matching(lines: readonly Line[], pattern: string): Line[] {
+  return withRegex(pattern, '', (regex) => lines.filter(({ text }) => regex.test(text)));
+}
+
+function insert(lines: readonly Line[], added: readonly Line[], args: EditArguments): Line[] {
+  const before = args.text('insertbefore');
+  const pattern = before || args.text('insertafter') || 'EOF';
+  if (pattern === 'BOF') return [...added, ...lines];
+  const anchor = pattern === 'EOF' ? undefined : matching(lines, pattern).at(isYes(args.text('firstmatch')) ? 0 : -1);
+  if (anchor === undefined) return [...lines, ...added];
+  return lines.toSpliced(lines.indexOf(anchor) + Number(before === ''), 0, ...added);
+}
+
+const lineinfile: Edit = (lines, args) => {
+  const added = args.lines('line', 'value');
+  const pattern = args.text('regexp', 'regex') || args.text('search_string').replace(/\W/g, '\\$&');
+  const equal = lines.filter(({ text }) => text === textOfLines(added));
+  const found = pattern === '' ? equal : matching(lines, pattern);
+  if (args.text('state') === 'absent') return lines.filter((line) => !found.includes(line));
+  const old = found.at(isYes(args.text('firstmatch')) ? 0 : -1);
+  const usesGroups = isYes(args.text('backrefs'));
+  if (old === undefined) return usesGroups || equal.length > 0 ? lines : insert(lines, added, args);
+  for (const line of usesGroups ? added : []) line.text = withRegex(pattern, '', (regex) => expandMatch(line.text, regex.exec(old.text)!));
+  return lines.toSpliced(lines.indexOf(old), 1, ...added);
+};
+
+const blockinfile: Edit = (lines, args) => {
+  const marker = args.text('marker') || '# {mark} ANSIBLE MANAGED BLOCK';
+  const markers = ['begin', 'end'].map((side) => ({ text: marker.replace('{mark}', args.text(`marker_${side}`) || side.toUpperCase()), at: args.at }));
+  const [first = -1, last = -1] = markers.map(({ text }) => lines.findLastIndex((line) => line.text === text));
+  const block = args.text('state') === 'absent' ? [] : [markers[0]!, ...args.lines('block', 'content'), markers[1]!];
+  return first < 0 || last <= first ? insert(lines, block, args) : lines.toSpliced(first, last - first + 1, ...block);
+};
+
+const replace: Edit = (lines, args) => {
+  if (args.text('after', 'before') !== '') unsupported('an argument of replace');
+  const added = args.lines('replace');
+  const result = withRegex(args.text('regexp'), 'gm', (regex) => replaceMatches(textOfLines(lines), regex, textOfLines(added)));
+  const old = new Map(lines.map((line) => [line.text, line]));
+  const dependsOn = [...added, ...lines.filter((line) => line.dependsOn && !result.includes(line.text))].find((line) => line.dependsOn)?.dependsOn;
+  return result.split('\n').map((text) => old.get(text) ?? { text, at: args.at, dependsOn });
+};
+
+export const EDITS: ReadonlyMap<string, Edit> = new Map(Object.entries({ lineinfile, blockinfile, replace }));
+
+/** The lines of a file that has one of two contents. Those that only one has are uncertain. */
+export function eitherOf(one: readonly Line[], other: readonly Line[], dependsOn: Unknown): Line[] {
+  const [inOne, inOther] = [one, other].map((lines) => new Set(lines.map(({ text }) => text)));
+  return [
+    ...one.map((line) => (inOther!.has(line.text) ? line : { ...line, dependsOn })),
+    ...other.filter(({ text }) => !inOne!.has(text)).map((line) => ({ ...line, dependsOn })),
+  ];
+}

@@ -1,0 +1,223 @@
+/** The hosts during a walk through the plays: their variables, facts and files. */
+import { isIP } from 'node:net';
+import { join, resolve } from 'node:path';
+import { isLoopback } from '../../../models/network/address.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import type { Inventory, InventoryHost } from './inventory.ts';
+import type { Line } from './jinja/render.ts';
+import { type Dict, dictOf, LazyDict, type Lookup, Unknown, type Value } from './jinja/values.ts';
+import type { Project } from './project.ts';
+import { withYamlEndings } from './projectFiles.ts';
+import { dictFromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
+
+export interface HostFile {
+  readonly lines: readonly Line[];
+  readonly at: Position;
+  /** The unknown condition of the task that first wrote it. */
+  readonly condition?: Condition | undefined;
+  /** Set if tasks only edit it, so that its other lines are unknown. */
+  readonly isPartial?: boolean;
+  readonly copyOf?: string;
+}
+
+export interface Condition {
+  readonly text: string;
+  readonly at: Position;
+  readonly unknown: Unknown;
+}
+
+export interface Service { readonly isStarted: boolean; readonly at: Position }
+
+export interface Machine {
+  readonly label: string;
+  readonly at: Position;
+  readonly address: string;
+  /** The value of `ansible_host`. */
+  readonly sshHost: string;
+  readonly isAddressInvented: boolean;
+  readonly names: Set<string>;
+  readonly files: Map<string, HostFile>;
+  /** The last task about each service. */
+  readonly services: Map<string, Service>;
+}
+
+export interface Host {
+  readonly entry: InventoryHost;
+  readonly machine: Machine;
+  readonly includedVariables: Layer[];
+  /** From `set_fact` and `register`. */
+  readonly setFacts: Dict;
+  readonly notified: Set<string>;
+}
+
+/** Something that is not checked, and that may change the nodes. */
+export interface Omission {
+  readonly at: Position;
+  readonly item: 'ansible-task' | 'ansible-file' | 'ansible-variables';
+  readonly text: string;
+readonly wayOut?: string;
+}
+
+/** The facts of a Linux distribution. */
+export type System = Readonly<Record<string, string>>;
+
+export interface Walk {
+  readonly project: Project;
+  readonly inventory: Inventory;
+  readonly inventoryFolder: string;
+  readonly system: System;
+  readonly extraVariables: Layer[];
+  readonly hosts: Map<string, Host>;
+  readonly omissions: Omission[];
+  readonly usedFiles: Set<string>;
+  /** The contents of `group_vars` and `host_vars`, by path. */
+  readonly layers: Map<string, readonly Layer[]>;
+  playbookFolder: string;
+  usesSystem?: true;
+usesHostnames?: true;
+  /** The value of `redis_version` where a config was written. */
+  version?: string;
+}
+
+export const isPlaceholder = (host: string): boolean =>
+  !isIP(host) && /[^\w.-]|(?:^|\.)([xyz])\1*(?:\.\1+|\.\d+|$)|^[\d.]+(?:\.[a-z]+)?$|(?:^|[-_])(?:ip(?!-\d+-)|address|your|changeme)(?:$|[-_\d])/i.test(host);
+
+/** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
+export function unreadVariables(walk: Walk, at: Position, subject: string): Layer {
+  const followsConvention = /\{\{ *vault_/.test(walk.project.text) && subject === 'an encrypted file';
+  if (!followsConvention)
+    walk.omissions.push({ at, item: 'ansible-variables', text: `${subject} is assumed to set the passwords and nothing else`, wayOut: 'pass its variables with --file' });
+  const mayHave = (name: string): boolean => name.startsWith('vault_') || (!followsConvention && SECRET_NAME.test(name));
+  return { get: (name) => (mayHave(name) ? new Unknown(`${name} of ${subject}`, name) : undefined) };
+}
+
+export function variablesIn(walk: Walk, file: string): Layer {
+  const { files } = walk.project;
+  walk.usedFiles.add(file);
+  if (isEncrypted(files.textOf(file))) return unreadVariables(walk, fileStart(file), 'an encrypted file');
+  return dictFromYaml(files.yamlOf(file));
+}
+
+/** Reads the folder `path`, or else the file of that name with any ending. */
+export function variablesAt(walk: Walk, path: string): readonly Layer[] {
+  if (!walk.layers.has(path)) {
+    const { files } = walk.project;
+    const found = [path, ...withYamlEndings(path)].find((each) => files.kindOf(each) !== 'missing');
+    walk.layers.set(path, files.filesAt(found ?? path).map((file) => variablesIn(walk, file)));
+  }
+  return walk.layers.get(path)!;
+}
+
+function inventoryLayers(walk: Walk, { name, label, variables }: InventoryHost): Layer[] {
+  const { inventory, inventoryFolder, playbookFolder } = walk;
+  const groups = inventory.groupsOf(name);
+  const filesOf = (kind: string, names: readonly string[]): Layer[] =>
+    [inventoryFolder, playbookFolder].flatMap((folder) => names.flatMap((each) => variablesAt(walk, join(folder, kind, each))));
+  return [
+    dictOf({
+      inventory_hostname: name,
+      inventory_hostname_short: isIP(name) ? name : name.split('.')[0]!,
+      inventory_dir: resolve(inventoryFolder),
+      playbook_dir: resolve(playbookFolder),
+      group_names: groups.toSorted(),
+      groups: new LazyDict((group) => (inventory.groups.has(group) ? inventory.membersOf(group) : undefined)),
+    }),
+    ...['all', ...groups].map((group) => inventory.group(group).variables),
+    ...filesOf('group_vars', ['all']),
+    ...filesOf('group_vars', groups),
+    variables,
+    ...filesOf('host_vars', [label ?? name, name]),
+  ];
+}
+
+/** Hosts with one address share a machine, unless their SSH ports are forwarded. */
+function machineOf(walk: Walk, entry: InventoryHost): Machine {
+  const lookup = lookupOf([...inventoryLayers(walk, entry), ...walk.extraVariables]);
+  const written = walk.project.options.hosts?.get(entry.name) ?? lookup('ansible_host') ?? lookup('ansible_ssh_host') ?? entry.name;
+  const hasPort = (lookup('ansible_port') ?? lookup('ansible_ssh_port') ?? 22) !== 22;
+  const isUsable = typeof written === 'string' && !isPlaceholder(written) && !(hasPort && isLoopback(written));
+  const shared = [...walk.hosts.values()].find(({ machine }) => isUsable && machine.names.has(written))?.machine;
+  if (shared !== undefined && !hasPort) return shared;
+  const names = new Set(isUsable && shared === undefined ? [written] : []);
+  const address = [...names, entry.name].find((name) => isIP(name) === 4 && !isLoopback(name));
+  const index = [...walk.inventory.hosts.keys()].indexOf(entry.name) + 1;
+  const invented = `10.254.${Math.floor(index / 250)}.${index % 250}`;
+  return {
+    label: entry.label ?? entry.name,
+    at: entry.at,
+    address: address ?? invented,
+ sshHost: isUsable ? written : invented,
+    isAddressInvented: address === undefined,
+    names,
+    files: new Map(),
+    services: new Map(),
+  };
+}
+
+export function hostNamed(walk: Walk, name: string): Host {
+  if (!walk.hosts.has(name)) {
+    const entry = walk.inventory.hosts.get(name) ?? { name, at: fileStart(walk.project.root), variables: new Map() };
+    const machine = machineOf(walk, entry);
+    machine.names.add(name);
+    walk.hosts.set(name, { entry, machine, includedVariables: [], setFacts: new Map(), notified: new Set() });
+  }
+  return walk.hosts.get(name)!;
+}
+
+function factOf(walk: Walk, { entry, machine }: Host, name: string): Value {
+  const unknown = new Unknown(`the fact ansible_${name}`, `ansible_${name}`);
+  const partly = (key: string, value: Value): Value => new LazyDict((each) => (each === key ? value : unknown));
+  const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
+  if (given !== undefined) return given;
+  if (name === 'default_ipv4') return partly('address', machine.address);
+  if (name === 'all_ipv4_addresses') return [machine.address];
+  if (/^(?:eth|en[a-z]|bond)\d/.test(name)) return partly('ipv4', partly('address', machine.address));
+  if (name === 'system') return 'Linux';
+  if (name === 'service_mgr') return 'systemd';
+  if (Object.hasOwn(walk.system, name)) {
+    walk.usesSystem = true;
+    return walk.system[name]!;
+  }
+  const fullName = entry.label ?? entry.name;
+  if (!/^(?:hostname|fqdn|nodename)$/.test(name) || isIP(fullName)) return unknown;
+  const hostname = name === 'hostname' ? fullName.split('.')[0]! : fullName;
+  machine.names.add(hostname);
+walk.usesHostnames = true;
+  return hostname;
+}
+
+function builtInVariable(walk: Walk, host: Host, name: string): Value | undefined {
+  if (name === 'hostvars')
+    return new LazyDict((other) => {
+      if (!walk.inventory.hosts.has(other) && other !== 'localhost') return undefined;
+      return new LazyDict(variablesOf(walk, hostNamed(walk, other)));
+    });
+  if (name === 'ansible_facts') return new LazyDict((fact) => factOf(walk, host, fact));
+  if (name === 'ansible_managed') return 'Ansible managed';
+  if (name === 'ansible_check_mode') return false;
+  if (name === 'omit') return null;
+  return name.startsWith('ansible_') ? factOf(walk, host, name.slice('ansible_'.length)) : undefined;
+}
+
+/** The variables that come from a play, by rising precedence. */
+export interface PlayVariables {
+  readonly defaults: readonly Layer[];
+  readonly variables: readonly Layer[];
+  readonly parameters: readonly Layer[];
+}
+
+export function variablesOf(walk: Walk, host: Host, play?: PlayVariables): Lookup {
+  const { sshHost } = host.machine;
+  return lookupOf([
+    { get: (name) => builtInVariable(walk, host, name) },
+    ...(play?.defaults ?? []),
+    ...inventoryLayers(walk, host.entry),
+    dictOf({ ansible_host: sshHost, ansible_ssh_host: sshHost }),
+    ...(play?.variables ?? []),
+    ...host.includedVariables,
+    host.setFacts,
+    ...(play?.parameters ?? []),
+    ...walk.extraVariables,
+  ]);
+}

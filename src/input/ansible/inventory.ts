@@ -1,0 +1,164 @@
+/** Reads inventories in INI and YAML, and selects hosts by pattern. */
+import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { countSteps, nested } from './jinja/limits.ts';
+import { type Dict, withRegex } from './jinja/values.ts';
+import { type ProjectFiles, refuse } from './projectFiles.ts';
+import { dictFromYaml, fromLiteral, pairsIn, splitWords } from './variables.ts';
+
+const HOSTS_MAX = 2000;
+
+export interface InventoryHost {
+  readonly name: string;
+  /** The name for its nodes, if `name` is an address from `--hosts`. */
+  label?: string;
+  readonly at: Position;
+  readonly variables: Dict;
+}
+
+interface Group {
+  readonly hosts: Set<string>;
+  readonly children: Set<string>;
+  readonly variables: Dict;
+}
+
+/** Expands `db[01:03]` and `db-[a:c]`. */
+function* expandRanges(pattern: string): Generator<string> {
+  const [, before, first, last, step = '1', after] = /^(.*?)\[(\d+|[a-z]):(\d+|[a-z])(?::([1-9]\d*))?\](.*)$/.exec(pattern) ?? [];
+  if (first === undefined) {
+    yield pattern;
+    return;
+  }
+  const radix = /\d/.test(first) ? 10 : 36;
+  for (let index = Number.parseInt(first, radix); index <= Number.parseInt(last!, radix); index += Number(step)) {
+    countSteps(10);
+    yield* expandRanges(before + index.toString(radix).padStart(first.length, '0') + after);
+  }
+}
+
+export class Inventory {
+  readonly hosts = new Map<string, InventoryHost>();
+  readonly groups = new Map<string, Group>();
+
+  group(name: string): Group {
+    if (!this.groups.has(name)) this.groups.set(name, { hosts: new Set(), children: new Set(), variables: new Map() });
+    return this.groups.get(name)!;
+  }
+
+  add(pattern: string, group: string, variables: Dict, at: Position): void {
+    for (const each of expandRanges(pattern)) {
+      const [, name = each, port] = /^([^:]+):(\d+)$/.exec(each) ?? [];
+      const host = this.hosts.get(name) ?? { name, at, variables: new Map() };
+      if (port !== undefined) host.variables.set('ansible_port', Number(port));
+      for (const [key, value] of variables) host.variables.set(key, value);
+      if (this.hosts.set(name, host).size > HOSTS_MAX) refuse(at, `the inventory has more than ${HOSTS_MAX} hosts`, "pass an inventory of the Redis hosts with --file");
+      this.group(group).hosts.add(name);
+    }
+  }
+
+  #parentsOf(name: string): string[] {
+    return [...this.groups].filter(([, { children }]) => children.has(name)).map(([parent]) => parent);
+  }
+
+  #depthOf(name: string): number {
+    countSteps();
+    if (name === 'all') return 0;
+    return 1 + nested(() => Math.max(0, ...this.#parentsOf(name).map((parent) => this.#depthOf(parent))));
+  }
+
+  /** Level by level, as Ansible lists them. */
+  membersOf(name: string): string[] {
+    const names = new Set([name]);
+    for (const each of name === 'all' ? this.groups.keys() : []) if (this.#depthOf(each) === 1) names.add(each);
+    for (const each of names) for (const inner of this.groups.get(each)?.children ?? []) names.add(inner);
+    return [...new Set([...names].flatMap((each) => [...(this.groups.get(each)?.hosts ?? [])]))];
+  }
+
+  /** The groups of a host but `all`, the one whose variables win last. */
+  groupsOf(host: string): string[] {
+    const names = new Set([...this.groups.keys()].filter((name) => this.group(name).hosts.has(host)));
+    for (const name of names) for (const parent of this.#parentsOf(name)) names.add(parent);
+    names.delete('all');
+    if (names.size > 1) names.delete('ungrouped');
+    const priorityOf = (name: string): number => Number(this.group(name).variables.get('ansible_group_priority') ?? 1);
+    return [...names].sort().sort((a, b) => this.#depthOf(a) - this.#depthOf(b) || priorityOf(a) - priorityOf(b));
+  }
+
+  #match(term: string): string[] {
+    const [, name = term, first, last = first] = /^([^~].*)\[(-?\d*)(?::(\d*))?\]$/.exec(term) ?? [];
+    const matching = (names: string[]): string[] => {
+      if (name.startsWith('~')) return withRegex(name.slice(1), 'y', (regex) => names.filter((each) => each.search(regex) === 0));
+      return names.filter((each) => segmentPattern(name).test(each));
+    };
+    const members = matching(['all', ...this.groups.keys()]).flatMap((group) => this.membersOf(group));
+    const hosts = [...new Set([...members, ...matching([...this.hosts.keys()])])];
+    if (first === undefined) return hosts;
+    return hosts.slice(Number(first), last === '' || last === '-1' ? undefined : Number(last) + 1);
+  }
+
+  select(pattern: string): string[] {
+    const terms = pattern.match(/(?:\[[^\]]*\]|[^\s,:])+/g) ?? [];
+    const plain = terms.filter((term) => !/^[!&]/.test(term));
+    let hosts = (plain.length === 0 ? ['all'] : plain).flatMap((term) => this.#match(term));
+    for (const term of terms.filter((each) => !plain.includes(each))) {
+      const matched = this.#match(term.slice(1));
+      hosts = hosts.filter((host) => matched.includes(host) === term.startsWith('&'));
+    }
+    return [...new Set(hosts)];
+  }
+}
+
+function readIni(inventory: Inventory, file: string, text: string): void {
+  let [group, kind] = ['ungrouped', 'hosts'];
+  for (const [index, line] of text.split('\n').map((each) => each.trim()).entries()) {
+    const section = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/.exec(line);
+    if (section !== null) [group, kind] = [section[1]!, section[2] ?? 'hosts'];
+    const { variables, children } = inventory.group(group);
+    if (section !== null || /^(?:[#;]|$)/.test(line)) continue;
+    const words = splitWords(`${line} #`);
+    const [name, ...rest] = words.slice(0, words.findIndex((word) => word.startsWith('#')));
+    if (kind === 'vars') {
+      const [key, value = ''] = line.split(/=(.*)/);
+      variables.set(key!.trim(), fromLiteral(value.trim()));
+    } else if (kind === 'children') children.add(name!);
+    else {
+      const own = new Map(pairsIn(rest).map(([key, value]) => [key, fromLiteral(value)]));
+      inventory.add(name!, group, own, { file, line: index + 1, column: 1 });
+    }
+  }
+}
+
+function readYamlGroups(inventory: Inventory, groups: YamlNode | undefined): void {
+  for (const [name, { value: node }] of entriesOf(groups)) {
+    const { variables, children } = inventory.group(name);
+    const hosts = child(node, 'hosts');
+    if (hosts?.kind === 'scalar' && hosts.value !== null) inventory.add(hosts.text, name, new Map(), hosts.at);
+    for (const [host, { value, keyAt }] of entriesOf(hosts)) inventory.add(host, name, dictFromYaml(value), keyAt);
+    for (const [key, value] of dictFromYaml(child(node, 'vars'))) variables.set(key, value);
+    for (const [inner] of entriesOf(child(node, 'children'))) children.add(inner);
+    readYamlGroups(inventory, child(node, 'children'));
+  }
+}
+
+const withoutComments = (text: string): string => text.replace(/^[ \t]*(?:[#;]|---).*/gm, '').trim();
+
+/** Null if the text is no inventory. */
+export function inventoryFormatOf(text: string): 'ini' | 'yaml' | null {
+  const content = withoutComments(text);
+  if (/^[\w-]+:[ \t]*(?:#.*)?\n\s+(?:hosts|children|vars):/.test(content)) return /^ +hosts:(?!\s*[-[])/m.test(content) ? 'yaml' : null;
+  if (text.startsWith('#!') || /^[ \t]*(?:\{%|[$%]\{)/m.test(content)) return null;
+  const lines = content.replace(/^\[.*:vars\](?:\n(?!\[).*)*/gm, '').split('\n').map((line) => line.trim()).filter(Boolean);
+  const isValid = (line: string): boolean => /^(?:<[^>]*>|[^\s=]*[^\s=:])(?:\s+(?:\w+=|#).*)?$/.test(line);
+  return lines.length > 0 && lines.every(isValid) ? 'ini' : null;
+}
+
+export function readInventory(files: ProjectFiles, sources: readonly string[]): Inventory {
+  const inventory = new Inventory();
+  for (const file of sources) {
+    const text = files.textOf(file);
+    if (inventoryFormatOf(text) === 'yaml') readYamlGroups(inventory, files.yamlOf(file));
+    else readIni(inventory, file, text);
+  }
+  return inventory;
+}

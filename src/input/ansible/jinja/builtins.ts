@@ -1,0 +1,260 @@
+/** The operators, tests, filters and Python methods that templates of config files use. Any other gives an unknown value. */
+import { posix } from 'node:path';
+import { countLength } from './limits.ts';
+import { areEqual, attempt, compare, contains, type Dict, dictOf, expandMatch, Float, isDefined, isNumber, isTrue, isYes, joinTexts, known, memberOf, replaceMatches, toDict, toList, toNumber, toText, unsupported, type Value, withRegex } from './values.ts';
+
+type Builtin = (value: Value, ...args: Value[]) => Value;
+
+/** A key has the names of one function, and then its named parameters in brackets. */
+function table(kind: string, functions: Record<string, Builtin>): (name: string, value: Value, args: Value[], named?: Dict) => Value {
+  const byName = new Map(
+    Object.entries(functions).flatMap(([key, run]) => {
+      const [names, parameters = ''] = key.split(/[()]/);
+      return names!.split(' ').map((name) => [name, { run, parameters: parameters.split(' ') }] as const);
+    }),
+  );
+  return (name, value, args, named = new Map()) => {
+    const { run, parameters } = byName.get(name) ?? unsupported(`a ${kind}, ${name},`);
+    const all = [...args];
+    for (const [key, each] of named) {
+      if (!parameters.includes(key)) unsupported(`an argument of ${name}`);
+      all[parameters.indexOf(key)] = each;
+    }
+    return known(run(value, ...all));
+  };
+}
+
+function calculate(left: Value, right: Value, operation: (a: number, b: number) => number): Value {
+  const result = operation(toNumber(left), toNumber(right));
+  if (!(Math.abs(result) <= Number.MAX_SAFE_INTEGER)) unsupported('a calculation');
+  return left instanceof Float || right instanceof Float || !Number.isInteger(result) ? new Float(result) : result;
+}
+
+function multiply(left: Value, right: Value): Value {
+  if (isNumber(left)) return isNumber(right) ? calculate(left, right, (a, b) => a * b) : multiply(right, left);
+  const count = Math.max(0, toNumber(right));
+  countLength(count * Math.max(1, lengthOf(left)));
+  return typeof left === 'string' ? left.repeat(count) : Array(count).fill(toList(left)).flat();
+}
+
+function format(text: Value, ...args: Value[]): string {
+  return toText(text).replace(/%(?:0(\d))?(.)/g, (_, width = 0, kind) => {
+    if (kind === '%') return '%';
+    if (kind === 's') return toText(args.shift());
+    return kind === 'd' ? String(Math.trunc(toNumber(args.shift()))).padStart(width, '0') : unsupported('a format');
+  });
+}
+
+const COMPARISONS: Record<string, Builtin> = {
+  '== = eq equalto': areEqual,
+  '!= ne': (left, right) => !areEqual(left, right),
+  '< lt': (left, right) => compare(left, right) < 0,
+  '<= le': (left, right) => compare(left, right) <= 0,
+  '> gt': (left, right) => compare(left, right) > 0,
+  '>= ge': (left, right) => compare(left, right) >= 0,
+  in: (item, container) => contains(container, item),
+};
+
+export const applyOperator = table('sign', {
+  ...COMPARISONS,
+  '~': (left, right) => toText(left) + toText(right),
+  '+': (left, right) => {
+    if (typeof left === 'string' && typeof right === 'string') return left + right;
+    return Array.isArray(left) ? [...toList(left), ...toList(right)] : calculate(left, right, (a, b) => a + b);
+  },
+  '-': (left, right) => calculate(left, right, (a, b) => a - b),
+  '*': multiply,
+  '/': (left, right) => calculate(new Float(toNumber(left)), right, (a, b) => a / b),
+  '//': (left, right) => calculate(left, right, (a, b) => Math.floor(a / b)),
+  '**': (left, right) => calculate(left, right, (a, b) => a ** b),
+  '%': (left, right) => typeof left === 'string' ? format(left, ...[right].flat()) : calculate(left, right, (a, b) => ((a % b) + b) % b),
+});
+
+const compareVersions: Builtin = (left, right, operator = '==') =>
+  applyOperator(toText(operator), toText(left).localeCompare(toText(right), 'en', { numeric: true }), [0]);
+
+export const applyTest = table('test', {
+  ...COMPARISONS,
+  defined: isDefined,
+  undefined: (value) => !isDefined(value),
+  none: (value) => isDefined(value) && value === null,
+  string: (value) => isDefined(value) && typeof value === 'string',
+  boolean: (value) => typeof known(value) === 'boolean',
+  integer: (value) => typeof known(value) === 'number',
+  number: (value) => isNumber(known(value)),
+  mapping: (value) => known(value) instanceof Map,
+  'iterable sequence': (value) => known(value) !== null && !isNumber(value),
+  sameas: (value, other) => known(value) === known(other),
+  true: (value) => known(value) === true,
+  false: (value) => known(value) === false,
+  truthy: isTrue,
+  falsy: (value) => !isTrue(value),
+  even: (value) => toNumber(value) % 2 === 0,
+  odd: (value) => toNumber(value) % 2 !== 0,
+  contains,
+  match: (value, pattern) => withRegex(pattern, 'y', (regex) => regex.test(toText(value))),
+  'search regex': (value, pattern) => withRegex(pattern, '', (regex) => regex.test(toText(value))),
+  'version version_compare(version operator)': compareVersions,
+  changed: (result) => memberOf(result, 'changed'),
+});
+
+const lengthOf = (value: Value): number => (typeof value === 'string' ? value : toList(value)).length;
+const unique = (items: Value[]): Value[] => items.filter((item, index) => !contains(items.slice(0, index), item));
+const pairsOf = (value: Value): Value[] => [...toDict(value)];
+
+export const flatten = (value: Value, levels: Value = Infinity): Value[] =>
+  toList(value).flatMap((item) => Array.isArray(item) && toNumber(levels) > 0 ? flatten(item, toNumber(levels) - 1) : [item]);
+
+function attributeOf(item: Value, path: Value): Value {
+  const keys = path === null ? [] : toText(path).split('.');
+  return attempt(() => keys.map((key): Value => (/^\d+$/.test(key) ? Number(key) : key)).reduce(memberOf, item));
+}
+
+function select(keeps: boolean, items: Value, path: Value, [test = 'truthy', ...args]: Value[]): Value {
+  return toList(items).filter((item) => applyTest(toText(test), attributeOf(item, path), args) === keeps);
+}
+
+function sort(items: Value, reverse: Value = false, keepsCase: Value = false, path: Value = null): Value[] {
+  const keyOf = (item: Value): Value => {
+    const key = attributeOf(item, path);
+    return typeof key === 'string' && !keepsCase ? key.toLowerCase() : key;
+  };
+  return toList(items).toSorted((a, b) => compare(keyOf(a), keyOf(b)) * (isTrue(reverse) ? -1 : 1));
+}
+
+function parseNumber(value: Value, fallback: Value = 0): number {
+  if (isNumber(value)) return toNumber(value);
+  return /^\s*[-+]?\d*\.?\d+\s*$/.test(toText(value)) ? Number(value) : toNumber(fallback);
+}
+
+function round(value: Value, precision: Value = 0, method: Value = 'common'): Value {
+  const scale = 10 ** toNumber(precision);
+  const scaled = toNumber(value) * scale;
+  if (method === 'ceil' || method === 'floor') return new Float(Math[method](scaled) / scale);
+  // Python rounds a half to the even neighbour.
+  const rounded = Math.abs(scaled % 1) === 0.5 ? 2 * Math.round(scaled / 2) : Math.round(scaled);
+  return value instanceof Float ? new Float(rounded / scale) : rounded / scale;
+}
+
+function combine(base: Value, added: Value, isRecursive: boolean): Dict {
+  const result = new Map(toDict(base));
+  for (const [key, value] of toDict(added)) {
+    const old = result.get(key);
+    result.set(key, isRecursive && old instanceof Map && value instanceof Map ? combine(old, value, true) : value);
+  }
+  return result;
+}
+
+function split(text: Value, separator: Value = null, limit: Value = null): string[] {
+  if (separator === null) return limit === null ? (toText(text).match(/\S+/g) ?? []) : unsupported('a split');
+  const parts = toText(text).split(toText(separator));
+  const rest = limit === null ? [] : parts.splice(toNumber(limit));
+  return rest.length === 0 ? parts : [...parts, rest.join(toText(separator))];
+}
+
+const TEXT_FUNCTIONS: Record<string, Builtin> = {
+  lower: (text) => toText(text).toLowerCase(),
+  upper: (text) => toText(text).toUpperCase(),
+  'trim strip': (text, characters) => characters === undefined ? toText(text).trim() : unsupported('an argument of strip'),
+  replace: (text, old, added, count) => joinTexts(split(text, old, count), toText(added)),
+  split,
+};
+
+const applyPlainFilter = table('filter', {
+  ...TEXT_FUNCTIONS,
+  'default d(default_value boolean)': (value, fallback = '', ifFalse = false) => !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value,
+  'mandatory safe(msg)': known,
+  bool: isYes,
+  string: toText,
+  'int(default)': (value, fallback) => Math.trunc(parseNumber(value, fallback)),
+  'float(default)': (value, fallback) => new Float(parseNumber(value, fallback)),
+  'round(precision method)': round,
+  ternary: (value, yes, no, none = no) => {
+    if (value === null) return none;
+    return isTrue(value) ? yes : no;
+  },
+  'length count': lengthOf,
+  list: (items) => [...toList(items)],
+  first: (items) => memberOf(items instanceof Map ? toList(items) : items, 0),
+  last: (items) => memberOf(items instanceof Map ? toList(items) : items, -1),
+  min: (items) => memberOf(sort(items), 0),
+  max: (items) => memberOf(sort(items), -1),
+  'sort(reverse case_sensitive attribute)': sort,
+  reverse: (items) => toList(items).toReversed(),
+  'flatten(levels)': (items, levels) => flatten(items, levels).filter((item) => item !== null),
+  unique: (items) => unique(toList(items)),
+  union: (items, others) => unique([...toList(items), ...toList(others)]),
+  difference: (items, others) => unique(toList(items).filter((item) => !contains(others, item))),
+  intersect: (items, others) => unique(toList(items).filter((item) => contains(others, item))),
+  'join(d attribute)': (items, separator = '', path = null) => joinTexts(toList(items).map((item) => toText(attributeOf(item, path))), toText(separator)),
+  select: (items, ...test) => select(true, items, null, test),
+  reject: (items, ...test) => select(false, items, null, test),
+  selectattr: (items, path, ...test) => select(true, items, path, test),
+  rejectattr: (items, path, ...test) => select(false, items, path, test),
+  extract: (key, container, keys = []) => [key, keys].flat().reduce(memberOf, container),
+  items: pairsOf,
+  dictsort: (dict) => sort(pairsOf(dict), false, false, 0),
+  dict2items: (dict) => [...toDict(dict)].map(([key, value]) => dictOf({ key, value })),
+  format,
+  quote: (text) => /^[\w@%+=:,./-]+$/.test(toText(text)) ? toText(text) : `'${toText(text).replaceAll("'", `'"'"'`)}'`,
+  'to_json tojson': (value) => typeof known(value) === 'object' ? unsupported('a conversion to JSON') : JSON.stringify(value),
+  comment: (text) => `#\n${toText(text).replace(/^/gm, '# ')}\n#`,
+  basename: (path) => posix.basename(toText(path)),
+  dirname: (path) => posix.dirname(toText(path)),
+  version_compare: compareVersions,
+  regex_replace: (text, pattern, replacement = '') => withRegex(pattern, 'g', (regex) => replaceMatches(toText(text), regex, toText(replacement))),
+  regex_search: (text, pattern, ...groups) => {
+    const match = withRegex(pattern, '', (regex) => regex.exec(toText(text)));
+    if (match === null) return null;
+    return groups.length === 0 ? match[0] : groups.map((group) => expandMatch(toText(group), match));
+  },
+});
+
+export function applyFilter(name: string, value: Value, args: Value[], named: Dict = new Map()): Value {
+  if (name.startsWith('is not ')) return !applyTest(name.slice('is not '.length), value, args, named);
+  if (name.startsWith('is ')) return applyTest(name.slice('is '.length), value, args, named);
+  if (name !== 'default' && name !== 'd') known(value);
+  if (name === 'combine' && !named.has('list_merge'))
+    return [value, ...args].flat().reduce((all, each) => combine(all, each, isTrue(named.get('recursive'))), new Map());
+  if (name !== 'map') return applyPlainFilter(name, value, args, named);
+  return toList(value).map((item) => {
+    if (args.length > 0) return attempt(() => applyFilter(toText(args[0]), item, args.slice(1), named));
+    const attribute = attributeOf(item, known(named.get('attribute')));
+    return named.has('default') && !isDefined(attribute) ? named.get('default')! : attribute;
+  });
+}
+
+export const applyMethod = table('method', {
+  ...TEXT_FUNCTIONS,
+  startswith: (text, start) => [start].flat().some((each) => toText(text).startsWith(toText(each))),
+  endswith: (text, end) => [end].flat().some((each) => toText(text).endsWith(toText(each))),
+  find: (text, part) => toText(text).indexOf(toText(part)),
+  join: (separator, items) => joinTexts(toList(items).map(toText), toText(separator)),
+  format: (text, ...args) => toText(text).replace(/\{([^{}]*)\}/g, (_, index) => toText(index === '' ? args.shift() : args[Number(index)])),
+  'items iteritems': pairsOf,
+  keys: toList,
+  values: (dict) => [...toDict(dict).values()],
+  get: (dict, key, fallback = null) => (contains(dict, key) ? memberOf(dict, key) : fallback),
+  index: (items, item) => contains(items, item) ? toList(items).findIndex((each) => areEqual(each, item)) : unsupported('an index'),
+  append: (items, item) => {
+    toList(items).push(item);
+    return null;
+  },
+  update: (dict, added) => {
+    for (const [key, value] of toDict(added)) toDict(dict).set(key, value);
+    return null;
+  },
+});
+
+function range(args: Value[]): Value {
+  const [start = 0, end = 0, step = 1] = (args.length === 1 ? [0, ...args] : args).map(toNumber);
+  const length = Math.ceil((end - start) / step);
+  countLength(length);
+  return Array.from({ length }, (_, index) => start + index * step);
+}
+
+export const GLOBALS: Dict = dictOf({
+  true: true, True: true, false: false, False: false, none: null, None: null, range,
+  namespace: (_, named) => named,
+  dict: (args, named) => (args.length === 0 ? named : unsupported('an argument of dict')),
+});

@@ -1,0 +1,105 @@
+/** Evaluates expressions. One that depends on an unknown value throws that value. */
+import { applyFilter, applyMethod, applyOperator, GLOBALS } from './builtins.ts';
+import { countLength, countSteps, nested } from './limits.ts';
+import type { Call, Node } from './syntax.ts';
+import { attempt, contains, type Dict, Float, isTrue, known, type Lookup, memberOf, toList, toNumber, toText, Undefined, Unknown, unsupported, type Value } from './values.ts';
+
+export const nameOf = (node: Node): string => (node.type === 'Identifier' ? node.value : unsupported('a name'));
+
+/** Returns an unknown value instead of throwing it. */
+export const tryEvaluate = (node: Node, lookup: Lookup): Value => attempt(() => evaluate(node, lookup));
+
+/** `a and b` is false if either is, even if the other is unknown. */
+export function decide(node: Node, lookup: Lookup): boolean | Unknown {
+  if (node.type !== 'BinaryExpression' || !['and', 'or'].includes(node.operator.value))
+    return attempt(() => isTrue(evaluate(node, lookup)));
+  const decisive = node.operator.value === 'or';
+  const left = decide(node.left, lookup);
+  if (left === decisive) return left;
+  const right = decide(node.right, lookup);
+  return right !== decisive && left instanceof Unknown ? left : right;
+}
+
+function argumentsOf(nodes: readonly Node[], lookup: Lookup): [Value[], Dict] {
+  const args: Value[] = [];
+  const named: Dict = new Map();
+  for (const node of nodes) {
+    if (node.type === 'KeywordArgumentExpression') named.set(node.key.value, tryEvaluate(node.value, lookup));
+    else args.push(tryEvaluate(node, lookup));
+  }
+  return [args, named];
+}
+
+function call({ callee, args }: Call, lookup: Lookup): Value {
+  if (callee.type === 'MemberExpression')
+    return applyMethod(nameOf(callee.property), evaluate(callee.object, lookup), ...argumentsOf(args, lookup));
+  const callable = tryEvaluate(callee, lookup);
+  if (typeof callable !== 'function') unsupported(`a function, ${nameOf(callee)},`);
+  return nested(() => callable(...argumentsOf(args, lookup)));
+}
+
+function member({ object, property, computed }: Node & { type: 'MemberExpression' }, lookup: Lookup): Value {
+  const value = evaluate(object, lookup);
+  if (property.type === 'Identifier' && !computed) return memberOf(value, property.value);
+  if (property.type !== 'SliceExpression') return memberOf(value, evaluate(property, lookup));
+  if (property.step !== undefined) unsupported('a slice');
+  const [start, stop] = [property.start, property.stop].map((each) => each && toNumber(evaluate(each, lookup)));
+  return (typeof value === 'string' ? value : toList(value)).slice(start, stop);
+}
+
+function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, lookup: Lookup): Value {
+  const first = evaluate(left, lookup);
+  if (operator.value === 'and') return isTrue(first) ? evaluate(right, lookup) : first;
+  if (operator.value === 'or') return isTrue(first) ? first : evaluate(right, lookup);
+  if (operator.value === 'not in') return !contains(evaluate(right, lookup), first);
+  // Python reads `a < b < c` as `a < b and b < c`.
+  if (left.type === 'BinaryExpression' && /^[<>]/.test(operator.value) && /^[<>]/.test(left.operator.value))
+    return first && applyOperator(operator.value, evaluate(left.right, lookup), [evaluate(right, lookup)]);
+  return applyOperator(operator.value, first, [evaluate(right, lookup)]);
+}
+
+function compute(node: Node, lookup: Lookup): Value {
+  switch (node.type) {
+    case 'StringLiteral':
+    case 'IntegerLiteral':
+      return node.value as Value;
+    case 'FloatLiteral':
+      return new Float(node.value);
+    case 'ArrayLiteral':
+    case 'TupleLiteral':
+      return node.value.map((each) => tryEvaluate(each, lookup));
+    case 'ObjectLiteral':
+      return new Map([...node.value].map(([key, value]) => [toText(evaluate(key, lookup)), tryEvaluate(value, lookup)]));
+    case 'Identifier': {
+      const value = lookup(node.value);
+      if (value !== undefined) return value;
+      return GLOBALS.has(node.value) ? GLOBALS.get(node.value)! : new Undefined(`the undefined variable ${node.value}`, node.value);
+    }
+    case 'MemberExpression':
+      return member(node, lookup);
+    case 'CallExpression':
+      return call(node, lookup);
+    case 'BinaryExpression':
+      return binary(node, lookup);
+    case 'UnaryExpression':
+      if (node.operator.value === 'not') return !isTrue(decide(node.argument, lookup));
+      return applyOperator(node.operator.value, 0, [evaluate(node.argument, lookup)]);
+    case 'FilterExpression': {
+      const { callee, args } = node.filter.type === 'CallExpression' ? node.filter : { callee: node.filter, args: [] };
+      return applyFilter(nameOf(callee), tryEvaluate(node.operand, lookup), ...argumentsOf(args, lookup));
+    }
+    case 'SelectExpression':
+      return isTrue(decide(node.test, lookup)) ? evaluate(node.lhs, lookup) : '';
+    case 'Ternary':
+      return evaluate(isTrue(decide(node.condition, lookup)) ? node.trueExpr : node.falseExpr, lookup);
+    default:
+      return unsupported('Jinja syntax');
+  }
+}
+
+export function evaluate(node: Node, lookup: Lookup): Value {
+  countSteps();
+  const value = known(compute(node, lookup));
+  if (typeof value === 'string' || Array.isArray(value)) countLength(value.length);
+  return value;
+}

@@ -1,0 +1,70 @@
+/** Bounds the work of rendering one project. */
+import { Script } from 'node:vm';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+
+const STEPS_MAX = 3_000_000;
+const LENGTH_MAX = 1_000_000;
+const CHARACTERS_PER_STEP = 50;
+const DEPTH_MAX = 60;
+const REGEX_TIMEOUT_MS = 2000;
+const TOTAL_TIMEOUT_MS = 20_000;
+
+let steps = 0;
+let depth = 0;
+let position: Position;
+
+export class LimitError extends Error {
+  readonly at: Position = position;
+}
+
+/** Sets the position that a `LimitError` cites. */
+export function setPosition(at: Position): void {
+  position = at;
+}
+
+export function countSteps(count = 1): void {
+  steps += count;
+  if (steps > STEPS_MAX) throw new LimitError('rendering takes too many steps');
+}
+
+export function countLength(length: number): void {
+  if (length > LENGTH_MAX) throw new LimitError('a text or a list grows too large');
+  if (length > 0) countSteps(length / CHARACTERS_PER_STEP);
+}
+
+export function nested<Result>(work: () => Result): Result {
+  if (depth >= DEPTH_MAX) throw new LimitError('variables, macros or includes are nested too deeply');
+  depth++;
+  try {
+    return work();
+  } finally {
+    depth--;
+  }
+}
+
+const timed: { work?: () => unknown } = {};
+
+/** Only `vm` can interrupt a regular expression. No text of the project becomes code. */
+function withTimeout<Result>(timeoutMs: number, subject: string, work: () => Result): Result {
+  timed.work = work;
+  try {
+    return new Script('work()').runInNewContext(timed, { timeout: timeoutMs, displayErrors: false });
+  } catch (error) {
+    if (error instanceof RangeError) throw new LimitError('a value is too large or nested too deeply');
+    if ((error as { code?: string }).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT')
+      throw new LimitError(`${subject} takes too long`);
+    throw error;
+  }
+}
+
+export function withRegexLimit<Result>(work: () => Result): Result {
+  countSteps(200);
+  return withTimeout(REGEX_TIMEOUT_MS, 'a regular expression', work);
+}
+
+export function withLimits<Result>(at: Position, work: () => Result): Result {
+  steps = 0;
+  depth = 0;
+  position = at;
+  return withTimeout(TOTAL_TIMEOUT_MS, 'rendering', work);
+}

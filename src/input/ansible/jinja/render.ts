@@ -1,0 +1,210 @@
+/** Renders templates into lines that know their source. Of an unknown condition, both branches are rendered, as uncertain. */
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { decide, evaluate, nameOf, tryEvaluate } from './expressions.ts';
+import { countLength, countSteps, LimitError, nested, setPosition } from './limits.ts';
+import { type Node, parseTemplate, type SyntaxOptions } from './syntax.ts';
+import { attempt, type Callable, type Dict, dictOf, isTrue, type Lookup, memberOf, placeholderFor, toDict, toList, toText, Unknown, type Value } from './values.ts';
+
+export interface Line {
+  text: string;
+  at: Position;
+  /** Set if the real file may lack the line, or a part of it. */
+  dependsOn?: Unknown | undefined;
+}
+
+export interface SourceFile {
+  readonly file: string;
+  readonly text: string;
+}
+
+interface Output {
+  readonly lines: Line[];
+  length: number;
+  at: Position;
+  firstUnknown?: Unknown | undefined;
+}
+
+interface Frame {
+  readonly output: Output;
+  /** Unset for a template in a YAML value. */
+  readonly start?: Position;
+  readonly open?: (name: string) => SourceFile;
+  /** Innermost first. */
+  readonly locals: readonly Dict[];
+  readonly variables: Lookup;
+  readonly dependsOn?: Unknown | undefined;
+}
+
+const OUTPUT_LENGTH_MAX = 1_000_000;
+
+function newOutput(at: Position = { file: '', line: 1, column: 1 }): Output {
+  return { lines: [{ text: '', at }], length: 0, at };
+}
+
+export const textOfLines = (lines: readonly Line[]): string => lines.map(({ text }) => text).join('\n');
+const withLocals = (frame: Frame): Frame => ({ ...frame, locals: [new Map(), ...frame.locals] });
+
+function lookupIn({ locals, variables }: Frame): Lookup {
+  return (name) => {
+    const owner = locals.find((each) => each.has(name));
+    return owner === undefined ? variables(name) : owner.get(name);
+  };
+}
+
+function write(text: string, { output, dependsOn }: Frame, isSource = false): void {
+  countLength(text.length);
+  output.length += text.length;
+  if (output.length > OUTPUT_LENGTH_MAX) throw new LimitError('the rendered text grows too large');
+  for (const [index, part] of text.split('\n').entries()) {
+    const at = isSource ? { ...output.at, line: output.at.line + index } : output.at;
+    if (index > 0) output.lines.push({ text: '', at });
+    const line = output.lines.at(-1)!;
+    if (!/\S/.test(line.text)) line.at = at;
+    // An uncertain # must not hide the directive after it.
+    const mayComment = dependsOn !== undefined && /^\s*#\s*$/.test(line.text + part);
+    if (!mayComment) line.text += part;
+    if (/\S/.test(part)) line.dependsOn ??= dependsOn;
+    output.firstUnknown ??= line.dependsOn;
+  }
+}
+
+function capture(body: readonly Node[], frame: Frame): string {
+  const output = newOutput();
+  run(body, { ...frame, output, dependsOn: undefined });
+  if (output.firstUnknown !== undefined) throw output.firstUnknown;
+  return textOfLines(output.lines);
+}
+
+function assign(target: Node, value: Value, frame: Frame): void {
+  if (target.type === 'TupleLiteral') {
+    for (const [index, each] of target.value.entries()) assign(each, attempt(() => memberOf(value, index)), frame);
+  } else if (target.type === 'MemberExpression') {
+    toDict(evaluate(target.object, lookupIn(frame))).set(nameOf(target.property), value);
+  } else frame.locals[0]!.set(nameOf(target), value);
+}
+
+/** A list or mapping becomes unknown after a change that is uncertain or not evaluated. */
+function evaluateWithEffect(node: Node, frame: Frame): Value {
+  const value = tryEvaluate(node, lookupIn(frame));
+  const unknown = value instanceof Unknown ? value : frame.dependsOn;
+  if (unknown === undefined || node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return value;
+  if (!/^(?:append|update|extend|insert|pop|remove|setdefault|sort|reverse|clear)$/.test(nameOf(node.callee.property))) return value;
+  const name = nameOf(node.callee.object);
+  (frame.locals.find((each) => each.has(name)) ?? frame.locals.at(-1)!).set(name, unknown);
+  return value;
+}
+
+function runLoop({ loopvar, iterable, body, defaultBlock }: Node & { type: 'For' }, frame: Frame): void {
+  const frameFor = (item: Value): Frame => {
+    const inner = withLocals(frame);
+    assign(loopvar, item, inner);
+    return inner;
+  };
+  const items = attempt(() => {
+    if (iterable.type !== 'SelectExpression') return toList(evaluate(iterable, lookupIn(frame)));
+    return toList(evaluate(iterable.lhs, lookupIn(frame))).filter((item) => isTrue(decide(iterable.test, lookupIn(frameFor(item)))));
+  });
+  if (items instanceof Unknown) {
+    run([...body, ...defaultBlock], { ...frameFor(items), dependsOn: items });
+    return;
+  }
+  const { length } = items;
+  if (length === 0) run(defaultBlock, frame);
+  for (const [index, item] of items.entries()) {
+    countSteps(10);
+    const inner = frameFor(item);
+    inner.locals[0]!.set('loop', dictOf({ index: index + 1, index0: index, first: index === 0, last: index === length - 1, length }));
+    run(body, inner);
+  }
+}
+
+function macroOf({ args: parameters, body }: Node & { type: 'Macro' }, frame: Frame): Callable {
+  return (args, named) => {
+    const inner = withLocals(frame);
+    for (const [index, parameter] of parameters.entries()) {
+      const hasDefault = parameter.type === 'KeywordArgumentExpression';
+      const name = nameOf(hasDefault ? parameter.key : parameter);
+      const given = index < args.length ? args[index] : named.get(name);
+      if (given !== undefined) inner.locals[0]!.set(name, given);
+      else if (hasDefault) inner.locals[0]!.set(name, tryEvaluate(parameter.value, lookupIn(inner)));
+    }
+    return capture(body, inner);
+  };
+}
+
+function print(node: Node, frame: Frame): void {
+  const text = attempt(() => {
+    const isInclude = node.type === 'CallExpression' && node.callee.type === 'Identifier' && node.callee.value === 'include';
+    if (!isInclude || frame.open === undefined) return toText(evaluateWithEffect(node, frame) ?? '');
+    const { file, text } = frame.open(toText(evaluate(node.args[0] ?? node, lookupIn(frame))));
+    const start = { file, line: 1, column: 1 };
+    nested(() => run(parseTemplate(text.replace(/\n$/, ''), {}), { ...withLocals(frame), start }));
+    return '';
+  });
+  if (text instanceof Unknown) frame.output.firstUnknown ??= text;
+  write(text instanceof Unknown ? placeholderFor(text) : text, frame);
+}
+
+function run(body: readonly Node[], frame: Frame): void {
+  for (const node of body) {
+    countSteps();
+    if (node.type === 'StringLiteral' && typeof node.value !== 'string') {
+      if (frame.start !== undefined) {
+        frame.output.at = { ...frame.start, line: frame.start.line + node.value.line };
+        setPosition(frame.output.at);
+      }
+      if (node.value.text !== '') write(node.value.text, frame, true);
+    } else if (node.type === 'If') {
+      const holds = decide(node.test, lookupIn(frame));
+      if (holds instanceof Unknown) run([...node.body, ...node.alternate], { ...frame, dependsOn: holds });
+      else run(holds ? node.body : node.alternate, frame);
+    } else if (node.type === 'Set') {
+      const value = node.value === null ? attempt(() => capture(node.body, frame)) : evaluateWithEffect(node.value, frame);
+      assign(node.assignee, frame.dependsOn ?? value, frame);
+    } else if (node.type === 'For') runLoop(node, frame);
+    else if (node.type === 'Macro') assign(node.name, macroOf(node, frame), frame);
+    else print(node, frame);
+  }
+}
+
+/** `open` finds an included template. */
+export function renderLines(source: string, at: Position, variables: Lookup, open: (name: string) => SourceFile, options: SyntaxOptions = {}): Line[] {
+  const [header = ''] = /^#jinja2:.*\n/.exec(source) ?? [];
+  const start = { ...at, line: at.line + Number(header !== '') };
+  const output = newOutput(start);
+  const result = attempt(() => {
+    if (/_string|_prefix/.test(header)) throw new Unknown('other delimiters than those of Jinja');
+    const body = parseTemplate(source.slice(header.length), {
+      ...options,
+      ...(/trim_blocks: *False/.test(header) && { trimsBlocks: false }),
+      ...(/lstrip_blocks: *(?:True|["'])/.test(header) && { stripsBlocks: true }),
+    });
+    run(body, { output, start, open, locals: [new Map()], variables });
+  });
+  return result instanceof Unknown ? [{ text: placeholderFor(result), at: output.at }] : output.lines;
+}
+
+const isEmptyText = (node: Node): boolean => node.type === 'StringLiteral' && typeof node.value !== 'string' && node.value.text === '';
+
+/** Renders a YAML value. An expression that is the only output keeps its type. */
+export function renderValue(source: string, variables: Lookup): Value {
+  if (!/\{[{%]/.test(source)) return source;
+  const body = parseTemplate(source, { keepsBackslashes: true }).filter((node) => !isEmptyText(node));
+  const frame = { output: newOutput(), locals: [new Map()], variables };
+  const last = body.at(-1);
+  if (last === undefined || /^(?:If|For|Set|Macro|StringLiteral)$/.test(last.type)) {
+    const text = capture(body, frame);
+    return /^(?:True|False)$/.test(text) ? text === 'True' : text;
+  }
+  const before = capture(body.slice(0, -1), frame);
+  const value = evaluate(last, lookupIn(frame));
+  return before === '' ? value : before + toText(value ?? '');
+}
+
+/** Evaluates the text of a `when`. */
+export function decideCondition(condition: string, variables: Lookup): boolean | Unknown {
+  return attempt(() => {
+    const body = parseTemplate(`{{ ${toText(renderValue(condition, variables))} }}`, {});
+    return decide(body.find((node) => !isEmptyText(node))!, variables);
+  });
+}

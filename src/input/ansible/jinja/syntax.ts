@@ -1,0 +1,134 @@
+/** Parses templates with @huggingface/jinja, and adds the line numbers and the syntax that it lacks. */
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import type * as Jinja from '@huggingface/jinja';
+import { distFile } from '../../../util/distFile.ts';
+import { countLength } from './limits.ts';
+import { unsupported } from './values.ts';
+
+interface SourceText {
+  readonly text: string;
+  /** Counted from 0. */
+  readonly line: number;
+}
+
+interface Token {
+  readonly type: string;
+  readonly value: string | SourceText;
+}
+
+type Name = { type: 'Identifier'; value: string };
+export type Call = { type: 'CallExpression'; callee: Node; args: Node[] };
+
+/** The nodes of the library's syntax tree that are evaluated. It does not export their types. */
+export type Node =
+  | Name
+  | Call
+  | { type: 'StringLiteral'; value: string | SourceText }
+  | { type: 'IntegerLiteral' | 'FloatLiteral'; value: number }
+  | { type: 'ArrayLiteral' | 'TupleLiteral'; value: Node[] }
+  | { type: 'ObjectLiteral'; value: Map<Node, Node> }
+  | { type: 'MemberExpression'; object: Node; property: Node; computed: boolean }
+  | { type: 'SliceExpression'; start?: Node; stop?: Node; step?: Node }
+  | { type: 'KeywordArgumentExpression'; key: Name; value: Node }
+  | { type: 'BinaryExpression'; operator: { value: string }; left: Node; right: Node }
+  | { type: 'UnaryExpression'; operator: { value: string }; argument: Node }
+  | { type: 'FilterExpression'; operand: Node; filter: Node }
+  | { type: 'SelectExpression'; lhs: Node; test: Node }
+  | { type: 'Ternary'; condition: Node; trueExpr: Node; falseExpr: Node }
+  | { type: 'If'; test: Node; body: Node[]; alternate: Node[] }
+  | { type: 'For'; loopvar: Node; iterable: Node; body: Node[]; defaultBlock: Node[] }
+  | { type: 'Set'; assignee: Node; value: Node | null; body: Node[] }
+  | { type: 'Macro'; name: Name; args: Node[]; body: Node[] };
+
+export interface SyntaxOptions {
+  readonly trimsBlocks?: boolean;
+  readonly stripsBlocks?: boolean;
+  /** In the `{{ }}` of a YAML value, Ansible takes backslashes literally. */
+  readonly keepsBackslashes?: boolean;
+}
+
+let library: typeof Jinja | undefined;
+
+function loadLibrary(): typeof Jinja {
+  library ??= createRequire(import.meta.url)(fileURLToPath(distFile('jinja.cjs'))) as typeof Jinja;
+  return library;
+}
+
+const TAGS =
+  /\{%-?\s*raw\s*-?%\}(?<raw>.*?)\{%-?\s*endraw\s*-?%\}|\{#.*?#\}|\{\{(?:'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[^'"])*?\}\}(?!\}| *[|)\],][^{\n]*\}\})|\{%.*?%\}/gs;
+
+/** The library's tests take no arguments, so `x is not in y` becomes a call of the filter "is not in". */
+function withTestsAsFilters(tokens: Token[]): Token[] {
+  const isWord = (index: number, word: string): boolean => tokens[index]?.type === 'Identifier' && tokens[index].value === word;
+  for (let index = 0; index < tokens.length; index++) {
+    if (!isWord(index, 'is')) continue;
+    const words = tokens.splice(index, isWord(index + 1, 'not') ? 3 : 2).map(({ value }) => value);
+    tokens.splice(index, 0, { type: 'Pipe', value: '|' }, { type: 'Identifier', value: words.join(' ') });
+    const start = index + 2;
+    if (!/Literal|Identifier|OpenSquare/.test(tokens[start]!.type)) continue;
+    if (['and', 'or', 'if', 'else'].some((word) => isWord(start, word))) continue;
+    let end = tokens[start]!.type === 'OpenSquareBracket' ? start : start + 1;
+    while (/Dot|OpenSquare/.test(tokens[end]!.type)) {
+      if (tokens[end]!.type === 'Dot') end += 2;
+      else end = tokens.findIndex(({ type }, at) => at > end && type === 'CloseSquareBracket') + 1;
+    }
+    tokens.splice(end, 0, { type: 'CloseParen', value: ')' });
+    tokens.splice(start, 0, { type: 'OpenParen', value: '(' });
+  }
+  return tokens;
+}
+
+function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): Token[] {
+  const isOutput = tag.startsWith('{{');
+  const escapes = isOutput && keepsBackslashes ? /\\/g : /\\./g;
+  const code = tag
+    .replace(/^..[-+]?|[-+]?..$/g, '')
+    .trim()
+    .replace(escapes, (each) => (/\\[ntr'"\\]/.test(each) ? each : `\\${each}`))
+    .replace(/(\|\s*|\bis (?:not )?)ansible\.\w+\./g, '$1');
+  let source = isOutput ? `{{ ${code} }}` : `{% ${code.replace(/^do\b/, 'set _ =').replace(/:$/, '')} %}`;
+  if (!isOutput && /^include\b/.test(code)) source = `{{ include(${code.replace(/^include|with context$/g, '')}) }}`;
+  return withTestsAsFilters(loadLibrary().tokenize(source));
+}
+
+function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
+  let end = 0;
+  let line = 0;
+  let previous = '';
+  const take = (length: number): string => {
+    const text = source.slice(end, end + length);
+    end += length;
+    line += text.split('\n').length - 1;
+    return text;
+  };
+  for (const match of [...source.matchAll(TAGS), null]) {
+    const tag = match?.[0] ?? '';
+    const start = match?.index ?? source.length;
+    if (previous.at(-3) === '-') take(source.slice(end, start).search(/\S|$/));
+    else if (options.trimsBlocks !== false && /[^+][%#]\}$/.test(previous) && source[end] === '\n') take(1);
+    const value = { line, text: take(start - end) };
+    if (/\{[{%]/.test(value.text)) throw new SyntaxError('unclosed tag');
+    if (tag[2] === '-') value.text = value.text.trimEnd();
+    else if (options.stripsBlocks && /^\{[%#][^+]/.test(tag)) {
+      const indent = source.slice(source.lastIndexOf('\n', start) + 1, start);
+      if (/^[ \t]+$/.test(indent)) value.text = value.text.slice(0, -indent.length);
+    }
+    yield { type: 'Text', value };
+    // An empty text carries the line of the tag.
+    const raw = match?.groups!.raw;
+    yield { type: 'Text', value: { line, text: raw ?? '' } };
+    if (raw === undefined && /^\{[{%]/.test(tag)) yield* tokensOfTag(tag, options);
+    previous = take(tag.length);
+  }
+}
+
+export function parseTemplate(source: string, options: SyntaxOptions): Node[] {
+  countLength(source.length);
+  const { parse } = loadLibrary();
+  try {
+    return parse([...tokensOf(source, options)] as Parameters<typeof parse>[0]).body as Node[];
+  } catch {
+    return unsupported('Jinja syntax');
+  }
+}

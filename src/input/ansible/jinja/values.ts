@@ -1,0 +1,190 @@
+/** The values of templates, which behave like Python's. None gives access to a JavaScript object. */
+import { countLength, countSteps, withRegexLimit } from './limits.ts';
+
+/** A value that the files do not tell. It can be stored, and is thrown when it is used. */
+export class Unknown {
+  readonly subject: string;
+  /** The variable with which the user can give the value. */
+  readonly variable: string | undefined;
+
+  constructor(subject: string, variable?: string) {
+    this.subject = subject;
+    this.variable = variable;
+  }
+}
+
+export class Undefined extends Unknown {}
+
+/** Python prints 2.0 and 2 differently. */
+export class Float {
+  readonly value: number;
+
+  constructor(value: number) {
+    this.value = value;
+  }
+}
+
+export type Lookup = (name: string) => Value | undefined;
+
+/** A mapping whose values are computed on access, such as the variables of a host. */
+export class LazyDict {
+  readonly get: Lookup;
+
+  constructor(get: Lookup) {
+    this.get = get;
+  }
+}
+
+export type Dict = Map<string, Value>;
+export type Callable = (args: Value[], named: Dict) => Value;
+export type Value = null | boolean | number | string | Float | Value[] | Dict | LazyDict | Callable | Unknown;
+
+export const dictOf = (fields: Record<string, Value>): Dict => new Map(Object.entries(fields));
+
+/** Marks an unknown part of a text, with characters of the private use area. */
+export const placeholderFor = ({ subject, variable = '' }: Unknown): string =>
+  `\uE000${subject}\uE001${variable}\uE002`;
+export const PLACEHOLDERS = /\uE000([^\uE000\uE001]*)\uE001([^\uE000\uE002]*)\uE002/g;
+
+export function unknownIn(text: string): Unknown | undefined {
+  const [match] = text.matchAll(PLACEHOLDERS);
+  return match && new Unknown(match[1]!, match[2] || undefined);
+}
+
+export function attempt<Result>(work: () => Result): Result | Unknown {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof Unknown) return error;
+    throw error;
+  }
+}
+
+export function known(value: Value | undefined): Value {
+  if (value === undefined) throw new Undefined('an item that is not defined');
+  if (value instanceof Unknown) throw value;
+  return value;
+}
+
+export function unsupported(subject: string): never {
+  throw new Unknown(`${subject} that sentinelsim does not evaluate`);
+}
+
+export function isTrue(value: Value | undefined): boolean {
+  if (Array.isArray(value)) return value.length > 0;
+  if (value instanceof Map) return value.size > 0;
+  return Boolean(value instanceof Float ? value.value : known(value ?? null));
+}
+
+/** Ansible's reading of a boolean option. */
+export const isYes = (value: Value | undefined): boolean => /^(?:yes|on|true|1)$/i.test(toText(value ?? ''));
+
+export const isNumber = (value: Value | undefined): boolean =>
+  typeof value === 'number' || typeof value === 'boolean' || value instanceof Float;
+
+export function toNumber(value: Value | undefined): number {
+  if (!isNumber(known(value))) unsupported('a calculation');
+  return value instanceof Float ? value.value : Number(value);
+}
+
+export function toList(value: Value | undefined): Value[] {
+  const items = value instanceof Map ? [...value.keys()] : known(value);
+  if (!Array.isArray(items)) unsupported('a list');
+  countSteps(items.length);
+  return items;
+}
+
+export function toDict(value: Value | undefined): Dict {
+  const dict = known(value);
+  return dict instanceof Map ? dict : unsupported('a mapping');
+}
+
+export function joinTexts(texts: readonly string[], separator: string): string {
+  countLength(texts.reduce((sum, text) => sum + text.length + separator.length, 0));
+  return texts.join(separator);
+}
+
+const quoted = (value: Value): string => (typeof value === 'string' ? `'${value}'` : toText(value));
+
+export function toText(given: Value | undefined): string {
+  const value = known(given);
+  countSteps();
+  if (value === null) return 'None';
+  if (typeof value === 'boolean') return value ? 'True' : 'False';
+  if (typeof value === 'string' || typeof value === 'number') return String(value);
+  if (value instanceof Float) return Number.isInteger(value.value) ? `${value.value}.0` : `${value.value}`;
+  if (Array.isArray(value)) return `[${joinTexts(value.map(quoted), ', ')}]`;
+  const entries = [...toDict(value)].map(([key, each]) => `'${key}': ${quoted(each)}`);
+  return `{${joinTexts(entries, ', ')}}`;
+}
+
+export function areEqual(left: Value | undefined, right: Value | undefined): boolean {
+  countSteps();
+  if (isNumber(left) && isNumber(right)) return toNumber(left) === toNumber(right);
+  if (Array.isArray(left) && Array.isArray(right))
+    return left.length === right.length && left.every((each, index) => areEqual(each, right[index]));
+  if (left instanceof Map && right instanceof Map)
+    return left.size === right.size && [...left].every(([key, each]) => right.has(key) && areEqual(each, right.get(key)));
+  return known(left) === known(right);
+}
+
+export function compare(left: Value, right: Value): number {
+  if (typeof left === 'string' && typeof right === 'string') return Number(left > right) - Number(left < right);
+  return toNumber(left) - toNumber(right);
+}
+
+export function contains(container: Value | undefined, item: Value): boolean {
+  if (typeof container === 'string') return container.includes(toText(item));
+  if (container instanceof Map) return container.has(toText(item));
+  if (container instanceof LazyDict) return isDefined(container.get(toText(item)));
+  return toList(container).some((each) => areEqual(each, item));
+}
+
+export function memberOf(object: Value, key: Value): Value {
+  let member: Value | undefined;
+  known(object);
+  if (object instanceof Map || object instanceof LazyDict) member = object.get(toText(key));
+  else if ((Array.isArray(object) || typeof object === 'string') && typeof key === 'number') member = object.at(key);
+  if (member === undefined) throw new Undefined(`the undefined item ${toText(key)}`);
+  return known(member);
+}
+
+/** Calls `use` with a regular expression in Python's syntax. */
+export function withRegex<Result>(pattern: Value | undefined, flags: string, use: (regex: RegExp) => Result): Result {
+  const [, inline = '', source] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(toText(pattern))!;
+  if (/\\[AZ]/.test(source!)) unsupported('a regular expression');
+  let regex: RegExp;
+  try {
+    regex = new RegExp(source!.replaceAll('(?P<', '(?<'), [...new Set(flags + inline)].join(''));
+  } catch {
+    unsupported('a regular expression');
+  }
+  return withRegexLimit(() => use(regex));
+}
+
+/** Fills the references to groups in a replacement, such as `\1`. */
+export function expandMatch(replacement: string, match: RegExpMatchArray): string {
+  return replacement.replace(/\\(?:(\d)|g<(\w+)>|([nt\\]))/g, (_, digit, name, escaped) => {
+    if (escaped !== undefined) return JSON.parse(`"\\${escaped}"`);
+    const group = match[Number(digit ?? name)] ?? match.groups?.[name] ?? '';
+    countLength(group.length);
+    return group;
+  });
+}
+
+export function replaceMatches(text: string, regex: RegExp, replacement: string): string {
+  let result = '';
+  let end = 0;
+  for (const match of text.matchAll(regex)) {
+    countLength(replacement.length);
+    result += text.slice(end, match.index) + expandMatch(replacement, match);
+    end = match.index + match[0].length;
+  }
+  return result + text.slice(end);
+}
+
+export function isDefined(value: Value | undefined): boolean {
+  if (value === undefined || value instanceof Undefined) return false;
+  known(value);
+  return true;
+}

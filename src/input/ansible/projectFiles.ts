@@ -1,0 +1,83 @@
+/** Reads the files of a project, and none outside it. */
+import { realpathSync } from 'node:fs';
+import { isAbsolute, join, relative, sep } from 'node:path';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addLimit, type Problems, throwIfErrors, toInputError } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
+import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { countSteps, nested } from './jinja/limits.ts';
+import type { Unknown } from './jinja/values.ts';
+
+export const ABOUT_REDIS = /redis|valkey|sentinel/i;
+export const COPY_HINT =
+  "run sentinelsim snapshot redis://SENTINEL:26379, or copy each host's redis.conf and sentinel.conf into a subfolder of its own";
+
+export const wayToGive = ({ variable }: Unknown): string => variable === undefined ? COPY_HINT : `give the value with --set ${variable}=VALUE`;
+
+export function refuse(at: Position, reason: string, hint: string): never {
+  const problems: Problems = [];
+  addLimit(problems, at, 'the Ansible project', reason, { hint });
+  throw toInputError(problems);
+}
+
+export function isInside(folder: string, path: string): boolean {
+  const steps = relative(folder, path);
+  return steps.split(sep)[0] !== '..' && !isAbsolute(steps);
+}
+
+function realPathOf(path: string): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return path;
+  }
+}
+
+export const withYamlEndings = (path: string): string[] => ['.yml', '.yaml', '.json', ''].map((ending) => path + ending);
+
+export class ProjectFiles {
+  readonly #roots: readonly string[];
+  readonly #documents = new Map<string, YamlNode | undefined>();
+
+  /** `roots` are the project's folder and what the user has named besides. */
+  constructor(roots: readonly string[]) {
+    this.#roots = roots;
+  }
+
+  kindOf(path: string): ReturnType<typeof pathKind> {
+    if (!this.#roots.some((root) => isInside(root, path))) return 'missing';
+    const kind = pathKind(path);
+    if (kind === 'missing') return kind;
+    return this.#roots.some((root) => isInside(realPathOf(root), realPathOf(path))) ? kind : 'missing';
+  }
+
+  firstFile(paths: readonly string[]): string | undefined {
+    return paths.find((path) => this.kindOf(path) === 'file');
+  }
+
+  /** The file itself, or the files below a folder. */
+  filesAt(path: string): string[] {
+    countSteps(20);
+    const kind = this.kindOf(path);
+    if (kind !== 'folder') return kind === 'file' ? [path] : [];
+    const names = listFolder(path).filter((name) => /^[^.]+$|^[^.].*\.(?:ya?ml|json)$/.test(name));
+    return nested(() => names.flatMap((name) => this.filesAt(join(path, name))));
+  }
+
+  /** Empty if the file cannot be read. */
+  textOf(file: string): string {
+    const opened = this.kindOf(file) === 'file' ? readText(file) : {};
+    return 'text' in opened ? opened.text : '';
+  }
+
+  /** Of two equal keys, Ansible takes the last. */
+  yamlOf(file: string): YamlNode | undefined {
+    if (!this.#documents.has(file) && this.kindOf(file) === 'file') {
+      const problems: Problems = [];
+      const [root] = readGoYaml(requireText(file), file, problems);
+      throwIfErrors(problems.filter(({ code }) => code !== 'duplicate-key'));
+      this.#documents.set(file, root);
+    }
+    return this.#documents.get(file);
+  }
+}

@@ -1,0 +1,188 @@
+/** One task on one host: its arguments, conditions, loop and lookups. */
+import { basename, dirname, join, relative, resolve as resolvePath } from 'node:path';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { pathFrom, readText } from '../../util/parsing/readFiles.ts';
+import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { type Condition, type Host, type PlayVariables, variablesOf, type Walk } from './hosts.ts';
+import { flatten } from './jinja/builtins.ts';
+import { ABOUT_REDIS } from './projectFiles.ts';
+import { countLength, countSteps } from './jinja/limits.ts';
+import { decideCondition, renderValue, type SourceFile } from './jinja/render.ts';
+import { attempt, type Callable, type Dict, dictOf, isTrue, known, LazyDict, type Lookup, toDict, toList, toText, Unknown, unsupported, type Value } from './jinja/values.ts';
+import { dictFromYaml, fromYaml, isEncrypted, pairsIn, resolve, splitWords } from './variables.ts';
+
+export interface Scope extends PlayVariables {
+  readonly walk: Walk;
+  readonly host: Host;
+  /** The folders of the enclosing roles, innermost first. */
+  readonly roles: readonly string[];
+  /** The `when` of enclosing blocks and imports, which each task evaluates anew. */
+  readonly when: readonly YamlNode[];
+  /** Set if it is unknown whether the tasks run. */
+  readonly condition?: Condition | undefined;
+}
+
+export interface Task {
+  readonly node: YamlNode;
+  readonly at: Position;
+  /** Without its collection. */
+  readonly module: string;
+  readonly body: YamlNode;
+  /** Not yet rendered. The key `''` has the arguments that are one text. */
+  readonly args: Dict;
+}
+
+const KEYWORD = /^(?:name|when|tags|vars|args|register|notify|listen|loop|loop_control|with_.*|become.*|sudo.*|delegate_.*|ignore_.*|(?:changed|failed)_when|until|retries|delay|run_once|no_log|environment|check_mode|always_run|diff|async|poll|throttle|timeout|connection|remote_user|any_errors_fatal|collections|module_defaults|debugger|static|rescue|always)$/;
+
+export function parseTask(node: YamlNode): Task | undefined {
+  const [key, entry] = entriesOf(node).find(([name]) => !KEYWORD.test(name)) ?? [];
+  if (entry === undefined) return undefined;
+  const body = entry.value;
+  const words = body.kind === 'scalar' ? splitWords(body.text) : [];
+  const module = key === 'action' ? (words.shift() ?? childText(body, 'module') ?? '') : key!;
+  const pairs = pairsIn(words).map(([name, value]) => [name, value.replace(/\\([n"\\])/g, (_, each) => (each === 'n' ? '\n' : each))] as const);
+  const args = new Map([...dictFromYaml(child(node, 'args')), ...pairs, ...(body.kind === 'mapping' ? dictFromYaml(body) : [])]);
+  if (body.kind === 'scalar') args.set('', /include|import/.test(module) ? (words[0] ?? '') : body.text);
+  return { node, at: node.at, module: module.split('.').at(-1)!, body, args };
+}
+
+/** Searches as Ansible does. `part` is the usual subfolder, such as `templates`. */
+export function findFile({ walk, roles }: Scope, from: Position, part: string, name: string): string | undefined {
+  countSteps(50);
+  const own = dirname(from.file);
+  const folders = [...(part === 'tasks' ? [own] : []), ...roles, own, walk.playbookFolder];
+  const found = walk.project.files.firstFile(folders.flatMap((folder) => [pathFrom(join(folder, part), name), pathFrom(folder, name)]));
+  if (found === undefined) return undefined;
+  const file = join(walk.project.root, relative(walk.project.root, found));
+  walk.usedFiles.add(file);
+  return file;
+}
+
+export function openFile(scope: Scope, from: Position, part: string, name: string): SourceFile {
+  const file = findFile(scope, from, part, name);
+  if (file === undefined) throw new Unknown(`the file ${name}, which is not in the project`);
+  const opened = readText(file);
+  if ('error' in opened || isEncrypted(opened.text)) throw new Unknown(`the file ${name}, which cannot be read`);
+  return opened;
+}
+
+function firstFound(terms: Value[], scope: Scope, at: Position): Value[] {
+  for (const term of flatten(terms)) {
+    const spec = term instanceof Map ? term : dictOf({ files: term });
+    for (const folder of flatten([spec.get('paths') ?? '.']))
+      for (const name of flatten([spec.get('files') ?? []])) {
+        // Such a name usually has the version of the system, and a more general one follows.
+        if (name instanceof Unknown && name.variable?.startsWith('ansible_distribution')) continue;
+        const path = pathFrom(toText(folder), toText(name));
+        const file = ['vars', 'tasks', 'templates', 'files'].map((part) => findFile(scope, at, part, path)).find(Boolean);
+        if (file !== undefined) return [resolvePath(file)];
+      }
+  }
+  return [];
+}
+
+function sequence(term: string): Value[] {
+  const { start = '1', end, count, ...others } = Object.fromEntries(pairsIn(splitWords(term)));
+  const length = Number(count ?? Number(end) - Number(start) + 1);
+  if (Number.isNaN(length) || Object.keys(others).length > 0) unsupported('a sequence');
+  countLength(length);
+  return Array.from({ length }, (_, index) => String(Number(start) + index));
+}
+
+/** Any other lookup, such as `pipe` or `env`, gives an unknown value. */
+function runLookup(name: string, terms: Value[], scope: Scope, at: Position, lookup: Lookup): Value[] {
+  switch (name.split('.').at(-1)) {
+    case 'list':
+      return terms;
+    case 'items':
+      return flatten(terms, 1);
+    case 'indexed_items':
+      return [...flatten(terms, 1).entries()];
+    case 'dict':
+      return terms.flatMap((term) => [...toDict(term)].map(([key, value]) => dictOf({ key, value })));
+    case 'sequence':
+      return sequence(toText(terms[0]));
+    case 'first_found':
+      return firstFound(terms, scope, at);
+    case 'inventory_hostnames':
+      return scope.walk.inventory.select(terms.map(toText).join(','));
+    case 'vars':
+      return terms.map((term) => known(lookup(toText(term))));
+    case 'file':
+      return terms.map((term) => openFile(scope, at, 'files', toText(term)).text.trimEnd());
+    case 'template':
+      return terms.map((term) => renderValue(openFile(scope, at, 'templates', toText(term)).text, lookup));
+    default:
+      throw new Unknown(`the lookup ${name}, which is not run`);
+  }
+}
+
+export function lookupFor(scope: Scope, at: Position): Lookup {
+  countSteps(10);
+  const query: Callable = ([name, ...terms], named) => {
+    if (named.has('default') || named.has('template_vars')) unsupported('an argument of a lookup');
+    return runLookup(toText(name), terms, scope, at, lookup);
+  };
+  const single: Callable = (args, named) => {
+    const results = toList(query(args, named));
+    if (isTrue(named.get('wantlist'))) return results;
+    if (results.length === 1) return results[0]!;
+    return results.every((each) => typeof each === 'string') ? results.join(',') : results;
+  };
+  const functions = dictOf({ query, q: query, lookup: single, vars: new LazyDict((name) => lookup(name)) });
+  const lookup: Lookup = variablesOf(scope.walk, scope.host, { ...scope, defaults: [functions, ...scope.defaults] });
+  return lookup;
+}
+
+/** Adds the `vars` and `when` of a task, block or role. */
+export function enter(scope: Scope, node: YamlNode): Scope {
+  return {
+    ...scope,
+    variables: [...scope.variables, dictFromYaml(child(node, 'vars'))],
+    when: [...scope.when, ...itemsOf(child(node, 'when'))],
+  };
+}
+
+/** Empty if a condition is false. */
+function withConditionsDecided(scope: Scope): Scope[] {
+  let { condition } = scope;
+  for (const node of scope.when) {
+    const text = toText(fromYaml(node) ?? true);
+    const holds = decideCondition(text, lookupFor(scope, node.at));
+    if (holds === false) return [];
+    if (holds === true || condition?.text.split('\n').includes(text)) continue;
+    condition = { text: `${condition?.text ?? ''}\n${text}`, at: node.at, unknown: holds };
+  }
+  return [{ ...scope, when: [], condition }];
+}
+
+/** One scope for each time that the task may run. */
+export function iterationsOf({ node, at }: Task, scope: Scope): Scope[] {
+  const [key, loop] = entriesOf(node).find(([name]) => /^(?:loop$|with_)/.test(name)) ?? [];
+  if (loop === undefined) return withConditionsDecided(scope);
+  const lookup = lookupFor(scope, at);
+  const items = attempt(() => {
+    const terms = known(resolve(fromYaml(loop.value), lookup));
+    return key === 'loop' ? toList(terms) : runLookup(key!.slice('with_'.length), [terms].flat(), scope, at, lookup);
+  });
+  const control = child(node, 'loop_control');
+  const condition = items instanceof Unknown ? { text: items.subject, at, unknown: items } : scope.condition;
+  return (items instanceof Unknown ? [items] : items).flatMap((item, index) => {
+    countSteps(20);
+    const variables = dictOf({ [childText(control, 'loop_var') ?? 'item']: item, [childText(control, 'index_var') ?? '']: index });
+    return withConditionsDecided({ ...scope, condition, parameters: [...scope.parameters, variables] });
+  });
+}
+
+/** The rendered argument with one of the names. Empty if there is none. */
+export function argumentOf({ args, at }: Task, scope: Scope, ...names: string[]): string {
+  const name = names.find((each) => args.has(each));
+  return name === undefined ? '' : toText(resolve(args.get(name)!, lookupFor(scope, at)) ?? '');
+}
+
+/** False within a role for something else. */
+export function mayConcernRedis({ walk, roles: [role] }: Scope): boolean {
+  if (role === undefined) return true;
+  const texts = ['tasks', 'defaults'].flatMap((part) => walk.project.files.filesAt(join(role, part))).map((file) => walk.project.files.textOf(file));
+  return [basename(role), ...texts].some((text) => ABOUT_REDIS.test(text));
+}

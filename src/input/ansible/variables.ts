@@ -1,0 +1,99 @@
+/** Reads variables, and renders the templates in them when they are used. */
+import { entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
+import { rememberPasswords } from '../../util/text/knownPasswords.ts';
+import { countSteps, nested } from './jinja/limits.ts';
+import { renderValue } from './jinja/render.ts';
+import { attempt, type Dict, Float, type Lookup, placeholderFor, Undefined, Unknown, unknownIn, type Value } from './jinja/values.ts';
+
+export interface Layer {
+  readonly get: Lookup;
+}
+
+export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i;
+export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
+
+/** Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
+function scalarValue({ value, text, at, textColumn }: YamlScalar): Value {
+  if (isEncrypted(text)) return new Unknown('an encrypted value');
+  if (textColumn !== at.column) return text;
+  if (/^(?:[Yy]es|YES|[Oo]n|ON)$/.test(text)) return true;
+  if (/^(?:[Nn]o|NO|[Oo]ff|OFF)$/.test(text)) return false;
+  if (/^0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
+  if (/^[-+]?(?:0|[1-9][\d_]{0,14})$/.test(text)) return Number(text.replaceAll('_', ''));
+  if (/^[-+]?\d+\.\d*$/.test(text)) return new Float(Number(text));
+  return typeof value === 'number' ? text : value;
+}
+
+export function fromYaml(node: YamlNode | undefined): Value {
+  countSteps();
+  if (node === undefined) return null;
+  if (node.kind === 'scalar') return scalarValue(node);
+  return node.kind === 'list' ? node.items.map(fromYaml) : dictFromYaml(node);
+}
+
+/** A list of mappings is merged. */
+export function dictFromYaml(node: YamlNode | undefined): Dict {
+  return new Map(
+    itemsOf(node).flatMap(entriesOf).map(([key, { value, tag }]) => {
+      const isVerbatim = tag === '!unsafe' && value.kind === 'scalar';
+      return [key, isVerbatim ? `{% raw %}${value.text}{% endraw %}` : fromYaml(value)];
+    }),
+  );
+}
+
+/** Types a value of an INI inventory, which is a Python literal or else text. */
+export function fromLiteral(text: string): Value {
+  if (!/^(?:-?(?:0|[1-9]\d{0,14})(?:\.\d+)?|True|False|None|"[^"]*"|'[^']*'|\[.*\]|\{["'].*\})(?:\s+#.*)?$/.test(text)) return text;
+  const literal = text.replace(/\s+#[^"']*$/, '');
+  const value = attempt(() => renderValue(`{{ (${literal},None)[0] }}`, () => undefined));
+  return value instanceof Unknown ? text : value;
+}
+
+export const splitWords = (text: string): string[] => text.match(/(?:\{\{.*?\}\}|\{%.*?%\}|"(?:\\.|[^"\\])*"|'[^']*'|\S)+/gs) ?? [];
+export const unquote = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2');
+
+/** Reads the words of the form `key=value`. */
+export function pairsIn(words: readonly string[]): [string, string][] {
+  return words.flatMap((word): [string, string][] => {
+    const [, key, value] = /^(\w+)=(.*)$/s.exec(word) ?? [];
+    return key === undefined ? [] : [[key, unquote(value!)]];
+  });
+}
+
+/** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
+function withSecretHandled(name: string, value: Value): Value {
+  if (!SECRET_NAME.test(name) || value instanceof Undefined) return value;
+  if (value instanceof Unknown) return placeholderFor(new Unknown(value.subject, value.variable ?? name));
+  if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value)) rememberPasswords([value]);
+  return value;
+}
+
+/** Renders all texts in a value. */
+export function resolve(value: Value, lookup: Lookup): Value {
+  countSteps();
+  if (typeof value === 'string') return attempt(() => nested(() => renderValue(value, lookup)));
+  if (Array.isArray(value)) return value.map((each) => resolve(each, lookup));
+  if (!(value instanceof Map)) return value;
+  return new Map([...value].map(([key, each]) => [key, withSecretHandled(key, resolve(each, lookup))]));
+}
+
+/** A later layer overrides an earlier one. */
+export function lookupOf(layers: readonly Layer[]): Lookup {
+  const resolved: Dict = new Map();
+  const lookup: Lookup = (name) => {
+    if (resolved.has(name)) return resolved.get(name);
+    const written = layers.findLast((layer) => layer.get(name) !== undefined)?.get(name);
+    if (written === undefined) return undefined;
+    resolved.set(name, new Unknown(`the recursive variable ${name}`, name));
+    let value = resolve(written, lookup);
+    if (value instanceof Unknown && value.variable === undefined && !(value instanceof TaskResult && value === written)) {
+      value = value instanceof Undefined ? new Undefined(value.subject, name) : new Unknown(value.subject, name);
+    }
+    resolved.set(name, withSecretHandled(value instanceof TaskResult ? '' : name, value));
+    return resolved.get(name);
+  };
+  return lookup;
+}
+
+/** What `register` stores. It is a mapping, so the user is asked for a variable that is made from it. */
+export class TaskResult extends Unknown {}
