@@ -25,6 +25,8 @@ export function hasProgram(program: string, version = '', flag = '--version'): b
 /** Where `.ci/steps/install-programs` puts Redis 8. It is not on the path, which has Debian's Redis 7.0.15. */
 export const REDIS_8 = process.env.REDIS_8 ?? '/opt/redis8/bin/redis-server';
 
+export const ANSIBLE_PLAYBOOK = process.env.ANSIBLE_PLAYBOOK ?? '/opt/ansible/bin/ansible-playbook';
+
 export const HELM = process.env.HELM ?? '/opt/helm/bin/helm';
 
 /** The Compose client, which reads projects without an engine. */

@@ -63,7 +63,9 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
 export async function bundleJinja(packages: Set<string>): Promise<void> {
   await bundle(packages, {
     stdin: { contents: "export { parse, tokenize } from '@huggingface/jinja';", resolveDir: '.' },
-    outfile: 'dist/jinja.cjs', format: 'cjs', sourcemap: false,
+    outfile: 'dist/jinja.cjs',
+    format: 'cjs',
+    sourcemap: false,
   });
 }
 

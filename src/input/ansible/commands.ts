@@ -12,55 +12,106 @@ import { splitWords, unquote } from './variables.ts';
 function append({ machine, path }: ConfigFile, added: readonly Line[]): void {
   const file = machine.files.get(path)!;
   const lines = [...file.lines, ...added];
-  const endsReplication = added.some(({ text, dependsOn }) => /^\w+ no one$/i.test(text) && dependsOn === undefined);
-  machine.files.set(path, { ...file, lines: lines.filter((line) => !endsReplication || directiveOf(line) !== 'replicaof') });
+  const endsReplication = added.some(
+    ({ text, dependsOn }) => /^\w+ no one$/i.test(text) && dependsOn === undefined,
+  );
+  machine.files.set(path, {
+    ...file,
+    lines: lines.filter((line) => !endsReplication || directiveOf(line) !== 'replicaof'),
+  });
 }
 
 /** The directives that have the effect of a command. */
 function directivesFor(command: string): string[] {
   const words = splitWords(command);
-  const pairsFrom = (start: number): string[][] => words.slice(start).flatMap((name, index) => (index % 2 === 0 ? [[unquote(name), words[start + index + 1] ?? '']] : []));
-  if (/^config/i.test(command)) return pairsFrom(2).map(([name, value]) => `${name} ${/^(?:save|bind|client-out)/i.test(name!) ? unquote(value!) || value : value}`);
+  const pairsFrom = (start: number): string[][] =>
+    words
+      .slice(start)
+      .flatMap((name, index) => (index % 2 === 0 ? [[unquote(name), words[start + index + 1] ?? '']] : []));
+  if (/^config/i.test(command))
+    return pairsFrom(2).map(
+      ([name, value]) =>
+        `${name} ${/^(?:save|bind|client-out)/i.test(name!) ? unquote(value!) || value : value}`,
+    );
   if (/^sentinel\s+config/i.test(command)) return pairsFrom(3).map((pair) => `sentinel ${pair.join(' ')}`);
-  if (/^sentinel\s+set/i.test(command)) return pairsFrom(3).map(([name, value]) => name === 'quorum' ? placeholderFor(new Unknown('a command that changes the quorum')) : `sentinel ${name} ${words[2]} ${value}`);
+  if (/^sentinel\s+set/i.test(command))
+    return pairsFrom(3).map(([name, value]) =>
+      name === 'quorum'
+        ? placeholderFor(new Unknown('a command that changes the quorum'))
+        : `sentinel ${name} ${words[2]} ${value}`,
+    );
   return [command.replace(/^acl\s+setuser/i, 'user')];
 }
 
-const SENT_COMMAND = /(?:redis|valkey)-cli\b([^|;&]*?)\s((?:(?:replicaof|slaveof)|(?:sentinel\s+)?config\s+set|sentinel\s+(?:monitor|set)|acl\s+setuser)\s(?:"[^"]*"|'[^']*'|(?!\s\d?>\s*[/&])[^|;&"'])*)/gi;
+const SENT_COMMAND =
+  /(?:redis|valkey)-cli\b([^|;&]*?)\s((?:(?:replicaof|slaveof)|(?:sentinel\s+)?config\s+set|sentinel\s+(?:monitor|set)|acl\s+setuser)\s(?:"[^"]*"|'[^']*'|(?!\s\d?>\s*[/&])[^|;&"'])*)/gi;
 
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */
 function readSentCommands(walk: Walk, own: Machine, line: Line): void {
   for (const [, options, command] of line.text.matchAll(SENT_COMMAND)) {
-    const optionOf = (flag: string, fallback: string): string => unquote(new RegExp(`\\s-${flag}\\s+(\\S+)`).exec(options!)?.[1] ?? fallback);
+    const optionOf = (flag: string, fallback: string): string =>
+      unquote(new RegExp(`\\s-${flag}\\s+(\\S+)`).exec(options!)?.[1] ?? fallback);
     const host = optionOf('h', 'localhost');
-    const machine = isLoopback(host) ? own : machinesOf(walk).find(({ names, address }) => names.has(host) || address === host);
+    const machine = isLoopback(host)
+      ? own
+      : machinesOf(walk).find(({ names, address }) => names.has(host) || address === host);
     const configs = configFilesOn(machine ?? own);
     const target = machine && configs.find(({ port }) => port === optionOf('p', '6379'));
     const isLiteral = target !== undefined && !/[$`]/.test(command!);
-    const dependsOn = line.dependsOn ?? (isLiteral ? undefined : (unknownIn(options!) ?? new Unknown('a command that is not run')));
+    const dependsOn =
+      line.dependsOn ??
+      (isLiteral ? undefined : (unknownIn(options!) ?? new Unknown('a command that is not run')));
     for (const config of target ? [target] : configs) {
       const present = new Set(config.allLines.map(({ text }) => text.toLowerCase()));
-      append(config, directivesFor(command!.trim()).filter((text) => !present.has(text.toLowerCase())).map((text) => ({ text, at: line.at, dependsOn })));
+      append(
+        config,
+        directivesFor(command!.trim())
+          .filter((text) => !present.has(text.toLowerCase()))
+          .map((text) => ({ text, at: line.at, dependsOn })),
+      );
     }
-    walk.omissions.push({ at: line.at, item: 'ansible-task', text: 'this task changes a running node. The change is simulated as if it were in the config file, but a restart may undo it' });
+    walk.omissions.push({
+      at: line.at,
+      item: 'ansible-task',
+      text: 'this task changes a running node. The change is simulated as if it were in the config file, but a restart may undo it',
+    });
   }
 }
 
 /** Makes each directive that the command names uncertain, or the whole file if it names none. */
 function readFileChange(machine: Machine, { text, at }: Line): void {
   const changed = /\b(?:sed|perl)\b.*\s-(?:\w*i|-in-place).*|\btee\s.*|>\s*\S+/g;
-  const targets = text.match(changed)?.join(' ').split(/[\s>"';]+/);
+  const targets = text
+    .match(changed)
+    ?.join(' ')
+    .split(/[\s>"';]+/);
   if (targets === undefined) return;
   const dependsOn = new Unknown('a command that edits the file, and is not run');
-  const names = (text.match(/[a-z][a-z-]+/g) ?? []).filter((word) => canonicalDirective(word) !== null || SENTINEL_DIRECTIVE_COVERAGE.has(word));
+  const names = (text.match(/[a-z][a-z-]+/g) ?? []).filter(
+    (word) => canonicalDirective(word) !== null || SENTINEL_DIRECTIVE_COVERAGE.has(word),
+  );
   for (const config of configFilesOn(machine))
-    if (targets.some((target) => target === config.path || (!target.startsWith('/') && posix.basename(target) === posix.basename(config.path))))
-      append(config, (names.length > 0 ? names : [placeholderFor(dependsOn)]).map((name) => ({ text: name, at, dependsOn })));
+    if (
+      targets.some(
+        (target) =>
+          target === config.path ||
+          (!target.startsWith('/') && posix.basename(target) === posix.basename(config.path)),
+      )
+    )
+      append(
+        config,
+        (names.length > 0 ? names : [placeholderFor(dependsOn)]).map((name) => ({
+          text: name,
+          at,
+          dependsOn,
+        })),
+      );
 }
 
 export function copyFile(machine: Machine, from: string, to: string): void {
   const file = machine.files.get(from);
-  if (file !== undefined && to.endsWith('.conf') && !/backup|bak|orig/.test(to)) machine.files.set(to, { ...file, copyOf: from });
+  if (file !== undefined && to.endsWith('.conf') && !/backup|bak|orig/.test(to))
+    machine.files.set(to, { ...file, copyOf: from });
 }
 
 function joinContinued(lines: readonly Line[]): Line[] {
@@ -91,10 +142,18 @@ export function readStartArguments(machine: Machine, lines: readonly Line[]): vo
     const [, rest] = /(?:redis|valkey)-(?:server|sentinel)\b(.*--.*)/.exec(text) ?? [];
     if (rest === undefined) continue;
     const [start, ...options] = rest.split(/[\s"']--/);
-    const directives = options.filter((each) => canonicalDirective(/^[\w-]*/.exec(each)![0]) !== null && !/^(?:daemonize|supervised|pidfile)/.test(each));
+    const directives = options.filter(
+      (each) =>
+        canonicalDirective(/^[\w-]*/.exec(each)![0]) !== null &&
+        !/^(?:daemonize|supervised|pidfile)/.test(each),
+    );
     const configs = configFilesOn(machine);
     const target = /[$%,&|;>]/.test(rest) ? undefined : configs.find(({ path }) => path === start!.trim());
     const unknown = target === undefined ? new Unknown('the arguments of this command') : dependsOn;
-    for (const config of target ? [target] : configs) append(config, directives.map((each) => ({ text: each, at, dependsOn: unknown })));
+    for (const config of target ? [target] : configs)
+      append(
+        config,
+        directives.map((each) => ({ text: each, at, dependsOn: unknown })),
+      );
   }
 }

@@ -13,44 +13,84 @@ function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering):
   if (linesNamed(lines, 'monitor').length === 0) return "writes a Sentinel's config with a master";
   if (!configs.some(({ kind }) => kind === 'redis')) return "writes a server's config";
   const { project, omissions, usedFiles } = walk;
-  const isAllKnown = playbooks.length > 0 && inventoryFiles.length > 0 && omissions.length === 0 && project.playbooks.every((file) => usedFiles.has(file));
+  const isAllKnown =
+    playbooks.length > 0 &&
+    inventoryFiles.length > 0 &&
+    omissions.length === 0 &&
+    project.playbooks.every((file) => usedFiles.has(file));
   // The name that the inventory gives a host may not be the one that a template compares.
-  if (linesNamed(lines, 'replicaof').length === 0 && (!isAllKnown || walk.usesHostnames)) return 'sets up a replica';
-  const hasMaster = configs.some(({ kind, allLines }) => kind === 'redis' && linesNamed(allLines, 'replicaof').every(({ text }) => /no one/i.test(text)));
+  if (linesNamed(lines, 'replicaof').length === 0 && (!isAllKnown || walk.usesHostnames))
+    return 'sets up a replica';
+  const hasMaster = configs.some(
+    ({ kind, allLines }) =>
+      kind === 'redis' && linesNamed(allLines, 'replicaof').every(({ text }) => /no one/i.test(text)),
+  );
   return !hasMaster && (!isAllKnown || walk.usesHostnames) ? 'sets up a master' : null;
 }
 
 export function refusePartialFiles(configs: readonly ConfigFile[]): void {
   const partial = configs.find(({ isPartial }) => isPartial);
-  if (partial !== undefined) refuse(partial.at, 'this task edits a config file whose other lines are not in the project', COPY_HINT);
+  if (partial !== undefined)
+    refuse(partial.at, 'this task edits a config file whose other lines are not in the project', COPY_HINT);
 }
 
 export function refuseIncomplete(rendering: Rendering): void {
   const { walk, playbooks, configs } = rendering;
   const missing = missingPartOf(rendering);
-  const omission = walk.omissions.find(({ item }) => item === 'ansible-file') ?? walk.omissions.find(({ item }) => item === 'ansible-task');
-  if (missing !== null && omission !== undefined) refuse(omission.at, `no task that was followed ${missing}, and ${omission.text}`, omission.wayOut ?? COPY_HINT);
+  const omission =
+    walk.omissions.find(({ item }) => item === 'ansible-file') ??
+    walk.omissions.find(({ item }) => item === 'ansible-task');
+  if (missing !== null && omission !== undefined)
+    refuse(
+      omission.at,
+      `no task that was followed ${missing}, and ${omission.text}`,
+      omission.wayOut ?? COPY_HINT,
+    );
   if (missing !== null)
-    refuse(fileStart(playbooks[0] ?? walk.project.root), `with these hosts and variables, no task that was followed ${missing}`, `${VARIABLES_HINT}; or ${COPY_HINT}`);
+    refuse(
+      fileStart(playbooks[0] ?? walk.project.root),
+      `with these hosts and variables, no task that was followed ${missing}`,
+      `${VARIABLES_HINT}; or ${COPY_HINT}`,
+    );
   for (const config of configs) {
-    const first = configs.find(({ machine, port, kind }) => machine === config.machine && port === config.port && kind === config.kind)!;
-    if (first !== config) refuse(config.at, `${config.machine.label} gets two config files for port ${config.port}, and it is unknown which is used`, COPY_HINT);
+    const first = configs.find(
+      ({ machine, port, kind }) => machine === config.machine && port === config.port && kind === config.kind,
+    )!;
+    if (first !== config)
+      refuse(
+        config.at,
+        `${config.machine.label} gets two config files for port ${config.port}, and it is unknown which is used`,
+        COPY_HINT,
+      );
   }
 }
 
 function reportUnstartedNodes(configs: readonly ConfigFile[], problems: Problems): void {
   const servicesOf = ({ machine, kind }: ConfigFile): Service[] =>
-    [...machine.services].filter(([name]) => ABOUT_REDIS.test(name) && /sentinel/i.test(name) === (kind === 'sentinel')).map(([, service]) => service);
+    [...machine.services]
+      .filter(([name]) => ABOUT_REDIS.test(name) && /sentinel/i.test(name) === (kind === 'sentinel'))
+      .map(([, service]) => service);
   for (const config of configs) {
     const [task] = configs.filter(({ kind }) => kind === config.kind).flatMap(servicesOf);
     if (task === undefined || servicesOf(config).some(({ isStarted }) => isStarted)) continue;
-    addNotChecked(problems, task.at, 'ansible-task', `no service task starts ${config.kind} on ${config.machine.label}. It is assumed to run`);
+    addNotChecked(
+      problems,
+      task.at,
+      'ansible-task',
+      `no service task starts ${config.kind} on ${config.machine.label}. It is assumed to run`,
+    );
   }
 }
 
 export function reportOmissions({ walk, configs }: Rendering, problems: Problems): void {
-  for (const { at, item, text, wayOut } of walk.omissions) addNotChecked(problems, at, item, wayOut === undefined ? text : `${text}. To check that, ${wayOut}`);
+  for (const { at, item, text, wayOut } of walk.omissions)
+    addNotChecked(problems, at, item, wayOut === undefined ? text : `${text}. To check that, ${wayOut}`);
   for (const { at, unknown } of configs.flatMap(({ condition }) => condition ?? []))
-    addNotChecked(problems, at, 'ansible-task', `whether a config file is written depends on ${unknown.subject}. It is assumed to be written`);
+    addNotChecked(
+      problems,
+      at,
+      'ansible-task',
+      `whether a config file is written depends on ${unknown.subject}. It is assumed to be written`,
+    );
   reportUnstartedNodes(configs, problems);
 }

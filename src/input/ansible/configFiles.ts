@@ -18,7 +18,8 @@ export interface ConfigFile extends HostFile {
 }
 
 /** An unknown part is a `?`. */
-export const wordsOf = ({ text }: Line): string[] => text.replace(PLACEHOLDERS, '?').trim().split(/\s+/).map(unquote);
+export const wordsOf = ({ text }: Line): string[] =>
+  text.replace(PLACEHOLDERS, '?').trim().split(/\s+/).map(unquote);
 
 /** The current name, without the word `sentinel`. Empty for a comment. */
 export function directiveOf(line: Line): string {
@@ -27,11 +28,13 @@ export function directiveOf(line: Line): string {
   return first === 'sentinel' ? second : (canonicalDirective(first) ?? first);
 }
 
-export const linesNamed = (lines: readonly Line[], directive: string): Line[] => lines.filter((line) => directiveOf(line) === directive);
+export const linesNamed = (lines: readonly Line[], directive: string): Line[] =>
+  lines.filter((line) => directiveOf(line) === directive);
 
 export function pathsMatching({ files }: Machine, pattern: string): string[] {
   const name = segmentPattern(posix.basename(pattern));
-  const isInFolder = (path: string): boolean => !pattern.startsWith('/') || posix.dirname(path) === posix.dirname(posix.normalize(pattern));
+  const isInFolder = (path: string): boolean =>
+    !pattern.startsWith('/') || posix.dirname(path) === posix.dirname(posix.normalize(pattern));
   return [...files.keys()].filter((path) => isInFolder(path) && name.test(posix.basename(path))).sort();
 }
 
@@ -41,14 +44,24 @@ function withIncluded(machine: Machine, path: string, seen: Set<string>): Line[]
   return machine.files.get(path)!.lines.flatMap((line) => {
     const directive = directiveOf(line);
     if (directive !== 'include' && directive !== 'aclfile') return directive === '' ? [] : line;
-    return [line, ...pathsMatching(machine, wordsOf(line)[1] ?? '').flatMap((each) => withIncluded(machine, each, seen))];
+    return [
+      line,
+      ...pathsMatching(machine, wordsOf(line)[1] ?? '').flatMap((each) => withIncluded(machine, each, seen)),
+    ];
   });
 }
 
 function kindOf(path: string, lines: readonly Line[]): ConfigFile['kind'] | null {
-  if (/\.(?:sh|service|ya?ml|acl|md|py|env)$|\/(?:init\.d|logrotate\.d|systemd|default|sysconfig|haproxy|supervisor.*|(?:sysctl|limits|tmpfiles)\.d)\//.test(path)) return null;
+  if (
+    /\.(?:sh|service|ya?ml|acl|md|py|env)$|\/(?:init\.d|logrotate\.d|systemd|default|sysconfig|haproxy|supervisor.*|(?:sysctl|limits|tmpfiles)\.d)\//.test(
+      path,
+    )
+  )
+    return null;
   const names = lines.map((line) => wordsOf(line)[0]!.toLowerCase());
-  const known = names.filter((name) => ['sentinel', 'include'].includes(name) || canonicalDirective(name) !== null);
+  const known = names.filter(
+    (name) => ['sentinel', 'include'].includes(name) || canonicalDirective(name) !== null,
+  );
   const isUnknownConfig = names.includes('?') && ABOUT_REDIS.test(path) && path.endsWith('.conf');
   if (known.length <= names.length / 2 && !isUnknownConfig) return null;
   return names.includes('sentinel') || /sentinel/i.test(posix.basename(path)) ? 'sentinel' : 'redis';
@@ -62,7 +75,9 @@ export function configFilesOn(machine: Machine): ConfigFile[] {
     const kind = kindOf(path, allLines);
     if (kind === null) return [];
     for (const each of [...seen, file.copyOf ?? path]) if (each !== path) parts.add(each);
-    const ports = ['tls-port', 'port'].flatMap((name) => linesNamed(allLines, name).slice(-1)).map((line) => wordsOf(line)[1]);
+    const ports = ['tls-port', 'port']
+      .flatMap((name) => linesNamed(allLines, name).slice(-1))
+      .map((line) => wordsOf(line)[1]);
     const port = ports.findLast((each) => each !== '0') ?? (kind === 'redis' ? '6379' : '26379');
     return { ...file, machine, path, kind, port, allLines };
   });
@@ -70,5 +85,7 @@ export function configFilesOn(machine: Machine): ConfigFile[] {
 }
 
 export function machinesOf({ inventory, hosts }: Walk): Machine[] {
-  return [...new Set([...inventory.hosts.keys(), 'localhost'].flatMap((name) => hosts.get(name)?.machine ?? []))];
+  return [
+    ...new Set([...inventory.hosts.keys(), 'localhost'].flatMap((name) => hosts.get(name)?.machine ?? [])),
+  ];
 }

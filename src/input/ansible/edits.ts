@@ -21,7 +21,8 @@ function insert(lines: readonly Line[], added: readonly Line[], args: EditArgume
   const before = args.text('insertbefore');
   const pattern = before || args.text('insertafter') || 'EOF';
   if (pattern === 'BOF') return [...added, ...lines];
-  const anchor = pattern === 'EOF' ? undefined : matching(lines, pattern).at(isYes(args.text('firstmatch')) ? 0 : -1);
+  const anchor =
+    pattern === 'EOF' ? undefined : matching(lines, pattern).at(isYes(args.text('firstmatch')) ? 0 : -1);
   if (anchor === undefined) return [...lines, ...added];
   return lines.toSpliced(lines.indexOf(anchor) + Number(before === ''), 0, ...added);
 }
@@ -35,24 +36,37 @@ const lineinfile: Edit = (lines, args) => {
   const old = found.at(isYes(args.text('firstmatch')) ? 0 : -1);
   const usesGroups = isYes(args.text('backrefs'));
   if (old === undefined) return usesGroups || equal.length > 0 ? lines : insert(lines, added, args);
-  for (const line of usesGroups ? added : []) line.text = withRegex(pattern, '', (regex) => expandMatch(line.text, regex.exec(old.text)!));
+  for (const line of usesGroups ? added : [])
+    line.text = withRegex(pattern, '', (regex) => expandMatch(line.text, regex.exec(old.text)!));
   return lines.toSpliced(lines.indexOf(old), 1, ...added);
 };
 
 const blockinfile: Edit = (lines, args) => {
   const marker = args.text('marker') || '# {mark} ANSIBLE MANAGED BLOCK';
-  const markers = ['begin', 'end'].map((side) => ({ text: marker.replace('{mark}', args.text(`marker_${side}`) || side.toUpperCase()), at: args.at }));
-  const [first = -1, last = -1] = markers.map(({ text }) => lines.findLastIndex((line) => line.text === text));
-  const block = args.text('state') === 'absent' ? [] : [markers[0]!, ...args.lines('block', 'content'), markers[1]!];
-  return first < 0 || last <= first ? insert(lines, block, args) : lines.toSpliced(first, last - first + 1, ...block);
+  const markers = ['begin', 'end'].map((side) => ({
+    text: marker.replace('{mark}', args.text(`marker_${side}`) || side.toUpperCase()),
+    at: args.at,
+  }));
+  const [first = -1, last = -1] = markers.map(({ text }) =>
+    lines.findLastIndex((line) => line.text === text),
+  );
+  const block =
+    args.text('state') === 'absent' ? [] : [markers[0]!, ...args.lines('block', 'content'), markers[1]!];
+  return first < 0 || last <= first
+    ? insert(lines, block, args)
+    : lines.toSpliced(first, last - first + 1, ...block);
 };
 
 const replace: Edit = (lines, args) => {
   if (args.text('after', 'before') !== '') unsupported('an argument of replace');
   const added = args.lines('replace');
-  const result = withRegex(args.text('regexp'), 'gm', (regex) => replaceMatches(textOfLines(lines), regex, textOfLines(added)));
+  const result = withRegex(args.text('regexp'), 'gm', (regex) =>
+    replaceMatches(textOfLines(lines), regex, textOfLines(added)),
+  );
   const old = new Map(lines.map((line) => [line.text, line]));
-  const dependsOn = [...added, ...lines.filter((line) => line.dependsOn && !result.includes(line.text))].find((line) => line.dependsOn)?.dependsOn;
+  const dependsOn = [...added, ...lines.filter((line) => line.dependsOn && !result.includes(line.text))].find(
+    (line) => line.dependsOn,
+  )?.dependsOn;
   return result.split('\n').map((text) => old.get(text) ?? { text, at: args.at, dependsOn });
 };
 

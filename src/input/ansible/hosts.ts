@@ -27,7 +27,10 @@ export interface Condition {
   readonly unknown: Unknown;
 }
 
-export interface Service { readonly isStarted: boolean; readonly at: Position }
+export interface Service {
+  readonly isStarted: boolean;
+  readonly at: Position;
+}
 
 export interface Machine {
   readonly label: string;
@@ -56,7 +59,7 @@ export interface Omission {
   readonly at: Position;
   readonly item: 'ansible-task' | 'ansible-file' | 'ansible-variables';
   readonly text: string;
-readonly wayOut?: string;
+  readonly wayOut?: string;
 }
 
 /** The facts of a Linux distribution. */
@@ -75,20 +78,29 @@ export interface Walk {
   readonly layers: Map<string, readonly Layer[]>;
   playbookFolder: string;
   usesSystem?: true;
-usesHostnames?: true;
+  usesHostnames?: true;
   /** The value of `redis_version` where a config was written. */
   version?: string;
 }
 
 export const isPlaceholder = (host: string): boolean =>
-  !isIP(host) && /[^\w.-]|(?:^|\.)([xyz])\1*(?:\.\1+|\.\d+|$)|^[\d.]+(?:\.[a-z]+)?$|(?:^|[-_])(?:ip(?!-\d+-)|address|your|changeme)(?:$|[-_\d])/i.test(host);
+  !isIP(host) &&
+  /[^\w.-]|(?:^|\.)([xyz])\1*(?:\.\1+|\.\d+|$)|^[\d.]+(?:\.[a-z]+)?$|(?:^|[-_])(?:ip(?!-\d+-)|address|your|changeme)(?:$|[-_\d])/i.test(
+    host,
+  );
 
 /** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
 export function unreadVariables(walk: Walk, at: Position, subject: string): Layer {
   const followsConvention = /\{\{ *vault_/.test(walk.project.text) && subject === 'an encrypted file';
   if (!followsConvention)
-    walk.omissions.push({ at, item: 'ansible-variables', text: `${subject} is assumed to set the passwords and nothing else`, wayOut: 'pass its variables with --file' });
-  const mayHave = (name: string): boolean => name.startsWith('vault_') || (!followsConvention && SECRET_NAME.test(name));
+    walk.omissions.push({
+      at,
+      item: 'ansible-variables',
+      text: `${subject} is assumed to set the passwords and nothing else`,
+      wayOut: 'pass its variables with --file',
+    });
+  const mayHave = (name: string): boolean =>
+    name.startsWith('vault_') || (!followsConvention && SECRET_NAME.test(name));
   return { get: (name) => (mayHave(name) ? new Unknown(`${name} of ${subject}`, name) : undefined) };
 }
 
@@ -104,7 +116,10 @@ export function variablesAt(walk: Walk, path: string): readonly Layer[] {
   if (!walk.layers.has(path)) {
     const { files } = walk.project;
     const found = [path, ...withYamlEndings(path)].find((each) => files.kindOf(each) !== 'missing');
-    walk.layers.set(path, files.filesAt(found ?? path).map((file) => variablesIn(walk, file)));
+    walk.layers.set(
+      path,
+      files.filesAt(found ?? path).map((file) => variablesIn(walk, file)),
+    );
   }
   return walk.layers.get(path)!;
 }
@@ -113,7 +128,9 @@ function inventoryLayers(walk: Walk, { name, label, variables }: InventoryHost):
   const { inventory, inventoryFolder, playbookFolder } = walk;
   const groups = inventory.groupsOf(name);
   const filesOf = (kind: string, names: readonly string[]): Layer[] =>
-    [inventoryFolder, playbookFolder].flatMap((folder) => names.flatMap((each) => variablesAt(walk, join(folder, kind, each))));
+    [inventoryFolder, playbookFolder].flatMap((folder) =>
+      names.flatMap((each) => variablesAt(walk, join(folder, kind, each))),
+    );
   return [
     dictOf({
       inventory_hostname: name,
@@ -134,10 +151,17 @@ function inventoryLayers(walk: Walk, { name, label, variables }: InventoryHost):
 /** Hosts with one address share a machine, unless their SSH ports are forwarded. */
 function machineOf(walk: Walk, entry: InventoryHost): Machine {
   const lookup = lookupOf([...inventoryLayers(walk, entry), ...walk.extraVariables]);
-  const written = walk.project.options.hosts?.get(entry.name) ?? lookup('ansible_host') ?? lookup('ansible_ssh_host') ?? entry.name;
+  const written =
+    walk.project.options.hosts?.get(entry.name) ??
+    lookup('ansible_host') ??
+    lookup('ansible_ssh_host') ??
+    entry.name;
   const hasPort = (lookup('ansible_port') ?? lookup('ansible_ssh_port') ?? 22) !== 22;
-  const isUsable = typeof written === 'string' && !isPlaceholder(written) && !(hasPort && isLoopback(written));
-  const shared = [...walk.hosts.values()].find(({ machine }) => isUsable && machine.names.has(written))?.machine;
+  const isUsable =
+    typeof written === 'string' && !isPlaceholder(written) && !(hasPort && isLoopback(written));
+  const shared = [...walk.hosts.values()].find(
+    ({ machine }) => isUsable && machine.names.has(written),
+  )?.machine;
   if (shared !== undefined && !hasPort) return shared;
   const names = new Set(isUsable && shared === undefined ? [written] : []);
   const address = [...names, entry.name].find((name) => isIP(name) === 4 && !isLoopback(name));
@@ -147,7 +171,7 @@ function machineOf(walk: Walk, entry: InventoryHost): Machine {
     label: entry.label ?? entry.name,
     at: entry.at,
     address: address ?? invented,
- sshHost: isUsable ? written : invented,
+    sshHost: isUsable ? written : invented,
     isAddressInvented: address === undefined,
     names,
     files: new Map(),
@@ -157,7 +181,11 @@ function machineOf(walk: Walk, entry: InventoryHost): Machine {
 
 export function hostNamed(walk: Walk, name: string): Host {
   if (!walk.hosts.has(name)) {
-    const entry = walk.inventory.hosts.get(name) ?? { name, at: fileStart(walk.project.root), variables: new Map() };
+    const entry = walk.inventory.hosts.get(name) ?? {
+      name,
+      at: fileStart(walk.project.root),
+      variables: new Map(),
+    };
     const machine = machineOf(walk, entry);
     machine.names.add(name);
     walk.hosts.set(name, { entry, machine, includedVariables: [], setFacts: new Map(), notified: new Set() });
@@ -167,7 +195,8 @@ export function hostNamed(walk: Walk, name: string): Host {
 
 function factOf(walk: Walk, { entry, machine }: Host, name: string): Value {
   const unknown = new Unknown(`the fact ansible_${name}`, `ansible_${name}`);
-  const partly = (key: string, value: Value): Value => new LazyDict((each) => (each === key ? value : unknown));
+  const partly = (key: string, value: Value): Value =>
+    new LazyDict((each) => (each === key ? value : unknown));
   const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
   if (given !== undefined) return given;
   if (name === 'default_ipv4') return partly('address', machine.address);
@@ -183,7 +212,7 @@ function factOf(walk: Walk, { entry, machine }: Host, name: string): Value {
   if (!/^(?:hostname|fqdn|nodename)$/.test(name) || isIP(fullName)) return unknown;
   const hostname = name === 'hostname' ? fullName.split('.')[0]! : fullName;
   machine.names.add(hostname);
-walk.usesHostnames = true;
+  walk.usesHostnames = true;
   return hostname;
 }
 

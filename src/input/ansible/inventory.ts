@@ -25,13 +25,18 @@ interface Group {
 
 /** Expands `db[01:03]` and `db-[a:c]`. */
 function* expandRanges(pattern: string): Generator<string> {
-  const [, before, first, last, step = '1', after] = /^(.*?)\[(\d+|[a-z]):(\d+|[a-z])(?::([1-9]\d*))?\](.*)$/.exec(pattern) ?? [];
+  const [, before, first, last, step = '1', after] =
+    /^(.*?)\[(\d+|[a-z]):(\d+|[a-z])(?::([1-9]\d*))?\](.*)$/.exec(pattern) ?? [];
   if (first === undefined) {
     yield pattern;
     return;
   }
   const radix = /\d/.test(first) ? 10 : 36;
-  for (let index = Number.parseInt(first, radix); index <= Number.parseInt(last!, radix); index += Number(step)) {
+  for (
+    let index = Number.parseInt(first, radix);
+    index <= Number.parseInt(last!, radix);
+    index += Number(step)
+  ) {
     countSteps(10);
     yield* expandRanges(before + index.toString(radix).padStart(first.length, '0') + after);
   }
@@ -42,7 +47,8 @@ export class Inventory {
   readonly groups = new Map<string, Group>();
 
   group(name: string): Group {
-    if (!this.groups.has(name)) this.groups.set(name, { hosts: new Set(), children: new Set(), variables: new Map() });
+    if (!this.groups.has(name))
+      this.groups.set(name, { hosts: new Set(), children: new Set(), variables: new Map() });
     return this.groups.get(name)!;
   }
 
@@ -52,7 +58,12 @@ export class Inventory {
       const host = this.hosts.get(name) ?? { name, at, variables: new Map() };
       if (port !== undefined) host.variables.set('ansible_port', Number(port));
       for (const [key, value] of variables) host.variables.set(key, value);
-      if (this.hosts.set(name, host).size > HOSTS_MAX) refuse(at, `the inventory has more than ${HOSTS_MAX} hosts`, "pass an inventory of the Redis hosts with --file");
+      if (this.hosts.set(name, host).size > HOSTS_MAX)
+        refuse(
+          at,
+          `the inventory has more than ${HOSTS_MAX} hosts`,
+          'pass an inventory of the Redis hosts with --file',
+        );
       this.group(group).hosts.add(name);
     }
   }
@@ -70,7 +81,8 @@ export class Inventory {
   /** Level by level, as Ansible lists them. */
   membersOf(name: string): string[] {
     const names = new Set([name]);
-    for (const each of name === 'all' ? this.groups.keys() : []) if (this.#depthOf(each) === 1) names.add(each);
+    for (const each of name === 'all' ? this.groups.keys() : [])
+      if (this.#depthOf(each) === 1) names.add(each);
     for (const each of names) for (const inner of this.groups.get(each)?.children ?? []) names.add(inner);
     return [...new Set([...names].flatMap((each) => [...(this.groups.get(each)?.hosts ?? [])]))];
   }
@@ -81,14 +93,18 @@ export class Inventory {
     for (const name of names) for (const parent of this.#parentsOf(name)) names.add(parent);
     names.delete('all');
     if (names.size > 1) names.delete('ungrouped');
-    const priorityOf = (name: string): number => Number(this.group(name).variables.get('ansible_group_priority') ?? 1);
-    return [...names].sort().sort((a, b) => this.#depthOf(a) - this.#depthOf(b) || priorityOf(a) - priorityOf(b));
+    const priorityOf = (name: string): number =>
+      Number(this.group(name).variables.get('ansible_group_priority') ?? 1);
+    return [...names]
+      .sort()
+      .sort((a, b) => this.#depthOf(a) - this.#depthOf(b) || priorityOf(a) - priorityOf(b));
   }
 
   #match(term: string): string[] {
     const [, name = term, first, last = first] = /^([^~].*)\[(-?\d*)(?::(\d*))?\]$/.exec(term) ?? [];
     const matching = (names: string[]): string[] => {
-      if (name.startsWith('~')) return withRegex(name.slice(1), 'y', (regex) => names.filter((each) => each.search(regex) === 0));
+      if (name.startsWith('~'))
+        return withRegex(name.slice(1), 'y', (regex) => names.filter((each) => each.search(regex) === 0));
       return names.filter((each) => segmentPattern(name).test(each));
     };
     const members = matching(['all', ...this.groups.keys()]).flatMap((group) => this.membersOf(group));
@@ -111,13 +127,19 @@ export class Inventory {
 
 function readIni(inventory: Inventory, file: string, text: string): void {
   let [group, kind] = ['ungrouped', 'hosts'];
-  for (const [index, line] of text.split('\n').map((each) => each.trim()).entries()) {
+  for (const [index, line] of text
+    .split('\n')
+    .map((each) => each.trim())
+    .entries()) {
     const section = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/.exec(line);
     if (section !== null) [group, kind] = [section[1]!, section[2] ?? 'hosts'];
     const { variables, children } = inventory.group(group);
     if (section !== null || /^(?:[#;]|$)/.test(line)) continue;
     const words = splitWords(`${line} #`);
-    const [name, ...rest] = words.slice(0, words.findIndex((word) => word.startsWith('#')));
+    const [name, ...rest] = words.slice(
+      0,
+      words.findIndex((word) => word.startsWith('#')),
+    );
     if (kind === 'vars') {
       const [key, value = ''] = line.split(/=(.*)/);
       variables.set(key!.trim(), fromLiteral(value.trim()));
@@ -133,8 +155,10 @@ function readYamlGroups(inventory: Inventory, groups: YamlNode | undefined): voi
   for (const [name, { value: node }] of entriesOf(groups)) {
     const { variables, children } = inventory.group(name);
     const hosts = child(node, 'hosts');
-    if (hosts?.kind === 'scalar' && hosts.value !== null) inventory.add(hosts.text, name, new Map(), hosts.at);
-    for (const [host, { value, keyAt }] of entriesOf(hosts)) inventory.add(host, name, dictFromYaml(value), keyAt);
+    if (hosts?.kind === 'scalar' && hosts.value !== null)
+      inventory.add(hosts.text, name, new Map(), hosts.at);
+    for (const [host, { value, keyAt }] of entriesOf(hosts))
+      inventory.add(host, name, dictFromYaml(value), keyAt);
     for (const [key, value] of dictFromYaml(child(node, 'vars'))) variables.set(key, value);
     for (const [inner] of entriesOf(child(node, 'children'))) children.add(inner);
     readYamlGroups(inventory, child(node, 'children'));
@@ -146,9 +170,14 @@ const withoutComments = (text: string): string => text.replace(/^[ \t]*(?:[#;]|-
 /** Null if the text is no inventory. */
 export function inventoryFormatOf(text: string): 'ini' | 'yaml' | null {
   const content = withoutComments(text);
-  if (/^[\w-]+:[ \t]*(?:#.*)?\n\s+(?:hosts|children|vars):/.test(content)) return /^ +hosts:(?!\s*[-[])/m.test(content) ? 'yaml' : null;
+  if (/^[\w-]+:[ \t]*(?:#.*)?\n\s+(?:hosts|children|vars):/.test(content))
+    return /^ +hosts:(?!\s*[-[])/m.test(content) ? 'yaml' : null;
   if (text.startsWith('#!') || /^[ \t]*(?:\{%|[$%]\{)/m.test(content)) return null;
-  const lines = content.replace(/^\[.*:vars\](?:\n(?!\[).*)*/gm, '').split('\n').map((line) => line.trim()).filter(Boolean);
+  const lines = content
+    .replace(/^\[.*:vars\](?:\n(?!\[).*)*/gm, '')
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean);
   const isValid = (line: string): boolean => /^(?:<[^>]*>|[^\s=]*[^\s=:])(?:\s+(?:\w+=|#).*)?$/.test(line);
   return lines.length > 0 && lines.every(isValid) ? 'ini' : null;
 }

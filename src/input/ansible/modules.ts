@@ -8,12 +8,24 @@ import { EDITS, type EditArguments, eitherOf } from './edits.ts';
 import { type Host, type HostFile, hostNamed, type Machine, variablesIn } from './hosts.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
 import { type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
-import { areEqual, attempt, type Dict, dictOf, isYes, LazyDict, placeholderFor, toText, Unknown, type Value } from './jinja/values.ts';
+import {
+  areEqual,
+  attempt,
+  type Dict,
+  dictOf,
+  isYes,
+  LazyDict,
+  placeholderFor,
+  toText,
+  Unknown,
+  type Value,
+} from './jinja/values.ts';
 import { ABOUT_REDIS, wayToGive } from './projectFiles.ts';
 import { argumentOf, findFile, lookupFor, mayConcernRedis, openFile, type Scope, type Task } from './task.ts';
 import { resolve } from './variables.ts';
 
-const CONFIG_TEXT = /redis|valkey|sentinel|replicaof|slaveof|requirepass|masterauth|appendonly|maxmemory|^port /im;
+const CONFIG_TEXT =
+  /redis|valkey|sentinel|replicaof|slaveof|requirepass|masterauth|appendonly|maxmemory|^port /im;
 
 function argumentLines(task: Task, scope: Scope, ...names: string[]): Line[] {
   const name = names.find((each) => task.args.has(each)) ?? names[0]!;
@@ -21,14 +33,18 @@ function argumentLines(task: Task, scope: Scope, ...names: string[]): Line[] {
   const { at } = child(task.body, name) ?? task.body;
   const isBlock = scope.walk.project.files.textOf(at.file).split('\n')[at.line - 1]?.[at.column - 1] === '|';
   const open = (included: string): SourceFile => openFile(scope, at, 'templates', included);
-  const lines = renderLines(source, { ...at, line: at.line + 1, column: 1 }, lookupFor(scope, at), open, { keepsBackslashes: true });
+  const lines = renderLines(source, { ...at, line: at.line + 1, column: 1 }, lookupFor(scope, at), open, {
+    keepsBackslashes: true,
+  });
   return isBlock ? lines : lines.map((line) => ({ ...line, at }));
 }
 
 /** An unknown part of a path does not matter, as long as all tasks spell it alike. */
-const pathOf = (task: Task, scope: Scope, ...names: string[]): string => posix.normalize(textOfLines(argumentLines(task, scope, ...names)).trim());
+const pathOf = (task: Task, scope: Scope, ...names: string[]): string =>
+  posix.normalize(textOfLines(argumentLines(task, scope, ...names)).trim());
 
-const linesOf = ({ file, text }: SourceFile): Line[] => text.split('\n').map((each, index) => ({ text: each, at: { file, line: index + 1, column: 1 } }));
+const linesOf = ({ file, text }: SourceFile): Line[] =>
+  text.split('\n').map((each, index) => ({ text: each, at: { file, line: index + 1, column: 1 } }));
 
 function store({ condition }: Scope, { files }: Machine, path: string, file: HostFile): void {
   countSteps(file.lines.length / 10);
@@ -42,12 +58,21 @@ function store({ condition }: Scope, { files }: Machine, path: string, file: Hos
 
 function contentOf(task: Task, scope: Scope, path: string): HostFile | undefined {
   if (task.args.has('content')) return { lines: argumentLines(task, scope, 'content'), at: task.at };
-  const source = openFile(scope, task.at, task.module === 'copy' ? 'files' : 'templates', argumentOf(task, scope, 'src'));
+  const source = openFile(
+    scope,
+    task.at,
+    task.module === 'copy' ? 'files' : 'templates',
+    argumentOf(task, scope, 'src'),
+  );
   const at = fileStart(source.file);
   if (!CONFIG_TEXT.test(`${path}\n${source.text}`)) return undefined;
   if (task.module === 'copy') return { lines: linesOf(source), at };
-  if ([...task.args.keys()].some((name) => name.endsWith('_start_string'))) throw new Unknown('other delimiters than those of Jinja');
-  const options = { trimsBlocks: isYes(task.args.get('trim_blocks') ?? true), stripsBlocks: isYes(task.args.get('lstrip_blocks')) };
+  if ([...task.args.keys()].some((name) => name.endsWith('_start_string')))
+    throw new Unknown('other delimiters than those of Jinja');
+  const options = {
+    trimsBlocks: isYes(task.args.get('trim_blocks') ?? true),
+    stripsBlocks: isYes(task.args.get('lstrip_blocks')),
+  };
   const open = (name: string): SourceFile => openFile(scope, at, 'templates', name);
   return { lines: renderLines(source.text, at, lookupFor(scope, task.at), open, options), at };
 }
@@ -65,7 +90,12 @@ function writeFile(task: Task, scope: Scope, machine: Machine): void {
   }
   const file = attempt(() => contentOf(task, scope, path));
   if (file === undefined) return;
-  store(scope, machine, path, file instanceof Unknown ? { lines: [{ text: placeholderFor(file), at }], at } : file);
+  store(
+    scope,
+    machine,
+    path,
+    file instanceof Unknown ? { lines: [{ text: placeholderFor(file), at }], at } : file,
+  );
   for (const product of ['redis', 'valkey']) {
     const written = attempt(() => toText(lookupFor(scope, at)(`${product}_version`)));
     const [version] = /\d+(?:\.\d+){1,2}/.exec(typeof written === 'string' ? written : '') ?? [];
@@ -78,17 +108,27 @@ function editFile(task: Task, scope: Scope, machine: Machine): void {
   const path = pathOf(task, scope, 'path', 'dest', 'name', 'destfile');
   if (!machine.files.has(path) && !ABOUT_REDIS.test(path)) return;
   const file = machine.files.get(path) ?? { lines: [], at, isPartial: true };
-  const args: EditArguments = { at, text: (...names) => argumentOf(task, scope, ...names), lines: (...names) => argumentLines(task, scope, ...names) };
+  const args: EditArguments = {
+    at,
+    text: (...names) => argumentOf(task, scope, ...names),
+    lines: (...names) => argumentLines(task, scope, ...names),
+  };
   const lines = attempt(() => {
     if (file.isPartial) return [...file.lines, ...args.lines('line', 'block', 'replace')];
-    return EDITS.get(task.module)?.(file.lines, args) ?? new Unknown(`the module ${task.module}, which is not run`);
+    return (
+      EDITS.get(task.module)?.(file.lines, args) ?? new Unknown(`the module ${task.module}, which is not run`)
+    );
   });
-  store(scope, machine, path, { ...file, lines: lines instanceof Unknown ? [...file.lines, { text: placeholderFor(lines), at }] : lines });
+  store(scope, machine, path, {
+    ...file,
+    lines: lines instanceof Unknown ? [...file.lines, { text: placeholderFor(lines), at }] : lines,
+  });
 }
 
 /** Under an unknown condition, a variable is unknown unless it keeps its value. */
 function certainValue({ at }: Task, scope: Scope, name: string, value: Value): Value {
-  if (scope.condition === undefined || attempt(() => areEqual(lookupFor(scope, at)(name), value)) === true) return value;
+  if (scope.condition === undefined || attempt(() => areEqual(lookupFor(scope, at)(name), value)) === true)
+    return value;
   return new Unknown(scope.condition.unknown.subject, name);
 }
 
@@ -98,7 +138,8 @@ function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
     const name = toText(resolve(key, lookup));
     let value = resolve(written, lookup);
     if (value instanceof Unknown) value = new Unknown(value.subject, value.variable ?? name);
-    if (task.body.kind === 'scalar' && typeof value === 'string' && /^(?:true|false)$/i.test(value)) value = isYes(value);
+    if (task.body.kind === 'scalar' && typeof value === 'string' && /^(?:true|false)$/i.test(value))
+      value = isYes(value);
     return [name, certainValue(task, scope, name, value)] as const;
   });
   for (const host of hosts) for (const [name, value] of facts) host.setFacts.set(name, value);
@@ -107,20 +148,34 @@ function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
 function includeVariables(task: Task, scope: Scope, hosts: readonly Host[]): void {
   const { walk, roles } = scope;
   const found = attempt(() => {
-    if (!task.args.has('dir')) return [findFile(scope, task.at, 'vars', argumentOf(task, scope, 'file', '')) ?? []].flat();
+    if (!task.args.has('dir'))
+      return [findFile(scope, task.at, 'vars', argumentOf(task, scope, 'file', '')) ?? []].flat();
     const folders = [...roles.flatMap((role) => [join(role, 'vars'), role]), walk.playbookFolder];
-    return folders.map((folder) => walk.project.files.filesAt(pathFrom(folder, argumentOf(task, scope, 'dir')))).find(({ length }) => length > 0) ?? [];
+    return (
+      folders
+        .map((folder) => walk.project.files.filesAt(pathFrom(folder, argumentOf(task, scope, 'dir'))))
+        .find(({ length }) => length > 0) ?? []
+    );
   });
   if (found instanceof Unknown || found.length === 0) {
     const reason = found instanceof Unknown ? `depend on ${found.subject}` : 'are not in the project';
-    if (mayConcernRedis(scope)) walk.omissions.push({ at: task.at, item: 'ansible-file', text: `the included variables ${reason}`, wayOut: found instanceof Unknown ? wayToGive(found) : 'add the file' });
+    if (mayConcernRedis(scope))
+      walk.omissions.push({
+        at: task.at,
+        item: 'ansible-file',
+        text: `the included variables ${reason}`,
+        wayOut: found instanceof Unknown ? wayToGive(found) : 'add the file',
+      });
     return;
   }
   const name = argumentOf(task, scope, 'name');
   for (const file of found) {
     let layer = variablesIn(walk, file);
     if (name !== '') layer = dictOf({ [name]: layer instanceof Map ? layer : new LazyDict(layer.get) });
-    if (layer instanceof Map) layer = new Map([...(layer as Dict)].map(([key, value]) => [key, certainValue(task, scope, key, value)]));
+    if (layer instanceof Map)
+      layer = new Map(
+        [...(layer as Dict)].map(([key, value]) => [key, certainValue(task, scope, key, value)]),
+      );
     for (const host of hosts) host.includedVariables.push(layer);
   }
 }
@@ -128,17 +183,30 @@ function includeVariables(task: Task, scope: Scope, hosts: readonly Host[]): voi
 function addToGroups(task: Task, scope: Scope): void {
   if (scope.condition !== undefined) throw scope.condition.unknown;
   const name = argumentOf(task, scope, 'name', 'hostname', 'host') || scope.host.entry.name;
-  const variables = task.module === 'add_host' ? (resolve(task.args, lookupFor(scope, task.at)) as Dict) : new Map();
+  const variables =
+    task.module === 'add_host' ? (resolve(task.args, lookupFor(scope, task.at)) as Dict) : new Map();
   for (const key of ['name', 'groups']) variables.delete(key);
-  for (const group of argumentOf(task, scope, 'key', 'groups', 'group').match(/[\w.-]+/g) ?? ['all']) scope.walk.inventory.add(name, group, variables, task.at);
+  for (const group of argumentOf(task, scope, 'key', 'groups', 'group').match(/[\w.-]+/g) ?? ['all'])
+    scope.walk.inventory.add(name, group, variables, task.at);
 }
 
 function commandLines(task: Task, scope: Scope, machine: Machine): readonly Line[] {
   if (/^redis/.test(task.module)) {
     const text = (...names: string[]): string => textOfLines(argumentLines(task, scope, ...names));
-    const master = text('replica_mode', 'slave_mode') === 'master' ? 'no one' : `${text('master_host')} ${text('master_port')}`;
-    const command = text('command') === 'config' ? `config set ${text('name')} "${text('value')}"` : `${text('command')}of ${master}`;
-    return [{ text: `redis-cli -h ${text('login_host') || 'localhost'} -p ${text('login_port') || 6379} ${command}`, at: task.at }];
+    const master =
+      text('replica_mode', 'slave_mode') === 'master'
+        ? 'no one'
+        : `${text('master_host')} ${text('master_port')}`;
+    const command =
+      text('command') === 'config'
+        ? `config set ${text('name')} "${text('value')}"`
+        : `${text('command')}of ${master}`;
+    return [
+      {
+        text: `redis-cli -h ${text('login_host') || 'localhost'} -p ${text('login_port') || 6379} ${command}`,
+        at: task.at,
+      },
+    ];
   }
   const lines = argumentLines(task, scope, 'cmd', 'argv', 'command', '');
   const [, program = ''] = /^\s*(?:\S*\b(?:ba)?sh\s+(?<!\.sh\s+))?(\S+)/.exec(textOfLines(lines)) ?? [];
@@ -151,20 +219,40 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
   const { module, at, node } = task;
   const { walk, condition } = scope;
   const delegate = childText(node, 'delegate_to');
-  const target = delegate === undefined ? scope.host : hostNamed(walk, toText(resolve(delegate, lookupFor(scope, at))));
+  const target =
+    delegate === undefined ? scope.host : hostNamed(walk, toText(resolve(delegate, lookupFor(scope, at))));
   const { machine } = target;
   if (module === 'template' || module === 'copy') writeFile(task, scope, machine);
   else if (EDITS.has(module) || /^(?:ini_file|patch|assemble)$/.test(module)) editFile(task, scope, machine);
-  else if (module === 'set_fact') setFacts(task, scope, isYes(childText(node, 'delegate_facts')) ? [target] : hosts);
+  else if (module === 'set_fact')
+    setFacts(task, scope, isYes(childText(node, 'delegate_facts')) ? [target] : hosts);
   else if (module === 'include_vars') includeVariables(task, scope, hosts);
   else if (module === 'add_host' || module === 'group_by') addToGroups(task, scope);
-  else if (module === 'file' && task.args.get('state') === 'absent' && condition === undefined) machine.files.delete(pathOf(task, scope, 'path', 'dest', 'name'));
+  else if (module === 'file' && task.args.get('state') === 'absent' && condition === undefined)
+    machine.files.delete(pathOf(task, scope, 'path', 'dest', 'name'));
   else if (/^(?:service|systemd|systemd_service)$/.test(module) && task.args.has('state'))
-    machine.services.set(pathOf(task, scope, 'name').replace(/\.service$/, ''), { isStarted: pathOf(task, scope, 'state') !== 'stopped', at });
+    machine.services.set(pathOf(task, scope, 'name').replace(/\.service$/, ''), {
+      isStarted: pathOf(task, scope, 'state') !== 'stopped',
+      at,
+    });
   else if (/^(?:command|shell|raw|script|redis|\w+_container)$/.test(module))
-    readCommands(walk, machine, commandLines(task, scope, machine).map((line) => ({ ...line, dependsOn: line.dependsOn ?? condition?.unknown })));
-  if (/^(?:docker|podman)_(?:container|compose|compose_v2|stack|swarm_service)$/.test(module) && mayConcernRedis(scope))
-    walk.omissions.push({ at, item: 'ansible-task', text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts' });
+    readCommands(
+      walk,
+      machine,
+      commandLines(task, scope, machine).map((line) => ({
+        ...line,
+        dependsOn: line.dependsOn ?? condition?.unknown,
+      })),
+    );
+  if (
+    /^(?:docker|podman)_(?:container|compose|compose_v2|stack|swarm_service)$/.test(module) &&
+    mayConcernRedis(scope)
+  )
+    walk.omissions.push({
+      at,
+      item: 'ansible-task',
+      text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
+    });
   // On a new host, a task that writes a file changes it.
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));
@@ -175,6 +263,11 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
 export function applyModule(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
   const result = attempt(() => apply(task, scope, hosts));
   if (!(result instanceof Unknown)) return result;
-  if (mayConcernRedis(scope)) scope.walk.omissions.push({ at: task.at, item: 'ansible-task', text: `this task depends on ${result.subject}` });
+  if (mayConcernRedis(scope))
+    scope.walk.omissions.push({
+      at: task.at,
+      item: 'ansible-task',
+      text: `this task depends on ${result.subject}`,
+    });
   return undefined;
 }

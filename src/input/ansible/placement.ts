@@ -11,7 +11,11 @@ import { hostsHint } from './project.ts';
 import { COPY_HINT, refuse } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
 
-const labelOf = ({ label }: Machine): string => label.replace(/[^\w-]+/g, '-').replace(/^-|-$/g, '').replace(/^(?=\d)/, 'host-');
+const labelOf = ({ label }: Machine): string =>
+  label
+    .replace(/[^\w-]+/g, '-')
+    .replace(/^-|-$/g, '')
+    .replace(/^(?=\d)/, 'host-');
 
 export function nodeNameOf({ machine, kind, port }: ConfigFile, configs: readonly ConfigFile[]): string {
   const isOnly = configs.filter((other) => other.machine === machine && other.kind === kind).length === 1;
@@ -21,14 +25,22 @@ export function nodeNameOf({ machine, kind, port }: ConfigFile, configs: readonl
 /** The addresses that only this machine has in such directives. */
 function ownAddresses(machine: Machine, configs: readonly ConfigFile[], directives: RegExp): string[] {
   const addressesIn = ({ allLines }: ConfigFile): string[] =>
-    allLines.filter((line) => directives.test(directiveOf(line))).flatMap((line) => wordsOf(line).slice(directiveOf(line) === 'bind' ? 1 : -1));
-  const taken = configs.filter((each) => each.machine !== machine).flatMap((each) => [...addressesIn(each), each.machine.address, ...each.machine.names]);
-  return configs.filter((each) => each.machine === machine).flatMap(addressesIn).filter((each) => /^\w[\w.-]*$/.test(each) && !leadsBack(each) && !taken.includes(each));
+    allLines
+      .filter((line) => directives.test(directiveOf(line)))
+      .flatMap((line) => wordsOf(line).slice(directiveOf(line) === 'bind' ? 1 : -1));
+  const taken = configs
+    .filter((each) => each.machine !== machine)
+    .flatMap((each) => [...addressesIn(each), each.machine.address, ...each.machine.names]);
+  return configs
+    .filter((each) => each.machine === machine)
+    .flatMap(addressesIn)
+    .filter((each) => /^\w[\w.-]*$/.test(each) && !leadsBack(each) && !taken.includes(each));
 }
 
 function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<string>): void {
   const servers = configs.filter(({ kind }) => kind === 'redis');
-  const master = servers.find(({ allLines }) => linesNamed(allLines, 'replicaof').length === 0) ?? servers[0]!;
+  const master =
+    servers.find(({ allLines }) => linesNamed(allLines, 'replicaof').length === 0) ?? servers[0]!;
   for (const line of configs.flatMap(({ allLines }) => allLines)) {
     const directive = directiveOf(line);
     if (directive !== 'monitor' && directive !== 'replicaof') continue;
@@ -36,14 +48,26 @@ function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<s
     if (leadsBack(host) || /^no$/i.test(host)) continue;
     const isListed = machinesOf(walk).some(({ names }) => names.has(host));
     if (isPlaceholder(host) || !/^\d+$/.test(port))
-      refuse(line.at, "the master's address is empty or looks like a placeholder", isListed ? hostsHint(walk.project) : 'give its variable with --set NAME=ADDRESS');
+      refuse(
+        line.at,
+        "the master's address is empty or looks like a placeholder",
+        isListed ? hostsHint(walk.project) : 'give its variable with --set NAME=ADDRESS',
+      );
     if (known.has(host)) continue;
-    if (isListed) refuse(line.at, `no task that was followed writes a server's config on the master ${host}`, COPY_HINT);
-    refuse(line.at, `the master ${host} is no host of the inventory`, `say which host has that address, such as --hosts ${master.machine.label}=${host}`);
+    if (isListed)
+      refuse(line.at, `no task that was followed writes a server's config on the master ${host}`, COPY_HINT);
+    refuse(
+      line.at,
+      `the master ${host} is no host of the inventory`,
+      `say which host has that address, such as --hosts ${master.machine.label}=${host}`,
+    );
   }
 }
 
-export function placeNodes(rendering: Rendering, problems: Problems): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
+export function placeNodes(
+  rendering: Rendering,
+  problems: Problems,
+): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
   const { configs } = rendering;
   const aliases = new Map<string, string>();
   const addresses = new Map<string, string>();
@@ -51,14 +75,24 @@ export function placeNodes(rendering: Rendering, problems: Problems): Pick<Deplo
   const ofServers = new Set<string>();
   const machines = [...new Set(configs.map(({ machine }) => machine))];
   for (const machine of machines) {
-    const own = configs.filter((each) => each.machine === machine).toSorted((a, b) => a.kind.localeCompare(b.kind));
+    const own = configs
+      .filter((each) => each.machine === machine)
+      .toSorted((a, b) => a.kind.localeCompare(b.kind));
     const nodes = own.map((each) => nodeNameOf(each, configs));
     const bound = ownAddresses(machine, configs, /^bind$/);
     // Ansible may reach a host on another network than Redis does.
-    const address = bound.includes(machine.address) ? machine.address : (bound.find((each) => isIP(each) === 4) ?? machine.address);
+    const address = bound.includes(machine.address)
+      ? machine.address
+      : (bound.find((each) => isIP(each) === 4) ?? machine.address);
     const names = [machine.address, ...machine.names, ...bound].filter((name) => !leadsBack(name));
     const announced = ownAddresses(machine, configs, /announce-ip$/).filter((name) => !names.includes(name));
-    if (announced.length > 0) addNotChecked(problems, machine.at, 'nat', `${machine.label} announces ${announced[0]}, which is assumed to reach it`);
+    if (announced.length > 0)
+      addNotChecked(
+        problems,
+        machine.at,
+        'nat',
+        `${machine.label} announces ${announced[0]}, which is assumed to reach it`,
+      );
     addresses.set(nodes[0]!, address);
     for (const name of [...names, ...announced]) {
       if (name !== address) aliases.set(name, nodes[0]!);
@@ -67,8 +101,15 @@ export function placeNodes(rendering: Rendering, problems: Problems): Pick<Deplo
     if (nodes.length > 1) shared.set(labelOf(machine), nodes);
   }
   refuseUnknownMasters(rendering, ofServers);
-  const unaddressed = machines.find(({ isAddressInvented, address }) => isAddressInvented && [...addresses.values()].includes(address));
+  const unaddressed = machines.find(
+    ({ isAddressInvented, address }) => isAddressInvented && [...addresses.values()].includes(address),
+  );
   if (unaddressed !== undefined)
-    addNote(problems, unaddressed.at, 'hosts without an IP address in the inventory get one from 10.254.0.0/16', { hint: `give the real ones with --hosts ${unaddressed.label}=ADDRESS,...` });
+    addNote(
+      problems,
+      unaddressed.at,
+      'hosts without an IP address in the inventory get one from 10.254.0.0/16',
+      { hint: `give the real ones with --hosts ${unaddressed.label}=ADDRESS,...` },
+    );
   return { aliases, addresses, wiring: { ...FLAT_NETWORK, shared } };
 }

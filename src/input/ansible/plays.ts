@@ -10,7 +10,17 @@ import { attempt, type Dict, dictOf, isYes, LazyDict, toText, Unknown, type Valu
 import { applyModule } from './modules.ts';
 import { findRole, hostsHint } from './project.ts';
 import { ABOUT_REDIS, wayToGive, withYamlEndings } from './projectFiles.ts';
-import { argumentOf, enter, findFile, iterationsOf, lookupFor, mayConcernRedis, parseTask, type Scope, type Task } from './task.ts';
+import {
+  argumentOf,
+  enter,
+  findFile,
+  iterationsOf,
+  lookupFor,
+  mayConcernRedis,
+  parseTask,
+  type Scope,
+  type Task,
+} from './task.ts';
 import { dictFromYaml, fromYaml, type Layer, lookupOf, resolve, TaskResult } from './variables.ts';
 
 interface Play {
@@ -23,18 +33,28 @@ interface Play {
   readonly variables: Layer[];
 }
 
-const merged = (layers: readonly Layer[]): Layer => ({ get: (name) => layers.findLast((layer) => layer.get(name) !== undefined)?.get(name) });
-const textsAt = (node: YamlNode, key: string): string[] => itemsOf(child(node, key)).flatMap((each) => (each.kind === 'scalar' ? each.text : []));
-const roleNameOf = (entry: YamlNode): string => entry.kind === 'scalar' ? entry.text : (childText(entry, 'role') ?? childText(entry, 'name') ?? '');
+const merged = (layers: readonly Layer[]): Layer => ({
+  get: (name) => layers.findLast((layer) => layer.get(name) !== undefined)?.get(name),
+});
+const textsAt = (node: YamlNode, key: string): string[] =>
+  itemsOf(child(node, key)).flatMap((each) => (each.kind === 'scalar' ? each.text : []));
+const roleNameOf = (entry: YamlNode): string =>
+  entry.kind === 'scalar' ? entry.text : (childText(entry, 'role') ?? childText(entry, 'name') ?? '');
 
-function roleFile({ project, usedFiles }: Walk, role: string, part: string, name = 'main'): YamlNode | undefined {
+function roleFile(
+  { project, usedFiles }: Walk,
+  role: string,
+  part: string,
+  name = 'main',
+): YamlNode | undefined {
   const file = project.files.firstFile(withYamlEndings(join(role, part, name)));
   if (file === undefined) return undefined;
   usedFiles.add(file);
   return project.files.yamlOf(file);
 }
 
-const dependenciesOf = (walk: Walk, role: string): readonly YamlNode[] => itemsOf(child(roleFile(walk, role, 'meta'), 'dependencies')).filter(roleNameOf);
+const dependenciesOf = (walk: Walk, role: string): readonly YamlNode[] =>
+  itemsOf(child(roleFile(walk, role, 'meta'), 'dependencies')).filter(roleNameOf);
 
 function locateRole(scope: Scope, written: string, at: Position): string | undefined {
   const { walk, roles } = scope;
@@ -43,14 +63,24 @@ function locateRole(scope: Scope, written: string, at: Position): string | undef
   const name = typeof rendered === 'string' ? rendered : written;
   const role = findRole(walk.project, name, [walk.playbookFolder, ...roles.map((each) => dirname(each))]);
   if (role === undefined && (ABOUT_REDIS.test(name) || rendered instanceof Unknown) && !/exporter/.test(name))
-    walk.omissions.push({ at, item: 'ansible-file', text: `the role ${name} is not in the project`, wayOut: `install it into ${join(walk.playbookFolder, 'roles')}, with ansible-galaxy role install -p` });
+    walk.omissions.push({
+      at,
+      item: 'ansible-file',
+      text: `the role ${name} is not in the project`,
+      wayOut: `install it into ${join(walk.playbookFolder, 'roles')}, with ansible-galaxy role install -p`,
+    });
   return role;
 }
 
 /** Those of the role's dependencies come first. */
 function roleLayers(scope: Scope, role: string, part: string): Layer[] {
-  const dependencies = dependenciesOf(scope.walk, role).flatMap((entry) => locateRole(scope, roleNameOf(entry), entry.at) ?? []);
-  return [...nested(() => dependencies.flatMap((each) => roleLayers(scope, each, part))), ...variablesAt(scope.walk, join(role, part, 'main'))];
+  const dependencies = dependenciesOf(scope.walk, role).flatMap(
+    (entry) => locateRole(scope, roleNameOf(entry), entry.at) ?? [],
+  );
+  return [
+    ...nested(() => dependencies.flatMap((each) => roleLayers(scope, each, part))),
+    ...variablesAt(scope.walk, join(role, part, 'main')),
+  ];
 }
 
 function exportRole(play: Play, scope: Scope, role: string): void {
@@ -61,8 +91,14 @@ function exportRole(play: Play, scope: Scope, role: string): void {
 function runRole(play: Play, role: string, scopes: readonly Scope[], task?: Task): void {
   const { walk } = play;
   const nameIn = (part: string): string => (task && argumentOf(task, scopes[0]!, `${part}_from`)) || 'main';
-  const layersIn = (part: string): Layer[] => [...roleLayers(scopes[0]!, role, part), ...variablesAt(walk, join(role, part, nameIn(part)))];
-  const defaults = [dictOf({ role_path: resolvePath(role), role_name: basename(role) }), ...layersIn('defaults')];
+  const layersIn = (part: string): Layer[] => [
+    ...roleLayers(scopes[0]!, role, part),
+    ...variablesAt(walk, join(role, part, nameIn(part))),
+  ];
+  const defaults = [
+    dictOf({ role_path: resolvePath(role), role_name: basename(role) }),
+    ...layersIn('defaults'),
+  ];
   const variables = layersIn('vars');
   const inner = scopes.map((scope) => ({
     ...scope,
@@ -83,29 +119,46 @@ function runRoleEntries(play: Play, entries: readonly YamlNode[], scopes: readon
     const parameters = dictFromYaml(entry);
     for (const keyword of ['role', 'name']) parameters.delete(keyword);
     // A play runs a role once for each set of parameters.
-    const key = JSON.stringify([role, parameters.size > 0 ? entry.at : null, scopes[0]!.when.map(({ at }) => at), scopes[0]!.parameters.length]);
-    if (play.finishedRoles.has(key) && !isYes(fromYaml(child(roleFile(play.walk, role, 'meta'), 'allow_duplicates')))) continue;
+    const key = JSON.stringify([
+      role,
+      parameters.size > 0 ? entry.at : null,
+      scopes[0]!.when.map(({ at }) => at),
+      scopes[0]!.parameters.length,
+    ]);
+    if (
+      play.finishedRoles.has(key) &&
+      !isYes(fromYaml(child(roleFile(play.walk, role, 'meta'), 'allow_duplicates')))
+    )
+      continue;
     play.finishedRoles.add(key);
     for (const keyword of ['vars', 'when', 'tags']) parameters.delete(keyword);
     const added = parameters.size > 0 ? [parameters] : [];
-    runRole(play, role, scopes.map((scope) => ({ ...enter(scope, entry), parameters: [...scope.parameters, ...added] })));
+    runRole(
+      play,
+      role,
+      scopes.map((scope) => ({ ...enter(scope, entry), parameters: [...scope.parameters, ...added] })),
+    );
   }
 }
 
 function includedPathOf(task: Task, scope: Scope): string | undefined {
   const { module, at, args } = task;
-  if (module.endsWith('_role')) return locateRole(scope, toText(args.get('name') ?? args.get('role') ?? ''), at);
+  if (module.endsWith('_role'))
+    return locateRole(scope, toText(args.get('name') ?? args.get('role') ?? ''), at);
   const file = attempt(() => findFile(scope, at, 'tasks', argumentOf(task, scope, 'file', '')));
   if (typeof file === 'string') return file;
   const reason = file === undefined ? 'are not in the project' : `depend on ${file.subject}`;
-  if (mayConcernRedis(scope)) scope.walk.omissions.push({ at, item: 'ansible-file', text: `the included tasks ${reason}` });
+  if (mayConcernRedis(scope))
+    scope.walk.omissions.push({ at, item: 'ansible-file', text: `the included tasks ${reason}` });
   return undefined;
 }
 
 function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
   const { module, node, args } = task;
   const isStatic = module.startsWith('import');
-  const parameters = isStatic ? [] : [dictFromYaml(child(node, 'vars')), ...(module === 'include' ? [args] : [])];
+  const parameters = isStatic
+    ? []
+    : [dictFromYaml(child(node, 'vars')), ...(module === 'include' ? [args] : [])];
   const batches = new Map<string, { path: string; scopes: Scope[] }>();
   for (const outer of scopes)
     for (const [index, scope] of (isStatic ? [outer] : iterationsOf(task, outer)).entries()) {
@@ -136,7 +189,8 @@ function runModule(play: Play, task: Task, scopes: readonly Scope[]): void {
       if (ends && scope.condition === undefined) play.endedHosts.add(scope.host);
     }
     if (register !== undefined)
-      for (const host of hosts) host.setFacts.set(register, result ?? new TaskResult(`the task result ${register}`));
+      for (const host of hosts)
+        host.setFacts.set(register, result ?? new TaskResult(`the task result ${register}`));
   }
 }
 
@@ -150,7 +204,8 @@ function runTasks(play: Play, list: YamlNode | undefined, outer: readonly Scope[
     if (task.module === 'block') {
       runTasks(play, task.body, scopes);
       runTasks(play, child(node, 'always'), scopes);
-    } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(task.module)) nested(() => runInclude(play, task, scopes));
+    } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(task.module))
+      nested(() => runInclude(play, task, scopes));
     else runModule(play, task, scopes);
   }
 }
@@ -159,46 +214,91 @@ function withVariableFiles(scope: Scope, node: YamlNode): Scope {
   const variables = [...scope.variables];
   for (const entry of itemsOf(child(node, 'vars_files'))) {
     const names = flatten([resolve(fromYaml(entry), lookupFor({ ...scope, variables }, entry.at))]);
-    const file = names.map((name) => (typeof name === 'string' ? findFile(scope, entry.at, 'vars', name) : undefined)).find(Boolean);
-    variables.push(file === undefined ? unreadVariables(scope.walk, entry.at, 'a missing file') : variablesIn(scope.walk, file));
+    const file = names
+      .map((name) => (typeof name === 'string' ? findFile(scope, entry.at, 'vars', name) : undefined))
+      .find(Boolean);
+    variables.push(
+      file === undefined
+        ? unreadVariables(scope.walk, entry.at, 'a missing file')
+        : variablesIn(scope.walk, file),
+    );
   }
   return { ...scope, variables };
 }
 
 function startPlay(walk: Walk, names: string[]): [Play, Scope[]] {
-  const play: Play = { walk, handlers: new Map(), endedHosts: new Set(), finishedRoles: new Set(), defaults: [], variables: [] };
-  const members = dictOf({ ansible_play_hosts: names, ansible_play_hosts_all: names, ansible_play_batch: names, play_hosts: names });
-  const shared = { walk, roles: [], when: [], defaults: [merged(play.defaults)], variables: [members], parameters: [] };
+  const play: Play = {
+    walk,
+    handlers: new Map(),
+    endedHosts: new Set(),
+    finishedRoles: new Set(),
+    defaults: [],
+    variables: [],
+  };
+  const members = dictOf({
+    ansible_play_hosts: names,
+    ansible_play_hosts_all: names,
+    ansible_play_batch: names,
+    play_hosts: names,
+  });
+  const shared = {
+    walk,
+    roles: [],
+    when: [],
+    defaults: [merged(play.defaults)],
+    variables: [members],
+    parameters: [],
+  };
   return [play, names.map((name) => ({ ...shared, host: hostNamed(walk, name) }))];
 }
 
 function runHandlers(play: Play): void {
   for (const [handler, scopes] of play.handlers) {
     const names = [...textsAt(handler, 'name'), ...textsAt(handler, 'listen')];
-    runTasks(play, handler, scopes.filter(({ host }) => names.some((name) => host.notified.has(name))));
+    runTasks(
+      play,
+      handler,
+      scopes.filter(({ host }) => names.some((name) => host.notified.has(name))),
+    );
   }
   for (const { notified } of play.walk.hosts.values()) notified.clear();
 }
 
 function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): void {
   const prompted: Dict = new Map(
-    itemsOf(child(node, 'vars_prompt')).map((each) => [childText(each, 'name') ?? '', childText(each, 'default') ?? new Unknown('a prompt')]),
+    itemsOf(child(node, 'vars_prompt')).map((each) => [
+      childText(each, 'name') ?? '',
+      childText(each, 'default') ?? new Unknown('a prompt'),
+    ]),
   );
   const variables = [prompted, ...[node, ...imports].map((each) => dictFromYaml(child(each, 'vars')))];
   const groups = dictOf({ groups: new LazyDict((group) => walk.inventory.membersOf(group)) });
-  const pattern = flatten([resolve(fromYaml(child(node, 'hosts')), lookupOf([groups, ...variables, ...walk.extraVariables]))]).map(toText).join(',');
+  const pattern = flatten([
+    resolve(fromYaml(child(node, 'hosts')), lookupOf([groups, ...variables, ...walk.extraVariables])),
+  ])
+    .map(toText)
+    .join(',');
   const names = pattern === 'localhost' ? [pattern] : walk.inventory.select(pattern);
   if (names.length === 0) {
-    if (/master|slave|replica|redis|sentinel/i.test(pattern)) walk.omissions.push({ at: node.at, item: 'ansible-task', text: `no host of the inventory matches ${pattern}`, wayOut: hostsHint(walk.project) });
+    if (/master|slave|replica|redis|sentinel/i.test(pattern))
+      walk.omissions.push({
+        at: node.at,
+        item: 'ansible-task',
+        text: `no host of the inventory matches ${pattern}`,
+        wayOut: hostsHint(walk.project),
+      });
     return;
   }
   const [play, started] = startPlay(walk, names);
   const when = imports.flatMap((each) => itemsOf(child(each, 'when')));
   const scopes = started
-    .map((scope) => withVariableFiles({ ...scope, when, variables: [...scope.variables, ...variables] }, node))
+    .map((scope) =>
+      withVariableFiles({ ...scope, when, variables: [...scope.variables, ...variables] }, node),
+    )
     .map((scope) => ({ ...scope, variables: [...scope.variables, merged(play.variables)] }));
   const entries = itemsOf(child(node, 'roles')).filter(roleNameOf);
-  for (const role of entries.flatMap((entry) => locateRole(scopes[0]!, roleNameOf(entry), entry.at) ?? [])) exportRole(play, scopes[0]!, role);
+  for (const role of entries.flatMap((entry) => locateRole(scopes[0]!, roleNameOf(entry), entry.at) ?? []))
+    exportRole(play, scopes[0]!, role);
   for (const handler of itemsOf(child(node, 'handlers'))) play.handlers.set(handler, scopes);
   runTasks(play, child(node, 'pre_tasks'), scopes);
   runRoleEntries(play, entries, scopes);
@@ -220,11 +320,18 @@ export function runPlaybook(walk: Walk, file: string, imports: readonly YamlNode
     const [key] = entriesOf(node).find(([name]) => /import_playbook$|^include$/.test(name)) ?? [];
     if (key === undefined) {
       const unknown = attempt(() => runPlay(walk, node, imports));
-      if (unknown instanceof Unknown) walk.omissions.push({ at, item: 'ansible-task', text: `the play depends on ${unknown.subject}`, wayOut: wayToGive(unknown) });
+      if (unknown instanceof Unknown)
+        walk.omissions.push({
+          at,
+          item: 'ansible-task',
+          text: `the play depends on ${unknown.subject}`,
+          wayOut: wayToGive(unknown),
+        });
       continue;
     }
     const imported = files.firstFile([pathFrom(dirname(file), childText(node, key) ?? '')]);
-    if (imported === undefined) walk.omissions.push({ at, item: 'ansible-file', text: 'the imported playbook is not in the project' });
+    if (imported === undefined)
+      walk.omissions.push({ at, item: 'ansible-file', text: 'the imported playbook is not in the project' });
     else nested(() => runPlaybook(walk, imported, [...imports, node]));
   }
 }

@@ -29,58 +29,95 @@ const PART_FOLDER = /(?:^|[/\\])(?:tasks|handlers|templates|files|defaults|meta|
 
 const isPlaybook = (text: string): boolean =>
   /^ *-\s/.test(text.replace(/^[ \t]*(?:#|---).*\n|^[ \t]*\n/gm, '')) &&
-  (/^[- ] +(?:ansible\.builtin\.)?import_playbook:/m.test(text) || (/^[- ]{2,6}hosts *:/m.test(text) && /^[- ]{2,6}(?:roles|(?:pre_|post_)?tasks) *:/m.test(text)));
+  (/^[- ] +(?:ansible\.builtin\.)?import_playbook:/m.test(text) ||
+    (/^[- ]{2,6}hosts *:/m.test(text) && /^[- ]{2,6}(?:roles|(?:pre_|post_)?tasks) *:/m.test(text)));
 
 /** A playbook or an inventory may be in a subfolder of its project. */
 function rootOfFile(file: string): string {
   for (const steps of ['.', '..', '../..']) {
     const folder = join(dirname(file), steps);
-    if (listFolder(folder).some((name) => /^(?:ansible\.cfg|roles|\.git|site\.ya?ml)$/.test(name))) return folder;
+    if (listFolder(folder).some((name) => /^(?:ansible\.cfg|roles|\.git|site\.ya?ml)$/.test(name)))
+      return folder;
   }
   return dirname(file);
 }
 
 /** Null if the target is no Ansible project that mentions Sentinel. */
-export function findProject(path: string, options: LoadOptions, listFiles: (root: string) => readonly string[]): Project | null {
+export function findProject(
+  path: string,
+  options: LoadOptions,
+  listFiles: (root: string) => readonly string[],
+): Project | null {
   const isFolder = pathKind(path) === 'folder';
   const root = isFolder ? path : rootOfFile(path);
   const named = [...(isFolder ? [] : [path]), ...(options.file ?? [])];
-  const besideNamed = named.flatMap((file) => ['group_vars', 'host_vars'].map((name) => join(dirname(file), name)));
+  const besideNamed = named.flatMap((file) =>
+    ['group_vars', 'host_vars'].map((name) => join(dirname(file), name)),
+  );
   const files = new ProjectFiles([root, ...named, ...besideNamed.filter((each) => !isInside(root, each))]);
   const isPlaybookFile = (file: string): boolean => isPlaybook(files.textOf(file));
-  const isInventory = (file: string): boolean => inventoryFormatOf(files.textOf(file)) !== null && !file.endsWith('.json');
+  const isInventory = (file: string): boolean =>
+    inventoryFormatOf(files.textOf(file)) !== null && !file.endsWith('.json');
   if (!isFolder && !isPlaybookFile(path) && !isInventory(path)) return null;
 
   const all = listFiles(root).filter((file) => !TEST_FOLDER.test(relative(root, file)));
-  const roles = all.filter((file) => /(?:^|[/\\])tasks[/\\]main\.ya?ml$/.test(file)).map((file) => dirname(dirname(file)));
+  const roles = all
+    .filter((file) => /(?:^|[/\\])tasks[/\\]main\.ya?ml$/.test(file))
+    .map((file) => dirname(dirname(file)));
   const outer = all.filter((file) => !PART_FOLDER.test(relative(root, file)));
   const chosen = named.filter(isPlaybookFile);
-  const playbooks = chosen.length > 0 ? chosen : outer.filter((file) => /\.ya?ml$/.test(file) && isPlaybookFile(file));
+  const playbooks =
+    chosen.length > 0 ? chosen : outer.filter((file) => /\.ya?ml$/.test(file) && isPlaybookFile(file));
   if (playbooks.length + roles.length === 0) return null;
-  const sources = all.filter((file) => /\.(?:j2|jinja2?)$/.test(file) || (!outer.includes(file) && !/\.(?:md|gz|zip)$/.test(file)));
-  const text = [...playbooks, ...sources].map((file) => files.textOf(file)).join('\n').replace(/^[ \t]*#.*/gm, '');
+  const sources = all.filter(
+    (file) => /\.(?:j2|jinja2?)$/.test(file) || (!outer.includes(file) && !/\.(?:md|gz|zip)$/.test(file)),
+  );
+  const text = [...playbooks, ...sources]
+    .map((file) => files.textOf(file))
+    .join('\n')
+    .replace(/^[ \t]*#.*/gm, '');
   if (!/sentinel/i.test(text) || !/redis|valkey|sentinel monitor/i.test(text)) return null;
   for (const file of named) if (pathKind(file) !== 'folder') requireText(file);
 
-  const configs = outer.filter((file) => basename(file) === 'ansible.cfg' && playbooks.some((each) => isInside(dirname(file), each)));
+  const configs = outer.filter(
+    (file) => basename(file) === 'ansible.cfg' && playbooks.some((each) => isInside(dirname(file), each)),
+  );
   const configuredPaths = (key: string): string[] =>
     configs.flatMap((file) => {
       const [, value = ''] = new RegExp(`^(?:${key}) *[=:](.*)`, 'm').exec(files.textOf(file)) ?? [];
       return (value.match(/[^\s,:]+/g) ?? []).map((each) => pathFrom(dirname(file), each));
     });
   const inventoriesAt = (each: string): string[] =>
-    (files.kindOf(each) === 'folder' ? listFolder(each).map((name) => join(each, name)) : [each]).filter(isInventory);
+    (files.kindOf(each) === 'folder' ? listFolder(each).map((name) => join(each, name)) : [each]).filter(
+      isInventory,
+    );
   const found = outer.filter((file) => {
-    if (/\.(?:md|j2|tf|tf?t?m?pl|sh|py|retry|conf)$|(?:^|[/\\])\.\w[^/\\]*$/.test(file) || !isInventory(file)) return false;
-    return /hosts|inventor/i.test(relative(root, file)) || /^\[[\w-]+\]|^all:|ansible_host/m.test(files.textOf(file));
+    if (/\.(?:md|j2|tf|tf?t?m?pl|sh|py|retry|conf)$|(?:^|[/\\])\.\w[^/\\]*$/.test(file) || !isInventory(file))
+      return false;
+    return (
+      /hosts|inventor/i.test(relative(root, file)) ||
+      /^\[[\w-]+\]|^all:|ansible_host/m.test(files.textOf(file))
+    );
   });
   const real = found.filter((file) => !/example|sample|template|\.(?:dist|bak)/i.test(relative(root, file)));
-  const alternatives = [named.map(inventoriesAt), configuredPaths('inventory|hostfile').map(inventoriesAt), real.map(inventoriesAt), found.map(inventoriesAt)];
+  const alternatives = [
+    named.map(inventoriesAt),
+    configuredPaths('inventory|hostfile').map(inventoriesAt),
+    real.map(inventoriesAt),
+    found.map(inventoriesAt),
+  ];
   return {
-    root, files, options, playbooks, roles, text,
+    root,
+    files,
+    options,
+    playbooks,
+    roles,
+    text,
     hasChosenPlaybooks: chosen.length > 0,
     rolePaths: configuredPaths('roles_path'),
-    inventories: alternatives.map((each) => each.filter(({ length }) => length > 0)).find(({ length }) => length > 0) ?? [],
+    inventories:
+      alternatives.map((each) => each.filter(({ length }) => length > 0)).find(({ length }) => length > 0) ??
+      [],
     variableFiles: named.filter((file) => !isPlaybookFile(file) && inventoriesAt(file).length === 0),
     mergesMappings: configs.some((file) => /^hash_behaviour *= *merge/m.test(files.textOf(file))),
   };
@@ -88,33 +125,52 @@ export function findProject(path: string, options: LoadOptions, listFiles: (root
 
 /** The groups that plays and templates name. */
 function usedGroupsOf({ text }: Project): string[] {
-  const uses = text.matchAll(/^[- ]{2,6}hosts *:((?:[^{#\n]*)(?:\n +- [\w-]+$)*)|\bgroups(?:\.(?!get\b)|\[['"])([\w-]+)|([\w-]+)['"] (?:not )?in group_names/gm);
-  const names = [...uses].flatMap((match) => match.slice(1).join(' ').match(/[a-z_][\w-]*/gi) ?? []);
+  const uses = text.matchAll(
+    /^[- ]{2,6}hosts *:((?:[^{#\n]*)(?:\n +- [\w-]+$)*)|\bgroups(?:\.(?!get\b)|\[['"])([\w-]+)|([\w-]+)['"] (?:not )?in group_names/gm,
+  );
+  const names = [...uses].flatMap(
+    (match) =>
+      match
+        .slice(1)
+        .join(' ')
+        .match(/[a-z_][\w-]*/gi) ?? [],
+  );
   return [...new Set(names)].filter((name) => name !== 'all' && name !== 'localhost');
 }
 
 /** A `--hosts` option that fills the groups of the project. */
 export function hostsHint(project: Project): string {
-  const groups = usedGroupsOf(project).filter((group) => /master|primary|slave|replica/i.test(group) || ABOUT_REDIS.test(group));
+  const groups = usedGroupsOf(project).filter(
+    (group) => /master|primary|slave|replica/i.test(group) || ABOUT_REDIS.test(group),
+  );
   const hasRoleGroups = groups.some((group) => /master|primary/i.test(group));
   const pairs = (hasRoleGroups ? groups : ['node']).flatMap((group) => {
     if (/master|primary/i.test(group)) return `${group}=10.0.0.1`;
-    return (/slave|replica/i.test(group) ? [2, 3] : [1, 2, 3]).map((index) => `${group}${index}=10.0.0.${index}`);
+    return (/slave|replica/i.test(group) ? [2, 3] : [1, 2, 3]).map(
+      (index) => `${group}${index}=10.0.0.${index}`,
+    );
   });
   return `pass your inventory with --file, or name your hosts like this: --hosts ${pairs.join(',')}`;
 }
 
 /** A host named like a group, such as `replicas2`, joins it. A group that gets no host in this way gets them all. */
 function replaceHosts(inventory: Inventory, hosts: Hosts, project: Project): void {
-  const groups = [...new Set([...usedGroupsOf(project), ...inventory.groups.keys()])].filter((name) => name !== 'ungrouped');
-  const isNamedAfter = (name: string, group: string): boolean => [name, name.replace(/[-_]?\d+$/, '')].includes(group);
+  const groups = [...new Set([...usedGroupsOf(project), ...inventory.groups.keys()])].filter(
+    (name) => name !== 'ungrouped',
+  );
+  const isNamedAfter = (name: string, group: string): boolean =>
+    [name, name.replace(/[-_]?\d+$/, '')].includes(group);
   const words = new Set(project.text.match(/[\w.-]+/g));
   inventory.hosts.clear();
   for (const group of inventory.groups.values()) group.hosts.clear();
   for (const group of ['all', ...groups.filter((each) => inventory.group(each).children.size === 0)]) {
     const members = [...hosts].filter(([name]) => isNamedAfter(name, group));
     if (members.length === 0 && /master|primary|slave|replica/i.test(group))
-      refuse(fileStart(project.root), `--hosts does not say which hosts are in the group ${group}`, hostsHint(project));
+      refuse(
+        fileStart(project.root),
+        `--hosts does not say which hosts are in the group ${group}`,
+        hostsHint(project),
+      );
     for (const [, address] of members.length > 0 ? members : hosts) {
       const [label] = [...hosts].find(([, each]) => each === address)!;
       // Templates often use the name of a host as its address.
@@ -131,20 +187,33 @@ export function inventoryOf(project: Project, sources: readonly string[]): Inven
   const inventory = readInventory(project.files, sources);
   const { hosts = new Map<string, string>() } = project.options;
   const others = [...hosts.keys()].filter((name) => !inventory.hosts.has(name));
-  if (others.length === 0) for (const [name, address] of hosts) inventory.hosts.get(name)!.variables.set('ansible_host', address);
+  if (others.length === 0)
+    for (const [name, address] of hosts) inventory.hosts.get(name)!.variables.set('ansible_host', address);
   else if (others.length === hosts.size) replaceHosts(inventory, hosts, project);
-  else refuse(fileStart(sources[0]!), `--hosts names ${others[0]}, which the inventory lacks`, 'use the names of the inventory');
+  else
+    refuse(
+      fileStart(sources[0]!),
+      `--hosts names ${others[0]}, which the inventory lacks`,
+      'use the names of the inventory',
+    );
   return inventory;
 }
 
 /** A repository such as `ansible-role-redis` holds the role `owner.redis`. */
-export function findRole({ files, roles, rolePaths, root }: Project, name: string, folders: readonly string[]): string | undefined {
+export function findRole(
+  { files, roles, rolePaths, root }: Project,
+  name: string,
+  folders: readonly string[],
+): string | undefined {
   const places = [...folders.map((folder) => join(folder, 'roles')), ...rolePaths, ...folders];
-  const isRole = (path: string): boolean => ['tasks', 'meta', 'defaults', 'vars'].some((part) => files.kindOf(join(path, part)) === 'folder');
+  const isRole = (path: string): boolean =>
+    ['tasks', 'meta', 'defaults', 'vars'].some((part) => files.kindOf(join(path, part)) === 'folder');
   const stemOf = (path: string): string => basename(resolve(path)).replace(/^.*\.|ansible[-_]|role[-_]/g, '');
   return (
     places.map((place) => pathFrom(place, name)).find(isRole) ??
     roles.find((role) => basename(role) === name.replace(/^\w+\.\w+\./, '')) ??
-    roles.find((role) => relative(root, role) === '' && (stemOf(role) === stemOf(name) || ABOUT_REDIS.test(name)))
+    roles.find(
+      (role) => relative(root, role) === '' && (stemOf(role) === stemOf(name) || ABOUT_REDIS.test(name)),
+    )
   );
 }

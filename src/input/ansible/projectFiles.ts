@@ -12,7 +12,8 @@ export const ABOUT_REDIS = /redis|valkey|sentinel/i;
 export const COPY_HINT =
   "run sentinelsim snapshot redis://SENTINEL:26379, or copy each host's redis.conf and sentinel.conf into a subfolder of its own";
 
-export const wayToGive = ({ variable }: Unknown): string => variable === undefined ? COPY_HINT : `give the value with --set ${variable}=VALUE`;
+export const wayToGive = ({ variable }: Unknown): string =>
+  variable === undefined ? COPY_HINT : `give the value with --set ${variable}=VALUE`;
 
 export function refuse(at: Position, reason: string, hint: string): never {
   const problems: Problems = [];
@@ -33,7 +34,8 @@ function realPathOf(path: string): string {
   }
 }
 
-export const withYamlEndings = (path: string): string[] => ['.yml', '.yaml', '.json', ''].map((ending) => path + ending);
+export const withYamlEndings = (path: string): string[] =>
+  ['.yml', '.yaml', '.json', ''].map((ending) => path + ending);
 
 export class ProjectFiles {
   readonly #roots: readonly string[];
@@ -66,7 +68,8 @@ export class ProjectFiles {
 
   /** Empty if the file cannot be read. */
   textOf(file: string): string {
-    const opened = this.kindOf(file) === 'file' ? readText(file) : {};
+    if (this.kindOf(file) !== 'file') return '';
+    const opened = readText(file);
     return 'text' in opened ? opened.text : '';
   }
 

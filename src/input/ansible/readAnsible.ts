@@ -4,7 +4,13 @@ import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { parseServerName } from '../../domain/deployment/versions/serverVersion.ts';
-import { addNote, CHOICE_RULE, fileStart, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
+import {
+  addNote,
+  CHOICE_RULE,
+  fileStart,
+  type Problems,
+  uniqueDiagnostics,
+} from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
 import { refuseIncomplete, refusePartialFiles, reportOmissions } from './completeness.ts';
@@ -28,10 +34,15 @@ function viewOf({ machine, kind }: ConfigFile, knownLines: ReturnType<typeof kno
     expand: (pattern) => pathsMatching(machine, pattern),
     open: (path) => {
       const file = machine.files.get(path) ?? machine.files.get(pathsMatching(machine, path)[0] ?? '');
-      if (file === undefined || file.isPartial) return { error: `no task that was followed writes ${path}`, hint: COPY_HINT, isUnknown: true };
+      if (file === undefined || file.isPartial)
+        return { error: `no task that was followed writes ${path}`, hint: COPY_HINT, isUnknown: true };
       const lines = knownLines(file.lines, kind);
       const positions = new Map(lines.map(({ text, at }) => [text.trim(), at]));
-      return { file: file.at.file, text: `${textOfLines(lines)}\n`, placeOf: (line) => positions.get(line.trim()) ?? file.at };
+      return {
+        file: file.at.file,
+        text: `${textOfLines(lines)}\n`,
+        placeOf: (line) => positions.get(line.trim()) ?? file.at,
+      };
     },
   };
 }
@@ -45,14 +56,35 @@ function draftOf(rendering: Rendering): DeploymentDraft {
   refuseIncomplete(rendering);
   reportOmissions(rendering, problems);
   if (walk.project.playbooks.some((file) => !walk.usedFiles.has(file)))
-    addNote(problems, fileStart(playbooks[0]!), `the configs are rendered from ${formatList([...playbooks, ...inventoryFiles])}`, { hint: 'to follow other playbooks, pass each with --file, in their order', rule: CHOICE_RULE });
-  const server = changedServerOf(options.change) ?? parseServerName(walk.version ?? '') ??
-    requiredServer(configs.map(({ at, allLines }) => ({ path: at.file, words: allLines.map(wordsOf), folder: '' })), problems);
-  const nodesOf = <Draft extends RedisDraft | SentinelDraft>(kind: ConfigFile['kind'], read: (...args: Parameters<typeof readRedis>) => Draft): Draft[] =>
-    configs.filter((config) => config.kind === kind).map((config) => {
-      const draft = read(config.path, nodeNameOf(config, configs), problems, server, viewOf(config, knownLines));
-      return { ...draft, node: { ...draft.node, at: config.at } };
-    });
+    addNote(
+      problems,
+      fileStart(playbooks[0]!),
+      `the configs are rendered from ${formatList([...playbooks, ...inventoryFiles])}`,
+      { hint: 'to follow other playbooks, pass each with --file, in their order', rule: CHOICE_RULE },
+    );
+  const server =
+    changedServerOf(options.change) ??
+    parseServerName(walk.version ?? '') ??
+    requiredServer(
+      configs.map(({ at, allLines }) => ({ path: at.file, words: allLines.map(wordsOf), folder: '' })),
+      problems,
+    );
+  const nodesOf = <Draft extends RedisDraft | SentinelDraft>(
+    kind: ConfigFile['kind'],
+    read: (...args: Parameters<typeof readRedis>) => Draft,
+  ): Draft[] =>
+    configs
+      .filter((config) => config.kind === kind)
+      .map((config) => {
+        const draft = read(
+          config.path,
+          nodeNameOf(config, configs),
+          problems,
+          server,
+          viewOf(config, knownLines),
+        );
+        return { ...draft, node: { ...draft.node, at: config.at } };
+      });
   return {
     file: root,
     renderedBy: 'Ansible',
@@ -71,12 +103,20 @@ export function renderWithinLimits(project: Project): Rendering {
     return rendering;
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
-    refuse(error.at, error.message, 'look for a loop or a recursion here. In a large project, pass only the playbook for Redis');
+    refuse(
+      error.at,
+      error.message,
+      'look for a loop or a recursion here. In a large project, pass only the playbook for Redis',
+    );
   }
 }
 
 /** Null if the path is no Ansible project for Sentinel. `listFiles` lists a repository. */
-export function readAnsible(path: string, options: LoadOptions, listFiles: (root: string) => readonly string[]): AnsibleDeployment | null {
+export function readAnsible(
+  path: string,
+  options: LoadOptions,
+  listFiles: (root: string) => readonly string[],
+): AnsibleDeployment | null {
   const project = findProject(path, options, listFiles);
   if (project === null) return null;
   const rendering = renderWithinLimits(project);

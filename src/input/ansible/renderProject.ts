@@ -27,16 +27,27 @@ const SYSTEMS: readonly System[] = [
   { os_family: 'RedHat', distribution: 'RedHat', pkg_mgr: 'dnf' },
 ];
 
-const typedSetting = (text: string): Value => (/^(?:true|false)$/.test(text) ? text === 'true' : fromLiteral(text));
+const typedSetting = (text: string): Value =>
+  /^(?:true|false)$/.test(text) ? text === 'true' : fromLiteral(text);
 
-function renderOn(system: System, project: Project, inventoryFiles: readonly string[], playbooks: readonly string[]): Rendering {
+function renderOn(
+  system: System,
+  project: Project,
+  inventoryFiles: readonly string[],
+  playbooks: readonly string[],
+): Rendering {
   const { root, roles, options, variableFiles } = project;
   const walk: Walk = {
-    project, system,
+    project,
+    system,
     inventory: inventoryOf(project, inventoryFiles),
     inventoryFolder: inventoryFiles[0] === undefined ? root : dirname(inventoryFiles[0]),
     playbookFolder: root,
-    extraVariables: [], hosts: new Map(), omissions: [], usedFiles: new Set(inventoryFiles), layers: new Map(),
+    extraVariables: [],
+    hosts: new Map(),
+    omissions: [],
+    usedFiles: new Set(inventoryFiles),
+    layers: new Map(),
   };
   const settings = new Map(options.set?.map(({ key, value }) => [key, typedSetting(value)]));
   walk.extraVariables.push(...variableFiles.map((file) => variablesIn(walk, file)), settings);
@@ -48,28 +59,41 @@ function renderOn(system: System, project: Project, inventoryFiles: readonly str
     runRolesOnAllHosts(walk, own);
   }
   const machines = machinesOf(walk);
-  for (const machine of machines) for (const { lines } of [...machine.files.values()]) readStartArguments(machine, lines);
+  for (const machine of machines)
+    for (const { lines } of [...machine.files.values()]) readStartArguments(machine, lines);
   return { walk, playbooks, inventoryFiles, configs: machines.flatMap(configFilesOn) };
 }
 
 /** If the project asks for the Linux distribution, it is rendered for each one that it supports. What differs is unknown. */
-function render(project: Project, inventoryFiles: readonly string[], playbooks: readonly string[]): Rendering {
+function render(
+  project: Project,
+  inventoryFiles: readonly string[],
+  playbooks: readonly string[],
+): Rendering {
   const first = renderOn(SYSTEMS[0]!, project, inventoryFiles, playbooks);
   if (!first.walk.usesSystem) return first;
   const given = lookupOf(first.walk.extraVariables);
-  const systems = SYSTEMS.filter((system) => Object.entries(system).every(([name, value]) => (given(`ansible_${name}`) ?? value) === value));
-  const missingIn = ({ walk }: Rendering): number => walk.omissions.filter(({ item }) => item === 'ansible-file').length;
-  const bySupport = (a: Rendering, b: Rendering): number => missingIn(a) - missingIn(b) || wholeCount(b) - wholeCount(a);
+  const systems = SYSTEMS.filter((system) =>
+    Object.entries(system).every(([name, value]) => (given(`ansible_${name}`) ?? value) === value),
+  );
+  const missingIn = ({ walk }: Rendering): number =>
+    walk.omissions.filter(({ item }) => item === 'ansible-file').length;
+  const bySupport = (a: Rendering, b: Rendering): number =>
+    missingIn(a) - missingIn(b) || wholeCount(b) - wholeCount(a);
   const [best, ...others] = (systems.length > 0 ? systems : [{}])
     .map((system) => (system === SYSTEMS[0] ? first : renderOn(system, project, inventoryFiles, playbooks)))
     .sort(bySupport) as [Rendering, ...Rendering[]];
   for (const { walk, configs } of others.filter((other) => bySupport(best, other) === 0)) {
-    const fact = walk.system.os_family === best.walk.system.os_family ? 'ansible_distribution' : 'ansible_os_family';
+    const fact =
+      walk.system.os_family === best.walk.system.os_family ? 'ansible_distribution' : 'ansible_os_family';
     best.walk.omissions.push(...walk.omissions);
     for (const [index, { machine, path, allLines }] of best.configs.entries()) {
       const file = machine.files.get(path)!;
-      const differing = eitherOf(allLines, configs[index]?.allLines ?? [], new Unknown(`the fact ${fact}`, fact))
-        .filter((line) => line.dependsOn && !/^(?:dir|include)$|file$/.test(directiveOf(line)));
+      const differing = eitherOf(
+        allLines,
+        configs[index]?.allLines ?? [],
+        new Unknown(`the fact ${fact}`, fact),
+      ).filter((line) => line.dependsOn && !/^(?:dir|include)$|file$/.test(directiveOf(line)));
       machine.files.set(path, { ...file, lines: [...file.lines, ...differing] });
     }
   }
@@ -77,17 +101,28 @@ function render(project: Project, inventoryFiles: readonly string[], playbooks: 
 }
 
 /** The number of configs whose path and template are known. */
-const wholeCount = ({ configs }: Rendering): number => configs.filter(({ path, isPartial, allLines }) => !isPartial && !unknownIn(path) && allLines.every((line) => directiveOf(line) !== '?')).length;
-const hasBothKinds = ({ configs }: Rendering): boolean => new Set(configs.filter(({ isPartial }) => !isPartial).map(({ kind }) => kind)).size === 2;
-const contentOf = ({ configs }: Rendering): string => JSON.stringify(configs.map(({ machine, allLines }) => [machine.label, allLines.map(({ text }) => text)]));
+const wholeCount = ({ configs }: Rendering): number =>
+  configs.filter(
+    ({ path, isPartial, allLines }) =>
+      !isPartial && !unknownIn(path) && allLines.every((line) => directiveOf(line) !== '?'),
+  ).length;
+const hasBothKinds = ({ configs }: Rendering): boolean =>
+  new Set(configs.filter(({ isPartial }) => !isPartial).map(({ kind }) => kind)).size === 2;
+const contentOf = ({ configs }: Rendering): string =>
+  JSON.stringify(configs.map(({ machine, allLines }) => [machine.label, allLines.map(({ text }) => text)]));
 
 function refuseChoice(kind: string, files: readonly string[]): never {
-  refuse(fileStart(files[0]!), `it has several ${kind}: ${formatList(files)}`, `choose one, such as --file ${files[0]}`);
+  refuse(
+    fileStart(files[0]!),
+    `it has several ${kind}: ${formatList(files)}`,
+    `choose one, such as --file ${files[0]}`,
+  );
 }
 
 /** Takes the playbook that sets up the whole cluster, or else all that set up a part. */
 function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): Rendering {
-  if (project.hasChosenPlaybooks || project.playbooks.length <= 1) return render(project, inventoryFiles, project.playbooks);
+  if (project.hasChosenPlaybooks || project.playbooks.length <= 1)
+    return render(project, inventoryFiles, project.playbooks);
   const errors: InputError[] = [];
   const all = project.playbooks.flatMap((playbook) => {
     try {
@@ -98,9 +133,12 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
       return [];
     }
   });
-  const outermost = all.filter((each) => !all.some((other) => other !== each && other.walk.usedFiles.has(each.playbooks[0]!)));
+  const outermost = all.filter(
+    (each) => !all.some((other) => other !== each && other.walk.usedFiles.has(each.playbooks[0]!)),
+  );
   const writing = outermost.filter(({ configs }) => configs.length > 0);
-  const nodesOf = ({ configs }: Rendering): string[] => configs.filter(({ isPartial }) => !isPartial).map(({ machine, port }) => `${machine.label} ${port}`);
+  const nodesOf = ({ configs }: Rendering): string[] =>
+    configs.filter(({ isPartial }) => !isPartial).map(({ machine, port }) => `${machine.label} ${port}`);
   const nodes = writing.flatMap(nodesOf);
   const overlaps = new Set(nodes).size < nodes.length;
   const whole = writing.filter(hasBothKinds);
@@ -108,9 +146,20 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
   if (site.length === 1) return site[0]!;
   if (whole.length === 0 && errors.length > 0) throw errors[0];
   if (overlaps && new Set(whole.map(contentOf)).size === 1) return whole[0]!;
-  if (overlaps) refuseChoice('playbooks for these nodes', (whole.length > 0 ? whole : writing).flatMap(({ playbooks }) => playbooks));
-  const parts = nodes.length > 0 ? writing.filter((each) => nodesOf(each).length > 0 || whole.length === 0) : outermost;
-  return parts.length === 1 ? parts[0]! : render(project, inventoryFiles, parts.flatMap(({ playbooks }) => playbooks));
+  if (overlaps)
+    refuseChoice(
+      'playbooks for these nodes',
+      (whole.length > 0 ? whole : writing).flatMap(({ playbooks }) => playbooks),
+    );
+  const parts =
+    nodes.length > 0 ? writing.filter((each) => nodesOf(each).length > 0 || whole.length === 0) : outermost;
+  return parts.length === 1
+    ? parts[0]!
+    : render(
+        project,
+        inventoryFiles,
+        parts.flatMap(({ playbooks }) => playbooks),
+      );
 }
 
 export function renderProject(project: Project): Rendering {
@@ -120,7 +169,10 @@ export function renderProject(project: Project): Rendering {
   for (const files of inventories.length > 0 ? inventories : [[]]) {
     all.push(renderPlaybooks(project, files));
     if (all.filter(({ configs }) => configs.length > 0).length > 1)
-      refuseChoice('inventories', inventories.filter((_, index) => all[index]?.configs.length !== 0).map(([file]) => file!));
+      refuseChoice(
+        'inventories',
+        inventories.filter((_, index) => all[index]?.configs.length !== 0).map(([file]) => file!),
+      );
   }
   const rendering = all.find(({ configs }) => configs.length > 0) ?? all[0]!;
   if (rendering.configs.length === 0 && rendering.walk.inventory.hosts.size === 0)

@@ -5,10 +5,25 @@ import { pathFrom, readText } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { type Condition, type Host, type PlayVariables, variablesOf, type Walk } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
-import { ABOUT_REDIS } from './projectFiles.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
 import { decideCondition, renderValue, type SourceFile } from './jinja/render.ts';
-import { attempt, type Callable, type Dict, dictOf, isTrue, known, LazyDict, type Lookup, toDict, toList, toText, Unknown, unsupported, type Value } from './jinja/values.ts';
+import {
+  attempt,
+  type Callable,
+  type Dict,
+  dictOf,
+  isTrue,
+  known,
+  LazyDict,
+  type Lookup,
+  toDict,
+  toList,
+  toText,
+  Unknown,
+  unsupported,
+  type Value,
+} from './jinja/values.ts';
+import { ABOUT_REDIS } from './projectFiles.ts';
 import { dictFromYaml, fromYaml, isEncrypted, pairsIn, resolve, splitWords } from './variables.ts';
 
 export interface Scope extends PlayVariables {
@@ -32,7 +47,8 @@ export interface Task {
   readonly args: Dict;
 }
 
-const KEYWORD = /^(?:name|when|tags|vars|args|register|notify|listen|loop|loop_control|with_.*|become.*|sudo.*|delegate_.*|ignore_.*|(?:changed|failed)_when|until|retries|delay|run_once|no_log|environment|check_mode|always_run|diff|async|poll|throttle|timeout|connection|remote_user|any_errors_fatal|collections|module_defaults|debugger|static|rescue|always)$/;
+const KEYWORD =
+  /^(?:name|when|tags|vars|args|register|notify|listen|loop|loop_control|with_.*|become.*|sudo.*|delegate_.*|ignore_.*|(?:changed|failed)_when|until|retries|delay|run_once|no_log|environment|check_mode|always_run|diff|async|poll|throttle|timeout|connection|remote_user|any_errors_fatal|collections|module_defaults|debugger|static|rescue|always)$/;
 
 export function parseTask(node: YamlNode): Task | undefined {
   const [key, entry] = entriesOf(node).find(([name]) => !KEYWORD.test(name)) ?? [];
@@ -40,18 +56,32 @@ export function parseTask(node: YamlNode): Task | undefined {
   const body = entry.value;
   const words = body.kind === 'scalar' ? splitWords(body.text) : [];
   const module = key === 'action' ? (words.shift() ?? childText(body, 'module') ?? '') : key!;
-  const pairs = pairsIn(words).map(([name, value]) => [name, value.replace(/\\([n"\\])/g, (_, each) => (each === 'n' ? '\n' : each))] as const);
-  const args = new Map([...dictFromYaml(child(node, 'args')), ...pairs, ...(body.kind === 'mapping' ? dictFromYaml(body) : [])]);
+  const pairs = pairsIn(words).map(
+    ([name, value]) =>
+      [name, value.replace(/\\([n"\\])/g, (_, each) => (each === 'n' ? '\n' : each))] as const,
+  );
+  const args = new Map([
+    ...dictFromYaml(child(node, 'args')),
+    ...pairs,
+    ...(body.kind === 'mapping' ? dictFromYaml(body) : []),
+  ]);
   if (body.kind === 'scalar') args.set('', /include|import/.test(module) ? (words[0] ?? '') : body.text);
   return { node, at: node.at, module: module.split('.').at(-1)!, body, args };
 }
 
 /** Searches as Ansible does. `part` is the usual subfolder, such as `templates`. */
-export function findFile({ walk, roles }: Scope, from: Position, part: string, name: string): string | undefined {
+export function findFile(
+  { walk, roles }: Scope,
+  from: Position,
+  part: string,
+  name: string,
+): string | undefined {
   countSteps(50);
   const own = dirname(from.file);
   const folders = [...(part === 'tasks' ? [own] : []), ...roles, own, walk.playbookFolder];
-  const found = walk.project.files.firstFile(folders.flatMap((folder) => [pathFrom(join(folder, part), name), pathFrom(folder, name)]));
+  const found = walk.project.files.firstFile(
+    folders.flatMap((folder) => [pathFrom(join(folder, part), name), pathFrom(folder, name)]),
+  );
   if (found === undefined) return undefined;
   const file = join(walk.project.root, relative(walk.project.root, found));
   walk.usedFiles.add(file);
@@ -62,7 +92,8 @@ export function openFile(scope: Scope, from: Position, part: string, name: strin
   const file = findFile(scope, from, part, name);
   if (file === undefined) throw new Unknown(`the file ${name}, which is not in the project`);
   const opened = readText(file);
-  if ('error' in opened || isEncrypted(opened.text)) throw new Unknown(`the file ${name}, which cannot be read`);
+  if ('error' in opened || isEncrypted(opened.text))
+    throw new Unknown(`the file ${name}, which cannot be read`);
   return opened;
 }
 
@@ -74,7 +105,9 @@ function firstFound(terms: Value[], scope: Scope, at: Position): Value[] {
         // Such a name usually has the version of the system, and a more general one follows.
         if (name instanceof Unknown && name.variable?.startsWith('ansible_distribution')) continue;
         const path = pathFrom(toText(folder), toText(name));
-        const file = ['vars', 'tasks', 'templates', 'files'].map((part) => findFile(scope, at, part, path)).find(Boolean);
+        const file = ['vars', 'tasks', 'templates', 'files']
+          .map((part) => findFile(scope, at, part, path))
+          .find(Boolean);
         if (file !== undefined) return [resolvePath(file)];
       }
   }
@@ -130,7 +163,10 @@ export function lookupFor(scope: Scope, at: Position): Lookup {
     return results.every((each) => typeof each === 'string') ? results.join(',') : results;
   };
   const functions = dictOf({ query, q: query, lookup: single, vars: new LazyDict((name) => lookup(name)) });
-  const lookup: Lookup = variablesOf(scope.walk, scope.host, { ...scope, defaults: [functions, ...scope.defaults] });
+  const lookup: Lookup = variablesOf(scope.walk, scope.host, {
+    ...scope,
+    defaults: [functions, ...scope.defaults],
+  });
   return lookup;
 }
 
@@ -163,13 +199,18 @@ export function iterationsOf({ node, at }: Task, scope: Scope): Scope[] {
   const lookup = lookupFor(scope, at);
   const items = attempt(() => {
     const terms = known(resolve(fromYaml(loop.value), lookup));
-    return key === 'loop' ? toList(terms) : runLookup(key!.slice('with_'.length), [terms].flat(), scope, at, lookup);
+    return key === 'loop'
+      ? toList(terms)
+      : runLookup(key!.slice('with_'.length), [terms].flat(), scope, at, lookup);
   });
   const control = child(node, 'loop_control');
   const condition = items instanceof Unknown ? { text: items.subject, at, unknown: items } : scope.condition;
   return (items instanceof Unknown ? [items] : items).flatMap((item, index) => {
     countSteps(20);
-    const variables = dictOf({ [childText(control, 'loop_var') ?? 'item']: item, [childText(control, 'index_var') ?? '']: index });
+    const variables = dictOf({
+      [childText(control, 'loop_var') ?? 'item']: item,
+      [childText(control, 'index_var') ?? '']: index,
+    });
     return withConditionsDecided({ ...scope, condition, parameters: [...scope.parameters, variables] });
   });
 }
@@ -183,6 +224,8 @@ export function argumentOf({ args, at }: Task, scope: Scope, ...names: string[])
 /** False within a role for something else. */
 export function mayConcernRedis({ walk, roles: [role] }: Scope): boolean {
   if (role === undefined) return true;
-  const texts = ['tasks', 'defaults'].flatMap((part) => walk.project.files.filesAt(join(role, part))).map((file) => walk.project.files.textOf(file));
+  const texts = ['tasks', 'defaults']
+    .flatMap((part) => walk.project.files.filesAt(join(role, part)))
+    .map((file) => walk.project.files.textOf(file));
   return [basename(role), ...texts].some((text) => ABOUT_REDIS.test(text));
 }

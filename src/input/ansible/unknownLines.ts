@@ -1,5 +1,8 @@
 /** Decides what becomes of a directive that depends on an unknown value. */
-import { SENTINEL_DIRECTIVE_COVERAGE, SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
+import {
+  SENTINEL_DIRECTIVE_COVERAGE,
+  SERVER_DIRECTIVE_COVERAGE,
+} from '../../domain/deployment/config/directiveCoverage.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import { type ConfigFile, directiveOf, wordsOf } from './configFiles.ts';
@@ -18,20 +21,34 @@ function hasUnknownPassword(line: Line): boolean {
   const directive = directiveOf(line);
   const words = wordsOf(line);
   const isPassword = (word: string, index: number): boolean =>
-    directive === 'user' ? word.startsWith('>') : PASSWORD_DIRECTIVE.test(directive) && index === words.length - 1;
-  return unknownIn(line.text) !== undefined && words.every((word, index) => !word.includes('?') || isPassword(word, index));
+    directive === 'user'
+      ? word.startsWith('>')
+      : PASSWORD_DIRECTIVE.test(directive) && index === words.length - 1;
+  return (
+    unknownIn(line.text) !== undefined &&
+    words.every((word, index) => !word.includes('?') || isPassword(word, index))
+  );
 }
 
 /** An unknown password may equal any other, so it takes the value of a known one. */
 function standInFor(lines: readonly Line[], problems: Problems): string {
   const unknown = lines.filter(hasUnknownPassword);
-  const known = lines.filter((line) => PASSWORD_DIRECTIVE.test(directiveOf(line)) && !unknownIn(line.text)).map((line) => wordsOf(line).at(-1)!).find(Boolean);
+  const known = lines
+    .filter((line) => PASSWORD_DIRECTIVE.test(directiveOf(line)) && !unknownIn(line.text))
+    .map((line) => wordsOf(line).at(-1)!)
+    .find(Boolean);
   const names = new Set(unknown.map(({ text }) => unknownIn(text)!.variable));
   if (unknown[0] !== undefined) {
     const { at, text } = unknown[0];
     const message = `a password depends on ${unknownIn(text)!.subject}`;
     const wayOut = `To check that, ${wayToGive(unknownIn(text)!)}`;
-    if (names.size > 1 || known !== undefined) addNotChecked(problems, at, 'ansible-variables', `${message}, and is assumed to equal the others. ${wayOut}`);
+    if (names.size > 1 || known !== undefined)
+      addNotChecked(
+        problems,
+        at,
+        'ansible-variables',
+        `${message}, and is assumed to equal the others. ${wayOut}`,
+      );
     else addNote(problems, at, `${message}, so a stand-in is used`);
   }
   return known ?? STAND_IN;
@@ -42,15 +59,22 @@ function reportLeftOut(line: Line, unknown: Unknown, problems: Problems): void {
   const name = directiveOf(line);
   const coverage = (SERVER_DIRECTIVE_COVERAGE.get(name) ?? SENTINEL_DIRECTIVE_COVERAGE.get(name))?.class;
   const reason = `${coverage === undefined ? 'the config' : name} depends on ${unknown.subject}`;
-  if (coverage === 'irrelevant' || ANY_VALUE_WORKS.test(name)) addNote(problems, line.at, `${reason}, and is left out`);
+  if (coverage === 'irrelevant' || ANY_VALUE_WORKS.test(name))
+    addNote(problems, line.at, `${reason}, and is left out`);
   else if ((coverage === 'not-checked' && !/^(?:user|rename-command)$/.test(name)) || TUNING.test(name))
     addNotChecked(problems, line.at, name, `${reason}, and is left out. To check it, ${wayToGive(unknown)}`);
   else refuse(line.at, reason, wayToGive(unknown));
 }
 
 /** Returns a function that gives the known lines of a file. A directive that is unknown on one node is left out on all of its kind, so that they do not seem to differ. */
-export function knownLinesFor(configs: readonly ConfigFile[], problems: Problems): (lines: readonly Line[], kind: ConfigFile['kind']) => Line[] {
-  const standIn = standInFor(configs.flatMap(({ allLines }) => allLines), problems);
+export function knownLinesFor(
+  configs: readonly ConfigFile[],
+  problems: Problems,
+): (lines: readonly Line[], kind: ConfigFile['kind']) => Line[] {
+  const standIn = standInFor(
+    configs.flatMap(({ allLines }) => allLines),
+    problems,
+  );
   const leftOut = new Set<string>();
   for (const { allLines, kind } of configs)
     for (const line of allLines) {

@@ -3,7 +3,17 @@ import { entriesOf, itemsOf, type YamlNode, type YamlScalar } from '../../util/p
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import { renderValue } from './jinja/render.ts';
-import { attempt, type Dict, Float, type Lookup, placeholderFor, Undefined, Unknown, unknownIn, type Value } from './jinja/values.ts';
+import {
+  attempt,
+  type Dict,
+  Float,
+  type Lookup,
+  placeholderFor,
+  Undefined,
+  Unknown,
+  unknownIn,
+  type Value,
+} from './jinja/values.ts';
 
 export interface Layer {
   readonly get: Lookup;
@@ -34,22 +44,30 @@ export function fromYaml(node: YamlNode | undefined): Value {
 /** A list of mappings is merged. */
 export function dictFromYaml(node: YamlNode | undefined): Dict {
   return new Map(
-    itemsOf(node).flatMap(entriesOf).map(([key, { value, tag }]) => {
-      const isVerbatim = tag === '!unsafe' && value.kind === 'scalar';
-      return [key, isVerbatim ? `{% raw %}${value.text}{% endraw %}` : fromYaml(value)];
-    }),
+    itemsOf(node)
+      .flatMap(entriesOf)
+      .map(([key, { value, tag }]) => {
+        const isVerbatim = tag === '!unsafe' && value.kind === 'scalar';
+        return [key, isVerbatim ? `{% raw %}${value.text}{% endraw %}` : fromYaml(value)];
+      }),
   );
 }
 
 /** Types a value of an INI inventory, which is a Python literal or else text. */
 export function fromLiteral(text: string): Value {
-  if (!/^(?:-?(?:0|[1-9]\d{0,14})(?:\.\d+)?|True|False|None|"[^"]*"|'[^']*'|\[.*\]|\{["'].*\})(?:\s+#.*)?$/.test(text)) return text;
+  if (
+    !/^(?:-?(?:0|[1-9]\d{0,14})(?:\.\d+)?|True|False|None|"[^"]*"|'[^']*'|\[.*\]|\{["'].*\})(?:\s+#.*)?$/.test(
+      text,
+    )
+  )
+    return text;
   const literal = text.replace(/\s+#[^"']*$/, '');
   const value = attempt(() => renderValue(`{{ (${literal},None)[0] }}`, () => undefined));
   return value instanceof Unknown ? text : value;
 }
 
-export const splitWords = (text: string): string[] => text.match(/(?:\{\{.*?\}\}|\{%.*?%\}|"(?:\\.|[^"\\])*"|'[^']*'|\S)+/gs) ?? [];
+export const splitWords = (text: string): string[] =>
+  text.match(/(?:\{\{.*?\}\}|\{%.*?%\}|"(?:\\.|[^"\\])*"|'[^']*'|\S)+/gs) ?? [];
 export const unquote = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2');
 
 /** Reads the words of the form `key=value`. */
@@ -64,7 +82,8 @@ export function pairsIn(words: readonly string[]): [string, string][] {
 function withSecretHandled(name: string, value: Value): Value {
   if (!SECRET_NAME.test(name) || value instanceof Undefined) return value;
   if (value instanceof Unknown) return placeholderFor(new Unknown(value.subject, value.variable ?? name));
-  if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value)) rememberPasswords([value]);
+  if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value))
+    rememberPasswords([value]);
   return value;
 }
 
@@ -86,8 +105,13 @@ export function lookupOf(layers: readonly Layer[]): Lookup {
     if (written === undefined) return undefined;
     resolved.set(name, new Unknown(`the recursive variable ${name}`, name));
     let value = resolve(written, lookup);
-    if (value instanceof Unknown && value.variable === undefined && !(value instanceof TaskResult && value === written)) {
-      value = value instanceof Undefined ? new Undefined(value.subject, name) : new Unknown(value.subject, name);
+    if (
+      value instanceof Unknown &&
+      value.variable === undefined &&
+      !(value instanceof TaskResult && value === written)
+    ) {
+      value =
+        value instanceof Undefined ? new Undefined(value.subject, name) : new Unknown(value.subject, name);
     }
     resolved.set(name, withSecretHandled(value instanceof TaskResult ? '' : name, value));
     return resolved.get(name);

@@ -140,7 +140,7 @@ export function readRedis(
   name: string,
   problems: Problems,
   server?: ServerVersion,
-files: FileView = viewFrom(path),
+  files: FileView = viewFrom(path),
 ): RedisDraft {
   const lines = readConfLines(path, fileStart(path), files, problems);
   const { config, places } = readAsIntended(lines, problems, (each, found) => {
@@ -158,7 +158,7 @@ export function readSentinel(
   name: string,
   problems: Problems,
   server?: ServerVersion,
-files: FileView = viewFrom(path),
+  files: FileView = viewFrom(path),
 ): SentinelDraft {
   const lines = readConfLines(path, fileStart(path), files, problems);
   const { config, places } = readAsIntended(lines, problems, (each, found) =>

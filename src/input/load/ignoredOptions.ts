@@ -14,8 +14,8 @@ const TARGETS = {
   },
   'config files': { reads: ['--hosts', '--change', '--fault'], hint: '' },
   'an Ansible project': {
-    reads: ['--file', '--hosts', '--change', '--fault'],
-    hint: 'put variables in a file, and add it with -f',
+    reads: ['--file', '--set', '--hosts', '--change', '--fault'],
+    hint: '',
   },
   'a single config file': { reads: ['--change'], hint: 'pass the folder with all files' },
   'a scenario': { reads: ['--change', '--fault'], hint: 'edit deployment or topology in the scenario' },

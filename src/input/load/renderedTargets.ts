@@ -4,6 +4,7 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
+import { readAnsibleProject } from './ansibleSource.ts';
 import { readChart } from './chartSource.ts';
 import { isLoadable } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
@@ -12,7 +13,7 @@ import { findDeployments } from './findDeployments.ts';
 /** Returns null for a path of another kind. */
 type Reader = (path: string, options: LoadOptions, collectsAllErrors: boolean) => DeploymentSource | null;
 
-const READERS: readonly Reader[] = [readChart];
+const READERS: readonly Reader[] = [readChart, readAnsibleProject];
 
 export const readRendered: Reader = (path, options, collectsAllErrors) => {
   for (const read of READERS) {

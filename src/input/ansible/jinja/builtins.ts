@@ -1,12 +1,39 @@
 /** The operators, tests, filters and Python methods that templates of config files use. Any other gives an unknown value. */
 import { posix } from 'node:path';
 import { countLength } from './limits.ts';
-import { areEqual, attempt, compare, contains, type Dict, dictOf, expandMatch, Float, isDefined, isNumber, isTrue, isYes, joinTexts, known, memberOf, replaceMatches, toDict, toList, toNumber, toText, unsupported, type Value, withRegex } from './values.ts';
+import {
+  areEqual,
+  attempt,
+  compare,
+  contains,
+  type Dict,
+  dictOf,
+  expandMatch,
+  Float,
+  isDefined,
+  isNumber,
+  isTrue,
+  isYes,
+  joinTexts,
+  known,
+  memberOf,
+  replaceMatches,
+  toDict,
+  toList,
+  toNumber,
+  toText,
+  unsupported,
+  type Value,
+  withRegex,
+} from './values.ts';
 
 type Builtin = (value: Value, ...args: Value[]) => Value;
 
 /** A key has the names of one function, and then its named parameters in brackets. */
-function table(kind: string, functions: Record<string, Builtin>): (name: string, value: Value, args: Value[], named?: Dict) => Value {
+function table(
+  kind: string,
+  functions: Record<string, Builtin>,
+): (name: string, value: Value, args: Value[], named?: Dict) => Value {
   const byName = new Map(
     Object.entries(functions).flatMap(([key, run]) => {
       const [names, parameters = ''] = key.split(/[()]/);
@@ -27,11 +54,14 @@ function table(kind: string, functions: Record<string, Builtin>): (name: string,
 function calculate(left: Value, right: Value, operation: (a: number, b: number) => number): Value {
   const result = operation(toNumber(left), toNumber(right));
   if (!(Math.abs(result) <= Number.MAX_SAFE_INTEGER)) unsupported('a calculation');
-  return left instanceof Float || right instanceof Float || !Number.isInteger(result) ? new Float(result) : result;
+  return left instanceof Float || right instanceof Float || !Number.isInteger(result)
+    ? new Float(result)
+    : result;
 }
 
 function multiply(left: Value, right: Value): Value {
-  if (isNumber(left)) return isNumber(right) ? calculate(left, right, (a, b) => a * b) : multiply(right, left);
+  if (isNumber(left))
+    return isNumber(right) ? calculate(left, right, (a, b) => a * b) : multiply(right, left);
   const count = Math.max(0, toNumber(right));
   countLength(count * Math.max(1, lengthOf(left)));
   return typeof left === 'string' ? left.repeat(count) : Array(count).fill(toList(left)).flat();
@@ -41,7 +71,9 @@ function format(text: Value, ...args: Value[]): string {
   return toText(text).replace(/%(?:0(\d))?(.)/g, (_, width = 0, kind) => {
     if (kind === '%') return '%';
     if (kind === 's') return toText(args.shift());
-    return kind === 'd' ? String(Math.trunc(toNumber(args.shift()))).padStart(width, '0') : unsupported('a format');
+    return kind === 'd'
+      ? String(Math.trunc(toNumber(args.shift()))).padStart(width, '0')
+      : unsupported('a format');
   });
 }
 
@@ -60,14 +92,19 @@ export const applyOperator = table('sign', {
   '~': (left, right) => toText(left) + toText(right),
   '+': (left, right) => {
     if (typeof left === 'string' && typeof right === 'string') return left + right;
-    return Array.isArray(left) ? [...toList(left), ...toList(right)] : calculate(left, right, (a, b) => a + b);
+    return Array.isArray(left)
+      ? [...toList(left), ...toList(right)]
+      : calculate(left, right, (a, b) => a + b);
   },
   '-': (left, right) => calculate(left, right, (a, b) => a - b),
   '*': multiply,
   '/': (left, right) => calculate(new Float(toNumber(left)), right, (a, b) => a / b),
   '//': (left, right) => calculate(left, right, (a, b) => Math.floor(a / b)),
   '**': (left, right) => calculate(left, right, (a, b) => a ** b),
-  '%': (left, right) => typeof left === 'string' ? format(left, ...[right].flat()) : calculate(left, right, (a, b) => ((a % b) + b) % b),
+  '%': (left, right) =>
+    typeof left === 'string'
+      ? format(left, ...[right].flat())
+      : calculate(left, right, (a, b) => ((a % b) + b) % b),
 });
 
 const compareVersions: Builtin = (left, right, operator = '==') =>
@@ -99,15 +136,20 @@ export const applyTest = table('test', {
 });
 
 const lengthOf = (value: Value): number => (typeof value === 'string' ? value : toList(value)).length;
-const unique = (items: Value[]): Value[] => items.filter((item, index) => !contains(items.slice(0, index), item));
+const unique = (items: Value[]): Value[] =>
+  items.filter((item, index) => !contains(items.slice(0, index), item));
 const pairsOf = (value: Value): Value[] => [...toDict(value)];
 
 export const flatten = (value: Value, levels: Value = Infinity): Value[] =>
-  toList(value).flatMap((item) => Array.isArray(item) && toNumber(levels) > 0 ? flatten(item, toNumber(levels) - 1) : [item]);
+  toList(value).flatMap((item) =>
+    Array.isArray(item) && toNumber(levels) > 0 ? flatten(item, toNumber(levels) - 1) : [item],
+  );
 
 function attributeOf(item: Value, path: Value): Value {
   const keys = path === null ? [] : toText(path).split('.');
-  return attempt(() => keys.map((key): Value => (/^\d+$/.test(key) ? Number(key) : key)).reduce(memberOf, item));
+  return attempt(() =>
+    keys.map((key): Value => (/^\d+$/.test(key) ? Number(key) : key)).reduce(memberOf, item),
+  );
 }
 
 function select(keeps: boolean, items: Value, path: Value, [test = 'truthy', ...args]: Value[]): Value {
@@ -140,7 +182,10 @@ function combine(base: Value, added: Value, isRecursive: boolean): Dict {
   const result = new Map(toDict(base));
   for (const [key, value] of toDict(added)) {
     const old = result.get(key);
-    result.set(key, isRecursive && old instanceof Map && value instanceof Map ? combine(old, value, true) : value);
+    result.set(
+      key,
+      isRecursive && old instanceof Map && value instanceof Map ? combine(old, value, true) : value,
+    );
   }
   return result;
 }
@@ -155,14 +200,16 @@ function split(text: Value, separator: Value = null, limit: Value = null): strin
 const TEXT_FUNCTIONS: Record<string, Builtin> = {
   lower: (text) => toText(text).toLowerCase(),
   upper: (text) => toText(text).toUpperCase(),
-  'trim strip': (text, characters) => characters === undefined ? toText(text).trim() : unsupported('an argument of strip'),
+  'trim strip': (text, characters) =>
+    characters === undefined ? toText(text).trim() : unsupported('an argument of strip'),
   replace: (text, old, added, count) => joinTexts(split(text, old, count), toText(added)),
   split,
 };
 
 const applyPlainFilter = table('filter', {
   ...TEXT_FUNCTIONS,
-  'default d(default_value boolean)': (value, fallback = '', ifFalse = false) => !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value,
+  'default d(default_value boolean)': (value, fallback = '', ifFalse = false) =>
+    !isDefined(value) || (isTrue(ifFalse) && !isTrue(value)) ? fallback : value,
   'mandatory safe(msg)': known,
   bool: isYes,
   string: toText,
@@ -186,7 +233,11 @@ const applyPlainFilter = table('filter', {
   union: (items, others) => unique([...toList(items), ...toList(others)]),
   difference: (items, others) => unique(toList(items).filter((item) => !contains(others, item))),
   intersect: (items, others) => unique(toList(items).filter((item) => contains(others, item))),
-  'join(d attribute)': (items, separator = '', path = null) => joinTexts(toList(items).map((item) => toText(attributeOf(item, path))), toText(separator)),
+  'join(d attribute)': (items, separator = '', path = null) =>
+    joinTexts(
+      toList(items).map((item) => toText(attributeOf(item, path))),
+      toText(separator),
+    ),
   select: (items, ...test) => select(true, items, null, test),
   reject: (items, ...test) => select(false, items, null, test),
   selectattr: (items, path, ...test) => select(true, items, path, test),
@@ -196,13 +247,16 @@ const applyPlainFilter = table('filter', {
   dictsort: (dict) => sort(pairsOf(dict), false, false, 0),
   dict2items: (dict) => [...toDict(dict)].map(([key, value]) => dictOf({ key, value })),
   format,
-  quote: (text) => /^[\w@%+=:,./-]+$/.test(toText(text)) ? toText(text) : `'${toText(text).replaceAll("'", `'"'"'`)}'`,
-  'to_json tojson': (value) => typeof known(value) === 'object' ? unsupported('a conversion to JSON') : JSON.stringify(value),
+  quote: (text) =>
+    /^[\w@%+=:,./-]+$/.test(toText(text)) ? toText(text) : `'${toText(text).replaceAll("'", `'"'"'`)}'`,
+  'to_json tojson': (value) =>
+    typeof known(value) === 'object' ? unsupported('a conversion to JSON') : JSON.stringify(value),
   comment: (text) => `#\n${toText(text).replace(/^/gm, '# ')}\n#`,
   basename: (path) => posix.basename(toText(path)),
   dirname: (path) => posix.dirname(toText(path)),
   version_compare: compareVersions,
-  regex_replace: (text, pattern, replacement = '') => withRegex(pattern, 'g', (regex) => replaceMatches(toText(text), regex, toText(replacement))),
+  regex_replace: (text, pattern, replacement = '') =>
+    withRegex(pattern, 'g', (regex) => replaceMatches(toText(text), regex, toText(replacement))),
   regex_search: (text, pattern, ...groups) => {
     const match = withRegex(pattern, '', (regex) => regex.exec(toText(text)));
     if (match === null) return null;
@@ -215,7 +269,9 @@ export function applyFilter(name: string, value: Value, args: Value[], named: Di
   if (name.startsWith('is ')) return applyTest(name.slice('is '.length), value, args, named);
   if (name !== 'default' && name !== 'd') known(value);
   if (name === 'combine' && !named.has('list_merge'))
-    return [value, ...args].flat().reduce((all, each) => combine(all, each, isTrue(named.get('recursive'))), new Map());
+    return [value, ...args]
+      .flat()
+      .reduce((all, each) => combine(all, each, isTrue(named.get('recursive'))), new Map());
   if (name !== 'map') return applyPlainFilter(name, value, args, named);
   return toList(value).map((item) => {
     if (args.length > 0) return attempt(() => applyFilter(toText(args[0]), item, args.slice(1), named));
@@ -230,12 +286,16 @@ export const applyMethod = table('method', {
   endswith: (text, end) => [end].flat().some((each) => toText(text).endsWith(toText(each))),
   find: (text, part) => toText(text).indexOf(toText(part)),
   join: (separator, items) => joinTexts(toList(items).map(toText), toText(separator)),
-  format: (text, ...args) => toText(text).replace(/\{([^{}]*)\}/g, (_, index) => toText(index === '' ? args.shift() : args[Number(index)])),
+  format: (text, ...args) =>
+    toText(text).replace(/\{([^{}]*)\}/g, (_, index) =>
+      toText(index === '' ? args.shift() : args[Number(index)]),
+    ),
   'items iteritems': pairsOf,
   keys: toList,
   values: (dict) => [...toDict(dict).values()],
   get: (dict, key, fallback = null) => (contains(dict, key) ? memberOf(dict, key) : fallback),
-  index: (items, item) => contains(items, item) ? toList(items).findIndex((each) => areEqual(each, item)) : unsupported('an index'),
+  index: (items, item) =>
+    contains(items, item) ? toList(items).findIndex((each) => areEqual(each, item)) : unsupported('an index'),
   append: (items, item) => {
     toList(items).push(item);
     return null;
@@ -254,7 +314,13 @@ function range(args: Value[]): Value {
 }
 
 export const GLOBALS: Dict = dictOf({
-  true: true, True: true, false: false, False: false, none: null, None: null, range,
+  true: true,
+  True: true,
+  false: false,
+  False: false,
+  none: null,
+  None: null,
+  range,
   namespace: (_, named) => named,
   dict: (args, named) => (args.length === 0 ? named : unsupported('an argument of dict')),
 });

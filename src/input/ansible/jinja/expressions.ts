@@ -2,9 +2,26 @@
 import { applyFilter, applyMethod, applyOperator, GLOBALS } from './builtins.ts';
 import { countLength, countSteps, nested } from './limits.ts';
 import type { Call, Node } from './syntax.ts';
-import { attempt, contains, type Dict, Float, isTrue, known, type Lookup, memberOf, toList, toNumber, toText, Undefined, Unknown, unsupported, type Value } from './values.ts';
+import {
+  attempt,
+  contains,
+  type Dict,
+  Float,
+  isTrue,
+  known,
+  type Lookup,
+  memberOf,
+  toList,
+  toNumber,
+  toText,
+  Undefined,
+  Unknown,
+  unsupported,
+  type Value,
+} from './values.ts';
 
-export const nameOf = (node: Node): string => (node.type === 'Identifier' ? node.value : unsupported('a name'));
+export const nameOf = (node: Node): string =>
+  node.type === 'Identifier' ? node.value : unsupported('a name');
 
 /** Returns an unknown value instead of throwing it. */
 export const tryEvaluate = (node: Node, lookup: Lookup): Value => attempt(() => evaluate(node, lookup));
@@ -32,7 +49,11 @@ function argumentsOf(nodes: readonly Node[], lookup: Lookup): [Value[], Dict] {
 
 function call({ callee, args }: Call, lookup: Lookup): Value {
   if (callee.type === 'MemberExpression')
-    return applyMethod(nameOf(callee.property), evaluate(callee.object, lookup), ...argumentsOf(args, lookup));
+    return applyMethod(
+      nameOf(callee.property),
+      evaluate(callee.object, lookup),
+      ...argumentsOf(args, lookup),
+    );
   const callable = tryEvaluate(callee, lookup);
   if (typeof callable !== 'function') unsupported(`a function, ${nameOf(callee)},`);
   return nested(() => callable(...argumentsOf(args, lookup)));
@@ -43,7 +64,9 @@ function member({ object, property, computed }: Node & { type: 'MemberExpression
   if (property.type === 'Identifier' && !computed) return memberOf(value, property.value);
   if (property.type !== 'SliceExpression') return memberOf(value, evaluate(property, lookup));
   if (property.step !== undefined) unsupported('a slice');
-  const [start, stop] = [property.start, property.stop].map((each) => each && toNumber(evaluate(each, lookup)));
+  const [start, stop] = [property.start, property.stop].map(
+    (each) => each && toNumber(evaluate(each, lookup)),
+  );
   return (typeof value === 'string' ? value : toList(value)).slice(start, stop);
 }
 
@@ -69,11 +92,15 @@ function compute(node: Node, lookup: Lookup): Value {
     case 'TupleLiteral':
       return node.value.map((each) => tryEvaluate(each, lookup));
     case 'ObjectLiteral':
-      return new Map([...node.value].map(([key, value]) => [toText(evaluate(key, lookup)), tryEvaluate(value, lookup)]));
+      return new Map(
+        [...node.value].map(([key, value]) => [toText(evaluate(key, lookup)), tryEvaluate(value, lookup)]),
+      );
     case 'Identifier': {
       const value = lookup(node.value);
       if (value !== undefined) return value;
-      return GLOBALS.has(node.value) ? GLOBALS.get(node.value)! : new Undefined(`the undefined variable ${node.value}`, node.value);
+      return GLOBALS.has(node.value)
+        ? GLOBALS.get(node.value)!
+        : new Undefined(`the undefined variable ${node.value}`, node.value);
     }
     case 'MemberExpression':
       return member(node, lookup);
@@ -85,7 +112,8 @@ function compute(node: Node, lookup: Lookup): Value {
       if (node.operator.value === 'not') return !isTrue(decide(node.argument, lookup));
       return applyOperator(node.operator.value, 0, [evaluate(node.argument, lookup)]);
     case 'FilterExpression': {
-      const { callee, args } = node.filter.type === 'CallExpression' ? node.filter : { callee: node.filter, args: [] };
+      const { callee, args } =
+        node.filter.type === 'CallExpression' ? node.filter : { callee: node.filter, args: [] };
       return applyFilter(nameOf(callee), tryEvaluate(node.operand, lookup), ...argumentsOf(args, lookup));
     }
     case 'SelectExpression':

@@ -3,7 +3,21 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { decide, evaluate, nameOf, tryEvaluate } from './expressions.ts';
 import { countLength, countSteps, LimitError, nested, setPosition } from './limits.ts';
 import { type Node, parseTemplate, type SyntaxOptions } from './syntax.ts';
-import { attempt, type Callable, type Dict, dictOf, isTrue, type Lookup, memberOf, placeholderFor, toDict, toList, toText, Unknown, type Value } from './values.ts';
+import {
+  attempt,
+  type Callable,
+  type Dict,
+  dictOf,
+  isTrue,
+  type Lookup,
+  memberOf,
+  placeholderFor,
+  toDict,
+  toList,
+  toText,
+  Unknown,
+  type Value,
+} from './values.ts';
 
 export interface Line {
   text: string;
@@ -77,7 +91,12 @@ function capture(body: readonly Node[], frame: Frame): string {
 
 function assign(target: Node, value: Value, frame: Frame): void {
   if (target.type === 'TupleLiteral') {
-    for (const [index, each] of target.value.entries()) assign(each, attempt(() => memberOf(value, index)), frame);
+    for (const [index, each] of target.value.entries())
+      assign(
+        each,
+        attempt(() => memberOf(value, index)),
+        frame,
+      );
   } else if (target.type === 'MemberExpression') {
     toDict(evaluate(target.object, lookupIn(frame))).set(nameOf(target.property), value);
   } else frame.locals[0]!.set(nameOf(target), value);
@@ -87,8 +106,14 @@ function assign(target: Node, value: Value, frame: Frame): void {
 function evaluateWithEffect(node: Node, frame: Frame): Value {
   const value = tryEvaluate(node, lookupIn(frame));
   const unknown = value instanceof Unknown ? value : frame.dependsOn;
-  if (unknown === undefined || node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return value;
-  if (!/^(?:append|update|extend|insert|pop|remove|setdefault|sort|reverse|clear)$/.test(nameOf(node.callee.property))) return value;
+  if (unknown === undefined || node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression')
+    return value;
+  if (
+    !/^(?:append|update|extend|insert|pop|remove|setdefault|sort|reverse|clear)$/.test(
+      nameOf(node.callee.property),
+    )
+  )
+    return value;
   const name = nameOf(node.callee.object);
   (frame.locals.find((each) => each.has(name)) ?? frame.locals.at(-1)!).set(name, unknown);
   return value;
@@ -102,7 +127,9 @@ function runLoop({ loopvar, iterable, body, defaultBlock }: Node & { type: 'For'
   };
   const items = attempt(() => {
     if (iterable.type !== 'SelectExpression') return toList(evaluate(iterable, lookupIn(frame)));
-    return toList(evaluate(iterable.lhs, lookupIn(frame))).filter((item) => isTrue(decide(iterable.test, lookupIn(frameFor(item)))));
+    return toList(evaluate(iterable.lhs, lookupIn(frame))).filter((item) =>
+      isTrue(decide(iterable.test, lookupIn(frameFor(item)))),
+    );
   });
   if (items instanceof Unknown) {
     run([...body, ...defaultBlock], { ...frameFor(items), dependsOn: items });
@@ -113,7 +140,10 @@ function runLoop({ loopvar, iterable, body, defaultBlock }: Node & { type: 'For'
   for (const [index, item] of items.entries()) {
     countSteps(10);
     const inner = frameFor(item);
-    inner.locals[0]!.set('loop', dictOf({ index: index + 1, index0: index, first: index === 0, last: index === length - 1, length }));
+    inner.locals[0]!.set(
+      'loop',
+      dictOf({ index: index + 1, index0: index, first: index === 0, last: index === length - 1, length }),
+    );
     run(body, inner);
   }
 }
@@ -134,7 +164,8 @@ function macroOf({ args: parameters, body }: Node & { type: 'Macro' }, frame: Fr
 
 function print(node: Node, frame: Frame): void {
   const text = attempt(() => {
-    const isInclude = node.type === 'CallExpression' && node.callee.type === 'Identifier' && node.callee.value === 'include';
+    const isInclude =
+      node.type === 'CallExpression' && node.callee.type === 'Identifier' && node.callee.value === 'include';
     if (!isInclude || frame.open === undefined) return toText(evaluateWithEffect(node, frame) ?? '');
     const { file, text } = frame.open(toText(evaluate(node.args[0] ?? node, lookupIn(frame))));
     const start = { file, line: 1, column: 1 };
@@ -159,7 +190,10 @@ function run(body: readonly Node[], frame: Frame): void {
       if (holds instanceof Unknown) run([...node.body, ...node.alternate], { ...frame, dependsOn: holds });
       else run(holds ? node.body : node.alternate, frame);
     } else if (node.type === 'Set') {
-      const value = node.value === null ? attempt(() => capture(node.body, frame)) : evaluateWithEffect(node.value, frame);
+      const value =
+        node.value === null
+          ? attempt(() => capture(node.body, frame))
+          : evaluateWithEffect(node.value, frame);
       assign(node.assignee, frame.dependsOn ?? value, frame);
     } else if (node.type === 'For') runLoop(node, frame);
     else if (node.type === 'Macro') assign(node.name, macroOf(node, frame), frame);
@@ -168,7 +202,13 @@ function run(body: readonly Node[], frame: Frame): void {
 }
 
 /** `open` finds an included template. */
-export function renderLines(source: string, at: Position, variables: Lookup, open: (name: string) => SourceFile, options: SyntaxOptions = {}): Line[] {
+export function renderLines(
+  source: string,
+  at: Position,
+  variables: Lookup,
+  open: (name: string) => SourceFile,
+  options: SyntaxOptions = {},
+): Line[] {
   const [header = ''] = /^#jinja2:.*\n/.exec(source) ?? [];
   const start = { ...at, line: at.line + Number(header !== '') };
   const output = newOutput(start);
@@ -184,7 +224,8 @@ export function renderLines(source: string, at: Position, variables: Lookup, ope
   return result instanceof Unknown ? [{ text: placeholderFor(result), at: output.at }] : output.lines;
 }
 
-const isEmptyText = (node: Node): boolean => node.type === 'StringLiteral' && typeof node.value !== 'string' && node.value.text === '';
+const isEmptyText = (node: Node): boolean =>
+  node.type === 'StringLiteral' && typeof node.value !== 'string' && node.value.text === '';
 
 /** Renders a YAML value. An expression that is the only output keeps its type. */
 export function renderValue(source: string, variables: Lookup): Value {

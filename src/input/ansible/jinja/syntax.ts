@@ -60,7 +60,8 @@ const TAGS =
 
 /** The library's tests take no arguments, so `x is not in y` becomes a call of the filter "is not in". */
 function withTestsAsFilters(tokens: Token[]): Token[] {
-  const isWord = (index: number, word: string): boolean => tokens[index]?.type === 'Identifier' && tokens[index].value === word;
+  const isWord = (index: number, word: string): boolean =>
+    tokens[index]?.type === 'Identifier' && tokens[index].value === word;
   for (let index = 0; index < tokens.length; index++) {
     if (!isWord(index, 'is')) continue;
     const words = tokens.splice(index, isWord(index + 1, 'not') ? 3 : 2).map(({ value }) => value);
@@ -88,7 +89,8 @@ function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): Token[] 
     .replace(escapes, (each) => (/\\[ntr'"\\]/.test(each) ? each : `\\${each}`))
     .replace(/(\|\s*|\bis (?:not )?)ansible\.\w+\./g, '$1');
   let source = isOutput ? `{{ ${code} }}` : `{% ${code.replace(/^do\b/, 'set _ =').replace(/:$/, '')} %}`;
-  if (!isOutput && /^include\b/.test(code)) source = `{{ include(${code.replace(/^include|with context$/g, '')}) }}`;
+  if (!isOutput && /^include\b/.test(code))
+    source = `{{ include(${code.replace(/^include|with context$/g, '')}) }}`;
   return withTestsAsFilters(loadLibrary().tokenize(source));
 }
 

@@ -124,12 +124,16 @@ export function areEqual(left: Value | undefined, right: Value | undefined): boo
   if (Array.isArray(left) && Array.isArray(right))
     return left.length === right.length && left.every((each, index) => areEqual(each, right[index]));
   if (left instanceof Map && right instanceof Map)
-    return left.size === right.size && [...left].every(([key, each]) => right.has(key) && areEqual(each, right.get(key)));
+    return (
+      left.size === right.size &&
+      [...left].every(([key, each]) => right.has(key) && areEqual(each, right.get(key)))
+    );
   return known(left) === known(right);
 }
 
 export function compare(left: Value, right: Value): number {
-  if (typeof left === 'string' && typeof right === 'string') return Number(left > right) - Number(left < right);
+  if (typeof left === 'string' && typeof right === 'string')
+    return Number(left > right) - Number(left < right);
   return toNumber(left) - toNumber(right);
 }
 
@@ -144,13 +148,18 @@ export function memberOf(object: Value, key: Value): Value {
   let member: Value | undefined;
   known(object);
   if (object instanceof Map || object instanceof LazyDict) member = object.get(toText(key));
-  else if ((Array.isArray(object) || typeof object === 'string') && typeof key === 'number') member = object.at(key);
+  else if ((Array.isArray(object) || typeof object === 'string') && typeof key === 'number')
+    member = object.at(key);
   if (member === undefined) throw new Undefined(`the undefined item ${toText(key)}`);
   return known(member);
 }
 
 /** Calls `use` with a regular expression in Python's syntax. */
-export function withRegex<Result>(pattern: Value | undefined, flags: string, use: (regex: RegExp) => Result): Result {
+export function withRegex<Result>(
+  pattern: Value | undefined,
+  flags: string,
+  use: (regex: RegExp) => Result,
+): Result {
   const [, inline = '', source] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(toText(pattern))!;
   if (/\\[AZ]/.test(source!)) unsupported('a regular expression');
   let regex: RegExp;
