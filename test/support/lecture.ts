@@ -8,7 +8,7 @@ import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.t
 import { prepare } from '../../src/input/load/prepare.ts';
 
 export const LECTURE_MS = 30 * 60_000;
-export const sandbox = sandboxOf(createLabInput(prepare('examples/redis-ha'), 1));
+export const sandbox = sandboxOf(createLabInput(prepare('scripts/build/lab/sandbox.yaml'), 1));
 
 const { redis, sentinels } = sandbox.prepared.scenario.deployment;
 

@@ -216,7 +216,7 @@ export async function buildLab(folder: string): Promise<void> {
   writeFileSync(`${folder}/start.js`, '');
   writeFileSync(
     `${folder}/example.js`,
-    inputScript(sandboxOf(createLabInput(prepare('examples/redis-ha'), 1))),
+    inputScript(sandboxOf(createLabInput(prepare('scripts/build/lab/sandbox.yaml'), 1))),
   );
   writeFileSync(
     `${folder}/index.html`,

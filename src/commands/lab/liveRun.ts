@@ -4,6 +4,7 @@
  */
 
 import { explainDocument } from '../../analysis/explain/explain.ts';
+import type { Step } from '../../analysis/explain/explanation.ts';
 import { ExchangeLog } from '../../analysis/trace/exchangeLog.ts';
 import { type Field, messageFields } from '../../analysis/trace/messageFields.ts';
 import { rowsOf } from '../../analysis/trace/messageTable.ts';
@@ -63,7 +64,15 @@ export class LiveRun {
     const { document, startMs } = trace;
     const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
     const explanation = explainDocument({ ...document, settings }, scenario.deployment);
-    const narration = narrationOf(explanation, startMs, { scenario, actions: document.actions });
+    // These steps count a client's errors or lost writes over the whole run, which has no end here.
+    const isTotal = ({ node }: Step): boolean => scenario.clients.some(({ name }) => name === node);
+    const findings = explanation.findings
+      .filter(({ kind }) => kind !== 'lost-writes')
+      .map((finding) => ({ ...finding, steps: finding.steps.filter((step) => !isTotal(step)) }));
+    const narration = narrationOf({ ...explanation, findings }, startMs, {
+      scenario,
+      actions: document.actions,
+    });
     return { trace, ...analysisWithoutNarration(document), narration };
   }
 

@@ -1,7 +1,7 @@
 /** The sandbox's sentence on what happens now. */
 
 import { formatList } from '../../util/text/format.ts';
-import { trackEntryAt } from './nodeViewModels.ts';
+import { focusedMasterAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
 import type { RunView } from './runView.ts';
 import { describeUnhealthyNodes } from './unhealthyNodes.ts';
 
@@ -16,6 +16,13 @@ export function liveSentenceAt({ trace, narration }: RunView, t: number): string
     const { role, status } = trackEntryAt(track, t).snapshot;
     return role === 'master' && status === 'running' ? name : [];
   });
+  const master = focusedMasterAt(trace, t);
+  const waiting = Object.keys(trace.sentinels).filter((name) => {
+    const { silence } = sentinelViewModel(trace, name, master, t);
+    return silence > 0 && silence < 1;
+  });
+  if (waiting.length > 0)
+    return `${formatList(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for a valid reply from the master`;
   const [side] = trackEntryAt(trace.partitions, t).snapshot.sides.slice(1);
   const problems =
     side === undefined

@@ -24,15 +24,18 @@ test('the sandbox runs for 30 simulated minutes with 20 actions', () => {
   const view = expectSameAsInOneGo(live, requestAt(LECTURE_MS, LECTURE));
   expect(view.trace.document.actions).toHaveLength(20);
   expect(liveSentenceAt(view, LECTURE_MS)).toMatch(/is the master; all nodes are up$/);
+  expect(
+    view.trace.document.failovers.filter(({ promotedAt }) => promotedAt !== null).length,
+  ).toBeGreaterThan(1);
+  for (const [name, track] of Object.entries(view.trace.servers))
+    expect(track.map(({ snapshot }) => snapshot.master)).not.toContain(name);
   expect(view.trace.messages.sentAt[0]).toBeGreaterThan(LECTURE_MS - 30_000);
-  expect(view.trace.servers['redis-master'].find(({ snapshot }) => snapshot.status === 'down').t).toBeCloseTo(
-    30_000,
-  );
+  expect(view.trace.servers.r1.find(({ snapshot }) => snapshot.status === 'down').t).toBeCloseTo(30_000);
 });
 
 test('Undo, a step back and a new seed leave nothing of the run that they replace', () => {
   const live = new LiveRun();
-  const pause = { atUs: 33_000_001, verb: { do: 'pause', target: ['redis-sentinel-1'], forUs: 20_000_000 } };
+  const pause = { atUs: 33_000_001, verb: { do: 'pause', target: ['s1'], forUs: 20_000_000 } };
   for (const [atMs, entries] of [
     [30_000, [LECTURE[0]]],
     [50_000, [LECTURE[0], pause]],
@@ -43,4 +46,12 @@ test('Undo, a step back and a new seed leave nothing of the run that they replac
   ])
     expectSameAsInOneGo(live, requestAt(atMs, entries));
   expectSameAsInOneGo(live, requestAt(30_000, [LECTURE[0]]).with(1, 2));
+});
+
+test('the writes between two losses are not marked as lost', () => {
+  const verb = { do: 'isolate', target: ['@master', 'app'], forUs: 20_000_000 };
+  const entries = [10e6, 100e6].map((atUs) => ({ atUs, verb }));
+  const { losses, document } = new LiveRun().view(...requestAt(150_000, entries)).trace;
+  expect(losses.map(({ first }) => Math.round(first / 1000))).toEqual([10, 100]);
+  expect(losses[0].count + losses[1].count).toBe(document.clients[0].lost.count);
 });

@@ -268,6 +268,7 @@ timeline:
     page.on('request', (request) => requests.push(request.url()));
     await page.goto(pathToFileURL(file).href);
     await page.click('#example');
+    await page.click('#details');
     await page.waitForSelector('.assumes');
     await showLesson(page, 5);
     await page.click('#skip');

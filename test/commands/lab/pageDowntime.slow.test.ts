@@ -7,20 +7,23 @@ import { pickMenuItem, showLesson } from '../../support/labPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 async function editRun(page, opener, ...labels) {
-  const before = await textOf(page, '.verdict');
+  const before = await textOf(page, '.live-actions');
   await page.click(opener);
   for (const label of labels) await page.click(`.pop :text-is("${label}")`);
-  await page.waitForFunction(`document.querySelector('.verdict').textContent !== ${JSON.stringify(before)}`);
+  await page.waitForFunction(
+    `document.querySelector('.live-actions').textContent !== ${JSON.stringify(before)}`,
+  );
 }
 
 describeLab('the sandbox and the downtime in Chromium', () => {
   test('the sandbox starts healthy, takes a setting in mid-run, and shows the parts that run prints', async () => {
     const page = await openPage();
     await page.click('#example');
+    await page.click('#details');
     await page.waitForSelector('.assumes');
     expect(await page.locator('.marks text, .downtime').count()).toBe(0);
     await editRun(page, '[data-dial=down-after]', 'Change it in mid-run …', '2 s');
-    await editRun(page, '[data-node=redis-master]', 'Crash');
+    await editRun(page, '[data-node=r1]', 'Crash');
     await page.click('.downtime button:has-text("wait for a reply")');
     expect(await textOf(page, '.unmet')).toContain(
       'wait for a reply from the master (down-after-milliseconds 2000)',
@@ -37,12 +40,12 @@ describeLab('the sandbox and the downtime in Chromium', () => {
     const page = await openPage();
     await page.click('#example');
     const client = await page.getAttribute('[data-client]', 'data-client');
-    await editRun(page, '[data-node=redis-master]', 'Partition a group …', client, 'Cut off');
+    await editRun(page, '[data-node=r1]', 'Partition a group …', client, 'Cut off');
     await page.click('.lanes');
-    expect(await page.getAttribute('[data-side]', 'data-side')).toBe(`redis-master ${client}`);
-    await editRun(page, '[data-node=redis-master]', 'Heal');
-    expect(await textOf(page, '.verdict')).toMatch(/\d+ acknowledged writes lost/);
+    expect(await page.getAttribute('[data-side]', 'data-side')).toBe(`r1 ${client}`);
+    await editRun(page, '[data-node=r1]', 'Heal');
     await page.keyboard.press('End');
+    expect(await page.getAttribute('.lanes', 'aria-description')).toMatch(/\d+ lost writes/);
     expect(await page.locator('[data-side]').count()).toBe(0);
   });
 

@@ -70,11 +70,16 @@ describeLab('hosts and the editor in Chromium', () => {
     await showLesson(page, 16);
     await page.waitForSelector('.results [data-verdict=FAIL]');
     expect(await textOf(page, '.goals')).not.toContain('Solved');
+    await page.click('.failures [data-failed=true] button:has-text("host-1 goes down")');
+    await page.waitForSelector('.lanes');
+    expect(await page.locator('.data, .downtime ul, .lanes .label:has-text("Sentinel")').count()).toBe(0);
+    await page.click('#back');
     await page.press('[aria-label="Add a host"]', 'Enter');
     await page.press('#item-s2', 'ArrowRight');
     await page.keyboard.press('ArrowRight');
     await expectSameVerdictAsTest(page, 'PASS');
     expect(await textOf(page, '.goals')).toMatch(/Solved.*Next lesson/);
+    expect(await textOf(page, '.failures summary')).toMatch(/and \d+ lost writes$/);
     await page.press('#item-s2', 'Delete');
     expect(await textOf(page, '.goals')).not.toContain('Solved');
   });

@@ -9,6 +9,23 @@ import { continueLesson, pickMenuItem, showLesson, waitForTitle } from '../../su
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 describeLab('edits and progress in Chromium', () => {
+  test.each([
+    ['No', '✓ Correct'],
+    ['Yes', '✗ Wrong'],
+  ])('the answer %s keeps its mark after an edit and a reload', async (choice, mark) => {
+    const page = await open();
+    await showLesson(page, 2);
+    await page.click(`.guess button:has-text("${choice}")`);
+    while (await continueLesson(page));
+    await pickMenuItem(page, '[data-dial=sentinels]', '5 Sentinels');
+    await page.waitForSelector('.goal[data-met=true]');
+    await page.goto(page.url());
+    await page.click('#course');
+    await page.waitForSelector('.goal');
+    while (!(await page.isVisible('.chosen'))) await page.keyboard.press('ArrowLeft');
+    expect(await textOf(page, '.guess')).toMatch(new RegExp(`^${mark}.*The answer is now: Yes`));
+  });
+
   test('the answer and the steps follow an edit, and the progress outlasts the visit', async () => {
     const page = await open();
     await showLesson(page, 19);
@@ -19,9 +36,10 @@ describeLab('edits and progress in Chromium', () => {
     await page.click('.guess button:has-text("The missing part")');
     expect(await textOf(page, '.guess')).toMatch(/^✓ Correct. You chose: The missing part.*partial resync/);
     while (await continueLesson(page)) expect(await textOf(page, '.ask')).not.toContain('snapshot');
-    expect(await textOf(page, '.ask')).toMatch(/has 0 full resyncs.*Solved/);
+    expect(await textOf(page, '.ask')).toMatch(/has 0 full resyncs.*Solved.*The price: .*memory use/);
     await page.click('#undo');
     await page.waitForSelector('.goal[data-met=false]');
+    expect(await page.locator('.price').count()).toBe(0);
 
     // Release 0.6.0 stored the same without a version.
     const versions = await page.evaluate(() =>
@@ -62,6 +80,7 @@ describeLab('edits and progress in Chromium', () => {
   test('the free cluster shows its events and assumptions on request, without flags', async () => {
     const page = await openPage();
     await page.click('#example');
+    await page.click('#details');
     await page.waitForSelector('.assumes');
     expect(await page.locator(':is(.beats, .assumes p, .now p):visible').count()).toBe(0);
     await page.click('#events');

@@ -3,6 +3,7 @@
 import { computed, effect, signal, untracked } from '@preact/signals';
 import type { JSX } from 'preact';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
+import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import type { SimulatedInput } from '../labInput.ts';
 import { liveSentenceAt } from '../liveSentence.ts';
 import { LIMIT_HOURS, LIMIT_MS } from '../sandbox.ts';
@@ -69,10 +70,14 @@ export function LiveSentence(): JSX.Element {
   );
 }
 
+/** The menu calls a kill a crash. */
+const entryText = (entry: TimelineEntry): string =>
+  entry.verb.do === 'kill' ? `crash ${entry.verb.target.join(', ')}` : timelineEntryText(entry);
+
 function ActionRow({ change }: { readonly change: ScenarioChange }): JSX.Element {
   if (change.kind !== 'entries') return <li>{shortenNames.value(describeChange(change))}</li>;
   const atMs = change.entries[0]!.atUs / 1000;
-  const text = shortenNames.value(change.entries.map((entry) => timelineEntryText(entry)).join(', '));
+  const text = shortenNames.value(change.entries.map(entryText).join(', '));
   return (
     <li>
       <button type="button" title={text} onClick={() => seek(atMs)}>

@@ -10,10 +10,9 @@ export const isPresentationMode = signal(false);
 const viewHeight = signal(0);
 /** Window height in pixels that corresponds to a scale of 1 in full-screen mode. */
 const BASE_HEIGHT_PX = 640;
+export const projectorScale = computed(() => Math.min(2.4, Math.max(1.1, viewHeight.value / BASE_HEIGHT_PX)));
 /** Scale factor of the whole interface. */
-export const uiScale = computed(() =>
-  isPresentationMode.value ? Math.min(2.4, Math.max(1.1, viewHeight.value / BASE_HEIGHT_PX)) : 1,
-);
+export const uiScale = computed(() => (isPresentationMode.value ? projectorScale.value : 1));
 
 export function applyTheme(): void {
   isDark.value = matchMedia('(prefers-color-scheme:dark)').matches;

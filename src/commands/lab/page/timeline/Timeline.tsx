@@ -1,6 +1,6 @@
 /** The timeline: lanes along a time axis, with a playhead that the user can drag. */
 
-import { effect, signal, useComputed } from '@preact/signals';
+import { computed, effect, signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatTime } from '../../../../util/text/format.ts';
@@ -11,7 +11,7 @@ import { isStretched, now, seek, visibleRange, zoom } from '../playback.ts';
 import { isLecture } from '../Sandbox.tsx';
 import { shortenNames } from '../shortNames.ts';
 import { changedView, endAt, isQuizOpen, isRecorded, originalView, shownView, startAt } from '../store.ts';
-import { uiScale } from '../theme.ts';
+import { projectorScale, uiScale } from '../theme.ts';
 import { type Axis, axisOf, stackLanes } from './axis.ts';
 import { ActionMarkers, Ticks } from './axisMarks.tsx';
 import { DowntimeParts } from './DowntimeParts.tsx';
@@ -20,8 +20,9 @@ import { Legend } from './Legend.tsx';
 import { recordedLanes } from './recordedLanes.ts';
 import { type Lane, lanesOf, lanesUntil } from './timelineLanes.ts';
 
-/** Width of the timeline in SVG units, which equal pixels except in full-screen mode. */
+/** Width of the timeline in SVG units, which equal pixels except in full-screen mode and the sandbox. */
 const width = signal(1200);
+const scale = computed(() => (isLecture.value && innerWidth > 800 ? projectorScale.value : uiScale.value));
 
 /** The lanes of the whole run on display. */
 function shownLanes(master: string): Lane[] {
@@ -40,10 +41,10 @@ function shownLanes(master: string): Lane[] {
 export function Timeline(): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const xOf = ({ clientX }: MouseEvent) =>
-    (clientX - container.current!.getBoundingClientRect().left) / uiScale.peek();
+    (clientX - container.current!.getBoundingClientRect().left) / scale.peek();
   useEffect(() => {
     const measure = () => {
-      width.value = container.current!.clientWidth / uiScale.value;
+      width.value = container.current!.clientWidth / scale.value;
     };
     const observer = new ResizeObserver(measure);
     observer.observe(container.current!);
@@ -104,7 +105,7 @@ export function Timeline(): JSX.Element {
         onPointerMove={scrub}
       >
         {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
-        <svg width="100%" height={height * uiScale.value} viewBox={`0 0 ${width.value} ${height}`}>
+        <svg width="100%" height={height * scale.value} viewBox={`0 0 ${width.value} ${height}`}>
           {drawing}
         </svg>
       </div>

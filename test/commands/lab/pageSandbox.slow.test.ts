@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { LIMIT_MS } from '../../../src/commands/lab/sandbox.ts';
+import { encodeShareLink } from '../../../src/commands/lab/shareLink.ts';
+import {
+  accessibilityViolations,
+  describeLab,
+  download,
+  open,
+  openPage,
+  textOf,
+} from '../../support/labBrowser.ts';
+import { pickMenuItem } from '../../support/labPage.ts';
+import { LECTURE, LECTURE_MS, sandbox } from '../../support/lecture.ts';
+
+const waitForSentence = (page, text) => page.waitForSelector(`.live-sentence:has-text("${text}")`);
+
+describeLab('the live sandbox in Chromium', () => {
+  test('plays as it opens, and goes on after a fault', async () => {
+    const page = await openPage('', { reducedMotion: 'no-preference' });
+    await page.click('#example');
+    await page.waitForSelector('[aria-label=Pause]');
+    await pickMenuItem(page, '[data-node=r1]', 'Crash');
+    await waitForSentence(page, 'for a valid reply');
+  });
+
+  test('after 30 minutes and 20 actions, it takes a fault, its repair and Undo, and a link replays it', async () => {
+    const changes = LECTURE.map((entry) => ({ kind: 'entries', entries: [entry] }));
+    const hash = await encodeShareLink({ ...sandbox, changes, at: LECTURE_MS });
+    const page = await open(hash);
+    expect(await page.isVisible('[aria-label=Play]')).toBe(true);
+    expect(await page.locator('.live-actions li').count()).toBe(5);
+    await pickMenuItem(page, '[data-node=r1]', 'Pause');
+    await waitForSentence(page, 'r1 is paused');
+    await page.keyboard.press('End');
+    await pickMenuItem(page, '[data-node=r1]', 'Resume');
+    await waitForSentence(page, 'r1 resumes');
+    await page.click('#undo');
+    await waitForSentence(page, 'r1 is paused');
+    expect(await accessibilityViolations(page)).toEqual([]);
+
+    const result = await download(page, 'Download run result');
+    await pickMenuItem(page, '#keep', 'Copy link');
+    await page.waitForFunction((before) => location.hash !== before, hash);
+    const copy = await open(new URL(page.url()).hash);
+    expect(JSON.parse(await download(copy, 'Download run result')).events).toEqual(JSON.parse(result).events);
+  });
+
+  test('says so at its limit, and starts again', async () => {
+    const page = await open(await encodeShareLink({ ...sandbox, at: LIMIT_MS }));
+    await waitForSentence(page, 'ends after 2 simulated hours');
+    await page.click('.live-sentence button');
+    await waitForSentence(page, 'r1 is the master');
+    expect(await textOf(page, '.time')).toMatch(/^0/);
+  });
+});
