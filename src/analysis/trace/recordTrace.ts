@@ -96,8 +96,13 @@ export function recordTrace(prepared: PreparedRun, seed: number): Trace {
 }
 
 /** Runs a simulation to its end, and records the part from `startUs` on. `log` must be observing its traffic. */
-export function recordFrom(simulation: Simulation, log: ExchangeLog, startUs: number): Trace {
-  const recorder = new SnapshotRecorder(simulation);
+export function recordFrom(
+  simulation: Simulation,
+  log: ExchangeLog,
+  startUs: number,
+  { followsWrites = true } = {},
+): Trace {
+  const recorder = new SnapshotRecorder(simulation, followsWrites);
   simulation.runTo(startUs);
   recorder.sample();
   const lengthUs = simulation.endUs - Math.max(0, startUs);
@@ -139,6 +144,8 @@ class SnapshotRecorder {
   readonly #replication: Record<string, Track<ReplicationSnapshot | null>> = {};
   readonly #serverData = new Map<string, ServerData>();
   readonly #partitions: Track<PartitionSnapshot> = [];
+  /** If false, the data of a server is only its number of keys. */
+  readonly #followsWrites: boolean;
   readonly #writeLog = new WriteLog();
   readonly #sentinels: Record<string, Record<string, MonitorHistory>> = {};
   readonly #clients: Record<string, Track<ClientSnapshot>> = {};
@@ -146,7 +153,8 @@ class SnapshotRecorder {
   readonly #silenceStarts = new Map<MonitorHistory, number>();
   readonly #serverOf: ReturnType<typeof createEndpointResolver>;
 
-  constructor(simulation: Simulation) {
+  constructor(simulation: Simulation, followsWrites: boolean) {
+    this.#followsWrites = followsWrites;
     this.#simulation = simulation;
     this.#serverOf = createEndpointResolver(simulation.cluster);
     const { deployment, clients } = simulation.cluster.scenario;
@@ -169,7 +177,7 @@ class SnapshotRecorder {
     for (const [name, track] of Object.entries(this.#servers))
       appendIfChanged(track, t, serverSnapshot(cluster, name, processOf(cluster, name)));
     appendIfChanged(this.#partitions, t, partitionSnapshot(cluster, Object.keys(this.#clients)));
-    this.#writeLog.update(cluster, zeroUs);
+    if (this.#followsWrites) this.#writeLog.update(cluster, zeroUs);
     for (const [name, data] of this.#serverData) {
       const { status, state } = processOf(cluster, name);
       const live = status === 'down' || status === 'booting' ? null : (state as RedisState | null);

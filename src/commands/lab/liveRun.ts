@@ -104,7 +104,7 @@ export class LiveRun {
     for (const entry of entriesUntil(scenario, endUs)) if (entry.atUs > atUs) simulation.add(entry);
     this.#log = new ExchangeLog(messagesFromUs);
     simulation.cluster.world.traffic = this.#log;
-    const trace = recordFrom(simulation, this.#log, atUs);
+    const trace = recordFrom(simulation, this.#log, atUs, { followsWrites: false });
     return past === null ? trace : joinTraces(past, trace);
   }
 }
