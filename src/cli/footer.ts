@@ -57,7 +57,7 @@ export function unreadOptionItems({ deployment, clients }: Scenario): string[] {
       ? []
       : `${library} in ${service}`,
   );
-  return names.length === 0 ? [] : [`default options for ${formatList(names)} (yours were not read)`];
+  return names.length === 0 ? [] : [`${formatList(names)}, with default options (yours were not read)`];
 }
 
 function passwordItems(clients: readonly AssumedClient[]): string[] {

@@ -2,16 +2,19 @@
  * Global test setup. Fixes the fast-check seed (override it with FC_SEED=<integer>) and removes temporary
  * folders after each test file.
  */
+import { delimiter, dirname } from 'node:path';
 import fc from 'fast-check';
 import { afterAll } from 'vitest';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { setFileOverrides } from '../../src/util/parsing/readFiles.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
+import { HELM } from './programs.ts';
 import { removeTemporaryFolders } from './temporaryFolder.ts';
 
 tuneV8ForManyRuns();
 // Commands would print annotations for GitHub.
 delete process.env.GITHUB_ACTIONS;
+process.env.PATH += `${delimiter}${dirname(HELM)}`;
 fc.configureGlobal({ seed: Number(process.env.FC_SEED ?? 20_261_123) });
 afterAll(removeTemporaryFolders);
 // Test files share modules, and one file's password may be ordinary text in the next.

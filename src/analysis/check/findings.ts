@@ -4,7 +4,6 @@ import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
-import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { FILE_RULES } from '../../input/lint/allRules.ts';
 import type { FindingFault } from '../../input/lint/findingFault.ts';
 import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
@@ -26,8 +25,10 @@ import { describeInvalidDuration, parseDuration } from '../../util/text/duration
 import { DEFECT_RULES, LINT_RULES } from './checkRules.ts';
 import { withConsequencesUnderCauses } from './consequences.ts';
 import { failoverTestFails } from './failoverTestFails.ts';
+import { withVersionMarks } from './guessedVersion.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
-import { costRankOf, withSeverities, withWarningsByHarm } from './severity.ts';
+import { inReportOrder, isAboutApplication } from './reportOrder.ts';
+import { costRankOf, withSeverities } from './severity.ts';
 import { simulateCost } from './simulateCost.ts';
 import { rulesForSnapshot, withAssumedMark } from './snapshotRules.ts';
 
@@ -73,9 +74,7 @@ function lint(context: LintContext, isWorthProving: (fault: FindingFault, hit: H
     (fault, hit) => isWorthProving(fault, hit) && simulateCost(context, fault, true) !== null,
   );
   const marked = withSeverities(findings, context).map((finding) => withAssumedMark(finding, context));
-  const { services = [], inactive = [] } = context.compose?.project ?? {};
-  const isAboutOthers = ({ rule, at }: LintFinding) =>
-    rule.id === 'does-not-start' && isInApplication(at, [...services, ...inactive]);
+  const isAboutOthers = (finding: LintFinding) => isAboutApplication(finding, context);
   const rankOf = memoize((finding: LintFinding) => {
     if (isAboutOthers(finding)) return Number.MAX_SAFE_INTEGER;
     return finding.severity === 'error' ? costRankOf(finding, marked, context) : 0;
@@ -127,5 +126,8 @@ export function checkDeployment(
   const allowed = tested.allowed + defects.allowed;
   const costed = findings.map((finding) => (isReported(finding) ? withCost(finding, context) : finding));
   // What the replies of a snapshot show has happened, so it stays in front.
-  return { findings: context.draft.snapshot ? costed : withWarningsByHarm(costed), allowed };
+  return {
+    findings: context.draft.snapshot ? costed : inReportOrder(withVersionMarks(costed, context), context),
+    allowed,
+  };
 }

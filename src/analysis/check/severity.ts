@@ -4,13 +4,10 @@
  */
 
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
-import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { failoverObstaclesOf, linksBrokenBy } from '../../input/lint/failoverBlockers.ts';
-import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { findWriteObstacles, type WriteObstacle } from '../../input/lint/writeObstacles.ts';
-import { groupBy } from '../../util/sorted.ts';
 
 const keyOf = ({ cause, master, lost }: WriteObstacle) => `${cause} ${nameOf(master)} ${lost.name}`;
 
@@ -64,24 +61,4 @@ export function costRankOf(
   return fault?.outage === 'master-does-not-start' || (fault?.outage === 'no-failover' && needsOneFault)
     ? 0
     : 1;
-}
-
-const isHarmless = ({ rule }: LintFinding): boolean =>
-  'notSimulated' in rule && ['harmless', 'other-rule'].includes(rule.notSimulated);
-
-const compareHarm = (a: LintFinding, b: LintFinding): number =>
-  outcomeRankOf(outcomeOfFinding(a)) - outcomeRankOf(outcomeOfFinding(b)) ||
-  Number(!a.played) - Number(!b.played) ||
-  (b.played?.withoutWritesMs ?? 0) - (a.played?.withoutWritesMs ?? 0) ||
-  (b.played?.lostWrites ?? 0) - (a.played?.lostWrites ?? 0) ||
-  Number(isHarmless(a)) - Number(isHarmless(b));
-
-/** `findings` come most severe first. Consequences stay under their cause, and their harm counts for it. */
-export function withWarningsByHarm(findings: readonly LintFinding[]): LintFinding[] {
-  const rootOf = (finding: LintFinding) =>
-    findings.slice(0, findings.indexOf(finding) + 1).findLast(({ causedBy }) => !causedBy)!;
-  const blocks = [...groupBy(findings, rootOf).values()];
-  const of = (severity: LintFinding['severity']) => blocks.filter(([root]) => root!.severity === severity);
-  const worstOf = (block: readonly LintFinding[]) => block.toSorted(compareHarm)[0]!;
-  return [of('error'), of('warning').sort((a, b) => compareHarm(worstOf(a), worstOf(b))), of('note')].flat(2);
 }

@@ -10,6 +10,7 @@ import type { LintRule } from '../../input/lint/rule.ts';
 import { type LintResult, runRules } from '../../input/lint/runRules.ts';
 import { LINE_RULES, PARTLY_JUDGED, WHOLE_FILE_RULES } from '../../input/lint/singleFileRules.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
+import { asPlaceholderLimit } from '../../input/load/setupFiles.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { capitalize } from '../../util/text/format.ts';
 import { withChangesApplied } from './changedContext.ts';
@@ -35,7 +36,12 @@ export interface SingleFileResult {
 export function checkSingleFile(path: string, kind: ConfKind, options: LoadOptions): SingleFileResult {
   reportIgnoredOptions(options, 'a single config file', path);
   const server = changedServerOf(options.change);
-  const draft = { ...readSingleConfFile(path, kind, server), allowed: readAllowSettings(options.set ?? []) };
+  const read = readSingleConfFile(path, kind, server);
+  const draft = {
+    ...read,
+    problems: read.problems.map(asPlaceholderLimit),
+    allowed: readAllowSettings(options.set ?? []),
+  };
   const changed = withChangesApplied(createLintContext(draft, new Map(), null), options);
   // The rules about a server's own settings look at the master of each group.
   const context = {

@@ -169,3 +169,26 @@ export const FILE_RULES: readonly LintRule[] = [
   backlogSmall,
   deprecatedDirective,
 ];
+
+/** The risks that come with the defaults of Redis, Docker and Kubernetes, so that most deployments have them. */
+export const COMMON_RULES: readonly LintRule[] = [
+  dataLossOnRestart,
+  podAppointsItself,
+  slowDetection,
+  nameVanishes,
+  staleAddresses,
+  noAntiAffinity,
+  rolesNotKept,
+  sentinelStateLost,
+  clientDefaults,
+  noDataVolume,
+  noWriteFence,
+  failoverTimeout,
+  openToNetwork,
+  clientsOutsideDocker,
+  versionOutdated,
+  versionNotPinned,
+  noRestartPolicy,
+  oneMachine,
+  portsPublished,
+];

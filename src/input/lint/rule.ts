@@ -40,6 +40,8 @@ export interface Hit {
   readonly consequence?: Consequence;
   /** With `loses-data`: only the writes since the last snapshot are lost, not the data set. */
   readonly keepsSnapshot?: boolean;
+  /** Set if few deployments have this hit, although most have one of its rule. */
+  readonly isUnusual?: boolean;
   /** Overrides the rule's outcome. */
   readonly outcome?: BadOutcome;
   /** The nodes that certainly do not start, which a run then leaves down. */

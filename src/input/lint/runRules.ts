@@ -17,6 +17,7 @@ import {
   type Severity,
   type SimulatedHit,
 } from './rule.ts';
+import { isRefutable } from './unknownRoles.ts';
 
 /** Another place at which a finding applies. */
 interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix' | 'fault'> {
@@ -31,6 +32,7 @@ export interface LintFinding
     | 'remark'
     | 'consequence'
     | 'keepsSnapshot'
+    | 'isUnusual'
     | 'allowId'
     | 'preventsSimulation'
     | 'outcome'
@@ -140,12 +142,14 @@ export function findAll(
       fix: withCompatibleDirectiveNames(servers, hit.remark ? `${fix} ${hit.remark}` : fix),
     };
   };
-  return rules.flatMap((rule) =>
-    rule
-      .find(context)
-      .filter(holds)
-      .map((hit) => findingOf(rule, hit)),
-  );
+  return rules
+    .filter(({ id }) => !isRefutable(id, context.problems))
+    .flatMap((rule) =>
+      rule
+        .find(context)
+        .filter(holds)
+        .map((hit) => findingOf(rule, hit)),
+    );
 }
 
 export function runRules(context: LintContext, rules: readonly LintRule[], isProven?: Proof): LintResult {

@@ -1,9 +1,12 @@
 /** Reads a Helm chart with its values files as a deployment. */
 
 import { basename, dirname, join, resolve } from 'node:path';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { addNote, CHOICE_RULE, fileStart, hasErrors, type Problems } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind, requireText } from '../../util/parsing/readFiles.ts';
+import { isInputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { addNote, CHOICE_RULE, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { childText, readYaml } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 import { rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
@@ -14,13 +17,19 @@ import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
 import { severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
-import { findDeployments } from './findDeployments.ts';
+import { findDeployments, RUNS_SENTINEL } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
 
+const MAX_NAME_WORDS = 3;
 const VALUES_FILE = /values.*\.ya?ml$/i;
+const CHART_CONTENT = /^(?:templates|charts|requirements\.yaml)$/;
 const NAMESPACE_IN_HOSTNAME = /(?<=^[^#\n]*[a-z\d]\.)[a-z\d-]+(?=\.svc\b)/gm;
 
-const isChart = (folder: string): boolean => pathKind(join(folder, 'Chart.yaml')) === 'file';
+function isChart(folder: string): boolean {
+  const opened = readText(join(folder, 'Chart.yaml'));
+  if ('error' in opened) return false;
+  return /^dependencies:/m.test(opened.text) || listFolder(folder).some((name) => CHART_CONTENT.test(name));
+}
 
 /** A chart's folder, its Chart.yaml, a values file beside that, or a folder with one chart that runs Sentinels. */
 function chartAt(path: string): string | null {
@@ -29,7 +38,7 @@ function chartAt(path: string): string | null {
     return isPart && isChart(dirname(path)) ? dirname(path) : null;
   }
   if (isChart(path)) return path;
-  const { charts } = findDeployments(path);
+  const charts = findDeployments(path).charts.filter(isChart);
   if (charts.length <= 1) return charts[0] ?? null;
   throw severalError(
     path,
@@ -58,6 +67,39 @@ function releaseOf(chart: string, valuesFiles: readonly string[], { set = [] }: 
   return named.size === 1 ? { ...release, namespace: [...named][0]! } : release;
 }
 
+/** Null if the chart has nothing to do with Sentinel. */
+function draftOf(release: ChartRelease, options: LoadOptions): DeploymentDraft | null {
+  const problems: Problems = [];
+  const manifests = renderChart(release, problems);
+  if (!manifests.some(({ text }) => RUNS_SENTINEL.test(text) || /SENTINEL|26379/.test(text))) return null;
+  const others = (options.set ?? []).filter(({ key }) => key !== 'release');
+  const set = [...others, { key: 'namespace', value: release.namespace }];
+  const draft = readOrError(() => readManifests(release.chart, manifests, { ...options, file: [], set }));
+  if (!isInputError(draft)) return { ...draft, problems: [...problems, ...draft.problems] };
+  if (draft.diagnostics[0]?.code === 'no-server') return null;
+  throw draft;
+}
+
+/** A hostname that is spelt out may begin with the name of the release that the chart was written for. */
+function withFittingName(
+  release: ChartRelease,
+  options: LoadOptions,
+): { readonly release: ChartRelease; readonly draft: DeploymentDraft | null } {
+  const draft = draftOf(release, options);
+  const [unknown] = draft?.unknownNames?.keys() ?? [];
+  if (unknown === undefined || options.set?.some(({ key }) => key === 'release')) return { release, draft };
+  const words = unknown.split(/[ .]/)[1]!.split('-', MAX_NAME_WORDS);
+  for (const index of words.keys()) {
+    const other = { ...release, name: words.slice(0, index + 1).join('-') };
+    const fitting = unlessInputError(() => draftOf(other, options));
+    if (fitting === null || fitting.unknownNames?.size) continue;
+    const message = `the chart's hostnames resolve in a release named ${other.name}, but not in every other. Give yours with --set release=NAME`;
+    addNotChecked(fitting.problems, fileStart(join(release.chart, 'Chart.yaml')), 'release', message);
+    return { release: other, draft: fitting };
+  }
+  return { release, draft };
+}
+
 function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {
   const isRead = (name: string): boolean =>
     name === 'values.yaml' || valuesFiles.some((file) => resolve(file) === resolve(chart, name));
@@ -74,23 +116,16 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
   for (const file of withSection) rememberPasswordsInYaml(requireText(file));
   const problems: Problems = [];
   const values = mergeValues(withSection, problems);
-  const release = releaseOf(chart, valuesFiles, options);
+  const { release, draft } = withFittingName(releaseOf(chart, valuesFiles, options), options);
   const { name, namespace } = release;
   const unread = unreadValuesOf(release);
   const without = unread.length === 0 ? '' : `, without ${formatList(unread)} (add with -f)`;
   const note = `rendered by helm, as with --set release=${name} --set namespace=${namespace}${without}`;
   addNote(problems, fileStart(chart), note, { rule: CHOICE_RULE });
-  const manifests = renderChart(release, problems);
-  const set = [
-    ...(options.set ?? []).filter(({ key }) => key !== 'release'),
-    { key: 'namespace', value: namespace },
-  ];
-  const hasMention = manifests.some(({ text }) => /sentinel|26379/i.test(text));
-  const draft = hasMention ? readManifests(chart, manifests, { ...options, file: [], set }) : null;
-  if (draft === null || (draft.sentinels.length === 0 && !hasErrors(draft.problems)))
+  if (draft === null)
     refuseChart(
       fileStart(join(chart, 'Chart.yaml')),
-      'with these values, none of its containers is known to start a Sentinel',
+      'with these values, none of its containers starts a Sentinel',
       `add the values file that turns Sentinel on, as with -f ${unread[0] === undefined ? 'FILE' : join(chart, unread[0])}`,
     );
   const rendered = { ...draft, renderedBy: 'Helm' as const, problems: [...problems, ...draft.problems] };

@@ -22,7 +22,8 @@ import { findManifests } from '../kubernetes/manifestFiles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { CONF_FOLDER, type FoundDeployment } from './foundDeployment.ts';
-import { rejectProvisioningFolder } from './provisioningFiles.ts';
+import { listRepository } from './repositoryFiles.ts';
+import { rejectSetupFiles, setupFilesIn } from './setupFiles.ts';
 
 const LISTED_MAX = 24;
 const NAMED_MAX = 3;
@@ -133,7 +134,7 @@ export function readFolder(folder: string, options: LoadOptions, read: Read): De
     throw unrenderedError(charts[0]!);
   const hasOwnProject = findDefaultComposeFile(folder) !== undefined || findManifests(folder).length > 0;
   if (deployments.length === 0 && !hasOwnProject && (isRejected || !isLoadable(own)))
-    rejectProvisioningFolder(folder);
+    rejectSetupFiles(setupFilesIn(listRepository(folder)));
   if (deployments.length === 0 || deployments.some(isOwn)) {
     if (isRejected) throw own;
     return own;

@@ -1,6 +1,6 @@
 /** Searches a folder and its subfolders for deployments with Sentinels, in every supported format. */
 
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { findRedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
@@ -14,7 +14,7 @@ import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
 import { CONF_FOLDER, describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import { dockerfilesOf } from './imageFiles.ts';
-import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
+import { isWithin, listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
 export interface SearchResult {
   readonly deployments: readonly FoundDeployment[];
@@ -22,12 +22,8 @@ export interface SearchResult {
   readonly charts: readonly string[];
 }
 
-function isWithin(path: string, folder: string): boolean {
-  return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`);
-}
-
 /** The templates of an application only name the Sentinels that it connects to. */
-const RUNS_SENTINEL =
+export const RUNS_SENTINEL =
   /--sentinel\b|sentinel\S*\.conf|sentinel monitor|(?:image|command|containerPort|kind):.*(?:sentinel|26379|RedisFailover)|^ *- (?:name: )?["']?(?:\w+-)?sentinel["']? *$/im;
 
 function chartsIn(folders: readonly RepositoryFolder[], mention: RegExp): readonly string[] {

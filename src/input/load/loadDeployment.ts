@@ -81,6 +81,7 @@ import {
   withAllowComments,
 } from '../lint/readAllowed.ts';
 import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
+import { isRefutable, rejectUnknownRoles } from '../lint/unknownRoles.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
@@ -89,8 +90,11 @@ import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
 import { dockerfilesOf, mayFillIn } from './imageFiles.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
 import { needsRendering, readRendered } from './renderedTargets.ts';
+import { rejectPlaceholders } from './setupFiles.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
+import { reportUnknownImages } from './unknownImages.ts';
+import { reportUnreadFiles } from './unreadFiles.ts';
 import { reportUnreadInstructions } from './unreadInstructions.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
@@ -145,6 +149,7 @@ function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors
   const faultyFiles = problems.filter(({ severity }) => severity === 'error').map(({ at }) => at.file);
   const editor = dockerfiles.find((each) => faultyFiles.some((file) => mayFillIn(each, file)));
   if (editor !== undefined) throw unknownStartError(editor);
+  rejectPlaceholders(problems);
   // Addresses cannot be resolved to nodes while a file is missing. A rejected line leaves the rest readable.
   const isRejectedLine = ({ rule = '' }: Problems[number]) =>
     ['bad-directive', 'hostname-not-resolved'].includes(rule);
@@ -216,16 +221,6 @@ function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: bo
   };
 }
 
-function noteUnreadManifests(folder: string, { kubernetes, chart, problems }: DeploymentDraft): void {
-  if (kubernetes !== undefined && chart === undefined) return;
-  const unread = findManifests(folder).find(
-    ({ text }) => /sentinel/i.test(text) && /\bcontainers\b/.test(text),
-  );
-  const text =
-    'these manifests are not read, because the folder has another deployment. To use them, pass each with -f';
-  if (unread !== undefined) addNote(problems, fileStart(unread.file), text, { rule: CHOICE_RULE });
-}
-
 function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
   if (isFolder && !isComposeFolder(path, options)) {
@@ -272,7 +267,8 @@ export function readDeploymentSource(
   const set = settings.filter((each) => !isAllowSetting(each));
   const source = readTarget(path, { ...options, set }, collectsAllErrors);
   rememberDeployment(source.name, source.draft);
-  if (pathKind(path) === 'folder' && source.found === undefined) noteUnreadManifests(path, source.draft);
+  reportUnknownImages(source);
+  reportUnreadFiles(path, source);
   if (source.compose === undefined) {
     source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));
   }
@@ -355,7 +351,8 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     !sentinelsOptional,
     options.keepsUnmonitored,
   );
-  if (draft.sentinels.length === 0 && draft.redis.length > 0)
+  rejectUnknownRoles(problems);
+  if (draft.sentinels.length === 0 && draft.redis.length > 0 && !isRefutable('no-sentinel', problems))
     addWarning(
       problems,
       fileStart(draft.file),

@@ -1,6 +1,6 @@
 /** Lists the folders of a repository in which a deployment may be, and the YAML files in them. */
 import { realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 
 const DEPTH_MAX = 8;
@@ -31,6 +31,10 @@ function yamlFilesIn(folder: string, names: readonly string[]): readonly YamlFil
     });
 }
 
+export function isWithin(path: string, folder: string): boolean {
+  return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`);
+}
+
 function realPathOf(path: string): string {
   try {
     return realpathSync.native(path);
@@ -40,7 +44,7 @@ function realPathOf(path: string): string {
 }
 
 /** `root` and the folders below it, level by level, so that the limits cut off the deepest ones. */
-export function listRepository(root: string): readonly RepositoryFolder[] {
+export function listRepository(root: string, maxFolders = FOLDERS_MAX): readonly RepositoryFolder[] {
   const folders: RepositoryFolder[] = [];
   const realRoot = realPathOf(root);
   const queue = [{ path: root, realPath: realRoot, depth: 0 }];
@@ -49,7 +53,7 @@ export function listRepository(root: string): readonly RepositoryFolder[] {
     folders.push({ path, names, yamlFiles: yamlFilesIn(path, names) });
     for (const name of depth < DEPTH_MAX ? names : []) {
       const next = { path: join(path, name), realPath: join(realPath, name), depth: depth + 1 };
-      if (queue.length >= FOLDERS_MAX || SKIPPED_FOLDER.test(name) || pathKind(next.path) !== 'folder')
+      if (queue.length >= maxFolders || SKIPPED_FOLDER.test(name) || pathKind(next.path) !== 'folder')
         continue;
       // A symbolic link leads out of the repository, or to a folder that is listed anyway.
       if (realPathOf(next.path) === next.realPath) queue.push(next);

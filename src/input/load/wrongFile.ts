@@ -11,7 +11,7 @@ import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import { leadingWords } from '../conf/confFolder.ts';
 import { isManifestText } from '../kubernetes/manifestFiles.ts';
-import { rejectProvisioningFiles } from './provisioningFiles.ts';
+import { rejectSetupFiles, setupFileAt } from './setupFiles.ts';
 
 const EXPECTED =
   'a Compose file, a folder with a Compose file or config files, a scenario file, or example:basic';
@@ -81,9 +81,9 @@ export function rejectWrongPath(path: string): void {
     const hint = kind === 'missing' ? exampleSuggestion(path) || missingPathHint(path) : '';
     reject(path, opened.error, opened.hint || hint);
   }
-  rejectProvisioningFiles([path]);
   if (YAML_EXTENSION.test(extname(path)) || /^services\s*:/m.test(opened.text) || isManifestText(opened.text))
     return;
+  if (!/^(?:topology|deployment) *:/m.test(opened.text)) rejectSetupFiles(setupFileAt(path));
   const problems: Problems = [];
   if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0)
     rejectUnrelatedFile(path);

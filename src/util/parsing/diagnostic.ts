@@ -43,6 +43,8 @@ export type DiagnosticCode =
   | 'missing-settings'
   /** Some versions or tools accept the input, and it then works as intended. */
   | 'may-be-accepted'
+  /** An unread file or an unknown image may start Sentinels or replicas. */
+  | 'unknown-roles'
   | 'monitors-nothing'
   | 'unmonitored-server'
   /** A copy of a finding, which its rule must not report again. */

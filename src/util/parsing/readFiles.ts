@@ -98,10 +98,22 @@ export function withFileOverrides<Result>(
 export type PathAccess = 'content' | 'entries' | 'kind';
 
 let onAccess: ((path: string, access: PathAccess) => void) | null = null;
+let isTracking = true;
 
 /** The listener is called before each access to the disk. */
 export function observeReads(listener: typeof onAccess): void {
   onAccess = listener;
+}
+
+/** For a look at files that are no input: no listener hears of them, and an output may replace them. */
+export function withoutTrackingReads(look: () => void): void {
+  const listener = onAccess;
+  [onAccess, isTracking] = [null, false];
+  try {
+    look();
+  } finally {
+    [onAccess, isTracking] = [listener, true];
+  }
 }
 
 /** Whether the path is world-writable. */
@@ -214,7 +226,8 @@ export function readBytes(file: string, maxBytes: number): BytesReadResult {
       const hint = `use a file of at most ${Math.floor(maxBytes / MIB)} MiB`;
       return { error: `the file is too large: ${stat.size} bytes`, hint, isRefused: true };
     }
-    return { bytes: rememberRead(file, readFileSync(file)) };
+    const content = readFileSync(file);
+    return { bytes: isTracking ? rememberRead(file, content) : content };
   } catch (error) {
     return { error: `cannot read the file: ${errnoMessage(error)}`, hint: similarFileHint(file) };
   }

@@ -170,7 +170,10 @@ it('the saved runs of two deployments do not overwrite each other', async () => 
 
 it.each([
   ['ioredis', /^WARN .*\s+With ioredis 6\.2 and its default options, writes stop.*yours were not read/s],
-  ['redis', /^PASS .*Your project uses node-redis \S+\. With its default options this test passes too/s],
+  [
+    'redis',
+    /^PASS .*Your project uses node-redis \S+ \(assumed\)\. With its default options this test passes too/s,
+  ],
 ])('says under the verdict how the test ends with the detected library %s', async (name, verdict) => {
   const project = join(folder, `uses-${name}`);
   cpSync('examples/ci', project, { recursive: true });

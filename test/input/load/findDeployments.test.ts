@@ -117,14 +117,6 @@ describe('the search of a folder', () => {
     expect(error!.message).toBe('the folder has 2 deployments with Sentinels');
     expect(listed.map(({ at }) => relative(root, at.file))).toEqual(['a/compose.yaml', 'c/ha.yml']);
   });
-
-  test('a chart has to be rendered first', () => {
-    const root = writeFiles({
-      'x/c/Chart.yaml': 'name: c\n',
-      'x/c/templates/s.yaml': 'name: {{ .Name }}-sentinel\n',
-    });
-    expect(diagnosticsOf(() => prepare(root))[0]!.hint).toContain('helm template');
-  });
 });
 
 describe('profiles', () => {

@@ -152,50 +152,6 @@ test('an external secret is assumed, and an external config is a limit of the si
   );
 });
 
-test.each([
-  [
-    `apiVersion: databases.spotahome.com/v1
-kind: RedisFailover
-metadata: { name: cache }
-spec:
-  sentinel: { replicas: 5, customConfig: [down-after-milliseconds 2000] }
-  redis: { replicas: 4, customConfig: [min-replicas-to-write 1] }`,
-    {
-      replicas: 3,
-      sentinels: 5,
-      quorum: 3,
-      'down-after-milliseconds': 2000,
-      'failover-timeout': 10_000,
-      'min-replicas-to-write': 1,
-    },
-  ],
-  [
-    `apiVersion: redis.redis.opstreelabs.in/v1beta2
-kind: RedisReplication
-metadata: { name: cache }
-spec: { clusterSize: 2 }
----
-apiVersion: redis.redis.opstreelabs.in/v1beta2
-kind: RedisSentinel
-metadata: { name: watch }
-spec: { clusterSize: 3, redisSentinelConfig: { quorum: '3', downAfterMilliseconds: '8000', failoverTimeout: '60000' } }`,
-    {
-      replicas: 1,
-      sentinels: 3,
-      quorum: 3,
-      'down-after-milliseconds': 8000,
-      'failover-timeout': 60_000,
-      'min-replicas-to-write': 0,
-    },
-  ],
-])("the refusal of an operator's resource gives a command with its values (%#)", (text, expected) => {
-  const [{ hint }] = diagnosticsOf(() => prepare(join(writeFiles({ 'redis.yaml': text }), 'redis.yaml')));
-  const change = [...hint.matchAll(/--change (\S+)=(\d+)/g)].map(([, name, value]) => ({ name, value }));
-  expect(Object.fromEntries(change.map(({ name, value }) => [name, Number(value)]))).toEqual(expected);
-  expect(deploymentOf('example:basic', { change }).sentinels).toHaveLength(expected.sentinels);
-  expect(hint).toContain('leaves the operator out');
-});
-
 test('a page names no folder of its author', async () => {
   const folder = soundProject();
   await runCli(['lab', folder, '--export', join(folder, 'page.html')]);

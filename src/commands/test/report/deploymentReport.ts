@@ -59,7 +59,7 @@ function verdictText({ findings, runs, coveredRuns }: SearchSummary, context: Re
 function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult): string[] {
   const options = hasDefaultOptions(library) ? 'its default' : 'your';
   return failure === undefined
-    ? [`Your project uses ${libraryLabel(library)}. With ${options} options this test passes too.`]
+    ? [`Your project uses ${libraryLabel(library)} (assumed). With ${options} options this test passes too.`]
     : [];
 }
 

@@ -11,6 +11,7 @@ import type { SimulatedRule } from '../rule.ts';
 const MIN_TIMEOUT_MS = 1000;
 /** Two ticks of Sentinel. With less, as with a value meant as seconds, attempts abort again and again. */
 const MIN_PROMOTION_MS = 200;
+const DEFAULT_TIMEOUT_MS = 180_000;
 
 export const failoverTimeout: SimulatedRule = {
   id: 'failover-timeout',
@@ -34,6 +35,7 @@ export const failoverTimeout: SimulatedRule = {
             failoverTimeoutMs < MIN_TIMEOUT_MS
               ? `failover-timeout of ${name} is only ${formatExactMs(failoverTimeoutMs)}. The leader often aborts the failover before it has confirmed the promotion.`
               : `If a failover of ${name} fails, Sentinel retries only after ${formatExactMs(2 * failoverTimeoutMs)} (twice failover-timeout).`,
+          isUnusual: failoverTimeoutMs < MIN_TIMEOUT_MS || failoverTimeoutMs > DEFAULT_TIMEOUT_MS,
           advice: adviseValue('failover-timeout', failoverTimeoutMs, FAILOVER_TIMEOUT_MS),
           ...(failoverTimeoutMs < MIN_PROMOTION_MS && { consequence: 'stops-writes' as const }),
           // A long timeout costs nothing unless the first failover attempt fails.

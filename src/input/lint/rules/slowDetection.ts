@@ -8,6 +8,7 @@ import { readLineAt } from '../sourceLine.ts';
 import type { BrokenLinks } from '../writeObstacles.ts';
 
 const SLOW_THRESHOLD_MS = 20_000;
+const LONGEST_DEFAULT_MS = 60_000;
 /** `test` repairs every fault within this time. */
 const REPAIR_MS = 600_000;
 
@@ -41,6 +42,7 @@ export const slowDetection: SimulatedRule = {
             idle.length > 0
               ? `${offender.sentinel.node.name} waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, and until then does not count for the quorum.`
               : `Sentinel waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, so a failover after a crash takes at least that long.`,
+          isUnusual: downAfterMs > LONGEST_DEFAULT_MS,
           advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           ...(idle.length > 0 && { consequence: { breaks } }),
           fault: { outage: 'crash', group: groupOfMonitor(context, offender) },

@@ -61,6 +61,13 @@ function declaresDataVolume({ product, version }: ServerVersion): boolean {
   return !isAtLeast(version, version[0] === 7 ? '7.2.10' : version[1] === 0 ? '8.0.4' : '8.1.3');
 }
 
+/** Whether only the last part of its name suggests that this is an official image. */
+export function isAssumedCopy(image: string): boolean {
+  const isOfficial =
+    /^(?:[\w-]+\/)?redis$|^valkey$|(?:^|\/)(?:docker\/library\/redis|valkey\/valkey|redis\/redis-stack.*)$/;
+  return imageFromName(image).vendor === 'official' && !isOfficial.test(splitReference(image).name);
+}
+
 export function imageFromName(image: string): Image {
   return bitnamiImage(image) ?? nonBitnamiImage(image);
 }

@@ -1,0 +1,31 @@
+/** Config files name no version. A finding that another version would not have says so. */
+
+import { draftWithServer } from '../../domain/deployment/changes/serverChange.ts';
+import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/versions/serverVersion.ts';
+import { FILE_RULES } from '../../input/lint/allRules.ts';
+import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
+
+/** Those that Linux distributions ship beside 7.0. */
+const OTHER_VERSIONS = ['6.2', '6.0', '8.0'];
+
+export function withVersionMarks(
+  findings: readonly LintFinding[],
+  context: LintContext,
+): readonly LintFinding[] {
+  const { draft, boxes, compose } = context;
+  if (draft.isTopology || draft.redis.some(({ node }) => node.server !== undefined)) return findings;
+  const others = OTHER_VERSIONS.map((version) => {
+    const changed = draftWithServer(draft, [{ name: 'server', value: `redis:${version}` }]);
+    return { ...context, ...createLintContext(changed, boxes, compose), problems: context.problems, version };
+  });
+  return findings.map((finding) => {
+    const { rule, at, message } = finding;
+    if (!FILE_RULES.includes(rule)) return finding;
+    const other = others.find((each) => rule.find(each).every((hit) => lineText(hit.at) !== lineText(at)));
+    if (other === undefined) return finding;
+    const mark = `This assumes ${formatVersion(SIMULATED_VERSION)}, and does not hold with --change server=redis:${other.version}.`;
+    return { ...finding, message: `${message} ${mark}` };
+  });
+}

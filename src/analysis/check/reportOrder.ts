@@ -1,0 +1,51 @@
+/** Orders the findings of `check`, so that the deployment's own problem leads. */
+
+import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
+import { isInApplication } from '../../input/compose/applicationErrors.ts';
+import { COMMON_RULES } from '../../input/lint/allRules.ts';
+import { outcomeOfFinding } from '../../input/lint/findingOutcome.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
+import { breaksLinks, type LintFinding } from '../../input/lint/runRules.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { failoverTestFails } from './failoverTestFails.ts';
+import { costRankOf } from './severity.ts';
+
+export function isAboutApplication({ rule, at }: LintFinding, { compose }: LintContext): boolean {
+  const { services = [], inactive = [] } = compose?.project ?? {};
+  return rule.id === 'does-not-start' && isInApplication(at, [...services, ...inactive]);
+}
+
+const isHarmless = ({ rule }: LintFinding): boolean =>
+  'notSimulated' in rule && ['harmless', 'other-rule'].includes(rule.notSimulated);
+
+const compareHarm = (a: LintFinding, b: LintFinding): number =>
+  outcomeRankOf(outcomeOfFinding(a)) - outcomeRankOf(outcomeOfFinding(b)) ||
+  Number(!a.played) - Number(!b.played) ||
+  (b.played?.withoutWritesMs ?? 0) - (a.played?.withoutWritesMs ?? 0) ||
+  (b.played?.lostWrites ?? 0) - (a.played?.lostWrites ?? 0) ||
+  Number(isHarmless(a)) - Number(isHarmless(b));
+
+/** First what fails the built-in failover test, then unusual values, then the risks that most deployments share. */
+function rankOf(finding: LintFinding, findings: readonly LintFinding[], context: LintContext): number {
+  const { rule, fault, severity, isUnusual } = finding;
+  if (isAboutApplication(finding, context) || isHarmless(finding)) return 3;
+  const stopsFailover = severity === 'error' && costRankOf(finding, findings, context) === 0;
+  if (rule === failoverTestFails || stopsFailover) return 0;
+  if (breaksLinks(finding) || fault?.outage === 'old-master-rejected') return severity === 'error' ? 0 : 1;
+  return isUnusual || !COMMON_RULES.includes(rule) ? 2 : 3;
+}
+
+/** `findings` come most severe first. Consequences stay under their cause, and their harm counts for it. */
+export function inReportOrder(findings: readonly LintFinding[], context: LintContext): LintFinding[] {
+  const rootOf = (finding: LintFinding) =>
+    findings.slice(0, findings.indexOf(finding) + 1).findLast(({ causedBy }) => !causedBy)!;
+  const blocks = [...groupBy(findings, rootOf).values()];
+  const of = (severity: LintFinding['severity']) => blocks.filter(([root]) => root!.severity === severity);
+  const worstOf = (block: readonly LintFinding[]) => block.toSorted(compareHarm)[0]!;
+  const ranks = new Map(
+    blocks.map((block) => [block, Math.min(...block.map((each) => rankOf(each, findings, context)))]),
+  );
+  const byRank = (all: typeof blocks) => all.sort((a, b) => ranks.get(a)! - ranks.get(b)!);
+  const warnings = of('warning').sort((a, b) => compareHarm(worstOf(a), worstOf(b)));
+  return [byRank(of('error')), byRank(warnings), of('note')].flat(2);
+}

@@ -1,0 +1,128 @@
+/** The files that set up Sentinel, or a proxy for it, and that a reader may have left out. */
+import { basename, join } from 'node:path';
+import { type Diagnostic, type Position, positionAt } from '../../util/parsing/diagnostic.ts';
+import { addError, type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import { readLineAt } from '../lint/sourceLine.ts';
+import type { RepositoryFolder } from './repositoryFiles.ts';
+
+interface Kind {
+  readonly role: 'template' | 'script' | 'proxy' | 'deployment';
+  readonly name: RegExp;
+  readonly content: RegExp;
+  readonly description: string;
+}
+
+export interface SetupFile extends Pick<Kind, 'role' | 'description'> {
+  readonly at: Position;
+  /** Without comments. */
+  readonly text: string;
+}
+
+const NAMED_MAX = 3;
+const WAY_OUT =
+  "run sentinelsim snapshot redis://SENTINEL:26379, or copy each host's redis.conf and sentinel.conf into a subfolder of its own";
+/** Those of shells, Terraform, Jinja, Go, ERB and of `sed` commands. */
+const PLACEHOLDER =
+  /[$%]\{|\{[{%]|<%|(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>)(?![^\s"'])/;
+
+export const ADDS_SENTINEL = /\bsentinel +monitor +\S+ +\S+ +\S/i;
+export const ADDS_REPLICA = /\b(?:replicaof|slaveof) +(?!no one)\S+ +["']?[\d$]/i;
+const SETS_UP = new RegExp(`${ADDS_SENTINEL.source}|${ADDS_REPLICA.source}`, 'i');
+
+/** The first that matches counts. */
+const KINDS: readonly Kind[] = [
+  {
+    role: 'proxy',
+    name: /haproxy|\.cfg(?:\.\w+)?$/i,
+    content: /^ *(?:tcp-check .*(?:master|PING)|option redis-check|server .*:6379\b)/m,
+    description: 'a configuration of HAProxy',
+  },
+  {
+    role: 'proxy',
+    name: /^(?:nutcracker|twemproxy|predixy|envoy|keepalived|nginx).*\.(?:conf|ya?ml)(?:\.\w+)?$/i,
+    content:
+      /redis: *true|SentinelServerPool|redis_proxy|^ *script .*redis|^ *(?:server|proxy_pass) .*:2?6379\b/m,
+    description: 'a configuration of a proxy or a virtual address',
+  },
+  { role: 'template', name: /\.(?:j2|jinja2?)$/, content: ADDS_SENTINEL, description: 'a Jinja template' },
+  {
+    role: 'template',
+    name: /\.(?:erb|epp)$/,
+    content: ADDS_SENTINEL,
+    description: 'a template of Chef or Puppet',
+  },
+  {
+    role: 'template',
+    name: /\.(?:tf|tftpl|hcl|nomad)$/,
+    content: ADDS_SENTINEL,
+    description: 'a file of Terraform or Nomad',
+  },
+  { role: 'template', name: /\.(?:tm?pl|template|in)$/, content: ADDS_SENTINEL, description: 'a template' },
+  {
+    role: 'template',
+    name: /sentinel.*\.conf$/,
+    content: /^ *sentinel +monitor .*\{\{/m,
+    description: 'a template',
+  },
+  {
+    role: 'template',
+    name: /gitlab.*\.rb\b/,
+    content: /sentinel/,
+    description: 'a gitlab.rb with Sentinel settings',
+  },
+  {
+    role: 'script',
+    name: /\.(?:sh|bash|bat|ps1)$|^(?:Vagrant|Make)file$|user[-_]?data|cloud[-_]?(?:init|config)/,
+    content: SETS_UP,
+    description: 'a script',
+  },
+  {
+    role: 'deployment',
+    name: /\.ya?ml$/,
+    content:
+      /^kind: *(?:Redis(?:Failover|Sentinel)|(?:StatefulSet|Deployment)(?=[\s\S]*(?:--sentinel\b|sentinel\S*\.conf|containerPort: *26379)))/m,
+    description: 'a manifest',
+  },
+];
+
+export function setupFileAt(file: string): SetupFile[] {
+  const kinds = KINDS.filter(({ name }) => name.test(basename(file)) && !file.endsWith('.md'));
+  const opened = kinds.length === 0 ? null : readText(file);
+  if (opened === null || 'error' in opened) return [];
+  const text = opened.text.replaceAll('\t', ' ').replace(/^ *#.*/gm, '');
+  for (const { role, content, description } of kinds) {
+    const offset = text.search(content);
+    if (offset >= 0) return [{ role, description, text, at: positionAt(file, text, offset) }];
+  }
+  return [];
+}
+
+export const setupFilesIn = (folders: readonly RepositoryFolder[]): SetupFile[] =>
+  folders.flatMap(({ path, names }) => names.flatMap((name) => setupFileAt(join(path, name))));
+
+/** @throws InputError if one of the files is a template or a script. */
+export function rejectSetupFiles(files: readonly SetupFile[]): void {
+  const problems: Problems = [];
+  const sources = files.filter(({ role }) => role === 'template' || role === 'script');
+  for (const { at, description } of sources.slice(0, NAMED_MAX))
+    addError(problems, at, `this is ${description}, and sentinelsim cannot tell which cluster it sets up`, {
+      hint: WAY_OUT,
+      rule: UNSUPPORTED_RULE,
+    });
+  throwIfErrors(problems);
+}
+
+/** An error on a line with a placeholder becomes a limit of sentinelsim, because Redis may never see that line. */
+export function asPlaceholderLimit(problem: Diagnostic): Diagnostic {
+  const { severity, at } = problem;
+  if (severity !== 'error' || !PLACEHOLDER.test(readLineAt(at))) return problem;
+  const message = 'this line has a placeholder, so the file is a template. Redis itself fills in nothing';
+  return { severity, at, message, found: '', expected: '', hint: WAY_OUT, rule: UNSUPPORTED_RULE };
+}
+
+/** @throws InputError if one of the errors is such a limit. */
+export function rejectPlaceholders(problems: Problems): void {
+  const limits = problems.map(asPlaceholderLimit).filter((each, index) => each !== problems[index]);
+  throwIfErrors(limits.slice(0, NAMED_MAX));
+}

@@ -1,0 +1,64 @@
+/** An image of another registry is taken for a copy of the official one, unless its container contradicts that. */
+
+import { isAssumedCopy } from '../../platforms/containers/images/knownImages.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addNote } from '../../util/parsing/problems.ts';
+import { field, listAt, textAt } from '../kubernetes/fields.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
+
+/** A container that runs the default command of its image. */
+interface PlainContainer {
+  readonly at: Position;
+  readonly image: string;
+  readonly variables: readonly (readonly [name: string, value: string])[];
+  readonly ports: readonly string[];
+}
+
+const ROLE = /(?<![a-z])(?:sentinels?|slave(?:of)?|replica(?:of|tion)?|master|primary|quorum)(?![a-z])/i;
+const SENTINEL_PORT = /^26\d{3}$/;
+
+function containersOf({ compose, draft }: DeploymentSource): PlainContainer[] {
+  if (compose !== undefined)
+    return [...compose.nodes.origins.values()]
+      .map(({ instance }) => instance.service)
+      .filter(({ command, entrypoint, build }) => (command ?? entrypoint ?? build) === null)
+      .map(({ at, image, environment, ports }) => ({
+        at,
+        image,
+        variables: [...environment],
+        ports: ports.map(({ target }) => String(target)),
+      }));
+  return (draft.objects ?? [])
+    .flatMap(({ root }) => listAt(root, 'spec', 'template', 'spec', 'containers'))
+    .filter((container) => (field(container, 'command') ?? field(container, 'args')) === undefined)
+    .map((container) => ({
+      at: (field(container, 'image') ?? container).at,
+      image: textAt(container, 'image') ?? '',
+      variables: listAt(container, 'env').map((each) => [
+        textAt(each, 'name') ?? '',
+        textAt(each, 'value') ?? '',
+      ]),
+      ports: listAt(container, 'ports').map((each) => textAt(each, 'containerPort') ?? ''),
+    }));
+}
+
+function contradictionIn({ variables, ports }: PlainContainer): string | undefined {
+  const [name] = variables.find(([key, value]) => ROLE.test(key) || ROLE.exec(value)?.[0] === value) ?? [];
+  if (name !== undefined) return `does not read ${name}`;
+  const port = ports.find((each) => SENTINEL_PORT.test(each));
+  return port && `does not listen on port ${port}`;
+}
+
+export function reportUnknownImages(source: DeploymentSource): void {
+  for (const container of containersOf(source)) {
+    const contradiction = isAssumedCopy(container.image) && contradictionIn(container);
+    if (!contradiction) continue;
+    const message = `the image ${container.image} seems to have its own start script, which is unknown: the official image ${contradiction}`;
+    addNote(source.draft.problems, container.at, message, {
+      notChecked: 'image',
+      code: 'unknown-roles',
+      hint: 'mount the script and make it the command, or read the running cluster with sentinelsim snapshot',
+    });
+    return;
+  }
+}

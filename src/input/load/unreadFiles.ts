@@ -1,0 +1,108 @@
+/** Names the set-up files beside a deployment that were not read. One that concerns its nodes is not checked. */
+
+import { basename, dirname, join, relative } from 'node:path';
+import { leadsBack } from '../../../models/network/address.ts';
+import { shortList } from '../../analysis/incidents/diagnosis/notes.ts';
+import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
+import { addNote, CHOICE_RULE, fileStart } from '../../util/parsing/problems.ts';
+import { pathKind, readText, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
+import { isStream } from '../../util/parsing/streamPaths.ts';
+import type { DeploymentSource } from './deploymentSource.ts';
+import { isWithin, listRepository, type RepositoryFolder } from './repositoryFiles.ts';
+import { ADDS_REPLICA, ADDS_SENTINEL, type SetupFile, setupFilesIn } from './setupFiles.ts';
+
+/** Every load pays for this search. */
+const FOLDERS_MAX = 300;
+const CONTAINER_FILE = /(?:Docker|Container)file|compose.*\.ya?ml$|^Chart\.yaml$/i;
+
+/** The files and folders that the reader has had. It reports by itself what it leaves out of them. */
+function usedPathsOf({ draft, compose, readFiles }: DeploymentSource): string[] {
+  const services = compose?.project.services ?? [];
+  const steps = [...(compose?.nodes.origins.values() ?? [])].flatMap(({ image }) => image.steps);
+  return [
+    ...filesOfNodes([...draft.redis, ...draft.sentinels]),
+    ...(readFiles?.others ?? []),
+    ...(draft.renderedBy === 'Helm' ? [draft.file] : []),
+    ...services.flatMap(({ mounts }) => mounts.flatMap(({ source }) => source ?? [])),
+    ...steps.flatMap((step) => (step.do === 'copy' && 'path' in step.from ? step.from.path : [])),
+  ];
+}
+
+/** The Dockerfiles, Compose files and charts that name the file, or have it in their own subfolder. */
+function ownersOf(file: string, folders: readonly RepositoryFolder[]): string[] {
+  const candidates = folders.flatMap(({ path, names }) =>
+    names.filter((name) => CONTAINER_FILE.test(name)).map((name) => join(path, name)),
+  );
+  return candidates.filter((owner) => {
+    if (!isWithin(folders[0]!.path, dirname(owner)) && isWithin(file, dirname(owner))) return true;
+    const opened = readText(owner);
+    return 'text' in opened && opened.text.replace(/#.*/g, '').includes(basename(file));
+  });
+}
+
+function namesNode({ text }: SetupFile, { draft, containers }: DeploymentSource): boolean {
+  const names = [
+    ...draft.redis.map(({ node }) => node.name),
+    ...draft.aliases.keys(),
+    ...draft.addresses.values(),
+  ];
+  const ports = draft.redis.map(({ node }) => String(node.config.port));
+  return [...text.matchAll(/(?<![\w.-])([\w.-]+)[: ]+(\d{4,5})\b/g)].some(
+    ([, host = '', port = '']) =>
+      ports.includes(port) && (leadsBack(host) ? !containers : names.includes(host)),
+  );
+}
+
+function addsMissingNodes({ role, text }: SetupFile, { redis, sentinels }: DeploymentDraft): boolean {
+  if (role !== 'script') return false;
+  if (ADDS_SENTINEL.test(text) && sentinels.every(({ node }) => node.config.masters.length === 0))
+    return true;
+  return ADDS_REPLICA.test(text) && redis.every(({ node }) => node.config.replicaof === null);
+}
+
+function concernsNodes(file: SetupFile, source: DeploymentSource): boolean {
+  if (file.role === 'deployment') return false;
+  if (file.role === 'proxy') return source.draft.renderedBy === 'Ansible' || namesNode(file, source);
+  return ADDS_SENTINEL.test(file.text) && namesNode(file, source);
+}
+
+function report(path: string, source: DeploymentSource): void {
+  const { draft, compose } = source;
+  const isFolder = pathKind(path) === 'folder';
+  const root = isFolder ? path : dirname(path);
+  const folders = listRepository(root, FOLDERS_MAX);
+  const used = usedPathsOf(source);
+  const builds = compose?.project.services.flatMap(({ build }) => build?.context ?? []) ?? [];
+  const isOwn = (owner: string): boolean =>
+    isWithin(draft.file, dirname(owner)) && !/file/i.test(basename(owner));
+  const others: string[] = [];
+  for (const file of setupFilesIn(folders)) {
+    const { at, role, description } = file;
+    if (used.some((each) => isWithin(at.file, each))) continue;
+    const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
+    if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
+    const mayAddNodes = addsMissingNodes(file, draft);
+    if (owners.length === 0 && (mayAddNodes || concernsNodes(file, source)))
+      addNote(
+        draft.problems,
+        at,
+        `${basename(at.file)} is ${description} for these nodes, and was not read`,
+        {
+          notChecked: role === 'proxy' ? 'proxy' : 'setup-file',
+          ...(mayAddNodes && {
+            code: 'unknown-roles',
+            hint: 'read the running cluster with sentinelsim snapshot',
+          }),
+        },
+      );
+    else if (role !== 'script' || ADDS_SENTINEL.test(file.text)) others.push(relative(root, at.file));
+  }
+  if (isFolder && others.length > 0)
+    addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${shortList(others)}`, {
+      rule: CHOICE_RULE,
+    });
+}
+
+export function reportUnreadFiles(path: string, source: DeploymentSource): void {
+  if (!isStream(path)) withoutTrackingReads(() => report(path, source));
+}

@@ -1,0 +1,198 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { sha256 } from '../../../models/acl/sha256.ts';
+import { defineCluster } from '../../../src/index.ts';
+import { renderChart } from '../../../src/input/helm/charts/renderChart.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { runCli } from '../../support/cli.ts';
+import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
+import { hasProgram } from '../../support/programs.ts';
+
+const PODS = `{{- $name := .Release.Name }}
+apiVersion: v1
+kind: Service
+metadata: { name: {{ $name }} }
+spec: { clusterIP: None, publishNotReadyAddresses: true, selector: { app: kv } }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: {{ $name }} }
+spec:
+  serviceName: {{ $name }}
+  replicas: 3
+  selector: { matchLabels: { app: kv } }
+  template:
+    metadata:
+      labels: { app: kv }
+      annotations:
+        checksum: {{ include (print .Template.BasePath "/secret.yaml") . | sha256sum }}
+    spec:
+      containers:
+        - name: server
+          image: redis:7.2.5
+          envFrom: [{ secretRef: { name: login } }]
+          command:
+            - sh
+            - -c
+            - |
+              [ "$HOSTNAME" = {{ $name }}-0 ] || set -- --replicaof {{ $name }}-0.{{ $name }} 6379
+              exec redis-server --requirepass "$PASSWORD" --masterauth "$PASSWORD" "$@"
+        {{- if .Values.watch }}
+        - name: sentinel
+          image: redis:7.2.5
+          envFrom: [{ secretRef: { name: login } }]
+          command:
+            - sh
+            - -c
+            - |
+              cat >/data/s.conf <<END
+              sentinel resolve-hostnames yes
+              sentinel monitor m {{ tpl .Values.master . }} 6379 2
+              sentinel auth-pass m $PASSWORD
+              sentinel down-after-milliseconds m {{ .Values.downAfter }}
+              END
+              exec redis-sentinel /data/s.conf
+        {{- end }}
+`;
+const SECRET = 'apiVersion: v1\nkind: Secret\nmetadata: { name: login }\ndata:\n  PASSWORD: ';
+const CHART = {
+  'chart/Chart.yaml': 'apiVersion: v2\nname: kv\nversion: 1.0.0\n',
+  'chart/values.yaml': 'watch: true\ndownAfter: 4700\nmaster: "{{ .Release.Name }}-0.{{ .Release.Name }}"\n',
+  'chart/templates/pods.yaml': PODS,
+  'chart/templates/secret.yaml': `${SECRET}{{ .Values.password | default (randAlphaNum 16) | b64enc }}\n`,
+};
+
+const project = (files = {}) => writeFiles({ ...CHART, ...files });
+const deploymentOf = (...args) => prepare(...args).scenario.deployment;
+const downAfterOf = (...args) => deploymentOf(...args).sentinels[0].config.masters[0].downAfterMs;
+const refusalOf = (folder) => diagnosticsOf(() => prepare(folder))[0];
+
+function rendered(template) {
+  const chart = writeFiles({ 'Chart.yaml': CHART['chart/Chart.yaml'], 'templates/a.yaml': template });
+  const problems = [];
+  const [{ text }] = renderChart({ chart, name: 'a', namespace: 'b', valuesFiles: [] }, problems);
+  expect(problems).toEqual([]);
+  return text;
+}
+
+describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
+  test('loads from each of its paths, with values files in order, and cites the template', () => {
+    const folder = project({ 'chart/values-a.yaml': 'downAfter: 1000\n', 'b,c.yaml': 'downAfter: 2000\n' });
+    for (const path of ['', 'chart', 'chart/Chart.yaml']) expect(downAfterOf(join(folder, path))).toBe(4700);
+    const file = ['chart/values-a.yaml', 'b,c.yaml'].map((name) => join(folder, name));
+    expect([downAfterOf(file[0]), downAfterOf(folder, { file })]).toEqual([1000, 2000]);
+    const at = deploymentOf(folder).sentinels[0].lines.get('down-after-milliseconds m');
+    expect(readFileSync(at.file, 'utf8').split('\n')[at.line - 1]).toContain('.Values.downAfter');
+  });
+
+  test.each(['randAlphaNum 12', 'randAscii 24', 'randNumeric 12', 'uuidv4', 'randBytes 24'])(
+    'renders the same each time with %s, in all forms of the value',
+    (draw) => {
+      const template = `{{ $p := ${draw} }}\n${SECRET}{{ $p | b64enc | quote }}\n  other: {{ ${draw} | b64enc }}\n  acl: {{ printf "user default on #%s" (sha256sum $p) | b64enc }}\n`;
+      const text = rendered(template);
+      expect(rendered(template)).toBe(text);
+      const [password, other, acl] = [...text.matchAll(/^ {2}\w+: "?([^"\n]+)/gm)].map(([, value]) =>
+        atob(value),
+      );
+      expect(other).not.toBe(password);
+      expect(acl).toBe(`user default on #${sha256(password)}`);
+    },
+  );
+
+  test('renders the same each time with a generated certificate', () => {
+    expect(rendered(`${SECRET}{{ (genCA "a" 1).Cert | b64enc }}`)).toContain(btoa('-----BEGIN C'));
+  });
+
+  test('looks up no name, cluster or schema', () => {
+    const lookups = 'a: "{{ getHostByName "localhost" }}{{ lookup "v1" "Secret" "" "" | len }}"';
+    expect(rendered(lookups).trim()).toBe('a: "0"');
+    expect(
+      downAfterOf(project({ 'chart/values.schema.json': '{ "$ref": "http://127.0.0.1:1/a.json" }' })),
+    ).toBe(4700);
+  });
+
+  test.each([
+    ['templates/a.yaml', '{{ range until 99999 }}{{ range until 99999 }}{{ end }}{{ end }}', /takes over/],
+    ['templates/a.yaml', '{{ repeat 9000000000 "a" }}', /memory|takes over/],
+    ['templates/a.yaml', '\n{{ required "set a" .Values.a }}', /a\.yaml:2 .*set a.* -f/],
+    ['values.yaml', 'watch: false', /starts a Sentinel.* -f/],
+    [
+      'Chart.yaml',
+      `${CHART['chart/Chart.yaml']}dependencies: [{ name: a, version: 1.0.0 }]`,
+      /helm dependency build/,
+    ],
+  ])('is refused if %s has %j', (name, text, reason) => {
+    const { at, message, hint } = refusalOf(project({ [`chart/${name}`]: text }));
+    expect(`${at.file}:${at.line} ${message} ${hint}`).toMatch(reason);
+  });
+
+  test('reads no file outside the project', () => {
+    const folder = project();
+    symlinkSync(join(writeFiles({ key: 'a' }), 'key'), join(folder, 'chart/key'));
+    expect(refusalOf(folder).message).toContain('leads out of the project');
+  });
+
+  test('says that helm is missing', () => {
+    vi.stubEnv('PATH', writeFiles({}));
+    onTestFinished(() => vi.unstubAllEnvs());
+    expect(refusalOf(project()).hint).toContain('install Helm');
+  });
+
+  test('takes the release and the namespace that its hostnames need, and says so', () => {
+    const folder = project({ 'chart/values-a.yaml': 'master: shop-0.shop.data.svc.cluster.local\n' });
+    const { redis, notes } = deploymentOf(join(folder, 'chart/values-a.yaml'));
+    expect(redis[0].name).toBe('shop-0');
+    expect(notes.map(({ notChecked }) => notChecked)).toContain('release');
+  });
+
+  test('does not displace a deployment beside it', () => {
+    const folder = project({
+      'redis.conf': 'port 6379\n',
+      'sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 1\n',
+    });
+    expect(downAfterOf(folder)).toBe(30_000);
+  });
+
+  test('keeps its password out of a saved run and of an error of helm', () => {
+    const values = { 'chart/values.yaml': `${CHART['chart/values.yaml']}password: Tulip1971\n` };
+    const saved = defineCluster({ from: project(values) })
+      .start({ seed: 1 })
+      .toScenario();
+    const { message } = refusalOf(
+      project({ ...values, 'chart/templates/a.yaml': '{{ fail .Values.password }}' }),
+    );
+    expect(message).toContain('******');
+    expect(saved).not.toMatch(new RegExp(`Tulip1971|${btoa('Tulip1971')}`));
+  });
+
+  test('--fix names the setting, and edits nothing', async () => {
+    const cwd = project();
+    const { out } = await runCli(['check', '.', '--fix', '--yes'], { cwd });
+    expect(out).toMatch(/edits nothing.*pods\.yaml:\d+: Set min-replicas-to-write 1/s);
+    expect(readFileSync(join(cwd, 'chart/templates/pods.yaml'), 'utf8')).toBe(PODS);
+  });
+
+  test('the gate sees a changed value, and no drawn password', async () => {
+    const cwd = project();
+    const git = (...args) =>
+      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@a.test', ...args], { cwd });
+    for (const args of [
+      ['init', '-q'],
+      ['add', '.'],
+      ['commit', '-qm', 'a'],
+    ])
+      git(...args);
+    const gate = async () =>
+      (
+        await runCli(
+          ['test', '.', '--baseline', 'HEAD', '--runs', '1', '--faults', 'crash', '--workers', '1'],
+          { cwd },
+        )
+      ).out;
+    expect(await gate()).toContain('the same as in the baseline');
+    writeFileSync(join(cwd, 'chart/values.yaml'), CHART['chart/values.yaml'].replace('4700', '4600'));
+    expect(await gate()).toContain('4700 → 4600 (chart/templates/pods.yaml:42)');
+  });
+});

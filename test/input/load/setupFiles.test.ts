@@ -1,0 +1,147 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are templates
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { checkDeployment, unprovenFindingsOf } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
+
+const MONITOR = 'sentinel monitor m 10.0.0.1 6379 2\n';
+
+function hosts({
+  server = 'protected-mode no\n',
+  replica = 'replicaof 10.0.0.1 6379\n',
+  sentinel = '',
+} = {}) {
+  return Object.fromEntries(
+    [1, 2, 3].flatMap((n) => [
+      [`h${n}/redis.conf`, `bind 10.0.0.${n}\n${server}${n > 1 ? replica : ''}`],
+      [`h${n}/sentinel.conf`, MONITOR + sentinel],
+    ]),
+  );
+}
+
+const rulesOf = (files) =>
+  unprovenFindingsOf(loadLintContext(writeFiles(files), {})).map(({ rule, allowId }) => allowId ?? rule.id);
+const findingsOf = (files) => checkDeployment(loadLintContext(writeFiles(files), {}), () => false).findings;
+
+test.each([
+  ['salt/sentinel.conf.jinja', 'sentinel monitor m {{ master }} 6379 2\n', /Jinja/],
+  ['hosts/a/gitlab.rb', "roles ['redis_sentinel_role']\n", /gitlab\.rb/],
+  ['install.sh', 'echo "sentinel monitor m $1 6379 2" > /etc/sentinel.conf\n', /script/],
+  ['files/watch.tftpl', 'sentinel monitor m ${first} 6379 2\n', /Terraform/],
+  [
+    'a.yaml',
+    'apiVersion: databases.spotahome.com/v1\nkind: RedisFailover\nmetadata: { name: a }\n',
+    /operator/,
+  ],
+])('the refusal of %s names it, and a way to test this cluster', (name, text, message) => {
+  const folder = writeFiles({ [name]: text });
+  const file = join(folder, name);
+  const hint = expect.stringMatching(/^(?!.*example:).*snapshot/);
+  for (const path of [folder, file])
+    expect(diagnosticsOf(() => prepare(path))).toMatchObject([
+      { at: { file }, message: expect.stringMatching(message), hint },
+    ]);
+});
+
+test.each(['${hz}', '$HZ', '{{ hz }}', '<%= @hz %>', '__HZ__', '@HZ@', '%HZ%', '<hz>'])(
+  'the placeholder %s is not blamed on Redis',
+  (placeholder) => {
+    const [{ message, at }] = diagnosticsOf(() => rulesOf(hosts({ server: `hz ${placeholder}\n` })));
+    expect([message, at.line]).toEqual([expect.stringContaining('template'), 2]);
+  },
+);
+
+test('a wrong value stays a finding, also beside a password that looks like a placeholder', () => {
+  expect(rulesOf(hosts({ server: 'requirepass ${x}\nhz many\n' }))).toContain('bad-directive');
+});
+
+describe.each([
+  ['haproxy.cfg', 'listen a\n  server one HOST:6379 check\n', 'proxy'],
+  ['lb/nutcracker.yml', 'a:\n  redis: true\n  servers: [HOST:6379:1]\n', 'proxy'],
+  ['watch.sh', 'redis-cli -p 26379 sentinel monitor b HOST 6379 1\n', 'setup-file'],
+])('the unread file %s', (name, text, item) => {
+  test.each([
+    ['10.0.0.1', [item]],
+    ['10.9.9.9', []],
+  ])('is named, and with the server %s leaves %j unchecked', (host, items) => {
+    const { notes } = loadDeployment(writeFiles({ ...hosts(), [name]: text.replace('HOST', host) }));
+    expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(items);
+    expect(notes.map(({ message }) => message).join()).toContain(name.split('/').at(-1));
+  });
+});
+
+test('a script that may add the replicas refutes their absence', () => {
+  const files = hosts({ replica: '' });
+  expect(rulesOf(files)).toContain('no-replica');
+  const rules = rulesOf({ ...files, 'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n' });
+  expect(rules).toContain('not-checked/setup-file');
+  expect(rules).not.toContain('no-replica');
+});
+
+describe.each([
+  [
+    'Compose',
+    (image, name, port) => ({
+      'compose.yaml': { services: { kv: { image, environment: { [name]: 'a' }, ports: [port] } } },
+    }),
+  ],
+  [
+    'manifests',
+    (image, name, containerPort) => ({
+      'kv.json': {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata: { name: 'kv' },
+        spec: {
+          selector: { matchLabels: { app: 'kv' } },
+          template: {
+            metadata: { labels: { app: 'kv' } },
+            spec: {
+              containers: [{ name: 'kv', image, env: [{ name, value: 'a' }], ports: [{ containerPort }] }],
+            },
+          },
+        },
+      },
+    }),
+  ],
+])('an image in %s', (_, filesOf) => {
+  test.each([
+    ['redis:7.2', 'SENTINEL_QUORUM', 26379, 'no-sentinel'],
+    ['images.test/redis:7.2', 'TZ', 6379, 'no-sentinel'],
+    ['images.test/redis:7.2', 'SENTINEL_QUORUM', 6379, 'not-checked/image'],
+    ['images.test/redis:7.2', 'TZ', 26379, 'not-checked/image'],
+  ])('%s with %s and port %d gets %s', (image, variable, port, rule) => {
+    const [[name, content]] = Object.entries(filesOf(image, variable, port));
+    const rules = rulesOf({ [name]: JSON.stringify(content) });
+    expect(rules.filter((id) => ['no-sentinel', 'not-checked/image'].includes(id))).toEqual([rule]);
+  });
+});
+
+test('only a finding that another version lacks says that it assumes one', () => {
+  const marked = findingsOf(hosts({ server: '' })).filter(({ message }) =>
+    message.includes('assumes Redis 7.0'),
+  );
+  expect(marked.map(({ rule }) => rule.id)).toEqual(['replica-unusable']);
+});
+
+test.each([
+  [{ sentinel: 'sentinel failover-timeout m 400\n' }, 'failover-timeout'],
+  [{ sentinel: 'sentinel down-after-milliseconds m 90000\n' }, 'slow-detection'],
+  [
+    {
+      server: 'requirepass Tulip1971\nsave ""\n',
+      replica: 'replicaof 10.0.0.1 6379\nmasterauth Tulip1971\n',
+      sentinel: 'sentinel auth-pass m Tulip1971\n',
+    },
+    'master-without-masterauth',
+  ],
+])('with %j, %s leads the findings of its severity', (lines, id) => {
+  const findings = findingsOf(hosts(lines));
+  const own = findings.find(({ rule }) => rule.id === id);
+  const alike = findings.filter(({ severity }) => severity === own.severity);
+  expect(alike.length).toBeGreaterThan(1);
+  expect(alike[0].rule.id).toBe(id);
+});
