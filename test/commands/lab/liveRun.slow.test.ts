@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
 import { LiveRun } from '../../../src/commands/lab/liveRun.ts';
 import { liveSentenceAt } from '../../../src/commands/lab/liveSentence.ts';
 import { repairsOf } from '../../../src/commands/lab/repairs.ts';
+import { sandboxOf } from '../../../src/commands/lab/sandbox.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { LECTURE, LECTURE_MS, requestAt } from '../../support/lecture.ts';
 
@@ -54,4 +57,11 @@ test('the writes between two losses are not marked as lost', () => {
   const { losses, document } = new LiveRun().view(...requestAt(150_000, entries)).trace;
   expect(losses.map(({ first }) => Math.round(first / 1000))).toEqual([10, 100]);
   expect(losses[0].count + losses[1].count).toBe(document.clients[0].lost.count);
+});
+
+test('pods with start scripts go on from a checkpoint too', () => {
+  const input = sandboxOf(createLabInput(prepare('examples/kubernetes'), 1));
+  const entries = [20e6, 40e6].map((atUs) => ({ atUs, verb: { do: 'delete-pod', target: ['@master'] } }));
+  const live = new LiveRun();
+  for (const count of [1, 2, 1]) expectSameAsInOneGo(live, requestAt(35_000, entries.slice(0, count), input));
 });
