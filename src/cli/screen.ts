@@ -107,6 +107,11 @@ export function headlineOf(
   const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
   const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
   const width = PAGE_WIDTH - indent.length;
+  const unread = knownFailures.find(({ hidesRoles }) => hidesRoles);
+  if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
+    const scope = `${unread.text} What follows is about the nodes without it, and may not hold for yours.`;
+    return headlineOf({ verdict, result: 'The roles of the nodes are not known.', notes: [scope] }, paint);
+  }
   const actions = knownFailures.filter(({ ineffectiveAction }) => ineffectiveAction);
   if (actions.length > 0 && !knownFailures.some((each) => isStartFailure(each) || each.required)) {
     const [first, ...others] = actions.map(({ text }) => text);

@@ -1,6 +1,6 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
-import { notCheckedOf, startFailuresOf, uncheckedOptionFailuresOf } from '../../domain/verdict/notChecked.ts';
+import { notCheckedOf, startFailuresOf, uncheckedOptionFailuresOf, unknownRolesOf } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { capitalize } from '../../util/text/format.ts';
@@ -103,6 +103,12 @@ export const EVIDENCE = {
   failedStarts: {
     when: 'A node cannot start. This gives FAIL.',
     find: ({ deployment }) => startFailuresOf(deployment),
+    skippedBy: [OWN_FINDINGS],
+  },
+  unknownRoles: {
+    when: 'An unread script or an unknown image may start Sentinels or replicas. A failed check then gives INCONCLUSIVE.',
+    find: ({ deployment }) => unknownRolesOf(deployment),
+    rank: () => 'leading',
     skippedBy: [OWN_FINDINGS],
   },
   applications: {
@@ -225,7 +231,7 @@ export const COMMAND_EVIDENCE = {
 
 export const ROWS: readonly Row[] = Object.values(EVIDENCE);
 /** What a report tells with any verdict, or without one. */
-export const LEADING_ROWS: readonly Row[] = [EVIDENCE.ineffectiveActions, EVIDENCE.failedStarts];
+export const LEADING_ROWS: readonly Row[] = [EVIDENCE.ineffectiveActions, EVIDENCE.failedStarts, EVIDENCE.unknownRoles];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
 const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>

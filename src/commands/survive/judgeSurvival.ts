@@ -1,6 +1,6 @@
 /** The part of `survive` that decides its verdict. Double failures and improvements do not change it. */
 
-import { gatherEvidence } from '../../analysis/verdict/evidence.ts';
+import { gatherEvidence, LEADING_ROWS } from '../../analysis/verdict/evidence.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
@@ -33,7 +33,7 @@ export async function judgeSurvival(
       ? { results: [], failovers: [], scriptAssumptions: [] }
       : await interruptibly(() => runOperations(prepared, seed));
   if (stop.aborted || survivalVerdictOf(stages, []) !== 'PASS')
-    return { stages, operations, knownFailures: startFailures };
+    return { stages, operations, knownFailures: gatherEvidence('survive', { prepared, seed }, LEADING_ROWS) };
   const scriptAssumptions = stages.flatMap((each) => each.scriptAssumptions);
   const facts = { prepared, seed, operations, scriptAssumptions, namedLibraries };
   return { stages, operations, knownFailures: await interruptibly(() => gatherEvidence('survive', facts)) };

@@ -80,7 +80,7 @@ export function notCheckedInRun(deployment: Deployment, item: string, text: stri
 function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;
   if (item !== undefined) {
-    const details = { text: notCheckedText(note), at, allow: notCheckedId(item) };
+    const details = { text: notCheckedText(note), at, allow: notCheckedId(item), ...(note.code === 'unknown-roles' && { hidesRoles: true as const }) };
     return item === SCRIPT_ITEM
       ? [{ source: 'run', code: UNSIMULATED_SCRIPT, ...details }]
       : [{ source: 'input', code: notCheckedId(item), ...details }];
@@ -112,6 +112,9 @@ export function uncheckedOptionFailuresOf(scenario: Scenario, others: Clients): 
     .flatMap((note) => failuresOfNote(note, scenario.deployment))
     .map(({ at: _, ...failure }) => ({ ...failure, source: 'run' }));
 }
+
+export const unknownRolesOf = (deployment: Deployment): KnownFailure[] =>
+  notCheckedOf(deployment).filter(({ hidesRoles }) => hidesRoles);
 
 export const startFailuresOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(isStartFailure);

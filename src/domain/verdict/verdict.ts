@@ -8,7 +8,7 @@ import type { BadOutcome } from './outcomes.ts';
  * - `PASS`: everything asked for was measured and holds, and no failure is known.
  * - `WARN`: it holds, but a failure outside the question is known, or a part of the input is not checked.
  * - `FAIL`: something asked for does not hold, or a node cannot start.
- * - `INCONCLUSIVE`: something asked for by name was never exercised, or nothing was.
+ * - `INCONCLUSIVE`: something asked for by name was never exercised, or nothing was, or unread input may refute a failure.
  */
 export type Verdict = 'PASS' | 'WARN' | 'FAIL' | 'INCONCLUSIVE';
 
@@ -26,6 +26,8 @@ export interface KnownFailure {
   readonly application?: { readonly name: string; readonly cause: string; readonly neverWrites: boolean };
   /** Set for an action that did not take effect. A report begins with it, whatever the verdict. */
   readonly ineffectiveAction?: IneffectiveAction;
+  /** Set for an unread file or an unknown image that may start Sentinels or replicas, and so refute a failed check. */
+  readonly hidesRoles?: true;
   /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
   readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
@@ -64,7 +66,9 @@ export function decideVerdict(own: readonly CheckOutcome[], knownFailures: reado
     ...own,
     ...knownFailures.flatMap(({ required }) => (required ? { status: required, isRequested: true } : [])),
   ];
-  if (checks.some(({ status }) => status === 'failed') || knownFailures.some(isStartFailure)) return 'FAIL';
+  if (knownFailures.some(isStartFailure)) return 'FAIL';
+  if (checks.some(({ status }) => status === 'failed'))
+    return knownFailures.some(({ hidesRoles }) => hidesRoles) ? 'INCONCLUSIVE' : 'FAIL';
   const unexercised = checks.filter(({ status }) => status === 'unexercised');
   if (unexercised.length === checks.length || unexercised.some(({ isRequested }) => isRequested))
     return 'INCONCLUSIVE';
@@ -88,7 +92,7 @@ export function verdictFields(verdict: Verdict | null, knownFailures: readonly K
     knownFailures:
       verdict === 'WARN'
         ? knownFailures
-        : knownFailures.filter((each) => isStartFailure(each) || each.required || each.ineffectiveAction),
+        : knownFailures.filter((each) => isStartFailure(each) || each.required || each.ineffectiveAction || each.hidesRoles),
   };
 }
 

@@ -93,7 +93,7 @@ import { needsRendering, readRendered } from './renderedTargets.ts';
 import { rejectPlaceholders } from './setupFiles.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
-import { reportUnknownImages } from './unknownImages.ts';
+import { reportUnknownStarts } from './unknownStarts.ts';
 import { reportUnreadFiles } from './unreadFiles.ts';
 import { reportUnreadInstructions } from './unreadInstructions.ts';
 import { rejectWrongPath } from './wrongFile.ts';
@@ -267,7 +267,7 @@ export function readDeploymentSource(
   const set = settings.filter((each) => !isAllowSetting(each));
   const source = readTarget(path, { ...options, set }, collectsAllErrors);
   rememberDeployment(source.name, source.draft);
-  reportUnknownImages(source);
+  reportUnknownStarts(source);
   reportUnreadFiles(path, source);
   if (source.compose === undefined) {
     source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));

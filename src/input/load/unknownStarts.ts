@@ -1,9 +1,11 @@
-/** An image of another registry is taken for a copy of the official one, unless its container contradicts that. */
+/** Finds containers that may start a Sentinel or a replica in a way that is not simulated. */
 
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { isAssumedCopy } from '../../platforms/containers/images/knownImages.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addNote } from '../../util/parsing/problems.ts';
-import { field, listAt, textAt } from '../kubernetes/fields.ts';
+import { addNote, type Problems } from '../../util/parsing/problems.ts';
+import { field, listAt, scalarsBelow, textAt } from '../kubernetes/fields.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 
 /** A container that runs the default command of its image. */
@@ -17,6 +19,9 @@ interface PlainContainer {
 const ROLE = /(?<![a-z])(?:sentinels?|slave(?:of)?|replica(?:of|tion)?|master|primary|quorum)(?![a-z])/i;
 const SENTINEL_PORT = /^26\d{3}$/;
 
+const podContainersOf = ({ objects = [] }: DeploymentDraft): YamlNode[] =>
+  objects.flatMap(({ root }) => listAt(root, 'spec', 'template', 'spec', 'containers'));
+
 function containersOf({ compose, draft }: DeploymentSource): PlainContainer[] {
   if (compose !== undefined)
     return [...compose.nodes.origins.values()]
@@ -28,8 +33,7 @@ function containersOf({ compose, draft }: DeploymentSource): PlainContainer[] {
         variables: [...environment],
         ports: ports.map(({ target }) => String(target)),
       }));
-  return (draft.objects ?? [])
-    .flatMap(({ root }) => listAt(root, 'spec', 'template', 'spec', 'containers'))
+  return podContainersOf(draft)
     .filter((container) => (field(container, 'command') ?? field(container, 'args')) === undefined)
     .map((container) => ({
       at: (field(container, 'image') ?? container).at,
@@ -49,16 +53,36 @@ function contradictionIn({ variables, ports }: PlainContainer): string | undefin
   return port && `does not listen on port ${port}`;
 }
 
-export function reportUnknownImages(source: DeploymentSource): void {
+/** An image of another registry is taken for a copy of the official one, unless its container contradicts that. */
+function reportUnknownImage(source: DeploymentSource, problems: Problems): void {
   for (const container of containersOf(source)) {
     const contradiction = isAssumedCopy(container.image) && contradictionIn(container);
     if (!contradiction) continue;
     const message = `the image ${container.image} seems to have its own start script, which is unknown: the official image ${contradiction}`;
-    addNote(source.draft.problems, container.at, message, {
+    addNote(problems, container.at, message, {
       notChecked: 'image',
       code: 'unknown-roles',
       hint: 'mount the script and make it the command, or read the running cluster with sentinelsim snapshot',
     });
     return;
   }
+}
+
+function reportSentinelInHook(draft: DeploymentDraft, problems: Problems): void {
+  const word = podContainersOf(draft)
+    .flatMap((container) => scalarsBelow(field(container, 'lifecycle', 'postStart')))
+    .find(({ text }) => /--sentinel\b|(?:redis|valkey)-sentinel\b/.test(text));
+  if (word === undefined || draft.sentinels.length > 0) return;
+  addNote(problems, word.at, 'this hook starts a Sentinel, which is not simulated', {
+    notChecked: 'postStart',
+    code: 'unknown-roles',
+    hint: 'read the running cluster with sentinelsim snapshot',
+  });
+}
+
+export function reportUnknownStarts(source: DeploymentSource): void {
+  const problems: Problems = [];
+  reportUnknownImage(source, problems);
+  reportSentinelInHook(source.draft, problems);
+  source.draft.problems.unshift(...problems);
 }

@@ -5,6 +5,7 @@ import { checkDeployment, unprovenFindingsOf } from '../../../src/analysis/check
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const MONITOR = 'sentinel monitor m 10.0.0.1 6379 2\n';
@@ -79,6 +80,12 @@ test('a script that may add the replicas refutes their absence', () => {
   const rules = rulesOf({ ...files, 'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n' });
   expect(rules).toContain('not-checked/setup-file');
   expect(rules).not.toContain('no-replica');
+});
+
+test.each(['run', 'test', 'survive'])('%s claims no failure that such a script may refute', async (command) => {
+  const cwd = writeFiles({ ...hosts({ replica: '' }), 'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n' });
+  const { status, out } = await runCli([command, '.', '--runs', '1', '--workers', '1'], { cwd });
+  expect([status, out]).toEqual([1, expect.stringMatching(/^INCONCLUSIVE .*join\.sh/s)]);
 });
 
 describe.each([
