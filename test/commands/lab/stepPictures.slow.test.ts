@@ -1,0 +1,81 @@
+/** The picture of every step of the built-in course, as data. */
+import { expect, test } from 'vitest';
+import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
+import { arrowsImpliedBy } from '../../../src/commands/lab/lessonArrows.ts';
+import { conditionsOf } from '../../../src/commands/lab/lessonRun.ts';
+import { timeSteps, withKeptArrows } from '../../../src/commands/lab/lessonSteps.ts';
+import { trackEntryAt } from '../../../src/commands/lab/nodeViewModels.ts';
+import { layOutArrows, overlap } from '../../../src/commands/lab/page/diagram/arrowLayout.ts';
+import { layoutOf } from '../../../src/commands/lab/page/diagram/diagramLayout.ts';
+import { MessageAnimator } from '../../../src/commands/lab/page/diagram/messageAnimation.ts';
+import { covers, sideAreasOf } from '../../../src/commands/lab/page/diagram/partitionAreas.ts';
+import { heldConditionsOf } from '../../../src/commands/lab/runView.ts';
+import { messageRoundsOf } from '../../../src/commands/lab/stepMessages.ts';
+import { course } from './builtInCourse.ts';
+
+const REAL_TIME = { toScreen: (t) => t / 1000, fromScreen: (sec) => sec * 1000, previousStepTime: (t) => t - 1000 };
+const widthOf = (text) => text.length * 8;
+
+/** The steps, by their number, that speak of a message which is not sent at that point of the run. */
+const ONLY_MENTIONED = {
+};
+
+function layoutFor({ scenario }, { parts }, width) {
+  const options = { maxScale: 1, hasArrows: true, hasFrames: parts.panels?.includes('hosts') ?? true, isShown: (name) => parts.nodes?.includes(name) ?? true };
+  return layoutOf(scenario, [width, Math.max(420, layoutOf(scenario, [width, 0], options).minHeightPx)], options);
+}
+
+function isBeyondBoundary({ from, to }, point, areas) {
+  const [own, other] = [from, to].map((name) => areas.findIndex(({ names }) => names.includes(name)));
+  if (own < 0 || other < 0 || own === other) return false;
+  return own > 0 ? !covers(areas[own], point) : covers(areas[other], point);
+}
+
+test.each(course.filter(({ steps }) => steps))('$title: each step draws the messages that it names, and none beyond a partition', (lesson) => {
+  const trace = recordTrace(lesson.prepared, lesson.seed);
+  const held = heldConditionsOf(conditionsOf(lesson), trace.document, lesson.prepared.scenario);
+  const steps = timeSteps(lesson.steps, trace.document, held).map((step) => ({ ...step, t: step.t + 0.02 }));
+  const undrawn = [];
+  for (const position of steps.keys()) {
+    const step = withKeptArrows(steps, position);
+    const rounds = messageRoundsOf(trace, step);
+    expect.soft(rounds, `step ${position + 1}`).toHaveLength(step.arrows.length);
+    const topics = rounds.flat().map(({ label }) => label.topic.replace('new-master', 'hello'));
+    for (const { topic } of arrowsImpliedBy(step.goal ? '' : (step.text ?? '')))
+      if (!topics.includes(topic)) undrawn.push(`${position + 1} ${topic}`);
+
+    for (const width of [370, 880]) {
+      const where = `step ${position + 1} at ${width} px`;
+      const layout = layoutFor(lesson.prepared, step, width);
+      const areasAt = (t) => sideAreasOf(trackEntryAt(trace.partitions, t).snapshot, layout);
+      const arrows = layOutArrows(rounds, layout, areasAt(step.t), widthOf);
+      const taken = [...layout.places.values()];
+      for (const { message, route, labels, round } of arrows) {
+        expect(labels[0].text, where).toBe(`${round + 1}. ${message.label.text}`);
+        expect.soft(route.filter((point) => isBeyondBoundary(message, point, areasAt(step.t))), where).toEqual([]);
+        expect.soft(labels.filter(({ box }) => taken.some((other) => overlap(box, other))), where).toEqual([]);
+        taken.push(...labels.map(({ box }) => box));
+      }
+      const animator = new MessageAnimator(trace, layout, REAL_TIME);
+      for (let t = step.t; t > (steps[position - 1]?.t ?? step.t - 1); t -= 370) {
+        const areas = areasAt(t);
+        if (areas.length === 0) continue;
+        expect(animator.dotsAt(t, 0.1).filter((dot) => isBeyondBoundary(dot, [dot.x, dot.y], areas)), where).toEqual([]);
+      }
+    }
+  }
+  expect(undrawn).toEqual(ONLY_MENTIONED[lesson.title] ?? []);
+});
+
+test('a hello that a partition holds goes on from the boundary when it is delivered', () => {
+  const lesson = course.find(({ title }) => title.includes('share what they know'));
+  const trace = recordTrace(lesson.prepared, lesson.seed);
+  const { labels, sentAt, arrivedAfter } = trace.messages;
+  const row = labels.findIndex((label, each) => label?.topic === 'new-master' && arrivedAfter[each] > 2000);
+  const animator = new MessageAnimator(trace, layoutFor(lesson.prepared, lesson, 880), REAL_TIME);
+  const dotAfter = (ms) => animator.dotsAt(sentAt[row] + ms, 1).find((dot) => dot.row === row);
+  const { x, y } = dotAfter(900);
+  expect(dotAfter(1500)).toMatchObject({ x, y });
+  expect(dotAfter(arrivedAfter[row])).toMatchObject({ x, y, text: 'hello: r2, epoch 1' });
+  expect(dotAfter(arrivedAfter[row] + 400).x).toBeLessThan(x);
+});
