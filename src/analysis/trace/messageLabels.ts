@@ -57,7 +57,8 @@ function answerText({ message, answer }: Exchange, nameOf: NameOf): string {
   const [first, second] = itemsOf(answer);
   if (first === undefined) return '';
   if (message.kind === 'ROLE') return textOf(first);
-  if (message.kind !== 'IS-MASTER-DOWN-BY-ADDR') return nameOf(textOf(first), Number(textOf(second)));
+  if (message.kind !== 'IS-MASTER-DOWN-BY-ADDR')
+    return `it is ${nameOf(textOf(first), Number(textOf(second)))}`;
   if (message.runId !== '*') return textOf(second) === message.runId ? 'my vote' : 'no vote';
   return first.kind === 'integer' && first.value === 1 ? 'yes' : 'no';
 }
@@ -105,5 +106,5 @@ export function labelOf(exchange: Exchange, nameOf: NameOf, bringsNewMaster: boo
   const content = `${nameOf(hello.masterIp, hello.masterPort)}, epoch ${hello.masterConfigEpoch}`;
   if (exchange.message.kind === 'PUBLISH') return { topic, text: `hello: ${content}`, answer: '' };
   const origin = nameOf(hello.sentinelIp, hello.sentinelPort);
-  return { topic, text: `${origin}’s hello: ${content}`, answer: '', origin };
+  return { topic, text: bringsNewMaster ? `hello: ${content}` : `hello of ${origin}`, answer: '', origin };
 }

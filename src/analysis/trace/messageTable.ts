@@ -49,7 +49,7 @@ export function buildMessageTable(
       news.has(exchange),
     );
     if (label === null) return null;
-    const key = label.topic + label.text + label.answer;
+    const key = Object.values(label).join();
     if (!distinct.has(key)) distinct.set(key, label);
     return distinct.get(key)!;
   });

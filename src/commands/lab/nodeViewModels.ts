@@ -255,6 +255,7 @@ function sentinelLabels(
   const labels = (detail: string, brief: string, tone: Tone = 'plain') => ({ detail, brief, tone });
   if (status === 'stopped') return labels('paused', 'paused', 'bad');
   if (tilt) return labels('in TILT mode', 'TILT', 'bad');
+  if (state === 'wait_start' && odown) return labels('ODOWN: requests votes', 'candidate');
   const stateLabels = FAILOVER_STATE_LABELS[state];
   if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
   if (state !== 'none')

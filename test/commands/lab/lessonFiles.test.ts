@@ -40,6 +40,21 @@ test.each([
   expect(warnings.map((each) => formatDiagnostic(each))).toEqual([expect.stringMatching(message)]);
 });
 
+test.each([
+  [
+    'A hello\n   - arrows: ping to r1 r2, vote from {node}',
+    [
+      { topic: 'PING', to: ['r1', 'r2'] },
+      { topic: 'vote', from: ['{node}'] },
+    ],
+  ],
+  ['A hello\n   - arrows: none', []],
+  ['s1 sends `REPLICAOF NO ONE`', [{ topic: 'promotion', isImplied: true }]],
+  ['Nothing is sent', undefined],
+])('the step %j names its messages', (step, arrows) => {
+  expect(load(`## Steps\n1. ${step}`).steps[0].arrows).toEqual(arrows);
+});
+
 test('a step overrides what the front matter shows, and the question keeps the picture before it', () => {
   const { steps } = load(
     '## Steps\n1. One\n   - nodes: r1, `app`\n   - panels: none\n\nWho?\n\n- [x] s1\n\n## Steps\n1. Two\n2. Three\n   - panels: all',
@@ -53,6 +68,8 @@ test('a step overrides what the front matter shows, and the question keeps the p
 
 test.each([
   ['nodes: r9', 'r1'],
+  ['arrows: helo', 'hello'],
+  ['arrows: PING to r9', 'r1'],
   ['messages: hearbeats', 'heartbeats'],
   ['panels: three of them', 'timeline'],
 ])('the list "%s" stays text, with a warning', (list, known) => {

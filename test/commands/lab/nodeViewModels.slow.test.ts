@@ -147,6 +147,10 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
     /^config epoch (\d+)$/,
     (probe, [epoch]) => mastersOf(probe).some(({ configEpoch }) => configEpoch === Number(epoch)),
   ],
+  [
+    /^ODOWN: requests votes$/,
+    (probe) => ['o_down', 'failover_in_progress'].every((flag) => sentinelSees(flag)(probe, [])),
+  ],
   [/^marks (\S+) as down \(SDOWN\)$/, sentinelSees('s_down')],
   [/^ODOWN: \d+ of \d+ agree$/, sentinelSees('o_down')],
   [

@@ -90,13 +90,21 @@ describeLab('the start page and the steps of every lesson in Chromium', () => {
     await page.evaluate(() => {
       const arrows = document.querySelector('.arrows');
       globalThis.counts = [];
-      new MutationObserver(() => globalThis.counts.push(arrows.querySelectorAll('text').length)).observe(arrows, { childList: true });
+      new MutationObserver(() => globalThis.counts.push(arrows.querySelectorAll('text').length)).observe(
+        arrows,
+        { childList: true },
+      );
     });
     for (const button of ['#continue', '#replay']) {
       await page.click(button);
       await page.waitForFunction('counts.at(-1) === 4');
       expect(await page.evaluate('counts.splice(0).filter(Boolean)')).toEqual([2, 4]);
-      expect(await page.locator('.arrows text').allTextContents()).toEqual(['1. hello: r1, epoch 0', '1. hello: r1, epoch 0', '2. s3’s hello: r1, epoch 0', '2. s2’s hello: r1, epoch 0']);
+      expect(await page.locator('.arrows text').allTextContents()).toEqual([
+        '1. hello: r1, epoch 0',
+        '1. hello: r1, epoch 0',
+        '2. hello of s3',
+        '2. hello of s2',
+      ]);
       expect(await page.textContent('.steps')).toContain('Step 2 of');
     }
   });

@@ -13,16 +13,35 @@ import { heldConditionsOf } from '../../../src/commands/lab/runView.ts';
 import { messageRoundsOf } from '../../../src/commands/lab/stepMessages.ts';
 import { course } from './builtInCourse.ts';
 
-const REAL_TIME = { toScreen: (t) => t / 1000, fromScreen: (sec) => sec * 1000, previousStepTime: (t) => t - 1000 };
+const REAL_TIME = {
+  toScreen: (t) => t / 1000,
+  fromScreen: (sec) => sec * 1000,
+  previousStepTime: (t) => t - 1000,
+};
 const widthOf = (text) => text.length * 8;
 
-/** The steps, by their number, that speak of a message which is not sent at that point of the run. */
+/** The steps, by their number, that speak of a message in general or of its absence, as in "s2 and s3 cannot vote". */
 const ONLY_MENTIONED = {
+  'Who replaces a failed master?': ['3 vote'],
+  'Is a quorum of 1 enough?': ['4 vote'],
+  'Which replica is promoted?': ['6 vote'],
+  'How do Sentinels share what they know?': ['7 hello'],
+  'Does a full resync always finish?': ['6 snapshot'],
+  'What does a one-second restart cost?': ['3 snapshot'],
 };
 
 function layoutFor({ scenario }, { parts }, width) {
-  const options = { maxScale: 1, hasArrows: true, hasFrames: parts.panels?.includes('hosts') ?? true, isShown: (name) => parts.nodes?.includes(name) ?? true };
-  return layoutOf(scenario, [width, Math.max(420, layoutOf(scenario, [width, 0], options).minHeightPx)], options);
+  const options = {
+    maxScale: 1,
+    hasArrows: true,
+    hasFrames: parts.panels?.includes('hosts') ?? true,
+    isShown: (name) => parts.nodes?.includes(name) ?? true,
+  };
+  return layoutOf(
+    scenario,
+    [width, Math.max(420, layoutOf(scenario, [width, 0], options).minHeightPx)],
+    options,
+  );
 }
 
 function isBeyondBoundary({ from, to }, point, areas) {
@@ -31,41 +50,60 @@ function isBeyondBoundary({ from, to }, point, areas) {
   return own > 0 ? !covers(areas[own], point) : covers(areas[other], point);
 }
 
-test.each(course.filter(({ steps }) => steps))('$title: each step draws the messages that it names, and none beyond a partition', (lesson) => {
-  const trace = recordTrace(lesson.prepared, lesson.seed);
-  const held = heldConditionsOf(conditionsOf(lesson), trace.document, lesson.prepared.scenario);
-  const steps = timeSteps(lesson.steps, trace.document, held).map((step) => ({ ...step, t: step.t + 0.02 }));
-  const undrawn = [];
-  for (const position of steps.keys()) {
-    const step = withKeptArrows(steps, position);
-    const rounds = messageRoundsOf(trace, step);
-    expect.soft(rounds, `step ${position + 1}`).toHaveLength(step.arrows.length);
-    const topics = rounds.flat().map(({ label }) => label.topic.replace('new-master', 'hello'));
-    for (const { topic } of arrowsImpliedBy(step.goal ? '' : (step.text ?? '')))
-      if (!topics.includes(topic)) undrawn.push(`${position + 1} ${topic}`);
+test.each(course.filter(({ steps }) => steps))(
+  '$title: each step draws the messages that it names, and none beyond a partition',
+  (lesson) => {
+    const trace = recordTrace(lesson.prepared, lesson.seed);
+    const held = heldConditionsOf(conditionsOf(lesson), trace.document, lesson.prepared.scenario);
+    const steps = timeSteps(lesson.steps, trace.document, held).map((step) => ({
+      ...step,
+      t: step.t + 0.02,
+    }));
+    const undrawn = [];
+    for (const position of steps.keys()) {
+      const step = withKeptArrows(steps, position);
+      const rounds = messageRoundsOf(trace, step);
+      expect.soft(rounds, `step ${position + 1}`).toHaveLength(step.arrows.length);
+      const topics = rounds.flat().map(({ label }) => label.topic.replace('new-master', 'hello'));
+      for (const { topic } of arrowsImpliedBy(step.goal ? '' : (step.text ?? '')))
+        if (!topics.includes(topic)) undrawn.push(`${position + 1} ${topic}`);
 
-    for (const width of [370, 880]) {
-      const where = `step ${position + 1} at ${width} px`;
-      const layout = layoutFor(lesson.prepared, step, width);
-      const areasAt = (t) => sideAreasOf(trackEntryAt(trace.partitions, t).snapshot, layout);
-      const arrows = layOutArrows(rounds, layout, areasAt(step.t), widthOf);
-      const taken = [...layout.places.values()];
-      for (const { message, route, labels, round } of arrows) {
-        expect(labels[0].text, where).toBe(`${round + 1}. ${message.label.text}`);
-        expect.soft(route.filter((point) => isBeyondBoundary(message, point, areasAt(step.t))), where).toEqual([]);
-        expect.soft(labels.filter(({ box }) => taken.some((other) => overlap(box, other))), where).toEqual([]);
-        taken.push(...labels.map(({ box }) => box));
-      }
-      const animator = new MessageAnimator(trace, layout, REAL_TIME);
-      for (let t = step.t; t > (steps[position - 1]?.t ?? step.t - 1); t -= 370) {
-        const areas = areasAt(t);
-        if (areas.length === 0) continue;
-        expect(animator.dotsAt(t, 0.1).filter((dot) => isBeyondBoundary(dot, [dot.x, dot.y], areas)), where).toEqual([]);
+      for (const width of [370, 880]) {
+        const where = `step ${position + 1} at ${width} px`;
+        const layout = layoutFor(lesson.prepared, step, width);
+        const areasAt = (t) => sideAreasOf(trackEntryAt(trace.partitions, t).snapshot, layout);
+        const arrows = layOutArrows(rounds, layout, areasAt(step.t), widthOf);
+        const taken = [...layout.places.values()];
+        for (const { message, route, labels, round } of arrows) {
+          expect(labels[0].text, where).toBe(`${round + 1}. ${message.label.text}`);
+          expect
+            .soft(
+              route.filter((point) => isBeyondBoundary(message, point, areasAt(step.t))),
+              where,
+            )
+            .toEqual([]);
+          expect
+            .soft(
+              labels.filter(({ box }) => taken.some((other) => overlap(box, other))),
+              where,
+            )
+            .toEqual([]);
+          taken.push(...labels.map(({ box }) => box));
+        }
+        const animator = new MessageAnimator(trace, layout, REAL_TIME);
+        for (let t = step.t; t > (steps[position - 1]?.t ?? step.t - 1); t -= 370) {
+          const areas = areasAt(t);
+          if (areas.length === 0) continue;
+          expect(
+            animator.dotsAt(t, 0.1).filter((dot) => isBeyondBoundary(dot, [dot.x, dot.y], areas)),
+            where,
+          ).toEqual([]);
+        }
       }
     }
-  }
-  expect(undrawn).toEqual(ONLY_MENTIONED[lesson.title] ?? []);
-});
+    expect(undrawn).toEqual(ONLY_MENTIONED[lesson.title] ?? []);
+  },
+);
 
 test('a hello that a partition holds goes on from the boundary when it is delivered', () => {
   const lesson = course.find(({ title }) => title.includes('share what they know'));

@@ -2,8 +2,8 @@
 import { clamp } from '../../../../util/clamp.ts';
 import type { StepMessage } from '../../stepMessages.ts';
 import type { Box, Layout, Point } from './diagramLayout.ts';
-import { type SideArea, stopOn } from './partitionAreas.ts';
-import { partOf, pointOn, type Route, routeBetween } from './routes.ts';
+import { isOnSideOf, messageRoute, type SideArea, stopOn } from './partitionAreas.ts';
+import { partOf, pointOn, type Route } from './routes.ts';
 
 export const LABEL_HEIGHT = 20;
 export const LABEL_FONT_SIZE = 13;
@@ -80,10 +80,11 @@ export function layOutArrows(
     const earlier = all
       .slice(0, index)
       .filter(({ message }) => [from, to].includes(message.from) && [from, to].includes(message.to));
-    const route = routeBetween(
+    const route = messageRoute(
       layout.places.get(from)!,
       layout.places.get(to)!,
       layout,
+      areas,
       earlier.length * PARALLEL_OFFSET,
     );
     if (state === 'blocked') return partOf(route, stopOn(route, areas));
@@ -110,9 +111,11 @@ export function layOutArrows(
     )) {
       for (const [box, cost] of obstacles) if (overlap(box, candidate.bounds)) candidate.cost += cost;
       if (candidate.cost >= best.cost) continue;
+      const { x, y, width, height } = candidate.bounds;
+      if (!isOnSideOf(message.from, [x + width / 2, y + height / 2], areas)) candidate.cost += 80;
       for (const [other, points] of lines.entries())
         candidate.cost +=
-          points.filter((box) => overlap(box, candidate.bounds)).length * (other === index ? 2 : 12);
+          points.filter((box) => overlap(box, candidate.bounds)).length * (other === index ? 2 : 8);
       if (candidate.cost < best.cost) best = candidate;
     }
     for (const box of best.boxes) obstacles.push([box, 5000]);

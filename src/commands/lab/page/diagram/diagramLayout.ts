@@ -48,7 +48,7 @@ const FRAME_TITLE_HEIGHT = 22;
 const MARGIN = 6;
 const [MIN_GAP, USUAL_GAP, MAX_GAP] = [44, 80, 125];
 const NARROW_WIDTH_PX = 600;
-const NARROW_ARROW_GAP = 104;
+const [NARROW_ARROW_GAP, MAX_ARROW_GAP] = [112, 170];
 /** As a fraction of the gap between two rows. */
 export const ARC_DEPTH = 0.75;
 /** A smaller scale would draw labels below 13 px. */
@@ -136,7 +136,7 @@ export function layoutOf(
   const [width, height] = [widthPx / scale, heightPx / scale];
   // A narrow diagram has room for those labels only above one another.
   const minGap = hasArrows && widthPx < NARROW_WIDTH_PX ? NARROW_ARROW_GAP : MIN_GAP;
-  const gap = clamp((height - fixedHeight) / gapCount, minGap, MAX_GAP);
+  const gap = clamp((height - fixedHeight) / gapCount, minGap, hasArrows ? MAX_ARROW_GAP : MAX_GAP);
   const pitch = Math.min(MAX_COLUMN, width / columnCount);
   const left = (width - pitch * columnCount) / 2;
   const inset = Math.min(MARGIN, pitch / 40);

@@ -14,8 +14,8 @@ import { isBlockedAt, trackEntryAt } from '../../nodeViewModels.ts';
 import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
 import { LOST_AT } from './arrowLayout.ts';
 import type { Layout } from './diagramLayout.ts';
-import { sideAreasOf, stopOn } from './partitionAreas.ts';
-import { pointOn, type Route, routeBetween, svgPathOf } from './routes.ts';
+import { messageRoute, sideAreasOf, stopOn } from './partitionAreas.ts';
+import { pointOn, type Route, svgPathOf } from './routes.ts';
 
 export interface Dot {
   /** The message's row in the trace's table. */
@@ -83,7 +83,7 @@ export class MessageAnimator {
   readonly #trace: Trace;
   readonly #layout: Layout;
   readonly #clock: Clock;
-  readonly #routes = new Map<number, DrawnRoute | null>();
+  readonly #routes = new Map<string, DrawnRoute | null>();
 
   constructor(trace: Trace, layout: Layout, clock: Clock) {
     this.#trace = trace;
@@ -91,13 +91,16 @@ export class MessageAnimator {
     this.#clock = clock;
   }
 
-  #route(from: number, to: number): DrawnRoute | null {
-    const key = from * 256 + to;
+  #route(from: number, to: number, now: number): DrawnRoute | null {
+    const partition = trackEntryAt(this.#trace.partitions, now);
+    const key = `${from} ${to} ${partition.t}`;
     let route = this.#routes.get(key);
     if (route === undefined) {
       const { names } = this.#trace.messages;
       const [a, b] = [names[from], names[to]].map((name) => this.#layout.places.get(name ?? ''));
-      const points = a === undefined || b === undefined || a === b ? null : routeBetween(a, b, this.#layout);
+      const areas = sideAreasOf(partition.snapshot, this.#layout);
+      const points =
+        a === undefined || b === undefined || a === b ? null : messageRoute(a, b, this.#layout, areas);
       route = points && { points, path: svgPathOf(from < to ? points : points.toReversed()) };
       this.#routes.set(key, route);
     }
@@ -128,7 +131,7 @@ export class MessageAnimator {
       ].join();
       if (slots.has(slot)) continue;
       slots.add(slot);
-      const route = this.#route(from[row]!, to[row]!);
+      const route = this.#route(from[row]!, to[row]!, now);
       const position = route && this.#position(row, now, route.points);
       if (route === null || position === null) continue;
       const { fraction, isReply = false, opacity } = position;

@@ -2,7 +2,7 @@
 import type { PartitionSnapshot } from '../../../../analysis/trace/partitionSnapshot.ts';
 import { clamp } from '../../../../util/clamp.ts';
 import type { Layout, NodePosition, Point } from './diagramLayout.ts';
-import { pointOn, type Route } from './routes.ts';
+import { pointOn, type Route, routeBetween } from './routes.ts';
 
 type Cell = readonly [left: number, top: number, right: number, bottom: number];
 
@@ -87,6 +87,23 @@ export function outlineOf(area: SideArea): Route[] {
       if (covers(area, corner) !== covers(area, [x, y - 1])) edges.push([corner, [xs[column + 1]!, y]]);
     }
   return edges;
+}
+
+/** False if the point is in the area of a side other than that of the node. */
+export const isOnSideOf = (name: string, point: Point, areas: readonly SideArea[]): boolean =>
+  areas.findLast((area) => covers(area, point))?.names.includes(name) ?? true;
+
+/** A message within one side avoids the area of another. That of a client stays on the line of its connection. */
+export function messageRoute(
+  a: NodePosition,
+  b: NodePosition,
+  layout: Layout,
+  areas: readonly SideArea[],
+  offset = 0,
+): Route {
+  const levels = a.kind === 'client' || b.kind === 'client' ? [0.5] : [0.5, 0, 1];
+  const routes = levels.map((level) => routeBetween(a, b, layout, offset, level));
+  return routes.find((route) => route.every((point) => isOnSideOf(a.name, point, areas))) ?? routes[0]!;
 }
 
 /** The fraction of a blocked route up to the first boundary. Without one, as on a single blocked link, it is half. */

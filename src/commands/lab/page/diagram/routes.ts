@@ -17,11 +17,21 @@ function curve([x0, y0]: Point, controlY: number, [x1, y1]: Point): Point[] {
   });
 }
 
-const descent = (from: Point, to: Point) => curve(from, (from[1] + to[1]) / 2, to);
+const descent = (from: Point, to: Point, level = 0.5): Point[] =>
+  curve(from, from[1] + (to[1] - from[1]) * level, to);
 
-/** `offset` moves the route aside, for a second arrow between the same cards. */
-export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout, offset = 0): Route {
-  if (a.row > b.row) return routeBetween(b, a, layout, offset).toReversed();
+/**
+ * `offset` moves the route aside, for a second arrow between the same cards. `level` is the height at which it runs
+ * between two adjacent rows, from 0 at the upper to 1 at the lower.
+ */
+export function routeBetween(
+  a: NodePosition,
+  b: NodePosition,
+  layout: Layout,
+  offset = 0,
+  level = 0.5,
+): Route {
+  if (a.row > b.row) return routeBetween(b, a, layout, offset, level).toReversed();
   const { rows, gap, gutters } = layout;
   const above = (row: number, x: number): Point => [x, rows[row]!.top - CLEARANCE];
   const below = (row: number, x: number): Point => [x, rows[row]!.bottom + CLEARANCE];
@@ -36,7 +46,7 @@ export function routeBetween(a: NodePosition, b: NodePosition, layout: Layout, o
   // The ends lean towards each other, so that the arrowheads at one card stay apart.
   const lean = ((toX - fromX) / layout.width) * a.width * 0.45;
   const [from, to] = [below(a.row, fromX + lean + offset), above(b.row, toX - lean + offset)];
-  if (b.row === a.row + 1) return descent(from, to);
+  if (b.row === a.row + 1) return descent(from, to, level);
   const distanceTo = (x: number) => Math.abs(x - (fromX + toX) / 2);
   const inner = gutters.length > 2 ? gutters.slice(1, -1) : gutters;
   const gutter = inner.reduce((best, x) => (distanceTo(x) < distanceTo(best) ? x : best));
