@@ -84,7 +84,7 @@ test.each(course.filter(({ steps }) => steps))(
             .toEqual([]);
           expect
             .soft(
-              labels.filter(({ box }) => taken.some((other) => overlap(box, other))),
+              labels.filter(({ box }) => taken.some((other) => other !== box && overlap(box, other))),
               where,
             )
             .toEqual([]);

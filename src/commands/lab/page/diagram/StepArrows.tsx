@@ -37,13 +37,14 @@ function Line({ arrow }: { readonly arrow: Arrow }): JSX.Element {
 
 export function StepArrows({ arrows }: { readonly arrows: readonly Arrow[] }): JSX.Element {
   const begun = arrows.filter((arrow) => progressOf(arrow) > 0);
+  const labelled = begun.filter((arrow) => arrow === begun.find(({ labels }) => labels === arrow.labels));
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing here takes the focus; the legend lists the same messages
     <g class="arrows" aria-hidden="true">
       {begun.map((arrow, index) => (
         <Line key={index} arrow={arrow} />
       ))}
-      {begun.map((arrow) =>
+      {labelled.map((arrow) =>
         arrow.labels
           .slice(0, progressOf(arrow) > 1 ? 2 : 1)
           .map((label, line) => (

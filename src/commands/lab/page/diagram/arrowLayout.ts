@@ -16,7 +16,7 @@ export interface Arrow {
   readonly round: number;
   /** As far as the message gets. */
   readonly route: Route;
-  /** The request, and then its outcome if it has one. */
+  /** The request, and then its outcome if it has one. Arrows that differ only in their recipient share this list. */
   readonly labels: readonly { readonly text: string; readonly box: Box }[];
   /** The point of the route that the labels belong to. */
   readonly anchor: Point;
@@ -32,10 +32,15 @@ export const boxAround = (x: number, y: number, width: number, height: number): 
 export const overlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-function outcomeOf({ state, label, to }: StepMessage): string {
+function outcomeOf({ state, label }: StepMessage, to = ''): string {
   if (state === 'blocked') return `cannot reach ${to}`;
   if (state === 'lost') return 'no reply';
   return state === 'answered' && label.answer !== '' ? `${to}: ${label.answer}` : '';
+}
+
+function nearestPoint(route: Route, { x, y, width }: Box): Point {
+  const distance = (point: Point): number => Math.hypot(point[0] - x - width / 2, point[1] - y);
+  return route.toSorted((a, b) => distance(a) - distance(b))[0]!;
 }
 
 /** Positions along the route, on it and beside it, with the two labels in one line or in two. */
@@ -100,9 +105,22 @@ export function layOutArrows(
     ]),
   ];
   const lines = routes.map((route) => route.map((point) => boxAround(...point, 4, 4)));
-  return all.map(({ message, round }, index) => {
+  const keys = all.map(({ message, round }) =>
+    [round, message.from, message.label.text, outcomeOf(message)].join(),
+  );
+  const arrows: Arrow[] = [];
+  for (const [index, { message, round }] of all.entries()) {
     const route = routes[index]!;
-    const texts = [`${round + 1}. ${message.label.text}`, outcomeOf(message)].filter(Boolean);
+    const shared = arrows[keys.indexOf(keys[index]!)]?.labels;
+    if (shared !== undefined) {
+      arrows.push({ message, round, route, labels: shared, anchor: nearestPoint(route, shared[0]!.box) });
+      continue;
+    }
+    const recipients = all.filter((_, other) => keys[other] === keys[index]).map((each) => each.message.to);
+    const texts = [
+      `${round + 1}. ${message.label.text}`,
+      outcomeOf(message, recipients.sort().join(', ')),
+    ].filter(Boolean);
     let best = { anchor: route[0]!, boxes: [] as Box[], cost: Number.POSITIVE_INFINITY };
     for (const candidate of candidatesFor(
       route,
@@ -115,16 +133,13 @@ export function layOutArrows(
       if (!isOnSideOf(message.from, [x + width / 2, y + height / 2], areas)) candidate.cost += 80;
       for (const [other, points] of lines.entries())
         candidate.cost +=
-          points.filter((box) => overlap(box, candidate.bounds)).length * (other === index ? 2 : 8);
+          points.filter((box) => overlap(box, candidate.bounds)).length *
+          (keys[other] === keys[index] ? 3 : 8);
       if (candidate.cost < best.cost) best = candidate;
     }
     for (const box of best.boxes) obstacles.push([box, 5000]);
-    return {
-      message,
-      round,
-      route,
-      anchor: best.anchor,
-      labels: best.boxes.map((box, line) => ({ text: texts[line]!, box })),
-    };
-  });
+    const labels = best.boxes.map((box, line) => ({ text: texts[line]!, box }));
+    arrows.push({ message, round, route, labels, anchor: best.anchor });
+  }
+  return arrows;
 }
