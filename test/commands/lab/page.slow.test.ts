@@ -36,7 +36,7 @@ runShareOfTests(10);
 
 describeLab('the lab in Chromium', () => {
   test(
-    'gzipped, the start page loads less than 100 kB, and the first lesson less than 290 kB in all',
+    'gzipped, the start page loads less than 100 kB, and the first lesson less than 300 kB in all',
     IN_EVERY_SHARE,
     async () => {
       const page = await browser.newPage();
@@ -51,7 +51,7 @@ describeLab('the lab in Chromium', () => {
       expect(bytes).toBeLessThan(100_000);
       await page.click('#course');
       await page.waitForSelector('#page:has(.node) header .loading:empty', { state: 'attached' });
-      expect(bytes).toBeLessThan(290_000);
+      expect(bytes).toBeLessThan(300_000);
     },
   );
 

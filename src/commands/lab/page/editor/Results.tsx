@@ -119,7 +119,7 @@ function runInputOf({ violation, worst }: FailureRow): SimulatedInput {
   return { title: label, ask, prediction: null, prepared, seed, view: null, at: -500, changes: [] };
 }
 
-/** An exercise asks whether and when there is a failover. The data matters only if writes are lost. */
+/** An exercise asks whether and when there is a failover. The data matters only if the row reports lost writes. */
 function exerciseParts(hasLoss: boolean): VisibleParts {
   return {
     messages: ['writes', 'failover'],
@@ -195,7 +195,7 @@ function Rows({
   const show = (row: FailureRow): void =>
     showRun({
       ...runInputOf(row),
-      ...(exercise && { parts: exerciseParts(Boolean(row.worst!.lostWrites)) }),
+      ...(exercise && { parts: exerciseParts(!hasFailed(row) && Boolean(row.worst!.lostWrites)) }),
     });
   return (
     <ul>
