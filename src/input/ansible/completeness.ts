@@ -1,7 +1,7 @@
 /** Refuses a rendering that lacks a part of the cluster, which would look like a defect, and reports what else was not followed. */
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
-import { type ConfigFile, linesNamed } from './configFiles.ts';
+import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
 import type { Service } from './hosts.ts';
 import { ABOUT_REDIS, COPY_HINT, refuse } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
@@ -28,8 +28,17 @@ function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering):
   return !hasMaster && (!isAllKnown || walk.usesHostnames) ? 'sets up a master' : null;
 }
 
-export function refusePartialFiles(configs: readonly ConfigFile[]): void {
-  const partial = configs.find(({ isPartial }) => isPartial);
+/** Packages differ in these lines, and so in whether an edit finds them. */
+function restsOnPackage({ allLines }: ConfigFile): boolean {
+  return [...linesNamed(allLines, 'bind').slice(-1), ...linesNamed(allLines, 'monitor')].some(
+    ({ isAssumed }) => isAssumed,
+  );
+}
+
+export function refuseUnknownFiles({ configs, walk }: Rendering): void {
+  const decisive = walk.omissions.find(({ isDecisive }) => isDecisive);
+  if (decisive !== undefined) refuse(decisive.at, decisive.text, decisive.wayOut ?? COPY_HINT);
+  const partial = configs.find((config) => config.isPartial || restsOnPackage(config));
   if (partial !== undefined)
     refuse(partial.at, 'this task edits a config file whose other lines are not in the project', COPY_HINT);
 }
@@ -51,6 +60,17 @@ export function refuseIncomplete(rendering: Rendering): void {
       fileStart(playbooks[0] ?? walk.project.root),
       `with these hosts and variables, no task that was followed ${missing}`,
       `${VARIABLES_HINT}; or ${COPY_HINT}`,
+    );
+  // A role leaves empty what its user must set.
+  const empty = configs.flatMap(({ allLines }) => allLines).find((line) => wordsOf(line).length === 1);
+  if (
+    empty !== undefined &&
+    (playbooks.length === 0 || walk.omissions.some(({ item }) => item !== 'ansible-task'))
+  )
+    refuse(
+      empty.at,
+      'this directive gets no value from the variables that were read',
+      'give its variable with --set NAME=VALUE',
     );
   for (const config of configs) {
     const first = configs.find(
@@ -91,6 +111,14 @@ export function reportOmissions({ walk, configs }: Rendering, problems: Problems
       at,
       'ansible-task',
       `whether a config file is written depends on ${unknown.subject}. It is assumed to be written`,
+    );
+  const packaged = configs.find(({ isPackaged }) => isPackaged);
+  if (packaged !== undefined)
+    addNotChecked(
+      problems,
+      packaged.at,
+      'ansible-file',
+      "tasks edit the config files of a package, whose other lines are assumed to be Redis's defaults",
     );
   reportUnstartedNodes(configs, problems);
 }

@@ -1,6 +1,6 @@
 /** The hosts during a walk through the plays: their variables, facts and files. */
 import { isIP } from 'node:net';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
@@ -8,7 +8,7 @@ import type { Inventory, InventoryHost } from './inventory.ts';
 import type { Line } from './jinja/render.ts';
 import { type Dict, dictOf, LazyDict, type Lookup, Unknown, type Value } from './jinja/values.ts';
 import type { Project } from './project.ts';
-import { withYamlEndings } from './projectFiles.ts';
+import { wayToGive, withYamlEndings } from './projectFiles.ts';
 import { dictFromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
 
 export interface HostFile {
@@ -18,6 +18,8 @@ export interface HostFile {
   readonly condition?: Condition | undefined;
   /** Set if tasks only edit it, so that its other lines are unknown. */
   readonly isPartial?: boolean;
+  /** Set if tasks only edit it, and its other lines are those of a package. */
+  readonly isPackaged?: true;
   readonly copyOf?: string;
 }
 
@@ -60,6 +62,8 @@ export interface Omission {
   readonly item: 'ansible-task' | 'ansible-file' | 'ansible-variables';
   readonly text: string;
   readonly wayOut?: string;
+  /** Set if it can refute any finding. */
+  readonly isDecisive?: boolean;
 }
 
 /** The facts of a Linux distribution. */
@@ -89,6 +93,18 @@ export const isPlaceholder = (host: string): boolean =>
     host,
   );
 
+/** A file that is chosen by the version of the system usually names packages. Any other choice can change the configs. */
+export function omitUnknownFile(walk: Walk, at: Position, unknown: Unknown): void {
+  const isDecisive = !unknown.variable?.startsWith('ansible_');
+  walk.omissions.push({
+    at,
+    item: 'ansible-file',
+    text: `the included file depends on ${unknown.subject}`,
+    wayOut: wayToGive(unknown),
+    isDecisive,
+  });
+}
+
 /** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
 export function unreadVariables(walk: Walk, at: Position, subject: string): Layer {
   const followsConvention = /\{\{ *vault_/.test(walk.project.text) && subject === 'an encrypted file';
@@ -115,6 +131,13 @@ export function variablesIn(walk: Walk, file: string): Layer {
 export function variablesAt(walk: Walk, path: string): readonly Layer[] {
   if (!walk.layers.has(path)) {
     const { files } = walk.project;
+    const link = withYamlEndings(path).find((each) => files.leadsOutside(each));
+    if (link !== undefined)
+      walk.omissions.push({
+        at: fileStart(dirname(link)),
+        item: 'ansible-variables',
+        text: `${link} leads out of the project, and is not read`,
+      });
     const found = [path, ...withYamlEndings(path)].find((each) => files.kindOf(each) !== 'missing');
     walk.layers.set(
       path,

@@ -5,7 +5,7 @@ import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText } from '../../util/parsing/yamlTree.ts';
 import { copyFile, readCommands } from './commands.ts';
 import { EDITS, type EditArguments, eitherOf } from './edits.ts';
-import { type Host, type HostFile, hostNamed, type Machine, variablesIn } from './hosts.ts';
+import { type Host, type HostFile, hostNamed, type Machine, omitUnknownFile, variablesIn } from './hosts.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
 import { type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
 import {
@@ -18,9 +18,11 @@ import {
   placeholderFor,
   toText,
   Unknown,
+  unsupported,
   type Value,
 } from './jinja/values.ts';
-import { ABOUT_REDIS, wayToGive } from './projectFiles.ts';
+import { existingFile } from './packagedConfigs.ts';
+import { ABOUT_REDIS } from './projectFiles.ts';
 import { argumentOf, findFile, lookupFor, mayConcernRedis, openFile, type Scope, type Task } from './task.ts';
 import { resolve } from './variables.ts';
 
@@ -49,7 +51,7 @@ const linesOf = ({ file, text }: SourceFile): Line[] =>
 function store({ condition }: Scope, { files }: Machine, path: string, file: HostFile): void {
   countSteps(file.lines.length / 10);
   countLength(textOfLines(file.lines).length);
-  const old = files.get(path);
+  const old = files.get(path) ?? (file.isPackaged && existingFile(path, file.at));
   if (old === undefined) files.set(path, { ...file, condition });
   else if (condition === undefined) files.set(path, file);
   else if (condition.text === old.condition?.text || old.isPartial) files.set(path, { ...file, condition });
@@ -107,7 +109,7 @@ function editFile(task: Task, scope: Scope, machine: Machine): void {
   const { at } = task;
   const path = pathOf(task, scope, 'path', 'dest', 'name', 'destfile');
   if (!machine.files.has(path) && !ABOUT_REDIS.test(path)) return;
-  const file = machine.files.get(path) ?? { lines: [], at, isPartial: true };
+  const file = machine.files.get(path) ?? existingFile(path, at);
   const args: EditArguments = {
     at,
     text: (...names) => argumentOf(task, scope, ...names),
@@ -115,9 +117,13 @@ function editFile(task: Task, scope: Scope, machine: Machine): void {
   };
   const lines = attempt(() => {
     if (file.isPartial) return [...file.lines, ...args.lines('line', 'block', 'replace')];
-    return (
-      EDITS.get(task.module)?.(file.lines, args) ?? new Unknown(`the module ${task.module}, which is not run`)
-    );
+    const edit = EDITS.get(task.module) ?? unsupported(`a module, ${task.module},`);
+    const edited = edit(file.lines, args);
+    const needsMatch = task.module === 'replace' || isYes(args.text('backrefs'));
+    if (!file.isPackaged || !needsMatch || textOfLines(edited) !== textOfLines(file.lines)) return edited;
+    // The real file may have a line that matches.
+    const dependsOn = new Unknown("the lines of the package's config file");
+    return [...edited, ...args.lines('line', 'replace').map((line) => ({ ...line, dependsOn }))];
   });
   store(scope, machine, path, {
     ...file,
@@ -158,13 +164,13 @@ function includeVariables(task: Task, scope: Scope, hosts: readonly Host[]): voi
     );
   });
   if (found instanceof Unknown || found.length === 0) {
-    const reason = found instanceof Unknown ? `depend on ${found.subject}` : 'are not in the project';
-    if (mayConcernRedis(scope))
+    if (!mayConcernRedis(scope)) return;
+    if (found instanceof Unknown) omitUnknownFile(walk, task.at, found);
+    else
       walk.omissions.push({
         at: task.at,
         item: 'ansible-file',
-        text: `the included variables ${reason}`,
-        wayOut: found instanceof Unknown ? wayToGive(found) : 'add the file',
+        text: 'the included variables are not in the project',
       });
     return;
   }
@@ -193,6 +199,7 @@ function addToGroups(task: Task, scope: Scope): void {
 function commandLines(task: Task, scope: Scope, machine: Machine): readonly Line[] {
   if (/^redis/.test(task.module)) {
     const text = (...names: string[]): string => textOfLines(argumentLines(task, scope, ...names));
+    if (text('command') === 'config' && text('name') === '') unsupported('arguments');
     const master =
       text('replica_mode', 'slave_mode') === 'master'
         ? 'no one'

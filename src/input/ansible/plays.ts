@@ -3,7 +3,15 @@ import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { type Host, hostNamed, unreadVariables, variablesAt, variablesIn, type Walk } from './hosts.ts';
+import {
+  type Host,
+  hostNamed,
+  omitUnknownFile,
+  unreadVariables,
+  variablesAt,
+  variablesIn,
+  type Walk,
+} from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
 import { countSteps, nested, setPosition } from './jinja/limits.ts';
 import { attempt, type Dict, dictOf, isYes, LazyDict, toText, Unknown, type Value } from './jinja/values.ts';
@@ -147,9 +155,14 @@ function includedPathOf(task: Task, scope: Scope): string | undefined {
     return locateRole(scope, toText(args.get('name') ?? args.get('role') ?? ''), at);
   const file = attempt(() => findFile(scope, at, 'tasks', argumentOf(task, scope, 'file', '')));
   if (typeof file === 'string') return file;
-  const reason = file === undefined ? 'are not in the project' : `depend on ${file.subject}`;
-  if (mayConcernRedis(scope))
-    scope.walk.omissions.push({ at, item: 'ansible-file', text: `the included tasks ${reason}` });
+  if (!mayConcernRedis(scope)) return undefined;
+  if (file instanceof Unknown) omitUnknownFile(scope.walk, at, file);
+  else
+    scope.walk.omissions.push({
+      at,
+      item: 'ansible-file',
+      text: 'the included tasks are not in the project',
+    });
   return undefined;
 }
 
@@ -210,19 +223,36 @@ function runTasks(play: Play, list: YamlNode | undefined, outer: readonly Scope[
   }
 }
 
+/** An entry of `vars_files` is a name or a list of alternatives. */
+function variablesOfEntry(scope: Scope, entry: YamlNode): Layer {
+  const { walk } = scope;
+  const { at } = entry;
+  const names = flatten([resolve(fromYaml(entry), lookupFor(scope, at))]);
+  if (names[0] instanceof Unknown) omitUnknownFile(walk, at, names[0]);
+  const written = names.filter((name) => typeof name === 'string');
+  const examples = written.flatMap((name) => [
+    `${name}.example`,
+    `${name}.sample`,
+    name.replace(/\.\w+$/, '.example$&'),
+  ]);
+  for (const name of [...written, ...examples]) {
+    const file = findFile(scope, at, 'vars', name);
+    if (file === undefined) continue;
+    if (!written.includes(name))
+      walk.omissions.push({
+        at,
+        item: 'ansible-variables',
+        text: `${written[0]} is missing, so ${name} is read`,
+      });
+    return variablesIn(walk, file);
+  }
+  return unreadVariables(walk, at, 'a missing file');
+}
+
 function withVariableFiles(scope: Scope, node: YamlNode): Scope {
   const variables = [...scope.variables];
-  for (const entry of itemsOf(child(node, 'vars_files'))) {
-    const names = flatten([resolve(fromYaml(entry), lookupFor({ ...scope, variables }, entry.at))]);
-    const file = names
-      .map((name) => (typeof name === 'string' ? findFile(scope, entry.at, 'vars', name) : undefined))
-      .find(Boolean);
-    variables.push(
-      file === undefined
-        ? unreadVariables(scope.walk, entry.at, 'a missing file')
-        : variablesIn(scope.walk, file),
-    );
-  }
+  for (const entry of itemsOf(child(node, 'vars_files')))
+    variables.push(variablesOfEntry({ ...scope, variables }, entry));
   return { ...scope, variables };
 }
 

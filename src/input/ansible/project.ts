@@ -18,6 +18,8 @@ export interface Project {
   readonly rolePaths: readonly string[];
   /** The alternatives, each with the files that form it. */
   readonly inventories: readonly (readonly string[])[];
+  /** An inventory of several hosts among the tests. */
+  readonly testInventory: string | undefined;
   readonly variableFiles: readonly string[];
   readonly mergesMappings: boolean;
   /** All YAML files and templates, without their comments. */
@@ -60,7 +62,8 @@ export function findProject(
     inventoryFormatOf(files.textOf(file)) !== null && !file.endsWith('.json');
   if (!isFolder && !isPlaybookFile(path) && !isInventory(path)) return null;
 
-  const all = listFiles(root).filter((file) => !TEST_FOLDER.test(relative(root, file)));
+  const listed = listFiles(root);
+  const all = listed.filter((file) => !TEST_FOLDER.test(relative(root, file)));
   const roles = all
     .filter((file) => /(?:^|[/\\])tasks[/\\]main\.ya?ml$/.test(file))
     .map((file) => dirname(dirname(file)));
@@ -70,7 +73,9 @@ export function findProject(
     chosen.length > 0 ? chosen : outer.filter((file) => /\.ya?ml$/.test(file) && isPlaybookFile(file));
   if (playbooks.length + roles.length === 0) return null;
   const sources = all.filter(
-    (file) => /\.(?:j2|jinja2?)$/.test(file) || (!outer.includes(file) && !/\.(?:md|gz|zip)$/.test(file)),
+    (file) =>
+      /\.(?:j2|jinja2?)$/.test(file) ||
+      (PART_FOLDER.test(relative(root, file)) && !/\.(?:md|gz|zip)$/.test(file)),
   );
   const text = [...playbooks, ...sources]
     .map((file) => files.textOf(file))
@@ -119,6 +124,13 @@ export function findProject(
       alternatives.map((each) => each.filter(({ length }) => length > 0)).find(({ length }) => length > 0) ??
       [],
     variableFiles: named.filter((file) => !isPlaybookFile(file) && inventoriesAt(file).length === 0),
+    testInventory: listed.find(
+      (file) =>
+        TEST_FOLDER.test(relative(root, file)) &&
+        /^(?:hosts|inventory)/.test(basename(file)) &&
+        isInventory(file) &&
+        files.textOf(file).trim().split('\n').length > 3,
+    ),
     mergesMappings: configs.some((file) => /^hash_behaviour *= *merge/m.test(files.textOf(file))),
   };
 }
@@ -143,14 +155,19 @@ export function hostsHint(project: Project): string {
   const groups = usedGroupsOf(project).filter(
     (group) => /master|primary|slave|replica/i.test(group) || ABOUT_REDIS.test(group),
   );
+  const [, master = '10.0.0.1'] = /master\w*: *["']?((?!127)\d+(?:\.\d+){3})/.exec(project.text) ?? [];
+  const addressOf = (index: number): string =>
+    master.replace(/\d+$/, (last) => `${(Number(last) + index - 1) % 255}`);
   const hasRoleGroups = groups.some((group) => /master|primary/i.test(group));
   const pairs = (hasRoleGroups ? groups : ['node']).flatMap((group) => {
-    if (/master|primary/i.test(group)) return `${group}=10.0.0.1`;
+    if (/master|primary/i.test(group)) return `${group}=${master}`;
     return (/slave|replica/i.test(group) ? [2, 3] : [1, 2, 3]).map(
-      (index) => `${group}${index}=10.0.0.${index}`,
+      (index) => `${group}${index}=${addressOf(index)}`,
     );
   });
-  return `pass your inventory with --file, or name your hosts like this: --hosts ${pairs.join(',')}`;
+  const example =
+    project.testInventory === undefined ? '' : ` (the tests have --file ${project.testInventory})`;
+  return `pass your inventory with --file${example}, or name your hosts like this: --hosts ${pairs.join(',')}`;
 }
 
 /** A host named like a group, such as `replicas2`, joins it. A group that gets no host in this way gets them all. */
@@ -211,7 +228,7 @@ export function findRole(
   const stemOf = (path: string): string => basename(resolve(path)).replace(/^.*\.|ansible[-_]|role[-_]/g, '');
   return (
     places.map((place) => pathFrom(place, name)).find(isRole) ??
-    roles.find((role) => basename(role) === name.replace(/^\w+\.\w+\./, '')) ??
+    roles.find((role) => basename(role) === basename(name).replace(/^\w+\.\w+\./, '')) ??
     roles.find(
       (role) => relative(root, role) === '' && (stemOf(role) === stemOf(name) || ABOUT_REDIS.test(name)),
     )

@@ -53,6 +53,15 @@ export class ProjectFiles {
     return this.#roots.some((root) => isInside(realPathOf(root), realPathOf(path))) ? kind : 'missing';
   }
 
+  /** True of a symbolic link to something outside. */
+  leadsOutside(path: string): boolean {
+    return (
+      this.#roots.some((root) => isInside(root, path)) &&
+      pathKind(path) !== 'missing' &&
+      this.kindOf(path) === 'missing'
+    );
+  }
+
   firstFile(paths: readonly string[]): string | undefined {
     return paths.find((path) => this.kindOf(path) === 'file');
   }

@@ -13,7 +13,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
-import { refuseIncomplete, refusePartialFiles, reportOmissions } from './completeness.ts';
+import { refuseIncomplete, refuseUnknownFiles, reportOmissions } from './completeness.ts';
 import { type ConfigFile, pathsMatching, wordsOf } from './configFiles.ts';
 import { LimitError, withLimits } from './jinja/limits.ts';
 import { textOfLines } from './jinja/render.ts';
@@ -51,7 +51,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
   const { walk, configs, playbooks, inventoryFiles } = rendering;
   const { root, options } = walk.project;
   const problems: Problems = [];
-  refusePartialFiles(configs);
+  refuseUnknownFiles(rendering);
   const knownLines = knownLinesFor(configs, problems);
   refuseIncomplete(rendering);
   reportOmissions(rendering, problems);

@@ -145,6 +145,19 @@ function runLookup(name: string, terms: Value[], scope: Scope, at: Position, loo
       return terms.map((term) => openFile(scope, at, 'files', toText(term)).text.trimEnd());
     case 'template':
       return terms.map((term) => renderValue(openFile(scope, at, 'templates', toText(term)).text, lookup));
+    case 'password':
+      if (
+        terms
+          .map(toText)
+          .some((term) => term.startsWith('/dev/null') || term.includes(scope.host.entry.name)) &&
+        mayConcernRedis(scope)
+      )
+        scope.walk.omissions.push({
+          at,
+          item: 'ansible-variables',
+          text: 'a generated password may differ between the hosts, but is assumed to be the same',
+        });
+      throw new Unknown('a generated password');
     default:
       throw new Unknown(`the lookup ${name}, which is not run`);
   }

@@ -255,6 +255,7 @@ const applyPlainFilter = table('filter', {
   basename: (path) => posix.basename(toText(path)),
   dirname: (path) => posix.dirname(toText(path)),
   version_compare: compareVersions,
+  regex_escape: (text) => toText(text).replace(/[^\w]/g, '\\$&'),
   regex_replace: (text, pattern, replacement = '') =>
     withRegex(pattern, 'g', (regex) => replaceMatches(toText(text), regex, toText(replacement))),
   regex_search: (text, pattern, ...groups) => {
@@ -292,6 +293,7 @@ export const applyMethod = table('method', {
     ),
   'items iteritems': pairsOf,
   keys: toList,
+  splitlines: (text) => toText(text).replace(/\n$/, '').split('\n'),
   values: (dict) => [...toDict(dict).values()],
   get: (dict, key, fallback = null) => (contains(dict, key) ? memberOf(dict, key) : fallback),
   index: (items, item) =>

@@ -24,6 +24,8 @@ export interface Line {
   at: Position;
   /** Set if the real file may lack the line, or a part of it. */
   dependsOn?: Unknown | undefined;
+  /** Set for a line of a file that is not in the project. */
+  isAssumed?: true;
 }
 
 export interface SourceFile {

@@ -118,7 +118,7 @@ function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
     }
     yield { type: 'Text', value };
     // An empty text carries the line of the tag.
-    const raw = match?.groups!.raw;
+    const raw = match?.groups?.raw;
     yield { type: 'Text', value: { line, text: raw ?? '' } };
     if (raw === undefined && /^\{[{%]/.test(tag)) yield* tokensOfTag(tag, options);
     previous = take(tag.length);

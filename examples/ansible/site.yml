@@ -1,0 +1,3 @@
+- hosts: redis
+  become: true
+  roles: [redis]

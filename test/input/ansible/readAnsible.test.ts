@@ -1,0 +1,163 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { runCli } from '../../support/cli.ts';
+import { diagnosticsOf } from '../../support/inputFiles.ts';
+import { INVENTORY, load, project, refusalOf, uncheckedOf } from './project.ts';
+
+const patienceOf = ({ sentinels }) => sentinels[0].config.masters[0].downAfterMs;
+const mastersOf = ({ redis }) => redis.map(({ config }) => config.replicaof?.host);
+const ONE_MASTER = [undefined, '10.0.0.1', '10.0.0.1'];
+const PASSWORDS = 'requirepass {{ secret }}\nmasterauth {{ secret }}';
+const VAULT = '$ANSIBLE_VAULT;1.1;AES256\n  6162\n';
+
+test.each(['.', 'site.yml', 'hosts'])(
+  "the variables of a host's own group override defaults, for the target %s",
+  (target) => {
+    const folder = project({
+      variables: 'patience: 7300',
+      files: { hosts: `${INVENTORY}[web]\nw1`, 'group_vars/web.yml': 'patience: 900' },
+    });
+    const deployment = loadDeployment(join(folder, target));
+    expect(patienceOf(deployment)).toBe(7300);
+    expect(mastersOf(deployment)).toEqual(ONE_MASTER);
+    expect(uncheckedOf(deployment)).toEqual([]);
+  },
+);
+
+test('a missing auth-pass fails beside an unknown fact, and the password is not shown', async () => {
+  const cwd = project({
+    redis: `${PASSWORDS}\nmaxmemory {{ ansible_memtotal_mb }}mb`,
+    variables: 'secret: Zq81-kkT0',
+  });
+  const { status, out } = await runCli(['check', '.', '--verbose'], { cwd });
+  expect(status).toBe(1);
+  expect(out).toMatch(/sentinel.j2:1:1 +error +missing-auth-pass/);
+  expect(out).toContain('ansible_memtotal_mb');
+  expect(out).not.toContain('Zq81');
+});
+
+test('an error cites its line of the template', () => {
+  const { at } = refusalOf({
+    redis: '{# a\nb #}\n{% for i in [1, 2] -%}\n\nsave {{ i }} 1\n{% endfor %}\nappendonly {{ true }}',
+  });
+  expect(at).toMatchObject({ file: expect.stringMatching(/redis.j2$/), line: 8 });
+});
+
+test.each([
+  ['maxmemory {{ ansible_facts.memtotal_mb | default(1) }}mb', ['maxmemory']],
+  ['{% if ansible_memtotal_mb > 9 %}maxclients 9{% endif %}', ['maxclients']],
+  ['io-threads {{ ansible_processor_vcpus }}\n# {{ ansible_date_time.date }}', []],
+  ['{% if ansible_memtotal_mb > 9 and false %}port 1{% endif %}', []],
+])('an unknown fact leaves out only its directive: %s', (redis, items) => {
+  expect(uncheckedOf(load({ redis }))).toEqual(items);
+});
+
+test.each([
+  [
+    'first',
+    '10.0.0.1',
+    {
+      tasks:
+        '- command: find-master\n  register: found\n- set_fact: first={{ found.stdout }}\n  when: found.rc == 0\n- template: src=redis.j2 dest=/etc/redis/redis.conf',
+    },
+  ],
+  [
+    'ansible_os_family',
+    'RedHat',
+    { redis: "{% if ansible_facts.os_family == 'RedHat' %}appendonly yes{% endif %}" },
+  ],
+  ['ansible_memtotal_mb', '5', { redis: '{% if ansible_memtotal_mb < 9 %}#{% endif %}appendonly yes' }],
+  ['stage', 'cache', { tasks: '- include_vars: group_vars/{{ stage }}.yml' }],
+])('an unknown %s that could refute a finding is asked for', (key, value, parts) => {
+  expect(refusalOf(parts)).toMatchObject({ rule: 'unknown', hint: expect.stringContaining(`--set ${key}=`) });
+  expect(mastersOf(load(parts, { set: [{ key, value }] }))).toEqual(ONE_MASTER);
+});
+
+test.each([
+  [{ variables: `secret: !vault |\n  ${VAULT}` }, []],
+  [{ variables: 'secret: "{{ vault_key }}"', files: { 'group_vars/all/vault.yml': VAULT } }, []],
+  [{ variables: VAULT }, ['ansible-variables']],
+  [{ variables: `secret: "{{ lookup('password', '/dev/null') }}"` }, ['ansible-variables']],
+  [
+    { variables: `secret: !vault |\n  ${VAULT}`, sentinel: 'sentinel auth-pass m written' },
+    ['ansible-variables'],
+  ],
+])('an unknown password equals the others: %j', (parts, items) => {
+  const deployment = load({
+    redis: `{% if secret %}${PASSWORDS}{% endif %}`,
+    sentinel: 'sentinel auth-pass m {{ secret }}',
+    ...parts,
+  });
+  expect(deployment.redis[0].config.requirepass).toMatch(/./);
+  expect(deployment.sentinels[0].config.masters[0].authPass).toBe(deployment.redis[0].config.requirepass);
+  expect(uncheckedOf(deployment)).toEqual(items);
+});
+
+test.each([
+  ['lineinfile: path=/etc/redis/redis.conf line="replicaof {{ first }} 6379"', []],
+  ['shell: redis-cli -h {{ ansible_host }} REPLICAOF {{ first }} 6379 > /dev/null', ['ansible-task']],
+  ['community.general.redis: command=replica master_host={{ first }} master_port=6379', ['ansible-task']],
+  ['command: redis-server /etc/redis/redis.conf --replicaof {{ first }} 6379', []],
+])('a later task makes replicas: %s', (task, items) => {
+  const deployment = load({ replicaof: '', tasks: `- ${task}\n  when: ansible_host != first` });
+  expect(mastersOf(deployment)).toEqual(ONE_MASTER);
+  expect(uncheckedOf(deployment)).toEqual(items);
+});
+
+test.each([
+  "- shell: sed -i 's/^# replicaof/replicaof/' /etc/redis/redis.conf",
+  '- shell: redis-cli replicaof $(cat /tmp/master) 6379',
+  '- include_role: name=someone.redis_replica',
+  '- script: missing.sh',
+])('no missing replica is claimed after %s', (tasks) => {
+  expect(refusalOf({ replicaof: '', tasks })).toMatchObject({ rule: 'unknown', at: { line: 3 } });
+});
+
+test('a Sentinel that only other hosts start is not checked', () => {
+  expect(
+    uncheckedOf(
+      load({ tasks: '- service: name=redis-sentinel state=started\n  when: ansible_host == first' }),
+    ),
+  ).toEqual(['ansible-task']);
+});
+
+test("edits of a package's file are read only if they replace its addresses", () => {
+  const edit = (name, regexp, line) =>
+    `- lineinfile: path=/etc/redis/${name}.conf regexp=${regexp} line="${line}"\n`;
+  const tasks = `${edit('sentinel', 'monitor', 'sentinel monitor m {{ first }} 6379 2')}${edit('redis', 'replicaof', 'replicaof {{ first }} 6379')}  when: ansible_host != first\n`;
+  const withTasks = (text) => ({ files: { 'roles/redis/tasks/main.yml': text } });
+  expect(refusalOf(withTasks(tasks)).rule).toBe('unknown');
+  const deployment = load(withTasks(tasks + edit('redis', '^bind', 'bind 0.0.0.0')));
+  expect(mastersOf(deployment)).toEqual(ONE_MASTER);
+  expect(uncheckedOf(deployment)).toEqual(['ansible-file']);
+});
+
+test('several inventories need a choice', () => {
+  const folder = project({ files: { staging: `${INVENTORY}[all:vars]\npatience=1000` } });
+  expect(diagnosticsOf(() => loadDeployment(folder))[0].hint).toContain('--file');
+  expect(patienceOf(loadDeployment(folder, { file: [join(folder, 'staging')] }))).toBe(1000);
+});
+
+test.each([
+  { files: { hosts: null } },
+  { files: { hosts: null, 'site.yml': null } },
+  { files: { hosts: '[cache]\n<first ip>\n<second ip>' }, variables: 'first: "{{ groups.cache[0] }}"' },
+  { files: { hosts: null, 'site.yml': '- hosts: masters:replicas\n  roles: [redis]' } },
+])('the suggested --hosts loads %j', (parts) => {
+  const hosts = new Map(
+    refusalOf(parts)
+      .hint.split('--hosts ')[1]
+      .split(',')
+      .map((pair) => pair.split('=')),
+  );
+  expect(mastersOf(load(parts, { hosts }))).toEqual(ONE_MASTER);
+});
+
+test.each(['x.x.x.x', '<ip>', 'YOUR_IP', '127.0.0.1 ansible_port=2222'])(
+  'ansible_host=%s is no shared address',
+  (address) => {
+    const { addresses } = load({ files: { hosts: `[cache]\nc[1:3] ansible_host=${address}` } });
+    expect(new Set(addresses.values()).size).toBe(3);
+  },
+);
