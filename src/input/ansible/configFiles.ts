@@ -63,7 +63,8 @@ function kindOf(path: string, lines: readonly Line[]): ConfigFile['kind'] | null
     (name) => ['sentinel', 'include'].includes(name) || canonicalDirective(name) !== null,
   );
   const isUnknownConfig = names.includes('?') && ABOUT_REDIS.test(path) && path.endsWith('.conf');
-  if (known.length <= names.length / 2 && !isUnknownConfig) return null;
+  const isMostlyKnown = known.length > 0 && known.length >= names.length / 2;
+if (!isMostlyKnown && !isUnknownConfig) return null;
   return names.includes('sentinel') || /sentinel/i.test(posix.basename(path)) ? 'sentinel' : 'redis';
 }
 

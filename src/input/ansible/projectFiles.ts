@@ -39,7 +39,8 @@ export const withYamlEndings = (path: string): string[] =>
 
 export class ProjectFiles {
   readonly #roots: readonly string[];
-  readonly #documents = new Map<string, YamlNode | undefined>();
+  readonly #texts = new Map<string, string>();
+readonly #documents = new Map<string, YamlNode | undefined>();
 
   /** `roots` are the project's folder and what the user has named besides. */
   constructor(roots: readonly string[]) {
@@ -77,9 +78,11 @@ export class ProjectFiles {
 
   /** Empty if the file cannot be read. */
   textOf(file: string): string {
-    if (this.kindOf(file) !== 'file') return '';
-    const opened = readText(file);
-    return 'text' in opened ? opened.text : '';
+    if (!this.#texts.has(file) && this.kindOf(file) === 'file') {
+const opened = readText(file);
+this.#texts.set(file, 'text' in opened ? opened.text : '');
+}
+return this.#texts.get(file) ?? '';
   }
 
   /** Of two equal keys, Ansible takes the last. */

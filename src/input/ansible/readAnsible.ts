@@ -11,6 +11,7 @@ import {
   type Problems,
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
+import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
 import { refuseIncomplete, refuseUnknownFiles, reportOmissions } from './completeness.ts';
@@ -47,10 +48,16 @@ function viewOf({ machine, kind }: ConfigFile, knownLines: ReturnType<typeof kno
   };
 }
 
+function reportUnusedSettings({ options, text, root }: Project): Problems {
+const words = new Set(text.match(/\w+/g));
+const unused = (options.set ?? []).filter(({ key }) => !words.has(key) && !key.startsWith('ansible_'));
+return reportIgnoredFlags(unused.map(({ key }) => `--set ${key}`), 'on this project', 'name a variable that its plays or templates use', root);
+}
+
 function draftOf(rendering: Rendering): DeploymentDraft {
   const { walk, configs, playbooks, inventoryFiles } = rendering;
   const { root, options } = walk.project;
-  const problems: Problems = [];
+  const problems = reportUnusedSettings(walk.project);
   refuseUnknownFiles(rendering);
   const knownLines = knownLinesFor(configs, problems);
   refuseIncomplete(rendering);

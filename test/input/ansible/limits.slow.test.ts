@@ -25,10 +25,10 @@ test.each(
     'recursive tasks': { tasks: '- include_tasks: main.yml' },
     'a recursive role': { files: { 'roles/redis/meta/main.yml': 'dependencies: [redis]' } },
     'a recursive playbook': { files: { 'site.yml': '- import_playbook: site.yml' } },
-    'a recursive group': { files: { hosts: '[cache]\na\n[cache:children]\ncache' } },
+    'a recursive group': { files: { hosts: '[cache]\na\n[cache:children]\nb\n[b:children]\ncache' } },
     'a range of hosts': { files: { hosts: '[cache]\nc[0:99999999999]' } },
     'a sequence': { tasks: '- debug:\n  with_sequence: count=99999999999' },
-    'a regular expression': { redis: "{{ ('a' * 99 ~ '!') | regex_replace('(a+)+$', '') }}" },
+    'a regular expression': { redis: "{{ (('a' * 99) ~ '!') | regex_replace('(a+)+\\1(?=b)', '') }}" },
   }),
 )('%s without an end is refused', (_, parts) => {
   const { rule, message } = refusalOf(parts);
@@ -70,5 +70,5 @@ test.each(['absolute', 'relative', 'link'])('a file outside the project is not r
     expect(diagnosticsOf(() => loadLinked(parts))[0].message).toMatch(/not in the project|no task/);
   const deployment = loadLinked({ tasks: `- include_vars: ${path}/vars.yml` });
   expect(deployment.sentinels[0].config.masters[0].downAfterMs).toBe(30000);
-  expect(uncheckedOf(deployment)).toEqual(['ansible-file', 'ansible-variables']);
+  expect(uncheckedOf(deployment)).toEqual(['ansible-variables', 'ansible-file']);
 });

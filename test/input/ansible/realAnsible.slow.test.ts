@@ -59,7 +59,7 @@ function runAnsible(cwd, variables) {
   expect(status, stdout + stderr).toBe(0);
 }
 
-test.runIf(hasProgram(ANSIBLE_PLAYBOOK)).each(shareOf(PROJECTS, 3))(
+test.runIf(hasProgram(ANSIBLE_PLAYBOOK)).each(shareOf(PROJECTS, 5))(
   '%s has the directives that Ansible writes',
   (name) => {
     const folder = folderOf(name);
