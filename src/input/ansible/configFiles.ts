@@ -64,7 +64,7 @@ function kindOf(path: string, lines: readonly Line[]): ConfigFile['kind'] | null
   );
   const isUnknownConfig = names.includes('?') && ABOUT_REDIS.test(path) && path.endsWith('.conf');
   const isMostlyKnown = known.length > 0 && known.length >= names.length / 2;
-if (!isMostlyKnown && !isUnknownConfig) return null;
+  if (!isMostlyKnown && !isUnknownConfig) return null;
   return names.includes('sentinel') || /sentinel/i.test(posix.basename(path)) ? 'sentinel' : 'redis';
 }
 

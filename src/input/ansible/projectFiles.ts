@@ -40,7 +40,7 @@ export const withYamlEndings = (path: string): string[] =>
 export class ProjectFiles {
   readonly #roots: readonly string[];
   readonly #texts = new Map<string, string>();
-readonly #documents = new Map<string, YamlNode | undefined>();
+  readonly #documents = new Map<string, YamlNode | undefined>();
 
   /** `roots` are the project's folder and what the user has named besides. */
   constructor(roots: readonly string[]) {
@@ -79,10 +79,10 @@ readonly #documents = new Map<string, YamlNode | undefined>();
   /** Empty if the file cannot be read. */
   textOf(file: string): string {
     if (!this.#texts.has(file) && this.kindOf(file) === 'file') {
-const opened = readText(file);
-this.#texts.set(file, 'text' in opened ? opened.text : '');
-}
-return this.#texts.get(file) ?? '';
+      const opened = readText(file);
+      this.#texts.set(file, 'text' in opened ? opened.text : '');
+    }
+    return this.#texts.get(file) ?? '';
   }
 
   /** Of two equal keys, Ansible takes the last. */

@@ -4,6 +4,7 @@ import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { parseServerName } from '../../domain/deployment/versions/serverVersion.ts';
+import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import {
   addNote,
   CHOICE_RULE,
@@ -11,7 +12,6 @@ import {
   type Problems,
   uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
-import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
 import { refuseIncomplete, refuseUnknownFiles, reportOmissions } from './completeness.ts';
@@ -49,9 +49,14 @@ function viewOf({ machine, kind }: ConfigFile, knownLines: ReturnType<typeof kno
 }
 
 function reportUnusedSettings({ options, text, root }: Project): Problems {
-const words = new Set(text.match(/\w+/g));
-const unused = (options.set ?? []).filter(({ key }) => !words.has(key) && !key.startsWith('ansible_'));
-return reportIgnoredFlags(unused.map(({ key }) => `--set ${key}`), 'on this project', 'name a variable that its plays or templates use', root);
+  const words = new Set(text.match(/\w+/g));
+  const unused = (options.set ?? []).filter(({ key }) => !words.has(key) && !key.startsWith('ansible_'));
+  return reportIgnoredFlags(
+    unused.map(({ key }) => `--set ${key}`),
+    'on this project',
+    'name a variable that its plays or templates use',
+    root,
+  );
 }
 
 function draftOf(rendering: Rendering): DeploymentDraft {

@@ -247,7 +247,9 @@ function readTarget(path: string, options: LoadOptions, collectsAllErrors: boole
     rejectWrongPath(path);
     return (options.file ?? []).length === 0 ? choose(path, options, read) : read(path, options);
   });
-  const rendered = needsRendering(path, plain) ? readRendered(path, options, collectsAllErrors) : null;
+  const rendered = needsRendering(path, plain, options)
+    ? readRendered(path, options, collectsAllErrors)
+    : null;
   if (rendered !== null) return rendered;
   if (plain instanceof InputError) throw plain;
   return plain;

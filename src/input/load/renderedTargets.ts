@@ -4,7 +4,7 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
-import { readAnsibleProject } from './ansibleSource.ts';
+import { isCompletedByAnsible, readAnsibleProject } from './ansibleSource.ts';
 import { readChart } from './chartSource.ts';
 import { isLoadable } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
@@ -24,8 +24,13 @@ export const readRendered: Reader = (path, options, collectsAllErrors) => {
 };
 
 /** `plain` is what the other readers make of the path. The errors of a deployment with Sentinels are an answer too. */
-export function needsRendering(path: string, plain: DeploymentSource | InputError): boolean {
+export function needsRendering(
+  path: string,
+  plain: DeploymentSource | InputError,
+  options: LoadOptions,
+): boolean {
   const isRejected = plain instanceof InputError;
+  if (!isRejected && isCompletedByAnsible(plain, path, options)) return true;
   if (!isRejected && isLoadable(plain)) return false;
   if (pathKind(path) !== 'folder') return isRejected;
   if (isRejected && plain.diagnostics[0]?.rule === UNSUPPORTED_RULE) return true;
