@@ -43,12 +43,16 @@ export function addDeploymentOptions(command: Command): Command {
   return command
     .option(
       '-f, --file <file>',
-      'merge another Compose file, as docker compose -f does (repeatable)',
+      'add a Compose file, manifests, Helm values, an inventory or variables (repeatable)',
       collectRepeated,
     )
     .option('--profile <name>', 'activate a Compose profile (repeatable)', collectRepeated)
     .option('--set <key=value>', 'set an x-sentinelsim key, such as run.cache=off (repeatable)', parseSetting)
-    .option('--hosts <list>', 'the host of each .conf file, such as a=10.0.0.1,b=10.0.0.2', parseHosts)
+    .option(
+      '--hosts <list>',
+      'the host of each .conf file, or those of a role, such as a=10.0.0.1,b=10.0.0.2',
+      parseHosts,
+    )
     .option(
       '--change <name=value>',
       'override a setting, such as down-after-milliseconds=2s (repeatable)',

@@ -59,7 +59,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     'every finding in full, with its source line',
   )
     .description('Lint the configuration for failover risks')
-    .argument('[target]', 'a Compose project, .conf files, manifests (or -), Helm values, a redis:// URL')
+    .argument('[target]', 'Compose, .conf files, manifests (or -), a chart, Ansible, a redis:// URL')
     .option('--notes', 'show every finding in full, including notes')
     .option('--fix', 'test and show the automatic fixes, and write them after confirmation')
     .addOption(

@@ -11,9 +11,11 @@ interface Kind {
   readonly name: RegExp;
   readonly content: RegExp;
   readonly description: string;
+  /** Set if it is not read even when a container mounts it. */
+  readonly hasNoReader?: true;
 }
 
-export interface SetupFile extends Pick<Kind, 'role' | 'description'> {
+export interface SetupFile extends Pick<Kind, 'role' | 'description' | 'hasNoReader'> {
   readonly at: Position;
   /** Without comments. */
   readonly text: string;
@@ -44,6 +46,7 @@ const KINDS: readonly Kind[] = [
     content:
       /redis: *true|SentinelServerPool|redis_proxy|^ *script .*redis|^ *(?:server|proxy_pass) .*:2?6379\b/m,
     description: 'a configuration of a proxy or a virtual address',
+    hasNoReader: true,
   },
   { role: 'template', name: /\.(?:j2|jinja2?)$/, content: ADDS_SENTINEL, description: 'a Jinja template' },
   {
@@ -91,9 +94,9 @@ export function setupFileAt(file: string): SetupFile[] {
   const opened = kinds.length === 0 ? null : readText(file);
   if (opened === null || 'error' in opened) return [];
   const text = opened.text.replaceAll('\t', ' ').replace(/^ *#.*/gm, '');
-  for (const { role, content, description } of kinds) {
+  for (const { name: _, content, ...kind } of kinds) {
     const offset = text.search(content);
-    if (offset >= 0) return [{ role, description, text, at: positionAt(file, text, offset) }];
+    if (offset >= 0) return [{ ...kind, text, at: positionAt(file, text, offset) }];
   }
   return [];
 }

@@ -2,11 +2,11 @@
 
 import { basename, dirname, join, relative } from 'node:path';
 import { leadsBack } from '../../../models/network/address.ts';
-import { shortList } from '../../analysis/incidents/diagnosis/notes.ts';
 import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import { addNote, CHOICE_RULE, fileStart } from '../../util/parsing/problems.ts';
 import { pathKind, readText, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
+import { pluralize } from '../../util/text/format.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { isWithin, listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 import { ADDS_REPLICA, ADDS_SENTINEL, type SetupFile, setupFilesIn } from './setupFiles.ts';
@@ -78,7 +78,7 @@ function report(path: string, source: DeploymentSource): void {
   const others: string[] = [];
   for (const file of setupFilesIn(folders)) {
     const { at, role, description } = file;
-    if (used.some((each) => isWithin(at.file, each))) continue;
+    if (!file.hasNoReader && used.some((each) => isWithin(at.file, each))) continue;
     const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
     if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
     const mayAddNodes = addsMissingNodes(file, draft);
@@ -97,8 +97,9 @@ function report(path: string, source: DeploymentSource): void {
       );
     else if (role !== 'script' || ADDS_SENTINEL.test(file.text)) others.push(relative(root, at.file));
   }
+  const more = others.length > 1 ? ` and ${pluralize(others.length - 1, 'other file')}` : '';
   if (isFolder && others.length > 0)
-    addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${shortList(others)}`, {
+    addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${others[0]}${more}`, {
       rule: CHOICE_RULE,
     });
 }

@@ -59,5 +59,7 @@ export function withChanges(changes: readonly string[]): Files {
       if (matchesGlob(line.slice(0, at), name)) files[name] = applyChange(files[name]!, line.slice(at + 2));
     }
   }
+  // Without a service that mounts it, it would be an unread proxy.
+  if (!files['compose.yaml'].includes('haproxy.cfg')) delete files['haproxy.cfg'];
   return files;
 }

@@ -128,6 +128,18 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(`${at.file}:${at.line} ${message} ${hint}`).toMatch(reason);
   });
 
+  test("renders a dependency that is not Bitnami's, with the values of its parent", () => {
+    const folder = writeFiles({
+      ...Object.fromEntries(
+        Object.entries(CHART).map(([name, text]) => [name.replace('chart', 'shop/charts/kv'), text]),
+      ),
+      'shop/Chart.yaml':
+        'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{ name: kv, version: 1.0.0 }]',
+      'shop/values.yaml': 'kv: { downAfter: 900, sentinel: { enabled: true } }',
+    });
+    expect(downAfterOf(folder)).toBe(900);
+  });
+
   test('reads no file outside the project', () => {
     const folder = project();
     symlinkSync(join(writeFiles({ key: 'a' }), 'key'), join(folder, 'chart/key'));

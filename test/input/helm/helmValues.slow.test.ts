@@ -136,10 +136,6 @@ describe('whose values they are', () => {
     ['haMode: { enabled: true }', {}],
     ['slave: { port: 6379 }\nmaster: {}\nsentinel: { enabled: true }', {}],
     ['sentinel: { enabled: true }', { 'Chart.yaml': 'name: redis\nhome: https://charts.example' }],
-    [
-      'redis: { sentinel: { enabled: true } }',
-      { 'Chart.yaml': 'name: shop\ndependencies: [{ name: redis, repository: "oci://charts.example" }]' },
-    ],
   ])('%j with %j belongs to another chart', (values, others) => {
     const file = join(writeFiles({ 'values.yaml': values, ...others }), 'values.yaml');
     expect(() => prepare(file)).toThrow(

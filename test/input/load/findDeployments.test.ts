@@ -198,10 +198,10 @@ describe('files that are not what their folder suggests', () => {
   });
 
   test('a line that Redis would refuse is no finding if the image edits the file', () => {
-    const files = { ...hostFiles('.'), './a/redis.conf': 'bind 10.0.0.1\nport @PORT@\n' };
+    const files = { ...hostFiles('.'), './a/redis.conf': 'bind 10.0.0.1\nport THE_PORT\n' };
     const image = { 'a/Dockerfile': `${DOCKERFILE}COPY start.sh /\n`, 'a/start.sh': '# no sed here\n' };
     expect(refusalOf({ ...files, ...image })).toContain('Redis refuses the line');
-    const script = { 'a/start.sh': 'sed -i s/@PORT@/$PORT/ /etc/redis.conf\n' };
+    const script = { 'a/start.sh': 'sed -i s/THE_PORT/$PORT/ /etc/redis.conf\n' };
     expect(refusalOf({ ...files, ...image, ...script })).toContain('go into this image');
   });
 

@@ -82,11 +82,17 @@ test('a script that may add the replicas refutes their absence', () => {
   expect(rules).not.toContain('no-replica');
 });
 
-test.each(['run', 'test', 'survive'])('%s claims no failure that such a script may refute', async (command) => {
-  const cwd = writeFiles({ ...hosts({ replica: '' }), 'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n' });
-  const { status, out } = await runCli([command, '.', '--runs', '1', '--workers', '1'], { cwd });
-  expect([status, out]).toEqual([1, expect.stringMatching(/^INCONCLUSIVE .*join\.sh/s)]);
-});
+test.each(['run', 'test', 'survive'])(
+  '%s claims no failure that such a script may refute',
+  async (command) => {
+    const cwd = writeFiles({
+      ...hosts({ replica: '' }),
+      'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n',
+    });
+    const { status, out } = await runCli([command, '.', '--runs', '1'], { cwd });
+    expect([status, out]).toEqual([1, expect.stringMatching(/^INCONCLUSIVE .*join\.sh/s)]);
+  },
+);
 
 describe.each([
   [
