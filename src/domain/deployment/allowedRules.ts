@@ -27,16 +27,22 @@ export function canDeclareCacheByComment(sentinels: readonly SentinelNode[]): bo
 
 /** A sentence that says how to allow the loss of earlier data, in the notation of the deployment's files. */
 export function howToAllowDataLoss(
-  { redis: [server], sentinels, kubernetes }: Pick<Deployment, 'redis' | 'sentinels' | 'kubernetes'>,
+  {
+    redis: [server],
+    sentinels,
+    kubernetes,
+    containers,
+  }: Pick<Deployment, 'redis' | 'sentinels' | 'kubernetes' | 'containers'>,
   // Only the nodes of a topology have no config files.
   isTopology = server?.lines === undefined,
 ): string {
   const say = (step: string) => `If this Redis is a cache, ${step}.`;
   if (isTopology || server === undefined) return say(`add allow: [${DATA_LOSS_RULE}] to the topology`);
   const file = server.at.file.split(/[\\/]/).at(-1)!;
-  if (kubernetes === undefined && /\.ya?ml$/.test(file))
+  if (containers && kubernetes === undefined && /\.ya?ml$/.test(file))
     return say(`add x-sentinelsim: { allow: [${DATA_LOSS_RULE}] } to the Compose file`);
-  return /\.(?:conf|ya?ml)$/.test(file) && canDeclareCacheByComment(sentinels)
+  const readsComments = file.endsWith('.conf') || (containers && /\.ya?ml$/.test(file));
+  return readsComments && canDeclareCacheByComment(sentinels)
     ? say(`add the line "# sentinelsim: allow ${DATA_LOSS_RULE}" to ${file}`)
     : say(`pass --set allow=${DATA_LOSS_RULE}`);
 }

@@ -80,6 +80,8 @@ export interface Walk {
   readonly usedFiles: Set<string>;
   /** The contents of `group_vars` and `host_vars`, by path. */
   readonly layers: Map<string, readonly Layer[]>;
+  /** Valid until the playbook's folder or the host's groups change. */
+  readonly layersByHost: Map<string, readonly Layer[]>;
   playbookFolder: string;
   usesSystem?: true;
   usesHostnames?: true;
@@ -261,10 +263,12 @@ export interface PlayVariables {
 
 export function variablesOf(walk: Walk, host: Host, play?: PlayVariables): Lookup {
   const { sshHost } = host.machine;
+  const own = walk.layersByHost.get(host.entry.name) ?? inventoryLayers(walk, host.entry);
+  walk.layersByHost.set(host.entry.name, own);
   return lookupOf([
     { get: (name) => builtInVariable(walk, host, name) },
     ...(play?.defaults ?? []),
-    ...inventoryLayers(walk, host.entry),
+    ...own,
     dictOf({ ansible_host: sshHost, ansible_ssh_host: sshHost }),
     ...(play?.variables ?? []),
     ...host.includedVariables,

@@ -2,7 +2,7 @@
 import { basename, join, posix } from 'node:path';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
-import { child, childText } from '../../util/parsing/yamlTree.ts';
+import { child, childText, toPlain } from '../../util/parsing/yamlTree.ts';
 import { copyFile, readCommands } from './commands.ts';
 import { EDITS, type EditArguments, eitherOf } from './edits.ts';
 import { type Host, type HostFile, hostNamed, type Machine, omitUnknownFile, variablesIn } from './hosts.ts';
@@ -191,9 +191,11 @@ function addToGroups(task: Task, scope: Scope): void {
   const name = argumentOf(task, scope, 'name', 'hostname', 'host') || scope.host.entry.name;
   const variables =
     task.module === 'add_host' ? (resolve(task.args, lookupFor(scope, task.at)) as Dict) : new Map();
+
   for (const key of ['name', 'groups']) variables.delete(key);
   for (const group of argumentOf(task, scope, 'key', 'groups', 'group').match(/[\w.-]+/g) ?? ['all'])
     scope.walk.inventory.add(name, group, variables, task.at);
+  scope.walk.layersByHost.delete(name);
 }
 
 function commandLines(task: Task, scope: Scope, machine: Machine): readonly Line[] {
@@ -264,6 +266,14 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));
   return undefined;
+}
+
+/** False of most tasks of a large project, whose conditions then need no evaluation. */
+export function mayMatter({ module, node }: Task): (host: Host) => boolean {
+  if (/^(?:template|copy|set_fact|include_vars|add_host|group_by|meta|script|redis)$/.test(module))
+    return () => true;
+  const mayNameRedis = /\{\{|redis|valkey|sentinel/i.test(JSON.stringify(toPlain(node)));
+  return ({ machine }) => mayNameRedis || machine.files.size > 0;
 }
 
 /** `hosts` get the variables that the task sets. Returns what is known of its result. */

@@ -15,7 +15,7 @@ import {
 import { flatten } from './jinja/builtins.ts';
 import { countSteps, nested, setPosition } from './jinja/limits.ts';
 import { attempt, type Dict, dictOf, isYes, LazyDict, toText, Unknown, type Value } from './jinja/values.ts';
-import { applyModule } from './modules.ts';
+import { applyModule, mayMatter } from './modules.ts';
 import { findRole, hostsHint } from './project.ts';
 import { ABOUT_REDIS, wayToGive, withYamlEndings } from './projectFiles.ts';
 import {
@@ -191,11 +191,12 @@ function runInclude(play: Play, task: Task, scopes: readonly Scope[]): void {
 function runModule(play: Play, task: Task, scopes: readonly Scope[]): void {
   const { node, module, args } = task;
   const runsOnce = isYes(fromYaml(child(node, 'run_once')));
+  const matters = mayMatter(task);
   const register = childText(node, 'register');
   for (const outer of runsOnce ? scopes.slice(0, 1) : scopes) {
     const hosts = (runsOnce ? scopes : [outer]).map(({ host }) => host);
     let result: Value | undefined;
-    for (const scope of iterationsOf(task, outer)) {
+    for (const scope of matters(outer.host) ? iterationsOf(task, outer) : []) {
       result = applyModule(task, scope, hosts);
       for (const name of textsAt(node, 'notify')) scope.host.notified.add(name);
       const ends = module === 'meta' && /^end_(?:host|play)/.test(toText(args.get('') ?? ''));
@@ -210,7 +211,7 @@ function runModule(play: Play, task: Task, scopes: readonly Scope[]): void {
 function runTasks(play: Play, list: YamlNode | undefined, outer: readonly Scope[]): void {
   for (const node of itemsOf(list)) {
     setPosition(node.at);
-    countSteps(10 * outer.length);
+    countSteps(10 + outer.length);
     const task = parseTask(node);
     if (task === undefined || textsAt(node, 'tags').includes('never')) continue;
     const scopes = outer.filter(({ host }) => !play.endedHosts.has(host)).map((scope) => enter(scope, node));
@@ -347,6 +348,7 @@ export function runPlaybook(walk: Walk, file: string, imports: readonly YamlNode
     setPosition(at);
     countSteps(100);
     walk.playbookFolder = dirname(file);
+    walk.layersByHost.clear();
     const [key] = entriesOf(node).find(([name]) => /import_playbook$|^include$/.test(name)) ?? [];
     if (key === undefined) {
       const unknown = attempt(() => runPlay(walk, node, imports));

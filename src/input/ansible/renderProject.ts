@@ -48,6 +48,7 @@ function renderOn(
     omissions: [],
     usedFiles: new Set(inventoryFiles),
     layers: new Map(),
+    layersByHost: new Map(),
   };
   const settings = new Map(options.set?.map(({ key, value }) => [key, typedSetting(value)]));
   walk.extraVariables.push(...variableFiles.map((file) => variablesIn(walk, file)), settings);

@@ -164,7 +164,7 @@ function runLookup(name: string, terms: Value[], scope: Scope, at: Position, loo
 }
 
 export function lookupFor(scope: Scope, at: Position): Lookup {
-  countSteps(10);
+  countSteps(4);
   const query: Callable = ([name, ...terms], named) => {
     if (named.has('default') || named.has('template_vars')) unsupported('an argument of a lookup');
     return runLookup(toText(name), terms, scope, at, lookup);

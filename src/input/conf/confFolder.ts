@@ -11,7 +11,7 @@ import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/de
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { introducedIn, supportsName } from '../../domain/deployment/versions/versionSupport.ts';
-import { hasKnownDirectives } from '../../domain/deployment/versions/versions.ts';
+import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
 import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
@@ -144,7 +144,8 @@ export function readRedis(
 ): RedisDraft {
   const lines = readConfLines(path, fileStart(path), files, problems);
   const { config, places } = readAsIntended(lines, problems, (each, found) => {
-    const config = defaultRedisConfig();
+    // Protected mode came with Redis 3.2, and roles still install older versions.
+    const config = { ...defaultRedisConfig(), protectedMode: isVersionAtLeast(server, '3.2') };
     return { config, places: applyRedisLines(config, each, found, server) };
   });
   return {

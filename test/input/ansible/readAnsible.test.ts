@@ -161,3 +161,16 @@ test.each(['x.x.x.x', '<ip>', 'YOUR_IP', '127.0.0.1 ansible_port=2222'])(
     expect(new Set(addresses.values()).size).toBe(3);
   },
 );
+
+test.each([
+  ['2.8.24', false],
+  ['7.2.4', true],
+])('redis_version %s selects the server', (version, isProtected) => {
+  const files = {
+    'roles/redis/templates/redis.j2':
+      'requirepass a\n{% if ansible_host != first %}slaveof {{ first }} 6379{% endif %}',
+  };
+  const [{ server, config }] = load({ variables: `redis_version: ${version}`, files }).redis;
+  expect(server.version.join('.')).toBe(version);
+  expect(config.protectedMode).toBe(isProtected);
+});
