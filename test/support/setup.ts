@@ -3,7 +3,6 @@
  * folders after each test file.
  */
 import { delimiter, dirname } from 'node:path';
-import { takeCoverage } from 'node:v8';
 import fc from 'fast-check';
 import { afterAll } from 'vitest';
 import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
@@ -16,9 +15,6 @@ tuneV8ForManyRuns();
 // Commands would print annotations for GitHub.
 delete process.env.GITHUB_ACTIONS;
 process.env.PATH += `${delimiter}${dirname(HELM)}`;
-// vitest kills its workers before they can write their coverage. That of child processes would be of the bundle.
-afterAll(() => takeCoverage());
-delete process.env.NODE_V8_COVERAGE;
 fc.configureGlobal({ seed: Number(process.env.FC_SEED ?? 20_261_123) });
 afterAll(removeTemporaryFolders);
 // Test files share modules, and one file's password may be ordinary text in the next.

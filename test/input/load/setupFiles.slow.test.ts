@@ -82,17 +82,15 @@ test('a script that may add the replicas refutes their absence', () => {
   expect(rules).not.toContain('no-replica');
 });
 
-test.each(['run', 'test', 'survive'])(
-  '%s claims no failure that such a script may refute',
-  async (command) => {
-    const cwd = writeFiles({
-      ...hosts({ replica: '' }),
-      'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n',
-    });
+test('run, test and survive claim no failure that such a script may refute', async () => {
+  const sentinel = 'sentinel down-after-milliseconds m 1000\nsentinel failover-timeout m 3000\n';
+  const files = Object.entries(hosts({ sentinel })).slice(0, 2);
+  const cwd = writeFiles({ ...Object.fromEntries(files), 'join.sh': 'redis-cli replicaof "$1" 6379\n' });
+  for (const command of ['run', 'test', 'survive']) {
     const { status, out } = await runCli([command, '.', '--runs', '1'], { cwd });
     expect([status, out]).toEqual([1, expect.stringMatching(/^INCONCLUSIVE .*join\.sh/s)]);
-  },
-);
+  }
+});
 
 describe.each([
   [
