@@ -2,10 +2,10 @@ import { appendFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/node';
 
-/** The simulator itself, and one call of each command. All other files are the slow tier. */
+/** The cheap tests of each layer. All other files are the slow tier. */
 const QUICK_TESTS = [
-  'test/{models,engine,simulation,properties,library}/**/!(*.slow).test.ts',
-  'test/cli/everyCommand.test.ts',
+  'test/{models,engine,simulation,properties,library,input,analysis/diagnosis}/**/!(*.slow).test.ts',
+  'test/{architecture,cli/mainCommands}.test.ts',
 ];
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
@@ -15,7 +15,7 @@ const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts
  * Then those that only simulate: V8's code gets slower with each new kind of input.
  */
 const LONG_FILES = [
-  ...['everyCommand', 'realHaproxy', 'queue', 'queueFailover', 'snapshotCommand'],
+  ...['realHaproxy', 'queue', 'queueFailover', 'snapshotCommand'],
   ...['conformance', 'advisedOptions', 'surprises', 'randomClusters'],
   ...['deployments', 'consistency/advice', 'repair/commands', 'everyOutput', 'pageLayout'],
   ...['manual', 'installed', 'newUser'],

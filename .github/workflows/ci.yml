@@ -2,6 +2,7 @@ name: ci
 on:
   push:
     branches: [main]
+    tags: ['v*']
   pull_request:
 
 permissions:
@@ -14,7 +15,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick, slow 1/2, slow 2/2, cases, sweeps, rest, recording]
+        # Only a release runs the groups whose inputs vary.
+        group: >-
+          ${{ fromJSON(github.ref_type == 'tag'
+          && '["quick", "slow 1/2", "slow 2/2", "cases", "sweeps", "rest", "recording"]'
+          || '["quick", "slow 1/2", "slow 2/2", "cases"]') }}
     container:
       # Debian 12 has Redis 7.0.15, the simulated version. Recording a real cluster needs network namespaces.
       image: node:20-bookworm

@@ -1,11 +1,11 @@
-/** Reads and writes what catches each mutant, and the total in docs/contributing/mutants.md. */
+/** Reads and writes what catches each mutant, and the total in docs/contributing/tools.md. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { MUTANTS } from './allMutants.ts';
 import type { MutantOutcome } from './outcome.ts';
 import { SURVIVOR_EXPLANATIONS } from './survivorExplanations.ts';
 
 const VERDICTS = new URL('./verdicts.json', import.meta.url);
-const PAGE = new URL('../../docs/contributing/mutants.md', import.meta.url);
+const PAGE = new URL('../../docs/contributing/tools.md', import.meta.url);
 const START = '<!-- mutants -->\n';
 const END = '<!-- end mutants -->';
 const BY_TEST = 'test ';

@@ -12,7 +12,7 @@ import { MIN_CAUGHT_FRACTION } from '../../../scripts/mutants/outcome.ts';
 import { formatScores, isSurvivor, readVerdicts } from '../../../scripts/mutants/savedVerdicts.ts';
 import { SURVIVOR_EXPLANATIONS } from '../../../scripts/mutants/survivorExplanations.ts';
 
-const page = readFileSync('docs/contributing/mutants.md', 'utf8');
+const page = readFileSync('docs/contributing/tools.md', 'utf8');
 const verdicts = readVerdicts();
 
 test.each(MUTANTS)(

@@ -1,4 +1,4 @@
-/** One small call of each command of the built command line. The slow tier checks the whole output. */
+/** One small call of each built command that mainCommands.test.ts lacks. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
@@ -46,8 +46,6 @@ function call(line, expectedStatus = 0, input = '') {
 }
 
 test.each([
-  ['check compose.yaml', 1, /^FAIL .*Sentinel/s],
-  ['test example:basic --faults crash --max-faults 1 --runs 3 --workers 1', 0, /^PASS /],
   ['survive compose.yaml --runs 1', 1, /^FAIL .*single failure/s],
   ['explore study.yaml --runs 1', 0, /current +1 s/],
   ['alerts rules.yml compose.yaml --runs 1', 1, /master crashes.*RedisDown/],
