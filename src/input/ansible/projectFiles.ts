@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addLimit, type Problems, throwIfErrors, toInputError } from '../../util/parsing/problems.ts';
+import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { countSteps, nested } from './jinja/limits.ts';
@@ -90,7 +90,9 @@ export class ProjectFiles {
     if (!this.#documents.has(file) && this.kindOf(file) === 'file') {
       const problems: Problems = [];
       const [root] = readGoYaml(requireText(file), file, problems);
-      throwIfErrors(problems.filter(({ code }) => code !== 'duplicate-key'));
+      const error = problems.find(({ code }) => code !== 'duplicate-key');
+      // Ansible's parser accepts some malformed YAML, so this is no finding.
+      if (error !== undefined) refuse(error.at, error.message, error.hint || 'correct the YAML here');
       this.#documents.set(file, root);
     }
     return this.#documents.get(file);
