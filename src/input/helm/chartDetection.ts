@@ -75,14 +75,20 @@ export interface DeclaredChart {
   readonly version: YamlNode | undefined;
 }
 
+/** The templates of an application only name the Sentinels that it connects to. */
+export const RUNS_SENTINEL =
+  /--sentinel\b|sentinel\S*\.conf|sentinel monitor|(?:image|command|containerPort|kind):.*(?:sentinel|26379|RedisFailover)|^ *- (?:name: )?["']?(?:\w+-)?sentinel["']? *$/im;
+
+function mentions(path: string, mention: RegExp): boolean {
+  if (pathKind(path) === 'folder')
+    return listFolder(path).some((each) => mentions(join(path, each), mention));
+  const opened = readText(path);
+  return 'text' in opened && mention.test(opened.text);
+}
+
 /** Whether a values file only lies in the folder of a chart that reads none of its Sentinel values. */
 export function isBesideOtherChart(file: string): boolean {
-  const has = (name: string, mention: RegExp): boolean => {
-    const path = join(dirname(file), name);
-    if (pathKind(path) === 'folder') return listFolder(path).some((each) => has(join(name, each), mention));
-    const opened = readText(path);
-    return 'text' in opened && mention.test(opened.text);
-  };
+  const has = (name: string, mention: RegExp): boolean => mentions(join(dirname(file), name), mention);
   // The values of a subchart are under its key, never at the top level.
   const isForRedis =
     has(basename(file), /^sentinel:/m) ||
@@ -130,6 +136,12 @@ function declaredChart(file: string, key: string | null): DeclaredChart | null {
 
 function isSimulated({ isBitnami, name }: DeclaredChart): boolean {
   return isBitnami && /^(redis|valkey)$/.test(name);
+}
+
+/** Whether the Chart.yaml beside the file says so. */
+export function areBitnamiValues(root: YamlNode, file: string): boolean {
+  const declared = declaredChart(file, findValues(root)?.key ?? null);
+  return declared !== null && isSimulated(declared);
 }
 
 export function isBitnamiCopy(chart: string): boolean {
@@ -197,12 +209,14 @@ export function identifyChart(
   if (declared?.version === undefined)
     addNote(problems, fileStart(file), `the values are read as for ${title}`);
   const isCopy = released === undefined && declared !== null && key === null;
-  if (isCopy && pathKind(join(dirname(file), 'templates')) === 'folder')
+  const templates = join(dirname(file), 'templates');
+  const hasOwnSentinels = declared === null && mentions(templates, RUNS_SENTINEL);
+  if (hasOwnSentinels || (isCopy && pathKind(templates) === 'folder'))
     addNotChecked(
       problems,
       fileStart(file),
       'templates',
-      `the chart's templates are not read, and may differ from those of ${title}`,
+      `the chart's templates are not read, and may differ from those of ${title}. To render them, pass its Chart.yaml`,
     );
   const defaults = toNode(defaultsOf(chart), fileStart(file));
   return {

@@ -10,6 +10,7 @@ import { listFolder, pathKind, readText, requireText } from '../../util/parsing/
 import { childText, readYaml } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 import { rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
+import { areBitnamiValues, RUNS_SENTINEL } from '../helm/chartDetection.ts';
 import { type ChartRelease, refuseChart } from '../helm/charts/helmTemplate.ts';
 import { renderChart } from '../helm/charts/renderChart.ts';
 import { mergeValues } from '../helm/valuesFiles.ts';
@@ -17,8 +18,9 @@ import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
 import { severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
-import { findDeployments, RUNS_SENTINEL } from './findDeployments.ts';
+import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
+import { isWithin } from './repositoryFiles.ts';
 
 const MAX_NAME_WORDS = 3;
 const VALUES_FILE = /values.*\.ya?ml$/i;
@@ -106,6 +108,19 @@ function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {
   return listFolder(chart).filter((name) => VALUES_FILE.test(name) && !isRead(name));
 }
 
+/** The chart also stands for a folder whose other deployment cannot be simulated. */
+function noteOtherDeployments(
+  folder: string,
+  { chart, valuesFiles }: ChartRelease,
+  problems: Problems,
+): void {
+  for (const { path } of findDeployments(folder).deployments)
+    if (![chart, ...valuesFiles].some((read) => isWithin(path, read)))
+      addNote(problems, fileStart(path), 'this is also about Sentinel, but only the chart was read', {
+        rule: CHOICE_RULE,
+      });
+}
+
 export function readChart(path: string, options: LoadOptions): DeploymentSource | null {
   const chart = chartAt(path);
   if (chart === null) return null;
@@ -116,12 +131,15 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
   for (const file of withSection) rememberPasswordsInYaml(requireText(file));
   const problems: Problems = [];
   const values = mergeValues(withSection, problems);
+  // Their own reader has refused them, and its error says more than a missing helm or dependency.
+  if (isValuesFile && values !== undefined && areBitnamiValues(values, path)) return null;
   const { release, draft } = withFittingName(releaseOf(chart, valuesFiles, options), options);
   const { name, namespace } = release;
   const unread = unreadValuesOf(release);
   const without = unread.length === 0 ? '' : `, without ${formatList(unread)} (add with -f)`;
   const note = `rendered by helm, as with --set release=${name} --set namespace=${namespace}${without}`;
   addNote(problems, fileStart(chart), note, { rule: CHOICE_RULE });
+  if (!isWithin(path, chart)) noteOtherDeployments(path, release, problems);
   if (draft === null)
     refuseChart(
       fileStart(join(chart, 'Chart.yaml')),

@@ -6,7 +6,7 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
-import { enablesSentinel, isBitnamiCopy, isSubchart } from '../helm/chartDetection.ts';
+import { enablesSentinel, isBitnamiCopy, isSubchart, RUNS_SENTINEL } from '../helm/chartDetection.ts';
 import { typed } from '../helm/helmYaml.ts';
 import { findReleases } from '../helm/releases.ts';
 import { scalarsBelow } from '../kubernetes/fields.ts';
@@ -21,10 +21,6 @@ export interface SearchResult {
   /** The folders of Helm charts that may run Sentinels. They can be read only once rendered. */
   readonly charts: readonly string[];
 }
-
-/** The templates of an application only name the Sentinels that it connects to. */
-export const RUNS_SENTINEL =
-  /--sentinel\b|sentinel\S*\.conf|sentinel monitor|(?:image|command|containerPort|kind):.*(?:sentinel|26379|RedisFailover)|^ *- (?:name: )?["']?(?:\w+-)?sentinel["']? *$/im;
 
 function chartsIn(folders: readonly RepositoryFolder[], mention: RegExp): readonly string[] {
   const mentionsSentinel = (templates: string) =>

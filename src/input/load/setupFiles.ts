@@ -84,7 +84,7 @@ const KINDS: readonly Kind[] = [
     role: 'deployment',
     name: /\.ya?ml$/,
     content:
-      /^kind: *(?:Redis(?:Failover|Sentinel)|(?:StatefulSet|Deployment)(?=[\s\S]*(?:--sentinel\b|sentinel\S*\.conf|containerPort: *26379)))/m,
+      /^kind: *(?:Redis(?:Failover|Sentinel)|(?:StatefulSet|Deployment)(?=[\s\S]*(?:--sentinel\b|sentinel\S*\.conf|sentinel monitor|containerPort: *26379)))/m,
     description: 'a manifest',
   },
 ];

@@ -82,11 +82,12 @@ function report(path: string, source: DeploymentSource): void {
     const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
     if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
     const mayAddNodes = addsMissingNodes(file, draft);
-    if (owners.length === 0 && (mayAddNodes || concernsNodes(file, source)))
+    const isForNodes = concernsNodes(file, source);
+    if (owners.length === 0 && (mayAddNodes || isForNodes))
       addNote(
         draft.problems,
         at,
-        `${basename(at.file)} is ${description} for these nodes, and was not read`,
+        `${basename(at.file)} is ${description} ${isForNodes ? 'for' : 'that may set up'} these nodes, and was not read`,
         {
           notChecked: role === 'proxy' ? 'proxy' : 'setup-file',
           ...(mayAddNodes && {

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
+import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/loadBaseline.ts';
 import { defineCluster } from '../../../src/index.ts';
 import { renderChart } from '../../../src/input/helm/charts/renderChart.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -68,6 +69,17 @@ const project = (files = {}) => writeFiles({ ...CHART, ...files });
 const deploymentOf = (...args) => prepare(...args).scenario.deployment;
 const downAfterOf = (...args) => deploymentOf(...args).sentinels[0].config.masters[0].downAfterMs;
 const refusalOf = (folder) => diagnosticsOf(() => prepare(folder))[0];
+
+function commitAll(cwd) {
+  const git = (...args) =>
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@a.test', ...args], { cwd });
+  for (const args of [
+    ['init', '-q'],
+    ['add', '.'],
+    ['commit', '-qm', 'a'],
+  ])
+    git(...args);
+}
 
 function rendered(template) {
   const chart = writeFiles({ 'Chart.yaml': CHART['chart/Chart.yaml'], 'templates/a.yaml': template });
@@ -165,6 +177,40 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
       'sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 1\n',
     });
     expect(downAfterOf(folder)).toBe(30_000);
+    expect(
+      deploymentOf(folder)
+        .notes.map(({ message }) => message)
+        .join(),
+    ).toContain('not read: chart/');
+  });
+
+  test('names the unread values beside it', () => {
+    const folder = project({ 'prod/values.yaml': 'sentinel: { enabled: true }\ndownAfter: 900\n' });
+    expect(deploymentOf(folder).notes.map(({ at }) => at.file)).toContain(join(folder, 'prod/values.yaml'));
+  });
+
+  test("is not checked if its values pass for Bitnami's", () => {
+    const folder = project({ 'chart/values.yaml': 'redis: { sentinel: { enabled: true } }\n' });
+    const { notes } = deploymentOf(join(folder, 'chart/values.yaml'));
+    expect(notes.map(({ notChecked }) => notChecked)).toContain('templates');
+  });
+
+  test("does not hide a mistake in Bitnami's values", () => {
+    const folder = writeFiles({
+      'Chart.yaml': `${CHART['chart/Chart.yaml']}dependencies: [{ name: redis, version: 20.6.0, repository: "@bitnami" }]`,
+      'values.yaml': 'redis: { sentinel: { enabled: true }, replica: { replicaCount: many } }',
+    });
+    expect(refusalOf(join(folder, 'values.yaml')).message).toContain('replicaCount');
+  });
+
+  test('that was moved and rewritten is no first deployment for the gate', async () => {
+    const cwd = writeFiles({ 'old/Chart.yaml': 'name: old', 'old/templates/a.yaml': 'args: [--sentinel]' });
+    commitAll(cwd);
+    rmSync(join(cwd, 'old'), { recursive: true });
+    cpSync(project(), cwd, { recursive: true });
+    const request = { target: join(cwd, 'chart') };
+    const baseline = await withBaseline(request, 'HEAD', loadTarget(request), async (found) => found);
+    expect(baseline).toMatchObject({ isFirstDeployment: false });
   });
 
   test('keeps its password out of a saved run and of an error of helm', () => {
@@ -188,14 +234,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
 
   test('the gate sees a changed value, and no drawn password', async () => {
     const cwd = project();
-    const git = (...args) =>
-      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@a.test', ...args], { cwd });
-    for (const args of [
-      ['init', '-q'],
-      ['add', '.'],
-      ['commit', '-qm', 'a'],
-    ])
-      git(...args);
+    commitAll(cwd);
     const gate = async () =>
       (
         await runCli(

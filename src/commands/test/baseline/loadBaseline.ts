@@ -147,11 +147,12 @@ function baselineAt(
 
 /** Whether the revision has a deployment that the working tree lacks, so that the target may be its successor. */
 function hasLostDeployment({ root, top }: Checkout): boolean {
-  const placesIn = (folder: string): string[] =>
-    findDeployments(folder).deployments.map(({ path }) => relative(folder, path));
-  const before = placesIn(root);
-  const after = before.length === 0 ? [] : placesIn(top);
-  return before.some((place) => !after.includes(place));
+  const { deployments, charts } = findDeployments(root);
+  if (charts.some((chart) => pathKind(join(top, relative(root, chart), 'Chart.yaml')) === 'missing'))
+    return true;
+  if (deployments.length === 0) return false;
+  const after = findDeployments(top).deployments.map(({ path }) => relative(top, path));
+  return deployments.some(({ path }) => !after.includes(relative(root, path)));
 }
 
 function baselineIn(checkout: Checkout, request: TestRequest, target: LoadedTarget): Baseline | NoBaseline {
