@@ -1,5 +1,5 @@
 /**
- * Regenerates the table that compares alert rule collections in docs/reference/prometheus.md: `npx tsx scripts/generate/alerts.ts
+ * Regenerates the table that compares alert rule collections in docs/alerts.md: `npx tsx scripts/generate/alerts.ts
  * 'Awesome=path/to/rules.yml' …`. Pass third-party collections as arguments; the project's own two are always
  * appended.
  */
@@ -7,11 +7,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { withCollectionsTable } from './alerts/comparisonTable.ts';
 import { evaluateCollections } from './alerts/evaluateCollections.ts';
 
-const PAGE = 'docs/reference/prometheus.md';
+const PAGE = 'docs/alerts.md';
 const RUNS = 20;
 const OWN_COLLECTIONS = [
-  '[six-triggers.yml](../../examples/alerts/six-triggers.yml)=examples/alerts/six-triggers.yml',
-  '[redis-sentinel.yml](../../examples/alerts/redis-sentinel.yml)=examples/alerts/redis-sentinel.yml',
+  '[six-triggers.yml](../examples/alerts/six-triggers.yml)=examples/alerts/six-triggers.yml',
+  '[redis-sentinel.yml](../examples/alerts/redis-sentinel.yml)=examples/alerts/redis-sentinel.yml',
 ];
 
 const collections = evaluateCollections([...process.argv.slice(2), ...OWN_COLLECTIONS], RUNS);

@@ -14,6 +14,8 @@ import {
 } from './clients/page.ts';
 
 const PAGE = new URL('../../docs/reference/clients.md', import.meta.url);
+/** From this heading on, the page is kept as it is. test/docs/waitingPage.test.ts writes the table there. */
+const KEPT_HEADING = '\n## Blocking clients and subscribers\n';
 
 tuneV8ForManyRuns();
 const minReplicasResults = Object.fromEntries(
@@ -22,11 +24,13 @@ const minReplicasResults = Object.fromEntries(
     measureClients(fault, DEFAULT_CONFIGURATIONS, [MIN_REPLICAS_SETTING]),
   ]),
 ) as MinReplicasResults;
-const text = pageText(measureAll(CONFIGURATIONS), minReplicasResults);
+const page = readFileSync(PAGE, 'utf8');
+const text =
+  pageText(measureAll(CONFIGURATIONS), minReplicasResults) + page.slice(page.indexOf(KEPT_HEADING));
 
 if (!process.argv.includes('--check')) {
   writeFileSync(PAGE, text);
-} else if (readFileSync(PAGE, 'utf8') !== text) {
+} else if (page !== text) {
   process.stderr.write('docs/reference/clients.md is out of date: npx tsx scripts/generate/clients.ts\n');
   process.exitCode = 1;
 }

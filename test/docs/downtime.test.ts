@@ -4,7 +4,7 @@ import { LISTED_FAULTS } from '../../src/domain/scenario/faultTable.ts';
 import { WRITE_CONDITIONS } from '../../src/simulation/conditions/writeConditions.ts';
 import { expectGoldenFile } from '../support/golden.ts';
 
-const PAGE = new URL('../../docs/reference/downtime.md', import.meta.url);
+const PAGE = new URL('../../docs/reference/fixes.md', import.meta.url);
 const HEADINGS = {
   always: 'The client',
   failover: 'While the master must be replaced',
@@ -21,14 +21,17 @@ function rowOf({ name, text, settings = [], timers = [] }, page) {
 test('the manual lists the conditions for a write', () => {
   const page = readFileSync(PAGE, 'utf8');
   const lines = Object.entries(WRITE_CONDITIONS).flatMap(([group, rows]) => [
-    `### ${HEADINGS[group]}`,
+    `#### ${HEADINGS[group]}`,
     '',
     '| name | a write waits because | settings | what else may help |',
     '|---|---|---|---|',
     ...rows.map((row) => rowOf(row, page)),
     '',
   ]);
-  expectGoldenFile(PAGE, page.replace(/(?<=## The conditions\n\n).*?(?=## JSON)/s, `${lines.join('\n')}\n`));
+  expectGoldenFile(
+    PAGE,
+    page.replace(/(?<=## The conditions\n\n).*?(?=### The breakdown in JSON)/s, `${lines.join('\n')}\n`),
+  );
 });
 
 test('the what-if guide names each fault of --help', () => {

@@ -1,4 +1,4 @@
-/** Checks the table in docs/reference/blocking-clients.md. `UPDATE_GOLDEN=1` regenerates it. */
+/** Checks the table in docs/reference/clients.md. `UPDATE_GOLDEN=1` regenerates it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
@@ -7,7 +7,7 @@ import type { RunClient } from '../../src/domain/runResult/runDocument.ts';
 import { formatRoughTime } from '../../src/util/text/format.ts';
 import { simulateTimeline } from '../support/simulateTimeline.ts';
 
-const PAGE = 'docs/reference/blocking-clients.md';
+const PAGE = 'docs/reference/clients.md';
 const DURATION_S = 90;
 
 const FAULTS: Readonly<Record<string, readonly object[]>> = {
@@ -61,7 +61,7 @@ function tableText(): string {
   return [headers, headers.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-test('the table in docs/reference/blocking-clients.md matches the outages that BLPOP and SUBSCRIBE clients see in a failover', () => {
+test('the table in docs/reference/clients.md matches the outages that BLPOP and SUBSCRIBE clients see in a failover', () => {
   const page = readFileSync(PAGE, 'utf8');
   const [before, rest] = page.split('<!-- waits -->\n') as [string, string];
   const [, after] = rest.split('<!-- /waits -->') as [string, string];

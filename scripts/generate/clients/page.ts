@@ -157,7 +157,7 @@ ${faultTable(results)}
 ## Recommended options
 
 A command that times out may still have executed, and a resent one may execute twice. Blocking commands (\`BLPOP\`, \`XREAD BLOCK\`) must block
-for less than the client's timeout, or use [a separate client](blocking-clients.md).
+for less than the client's timeout, or use [a separate client](#blocking-clients-and-subscribers).
 
 ${librarySections().join('\n\n')}
 

@@ -1,6 +1,11 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
-import { notCheckedOf, startFailuresOf, uncheckedOptionFailuresOf, unknownRolesOf } from '../../domain/verdict/notChecked.ts';
+import {
+  notCheckedOf,
+  startFailuresOf,
+  uncheckedOptionFailuresOf,
+  unknownRolesOf,
+} from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { capitalize } from '../../util/text/format.ts';
@@ -118,7 +123,7 @@ export const EVIDENCE = {
     skippedBy: [OWN_CODE],
   },
   operations: {
-    when: 'A [routine operation](operations.md) is not survived, or could not be tried.',
+    when: 'A [routine operation](#routine-operations) is not survived, or could not be tried.',
     find: ({ operations, deployment, requiresRestarts }) =>
       operationFailures(operations(), deployment, requiresRestarts),
     // A failure after a single fault matters more.
@@ -231,7 +236,11 @@ export const COMMAND_EVIDENCE = {
 
 export const ROWS: readonly Row[] = Object.values(EVIDENCE);
 /** What a report tells with any verdict, or without one. */
-export const LEADING_ROWS: readonly Row[] = [EVIDENCE.ineffectiveActions, EVIDENCE.failedStarts, EVIDENCE.unknownRoles];
+export const LEADING_ROWS: readonly Row[] = [
+  EVIDENCE.ineffectiveActions,
+  EVIDENCE.failedStarts,
+  EVIDENCE.unknownRoles,
+];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
 const repeats = ({ code, allow = code, subject }: Found, earlier: KnownFailure): boolean =>

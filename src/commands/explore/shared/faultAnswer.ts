@@ -31,7 +31,7 @@ export interface RunFigure extends Pick<WorstFigure, 'value' | 'isLowerBound'> {
 }
 
 export interface FigurePart {
-  /** Of a downtime: its name in docs/reference/downtime.md. */
+  /** Of a downtime: its name in docs/reference/fixes.md. */
   readonly condition?: string;
   readonly text: string;
   readonly value: number;
