@@ -1,4 +1,4 @@
-/** Measures the share of random runs that reach each situation, and writes it to the manual. Usage: `npm run situations`. */
+/** Measures the share of random runs that reach each situation, and writes it beside the generators. Usage: `npm run situations`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { runOf } from '../../properties/runner/arbitraries.ts';
@@ -7,7 +7,7 @@ import { defineCluster } from '../../src/library/defineCluster.ts';
 import { simulateLazily } from '../../src/simulation/run/simulate.ts';
 import { formatNumber } from '../../src/util/text/format.ts';
 
-const PAGE = 'docs/reference/properties.md';
+const PAGE = 'src/experiment/arbitraries/README.md';
 const DEFAULT = { constraints: {}, numRuns: 200 };
 const SEVERAL_FAULTS = { constraints: { minFaults: 2, maxFaults: 4 }, numRuns: 200 };
 

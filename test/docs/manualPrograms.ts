@@ -22,7 +22,6 @@ export const EDITS = [
   [GUIDE, '', 'downAfter + 1300', 'downAfter + 100', /no \+sdown/],
   [GUIDE, '', /const key = .*/, 'const key = master;', /both won epoch/],
   [GUIDE, '', '.lostWrites === 0', '.lostWrites >= 0', /to throw/],
-  [GUIDE, 'downtime within', /downtime within \d+s/, 'downtime within 1s', /within 1s of app: observed/],
   [START, 'downtime within', /downtime within \d+s/, 'downtime within 1s', /within 1s of app: observed/],
   [CI, 'downtime within', /downtime within \d+s/, 'downtime within 1s', /within 1s of app: observed/],
   [CI, 'a master crash', "crash: '@master'", "crash: ['@master', '@sentinels']", /to be 1/],

@@ -97,7 +97,7 @@ test('the built-in checks do not pass on a timeline that is cut short', async ()
   expect(status).toBe(1);
 });
 
-test('the manual has the shares of every situation', () => {
+test('the manual defines every situation', () => {
   const page = readFileSync('docs/reference/properties.md', 'utf8');
   for (const [name, { meaning }] of Object.entries(SITUATIONS))
     expect(page).toContain(`| \`${name}\` | ${meaning} |`);

@@ -149,8 +149,8 @@ ${introduction(results)}
 
 ## Write downtime and lost writes
 
-**Bold**: over three times as long as the failover. Tuned: with the recommended options. Recorded: the real library ran with these options against
-real Redis, and the *real* row has its medians. Read from source: it did not.
+A **bold** outage is over three times as long as the failover. The row "tuned" has the recommended options. "Recorded" means that the real library ran with these options against
+real Redis, and the *real* row has its medians. "Read from source" means that the model was written from the library's source, without such a run.
 
 ${faultTable(results)}
 
@@ -160,6 +160,25 @@ A command that times out may still have executed, and a resent one may execute t
 for less than the client's timeout, or use [a separate client](#blocking-clients-and-subscribers).
 
 ${librarySections().join('\n\n')}
+
+## Passing options
+
+In \`--client\`, write the library's options after its name, as YAML or JSON. In a scenario, the same mapping is the client's \`options\`.
+
+\`\`\`sh
+npx sentinelsim run example:basic --client "ioredis { socketTimeout: 2000 }"
+npx sentinelsim run example:basic --client "redis-py { sentinel: { socket_timeout: 1, sentinel_kwargs: { socket_timeout: 1, retry: 'Retry(NoBackoff(), 0)' } } }"
+\`\`\`
+
+redis-py takes its options in several calls, so they are nested under the name of the call:
+
+| key | holds the arguments of |
+|---|---|
+| \`sentinel\` | \`Sentinel()\`. They apply to the connections to the servers. |
+| \`sentinel_kwargs\`, inside \`sentinel\` | the connections to the Sentinels. Without it, these get the \`socket_*\` arguments of \`Sentinel()\`. |
+| \`master_for\`, \`slave_for\` | these two calls. They override those of \`Sentinel()\`. |
+
+In \`--change\` and \`--vary\`, join nested names with dots: \`--change client=redis-py --change sentinel.socket_timeout=1\`.
 
 ## Versions and passwords
 
