@@ -13,3 +13,12 @@ export function diagnosisOf(args) {
   const reload = (change) => prepareRun(withFurtherChanges(request, change)).prepared;
   return diagnoseRun(prepared, simulate(prepared, request.seed), reload);
 }
+
+/** `changes` are separated by spaces. */
+export const diagnose = (faults, changes = '', ...more) =>
+  diagnosisOf([
+    'examples/basic',
+    ...faults.flatMap((each) => ['--fault', each]),
+    ...(changes.match(/\S+/g) ?? []).flatMap((each) => ['--change', each]),
+    ...more,
+  ]);

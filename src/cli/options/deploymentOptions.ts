@@ -47,7 +47,11 @@ export function addDeploymentOptions(command: Command): Command {
       collectRepeated,
     )
     .option('--profile <name>', 'activate a Compose profile (repeatable)', collectRepeated)
-    .option('--set <key=value>', 'set an x-sentinelsim key, such as run.cache=off (repeatable)', parseSetting)
+    .option(
+      '--set <key=value>',
+      'set an Ansible variable, or an x-sentinelsim key such as run.cache=off (repeatable)',
+      parseSetting,
+    )
     .option(
       '--hosts <list>',
       'the host of each .conf file, or those of a role, such as a=10.0.0.1,b=10.0.0.2',

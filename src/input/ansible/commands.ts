@@ -46,6 +46,8 @@ function directivesFor(command: string): string[] {
 const SENT_COMMAND =
   /(?:redis|valkey)-cli\b([^|;&]*?)\s((?:(?:replicaof|slaveof)|(?:sentinel\s+)?config\s+set|sentinel\s+(?:monitor|set)|acl\s+setuser)\s(?:"[^"]*"|'[^']*'|(?!\s\d?>\s*[/&])[^|;&"'])*)/gi;
 
+const OTHER_CHANGE = /(?:redis|valkey)-cli\b.*\s(?:sentinel\s+remove|failover)(?!\S)/i;
+
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */
 function readSentCommands(walk: Walk, own: Machine, line: Line): void {
   for (const [, options, command] of line.text.matchAll(SENT_COMMAND)) {
@@ -131,6 +133,12 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
     const [, from, to] = /\b(?:cp|mv)\s+(?:-\w+\s+)*(\S+)\s+([^\s;]+)/.exec(line.text) ?? [];
     if (from !== undefined) copyFile(machine, unquote(from), unquote(to!));
     readSentCommands(walk, machine, line);
+    if (OTHER_CHANGE.test(line.text))
+      walk.omissions.push({
+        at: line.at,
+        item: 'ansible-task',
+        text: 'this task changes what Sentinel monitors or the roles, and is not simulated',
+      });
     readFileChange(machine, line);
   }
   readStartArguments(machine, lines);

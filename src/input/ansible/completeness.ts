@@ -16,7 +16,7 @@ function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering):
   const isAllKnown =
     playbooks.length > 0 &&
     inventoryFiles.length > 0 &&
-    omissions.length === 0 &&
+    omissions.every(({ item }) => item === 'firewall') &&
     project.playbooks.every((file) => usedFiles.has(file));
   // The name that the inventory gives a host may not be the one that a template compares.
   if (linesNamed(lines, 'replicaof').length === 0 && (!isAllKnown || walk.usesHostnames))

@@ -59,7 +59,7 @@ export interface Host {
 /** Something that is not checked, and that may change the nodes. */
 export interface Omission {
   readonly at: Position;
-  readonly item: 'ansible-task' | 'ansible-file' | 'ansible-variables';
+  readonly item: 'ansible-task' | 'ansible-file' | 'ansible-variables' | 'firewall';
   readonly text: string;
   readonly wayOut?: string;
   /** Set if it can refute any finding. */

@@ -26,6 +26,7 @@ import { ABOUT_REDIS } from './projectFiles.ts';
 import { argumentOf, findFile, lookupFor, mayConcernRedis, openFile, type Scope, type Task } from './task.ts';
 import { resolve } from './variables.ts';
 
+const FIREWALL_MODULE = /^(?:ufw|firewalld|iptables)$/;
 const CONFIG_TEXT =
   /redis|valkey|sentinel|replicaof|slaveof|requirepass|masterauth|appendonly|maxmemory|^port /im;
 
@@ -262,6 +263,12 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
       item: 'ansible-task',
       text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
     });
+  if (FIREWALL_MODULE.test(module) && !walk.omissions.some(({ item }) => item === 'firewall'))
+    walk.omissions.push({
+      at,
+      item: 'firewall',
+      text: 'the firewall is assumed to let the nodes reach each other',
+    });
   // On a new host, a task that writes a file changes it.
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));
@@ -272,6 +279,7 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
 export function mayMatter({ module, node }: Task): (host: Host) => boolean {
   if (/^(?:template|copy|set_fact|include_vars|add_host|group_by|meta|script|redis)$/.test(module))
     return () => true;
+  if (FIREWALL_MODULE.test(module)) return () => true;
   const mayNameRedis = /\{\{|redis|valkey|sentinel/i.test(JSON.stringify(toPlain(node)));
   return ({ machine }) => mayNameRedis || machine.files.size > 0;
 }

@@ -27,6 +27,7 @@ import { knownLinesFor } from './unknownLines.ts';
 
 export interface AnsibleDeployment {
   readonly draft: DeploymentDraft;
+  readonly playbooks: readonly string[];
   readonly usedFiles: readonly string[];
 }
 
@@ -132,5 +133,9 @@ export function readAnsible(
   const project = findProject(path, options, listFiles);
   if (project === null) return null;
   const rendering = renderWithinLimits(project);
-  return { draft: draftOf(rendering), usedFiles: [...rendering.walk.usedFiles] };
+  return {
+    draft: draftOf(rendering),
+    playbooks: rendering.playbooks,
+    usedFiles: [...rendering.walk.usedFiles],
+  };
 }

@@ -15,7 +15,8 @@ const PASSWORD_DIRECTIVE = /^(?:requirepass|masterauth|auth-pass|sentinel-pass)$
 /** Paths are assumed to exist, and an id to be unique. */
 const ANY_VALUE_WORKS = /^(?:daemonize|logfile|unixsocket|myid|slowlog-max-len|dir)$/;
 /** They are simulated, but a failover works with their defaults. */
-const TUNING = /^(?:hz|timeout|rdbcompression|repl-backlog-.*|auto-aof-.*|parallel-syncs)$/;
+const TUNING =
+  /^(?:hz|timeout|rdbcompression|tcp-keepalive|appendfsync|replica-priority|repl-(?:backlog-.*|timeout|ping-replica-period)|auto-aof-.*|parallel-syncs)$/;
 
 function hasUnknownPassword(line: Line): boolean {
   const directive = directiveOf(line);
@@ -41,7 +42,7 @@ function standInFor(lines: readonly Line[], problems: Problems): string {
   if (unknown[0] !== undefined) {
     const { at, text } = unknown[0];
     const message = `a password depends on ${unknownIn(text)!.subject}`;
-    const wayOut = `To check that, ${wayToGive(unknownIn(text)!)}`;
+    const wayOut = 'To check that, pass its variable with --file';
     if (names.size > 1 || known !== undefined)
       addNotChecked(
         problems,

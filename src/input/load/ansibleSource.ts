@@ -1,14 +1,30 @@
 /** An Ansible project as a target. */
 import { basename, join, resolve } from 'node:path';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { fileStart, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { likelyPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { refuse } from '../ansible/projectFiles.ts';
 import { readAnsible } from '../ansible/readAnsible.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { listRepository } from './repositoryFiles.ts';
 
 export const filesOfRepository = (root: string): string[] =>
   listRepository(root).flatMap(({ path, names }) => names.map((name) => join(path, name)));
+
+/** Reports and saved runs repeat the options. */
+function refusePasswordOptions({ redis, sentinels }: DeploymentDraft, { set = [] }: LoadOptions): void {
+  const passwords = secretsOf([...redis, ...sentinels].map(({ node }) => node.config));
+  for (const { key, value } of set)
+    if (passwords.includes(value) || likelyPasswordsIn(`${key}=${value}`).includes(value))
+      refuse(
+        fileStart('--set'),
+        `${key} is a password, which reports would repeat`,
+        'put the variable in a file, and add that with --file',
+      );
+}
 
 export function readAnsibleProject(
   path: string,
@@ -17,12 +33,17 @@ export function readAnsibleProject(
 ): DeploymentSource | null {
   const project = readAnsible(path, options, filesOfRepository);
   if (project === null) return null;
-  const { draft, usedFiles } = project;
+  const { draft, playbooks, usedFiles } = project;
+  // Plain config files may also load without the playbooks, so a saved run names those.
+  const isAmbiguous =
+    !options.file?.length && path === draft.file && usedFiles.some((file) => file.endsWith('.conf'));
+  refusePasswordOptions(draft, options);
   throwIfErrors(draft.problems.filter(({ rule }) => !collectsAllErrors || rule === UNSUPPORTED_RULE));
   return {
     name: basename(resolve(draft.file)),
     draft,
     containers: false,
+    ...(isAmbiguous && { found: { path, overrides: playbooks } }),
     readFiles: { withSection: [], others: usedFiles },
   };
 }
@@ -36,6 +57,8 @@ export function isCompletedByAnsible(
   const { redis, sentinels } = draft;
   const isCluster = sentinels.length > 1 && redis.some(({ node }) => node.config.replicaof !== null);
   if (containers || compose !== undefined || isCluster) return false;
+  // The timeline of a stored scenario names the nodes of those files.
+  if (options.isStored && !options.file?.length && !options.hosts?.size) return false;
   const project = unlessInputError(() => readAnsible(path, options, filesOfRepository));
   return (
     project !== null && [...redis, ...sentinels].every(({ node }) => project.usedFiles.includes(node.at.file))

@@ -13,6 +13,7 @@ import { ADDS_REPLICA, ADDS_SENTINEL, type SetupFile, setupFilesIn } from './set
 
 /** Every load pays for this search. */
 const FOLDERS_MAX = 300;
+const VARIABLE_MASTER = /(?:replicaof|slaveof|monitor +\S+) +(?:\S+ +)?\S*[$%{]/i;
 const CONTAINER_FILE = /(?:Docker|Container)file|compose.*\.ya?ml$|^Chart\.yaml$/i;
 
 /** The files and folders that the reader has had. It reports by itself what it leaves out of them. */
@@ -81,7 +82,8 @@ function report(path: string, source: DeploymentSource): void {
     if (!file.hasNoReader && used.some((each) => isWithin(at.file, each))) continue;
     const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
     if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
-    const mayAddNodes = addsMissingNodes(file, draft);
+    const mayNameNodes = VARIABLE_MASTER.test(file.text) || namesNode(file, source);
+    const mayAddNodes = mayNameNodes && addsMissingNodes(file, draft);
     const isForNodes = concernsNodes(file, source);
     if (owners.length === 0 && (mayAddNodes || isForNodes))
       addNote(

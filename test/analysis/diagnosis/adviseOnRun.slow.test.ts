@@ -6,7 +6,6 @@ import { bestFixOf } from '../../../src/analysis/diagnosis/adviseOnRun.ts';
 import { causeText } from '../../../src/analysis/diagnosis/cause.ts';
 import { rankTrials } from '../../../src/analysis/diagnosis/fixes/rankTrials.ts';
 import { nextMasterRunsOf, withSharedFaults } from '../../../src/analysis/diagnosis/fixes/variants.ts';
-import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
 import { replay } from '../../../src/analysis/diagnosis/replay.ts';
 import { figuresOf } from '../../../src/analysis/explain/figures.ts';
 import { causeAndFixTexts } from '../../../src/cli/causeAndFix.ts';
@@ -15,16 +14,8 @@ import { splitBrainMs } from '../../../src/domain/metrics/splitBrain.ts';
 import { writeDowntimeOf } from '../../../src/domain/metrics/writeOutage.ts';
 import { worstOutcomeOf } from '../../../src/simulation/run/runOutcome.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { diagnosisOf, preparedRunOf } from '../../support/diagnosis.ts';
+import { diagnose, diagnosisOf, preparedRunOf } from '../../support/diagnosis.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
-
-const diagnose = (faults, changes = '', ...more) =>
-  diagnosisOf([
-    'examples/basic',
-    ...faults.flatMap((each) => ['--fault', each]),
-    ...(changes.match(/\S+/g) ?? []).flatMap((each) => ['--change', each]),
-    ...more,
-  ]);
 
 function adviceOn(...args) {
   const advice = diagnose(...args).advice();
@@ -305,17 +296,6 @@ test.each([
   [['disk-full redis-1 for 40s'], /^at 0.0 s, redis-1 runs out of disk space\./],
 ])('the trigger of %j is the action without which the harm does not begin', (faults, cause) => {
   expect(adviceOn(faults).cause).toMatch(cause);
-});
-
-test.each([
-  ['partition redis-1 for 30s', 'min-replicas-to-write=0', 'min-replicas-to-write'],
-  ['partition redis-1 for 30s', '', 'min-replicas-max-lag'],
-  ['partition redis-1 for 30s', 'min-replicas-max-lag=0', 'min-replicas-max-lag'],
-  ['crash redis-1 for 1s', 'appendonly=no', 'appendonly'],
-  ['down redis-1 for 1s', 'appendfsync=no', 'appendfsync'],
-  ['failover', 'wait=1', 'WAIT'],
-])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
-  expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
 });
 
 test.each([

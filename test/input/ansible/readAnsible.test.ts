@@ -174,3 +174,16 @@ test.each([
   expect(server.version.join('.')).toBe(version);
   expect(config.protectedMode).toBe(isProtected);
 });
+
+test.each([
+  ['- ufw: policy=deny', 'firewall'],
+  ['- command: redis-cli -p 26379 sentinel remove mymaster', 'ansible-task'],
+])('the task %s is not checked', (tasks, item) => {
+  expect(uncheckedOf(load({ tasks }))).toEqual([item]);
+});
+
+test.each(['secret', 'login'])('a password in --set %s reaches no output', async (key) => {
+  const cwd = project({ redis: PASSWORDS.replaceAll('secret', key) });
+  const { status, out, err } = await runCli(['run', '.', '--set', `${key}=tulipfield`, '--json'], { cwd });
+  expect([status, (out + err).match(/.{0,40}tulip/g)]).toEqual([2, null]);
+});

@@ -76,7 +76,7 @@ describe.each([
 
 test('a script that may add the replicas refutes their absence', () => {
   const files = hosts({ replica: '' });
-  expect(rulesOf(files)).toContain('no-replica');
+  expect(rulesOf({ ...files, 'other.sh': 'redis-cli replicaof 10.9.9.9 6379\n' })).toContain('no-replica');
   const rules = rulesOf({ ...files, 'join.sh': 'redis-cli -h "$1" replicaof "$2" 6379\n' });
   expect(rules).toContain('not-checked/setup-file');
   expect(rules).not.toContain('no-replica');

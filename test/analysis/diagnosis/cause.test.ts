@@ -1,0 +1,24 @@
+/** What the state of a run shows, without a search for fixes. */
+import { expect, test } from 'vitest';
+import { observedCauseOf } from '../../../src/analysis/diagnosis/cause.ts';
+import { lossPartsOf } from '../../../src/analysis/diagnosis/lossParts.ts';
+import { diagnose } from '../../support/diagnosis.ts';
+
+test.each([
+  ['crash redis-1 at 9s', 'downtimeMs'],
+  ['partition redis-1 at 9s for 30s', 'lostWrites'],
+])('the Cause of "%s" is about %s, and passes over an earlier harmless fault', (fault, figure) => {
+  const cause = observedCauseOf(diagnose(['pause sentinel-2 for 100ms', fault]).original());
+  expect(cause).toMatchObject({ harm: { figure }, trigger: { atMs: 9000 } });
+});
+
+test.each([
+  ['partition redis-1 for 30s', 'min-replicas-to-write=0', 'min-replicas-to-write'],
+  ['partition redis-1 for 30s', '', 'min-replicas-max-lag'],
+  ['partition redis-1 for 30s', 'min-replicas-max-lag=0', 'min-replicas-max-lag'],
+  ['crash redis-1 for 1s', 'appendonly=no', 'appendonly'],
+  ['down redis-1 for 1s', 'appendfsync=no', 'appendfsync'],
+  ['failover', 'wait=1', 'WAIT'],
+])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
+  expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
+});
