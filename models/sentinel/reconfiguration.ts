@@ -7,7 +7,7 @@ import { PROMOTED, RECONF_DONE, RECONF_INPROG, RECONF_SENT, S_DOWN, UPDATE_CONFI
 import { sendSlaveOf } from './slaveof.ts';
 import { type Instance, linkOf, NO_INSTANCE, type SentinelState } from './state.ts';
 
-function countInProgress(state: SentinelState, master: Instance): number {
+export function countInProgress(state: SentinelState, master: Instance): number {
   let count = 0;
   for (const id of master.replicaIds) {
     if ((state.instances[id]!.flags & (RECONF_SENT | RECONF_INPROG)) !== 0) count++;

@@ -22,6 +22,7 @@ export const MESSAGE_TOPICS = [
   'stream',
   'PSYNC',
   'snapshot',
+  'operator',
 ] as const;
 
 export type MessageTopic = (typeof MESSAGE_TOPICS)[number];
@@ -88,6 +89,8 @@ function requestLabel(message: Message, nameOf: NameOf): readonly [MessageTopic,
     case 'message':
       return message.channel === '+switch-master' ? [message.channel, message.channel] : null;
   }
+  if (message.kind === 'SENTINEL' && /^(?:reset|failover)$/i.test(message.words[0] ?? ''))
+    return ['operator', `SENTINEL ${message.words[0]!.toUpperCase()}`];
   const kind = messageKindOf(message);
   if (kind === 'lookup') return [kind, 'who is master?'];
   return kind === 'write' ? [kind, kind] : null;

@@ -25,7 +25,7 @@ export interface MessageTable {
 }
 
 /** Value of `to` for a message whose address leads to no node. */
-export const NO_RECIPIENT = 255;
+const NO_RECIPIENT = 255;
 
 const delayMs = (us: number, sentUs: number) => (us < 0 ? -1 : toMs(us - sentUs));
 

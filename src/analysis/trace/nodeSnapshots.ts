@@ -14,6 +14,7 @@ import {
 } from '../../../models/redis/index.ts';
 import type { SentinelState } from '../../../models/sentinel/index.ts';
 import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
+import { countInProgress } from '../../../models/sentinel/reconfiguration.ts';
 import type { Process } from '../../engine/worldState.ts';
 import { type createEndpointResolver, presentNodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
@@ -85,6 +86,8 @@ export interface SentinelSnapshot {
     readonly peers: readonly string[];
     readonly configEpoch: number;
   };
+  /** Set while the leader points the other replicas at the new master. */
+  readonly switching?: { readonly count: number; readonly parallelSyncs: number } | undefined;
   /** Set while the leader selects a replica, and until it sends the promotion. */
   readonly candidates?: MasterView['replicas'] | undefined;
 }
@@ -206,6 +209,10 @@ export function sentinelSnapshots(
           peers: view.peers.map((each) => each.name),
           configEpoch: master.configEpoch,
         },
+        switching:
+          view.failoverState === 'reconf_slaves'
+            ? { count: countInProgress(state, master), parallelSyncs: master.parallelSyncs }
+            : undefined,
         candidates: SELECTION_STATES.includes(view.failoverState) ? view.replicas : undefined,
       };
       return [view.master, { snapshot, silentSince }];

@@ -1,7 +1,7 @@
 /** The sandbox's sentence on what happens now. */
 
 import { formatList } from '../../util/text/format.ts';
-import { focusedMasterAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
+import { focusedMasterAt, isDownAt, sentinelViewModel, trackEntryAt } from './nodeViewModels.ts';
 import type { RunView } from './runView.ts';
 import { describeUnhealthyNodes } from './unhealthyNodes.ts';
 
@@ -23,11 +23,16 @@ export function liveSentenceAt({ trace, narration }: RunView, t: number): string
   });
   if (waiting.length > 0)
     return `${formatList(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for a valid reply from the master`;
-  const [side] = trackEntryAt(trace.partitions, t).snapshot.sides.slice(1);
+  const cutOff = trackEntryAt(trace.partitions, t).snapshot.sides.slice(1).flat();
+  const down = Object.keys({ ...trace.servers, ...trace.sentinels }).filter((name) =>
+    isDownAt(trace, name, t),
+  );
   const problems =
-    side === undefined
+    cutOff.length === 0
       ? describeUnhealthyNodes(trace, t).slice(0, MAX_PROBLEMS)
-      : [`a partition cuts off ${formatList(side)}`];
+      : [`a partition cuts off ${formatList(cutOff)}`];
+  if (cutOff.length > 0 && down.length > 0)
+    problems.push(`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`);
   return [describeMasters(masters), ...(problems.length === 0 ? ['all nodes are up'] : problems)].join('; ');
 }
 

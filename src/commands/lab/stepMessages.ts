@@ -16,6 +16,8 @@ export interface StepMessage {
   readonly sentAt: number;
   /** When it was answered, or else delivered, or else sent. */
   readonly lastAt: number;
+  /** The time from `lastAt` to the step. */
+  readonly ageMs: number;
 }
 
 /** These have a lasting effect. The others repeat, and an old one would misstate the present. */
@@ -27,8 +29,9 @@ const LASTING_TOPICS: readonly MessageTopic[] = [
   'snapshot',
   'lookup',
   '+switch-master',
+  'operator',
 ];
-const RECENT_MS = 3500;
+export const RECENT_MS = 3500;
 const LOOK_BACK_MS = 60_000;
 /** A candidate saves its own vote to disk first, so its requests leave just after the event that starts the election. */
 const VOTE_DELAY_MS = 10;
@@ -46,6 +49,7 @@ function messageAt(trace: Trace, row: number, t: number): StepMessage {
     state,
     sentAt,
     lastAt: sentAt + delay,
+    ageMs: t - sentAt - delay,
   });
   if (isPast(answeredAfter[row]!)) return inState('answered', answeredAfter[row]);
   if (isPast(arrivedAfter[row]!)) return inState('delivered', arrivedAfter[row]);
@@ -82,7 +86,9 @@ function select(
     const own = labels[row]?.topic;
     if (own !== topic && !(own === 'new-master' && topic === 'hello')) continue;
     const message = messageAt(trace, row, t);
-    if (!senders!.includes(message.from) || !recipients!.includes(message.to)) continue;
+    // An operator has no card.
+    if (topic !== 'operator' && !senders!.includes(message.from)) continue;
+    if (!recipients!.includes(message.to)) continue;
     if (message.label.origin === message.to || message.from === message.to) continue;
     if (!isLasting && !isStopped(message) && message.lastAt < t - RECENT_MS) continue;
     if (!isLasting && message.state === 'answered' && isDownAt(trace, message.to, t)) continue;

@@ -9,7 +9,11 @@ export interface Tally {
   readonly count: number;
   /** The Sentinels or replicas that could be counted. */
   readonly known: number;
-  readonly thresholds: readonly { readonly name: string; readonly count: number }[];
+  readonly thresholds: readonly {
+    readonly name: string;
+    readonly count: number;
+    readonly isLimit?: boolean;
+  }[];
 }
 
 type History = readonly (SentinelSnapshot | null)[];
@@ -35,18 +39,37 @@ function votesOf(name: string, past: History): Tally[] {
   ];
 }
 
+/** The replicas that a leader is pointing at the new master at the end of `past`. */
+function switchingOf(past: History): Tally[] {
+  const leader = past.at(-1);
+  if (!leader?.switching?.count) return [];
+  return [
+    {
+      label: `Replicas switching to ${leader.reportedHost}`,
+      count: leader.switching.count,
+      known: leader.discovered!.replicas.length - 1,
+      thresholds: [{ name: 'parallel-syncs', count: leader.switching.parallelSyncs, isLimit: true }],
+    },
+  ];
+}
+
 /** Drops the wait for the next attempt, so that a lost election stays in view. */
 function withoutWait(past: History): History {
   return past.slice(0, past.findLastIndex((each) => !(each?.odown && each.state === 'none')) + 1);
 }
 
-/** One tally for each candidate. Until a second vote is cast, also the largest agreement that the master is down, if any. */
+/**
+ * One tally for each candidate. Until a second vote is cast, also the largest agreement that the master is down,
+ * preferably of a Sentinel in ODOWN. While replicas switch to the new master, only those.
+ */
 export function talliesAt(trace: Trace, t: number): Tally[] {
   const master = focusedMasterAt(trace, t);
   const sentinels = Object.entries(trace.sentinels).map(([name, histories]) => ({
     name,
     past: (histories[master]?.track ?? []).filter((entry) => entry.t <= t).map(({ snapshot }) => snapshot),
   }));
+  const switching = sentinels.flatMap(({ past }) => switchingOf(past));
+  if (switching.length > 0) return switching;
   const current = sentinels.flatMap(({ name, past }) => votesOf(name, past));
   const votes =
     current.length > 0 ? current : sentinels.flatMap(({ name, past }) => votesOf(name, withoutWait(past)));
@@ -54,7 +77,7 @@ export function talliesAt(trace: Trace, t: number): Tally[] {
   const reports = sentinels
     .flatMap(({ past }) => past.at(-1) ?? [])
     .filter(({ sdown }) => sdown)
-    .sort((a, b) => b.agree - a.agree)
+    .sort((a, b) => Number(b.odown) - Number(a.odown) || b.agree - a.agree)
     .slice(0, 1)
     .map(({ host, agree, known, quorum }) => ({
       label: `Agree that ${host} is down`,

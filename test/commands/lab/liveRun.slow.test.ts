@@ -65,3 +65,13 @@ test('pods with start scripts go on from a checkpoint too', () => {
   const live = new LiveRun();
   for (const count of [1, 2, 1]) expectSameAsInOneGo(live, requestAt(35_000, entries.slice(0, count), input));
 });
+
+test('the sentence names every node that is cut off, and those that are down', () => {
+  const entries = [
+    { do: 'isolate', target: ['r2'], forUs: null },
+    { do: 'isolate', target: ['r3'], forUs: null },
+    { do: 'kill', target: ['s3'] },
+  ].map((verb) => ({ atUs: 1, verb }));
+  const view = new LiveRun().view(...requestAt(20_000, entries));
+  expect(liveSentenceAt(view, 20_000)).toMatch(/cuts off r2 and r3; s3 is down$/);
+});

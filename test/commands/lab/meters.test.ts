@@ -30,3 +30,11 @@ test('a partitioned master shows its good replicas, and a healthy cluster shows 
   for (const t of [-500, 60_000])
     expect([replicaTalliesAt, talliesAt, timersAt].map((at) => at(trace, t))).toEqual([[], [], []]);
 });
+
+test('while replicas switch to the new master, they are counted against parallel-syncs', () => {
+  const trace = recordTrace(prepare('examples/lessons/parallel-syncs.yaml'), 1);
+  const { t } = trace.document.events.find(({ event }) => event === '+slave-reconf-sent');
+  expect(talliesAt(trace, t + 1)).toMatchObject([
+    { count: 1, known: 3, thresholds: [{ name: 'parallel-syncs', count: 1 }] },
+  ]);
+});

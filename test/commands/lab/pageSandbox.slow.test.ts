@@ -45,6 +45,17 @@ describeLab('the live sandbox in Chromium', () => {
     expect(JSON.parse(await download(copy, 'Download run result')).events).toEqual(JSON.parse(result).events);
   });
 
+  test('goes on after an error that cannot be closed', async () => {
+    const page = await open(await encodeShareLink(sandbox));
+    await page.route('**/*.js', (route) => route.abort());
+    await pickMenuItem(page, '#list', 'Who replaces');
+    await page.waitForSelector('.trouble');
+    await page.keyboard.press('End');
+    await page.waitForSelector('.trouble', { state: 'detached' });
+    await page.keyboard.press('End');
+    expect(await textOf(page, '.time')).toMatch(/^90/);
+  });
+
   test('says so at its limit, and starts again', async () => {
     const page = await open(await encodeShareLink({ ...sandbox, at: LIMIT_MS }));
     await waitForSentence(page, 'ends after 2 simulated hours');

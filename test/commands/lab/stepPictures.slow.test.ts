@@ -11,6 +11,7 @@ import { MessageAnimator } from '../../../src/commands/lab/page/diagram/messageA
 import { covers, sideAreasOf } from '../../../src/commands/lab/page/diagram/partitionAreas.ts';
 import { heldConditionsOf } from '../../../src/commands/lab/runView.ts';
 import { messageRoundsOf } from '../../../src/commands/lab/stepMessages.ts';
+import { talliesAt } from '../../../src/commands/lab/tallies.ts';
 import { course } from './builtInCourse.ts';
 
 const REAL_TIME = {
@@ -29,6 +30,13 @@ const ONLY_MENTIONED = {
   'Does a full resync always finish?': ['6 snapshot'],
   'What does a one-second restart cost?': ['3 snapshot'],
 };
+
+function runOf(lesson) {
+  const trace = recordTrace(lesson.prepared, lesson.seed);
+  const held = heldConditionsOf(conditionsOf(lesson), trace.document, lesson.prepared.scenario);
+  const steps = timeSteps(lesson.steps, trace.document, held).map((step) => ({ ...step, t: step.t + 0.02 }));
+  return { trace, steps };
+}
 
 function layoutFor({ scenario }, { parts }, width) {
   const options = {
@@ -53,12 +61,7 @@ function isBeyondBoundary({ from, to }, point, areas) {
 test.each(course.filter(({ steps }) => steps))(
   '$title: each step draws the messages that it names, and none beyond a partition',
   (lesson) => {
-    const trace = recordTrace(lesson.prepared, lesson.seed);
-    const held = heldConditionsOf(conditionsOf(lesson), trace.document, lesson.prepared.scenario);
-    const steps = timeSteps(lesson.steps, trace.document, held).map((step) => ({
-      ...step,
-      t: step.t + 0.02,
-    }));
+    const { trace, steps } = runOf(lesson);
     const undrawn = [];
     for (const position of steps.keys()) {
       const step = withKeptArrows(steps, position);
@@ -116,4 +119,36 @@ test('a hello that a partition holds goes on from the boundary when it is delive
   expect(dotAfter(1500)).toMatchObject({ x, y });
   expect(dotAfter(arrivedAfter[row])).toMatchObject({ x, y, text: 'hello: r2, epoch 1' });
   expect(dotAfter(arrivedAfter[row] + 400).x).toBeLessThan(x);
+});
+
+test.each([
+  ['detect a crash at once', 2, /vote for me, epoch 1; not yet arrived/],
+  ['share what they know', 1, /SENTINEL RESET; from an operator/],
+  ['share what they know', 7, /r1: I am master; 2. REPLICAOF r2/],
+  ['client find the new master', 5, /it is r1, 11 s ago/],
+])('"%s", step %i, has the labels %s', (part, number, expected) => {
+  const lesson = course.find(({ title }) => title.includes(part));
+  const { trace, steps } = runOf(lesson);
+  const step = steps[number - 1];
+  const arrows = layOutArrows(
+    messageRoundsOf(trace, step),
+    layoutFor(lesson.prepared, step, 880),
+    [],
+    widthOf,
+  );
+  expect(arrows.flatMap(({ labels }) => labels.map(({ text }) => text)).join('; ')).toMatch(expected);
+});
+
+test('an election shows the count of its candidate, and vote requests lose their label once it has won', () => {
+  const [lesson] = course;
+  const { trace } = runOf(lesson);
+  const [odown, elected] = ['+odown', '+elected-leader'].map((name) =>
+    trace.document.events.find(({ event }) => event === name),
+  );
+  expect(odown.message).toContain(`#quorum ${talliesAt(trace, odown.t + 0.02)[0].count}/`);
+  const animator = new MessageAnimator(trace, layoutFor(lesson.prepared, { parts: {} }, 880), REAL_TIME);
+  const { labels, sentAt } = trace.messages;
+  const isLabelled = (row) => animator.dotsAt(sentAt[row], 1).find((dot) => dot.row === row).text !== '';
+  const firstVoteAfter = (t) => labels.findIndex((label, row) => label?.topic === 'vote' && sentAt[row] > t);
+  expect([0, elected.t + 500].map(firstVoteAfter).map(isLabelled)).toEqual([true, false]);
 });

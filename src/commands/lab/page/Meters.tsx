@@ -32,8 +32,10 @@ export function Meters(): JSX.Element | null {
             ))}
           </span>
           {thresholds.map((each) => (
-            <span key={each.name} class={count >= each.count ? undefined : 'bad'}>
-              <StatusMark isMet={count >= each.count} /> {each.name} {each.count}{' '}
+            <span key={each.name} class={each.isLimit || count >= each.count ? undefined : 'bad'}>
+              {each.isLimit ? 'limit:' : <StatusMark isMet={count >= each.count} />} {each.name} {
+                each.count
+              }{' '}
             </span>
           ))}
         </li>

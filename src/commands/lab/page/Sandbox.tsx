@@ -6,6 +6,7 @@ import { timelineEntryText } from '../../../domain/runResult/actions/timelineEnt
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import type { SimulatedInput } from '../labInput.ts';
 import { liveSentenceAt } from '../liveSentence.ts';
+import type { RunView } from '../runView.ts';
 import { LIMIT_HOURS, LIMIT_MS } from '../sandbox.ts';
 import { describeChange, type ScenarioChange } from '../scenarioChanges.ts';
 import { isExploring } from './lessonProgress.ts';
@@ -35,15 +36,23 @@ const LISTED_ACTIONS = 5;
 export const isLecture = computed(() => isLive.value && screen.value === 'run' && !isExploring.value);
 
 export function keepSandboxAhead(): void {
+  let refreshedView: RunView | null = null;
+  const refresh = (): Promise<boolean> => {
+    refreshedView = shownView.value;
+    return refreshLiveView();
+  };
   effect(() => {
     if (!isLive.value || screen.value !== 'run') return;
     const [atMs, isDetailed, fromMs] = [now.value, isExploring.value, liveFromMs.value];
     liveDemand.value = { atMs, isDetailed };
-    if (isSimulating.value || errorMessage.value !== '') return;
+    // A refresh would close the panel of a long error. A short one cannot be closed, so it must not stop the sandbox.
+    if (isSimulating.value || errorMessage.value.includes('\n')) return;
+    const hasRefreshFailed = errorMessage.value !== '' && refreshedView === shownView.value;
+    if (hasRefreshFailed) return;
     const toMs = shownView.value!.trace.document.durationMs;
     const isMissing = isDetailed !== (fromMs === undefined) || atMs < (fromMs ?? atMs) || atMs > toMs;
-    if (isMissing) untracked(() => void whileLoading(refreshLiveView()));
-    else if (toMs < Math.min(LIMIT_MS, atMs + MIN_AHEAD_MS)) untracked(() => void refreshLiveView());
+    if (isMissing) untracked(() => void whileLoading(refresh()));
+    else if (toMs < Math.min(LIMIT_MS, atMs + MIN_AHEAD_MS)) untracked(() => void refresh());
   });
 }
 

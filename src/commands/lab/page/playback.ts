@@ -107,7 +107,7 @@ export const revealedSteps = computed(() =>
  * Run time at which playback pauses when the user plays a single narration step; infinite during normal
  * playback.
  */
-export const stopAt = signal(Number.POSITIVE_INFINITY);
+const stopAt = signal(Number.POSITIVE_INFINITY);
 let targetStepIndex = -1;
 let lastFrameAt = 0;
 let frameId = 0;
@@ -154,7 +154,7 @@ export function seek(t: number): void {
 }
 
 /** Plays up to `to`, then pauses. Jumps there if it lies behind, or the user prefers reduced motion. */
-export function playBetween(from: number, to: number): void {
+function playBetween(from: number, to: number): void {
   const jumps = prefersReducedMotion() || from >= to;
   seek(jumps ? to : from);
   if (jumps) return;

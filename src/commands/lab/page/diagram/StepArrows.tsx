@@ -28,7 +28,7 @@ function Line({ arrow }: { readonly arrow: Arrow }): JSX.Element {
         d={hasStopped ? 'M-6-6 6 6M-6 6 6-6' : 'M2 0-8 5V-5z'}
         transform={`translate(${x} ${y}) rotate(${hasStopped ? 0 : (Math.atan2(y - y0, x - x0) * 180) / Math.PI})`}
       />
-      {message.state === 'answered' && labels.length > 1 && progress > 1 && progress < 2 && (
+      {message.state === 'answered' && message.label.answer !== '' && progress > 1 && progress < 2 && (
         <circle cx={cx} cy={cy} r={6} />
       )}
     </g>

@@ -1,9 +1,9 @@
 /** Lays out the messages of a step as numbered arrows, with labels that cover no card and no other label. */
 import { clamp } from '../../../../util/clamp.ts';
-import type { StepMessage } from '../../stepMessages.ts';
+import { RECENT_MS, type StepMessage } from '../../stepMessages.ts';
 import type { Box, Layout, Point } from './diagramLayout.ts';
 import { isOnSideOf, messageRoute, type SideArea, stopOn } from './partitionAreas.ts';
-import { partOf, pointOn, type Route } from './routes.ts';
+import { partOf, pointOn, type Route, routeFromOutside } from './routes.ts';
 
 export const LABEL_HEIGHT = 20;
 export const LABEL_FONT_SIZE = 13;
@@ -32,15 +32,30 @@ export const boxAround = (x: number, y: number, width: number, height: number): 
 export const overlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-function outcomeOf({ state, label }: StepMessage, to = ''): string {
+function outcomeOf({ state, label, ageMs }: StepMessage, to = ''): string {
   if (state === 'blocked') return `cannot reach ${to}`;
   if (state === 'lost') return 'no reply';
-  return state === 'answered' && label.answer !== '' ? `${to}: ${label.answer}` : '';
+  if (state === 'under way') return 'not yet arrived';
+  return [
+    label.topic === 'operator' && 'from an operator',
+    state === 'answered' && label.answer !== '' && `${to}: ${label.answer}`,
+    ageMs > RECENT_MS && `${Math.round(ageMs / 1000)} s ago`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 }
 
 function nearestPoint(route: Route, { x, y, width }: Box): Point {
   const distance = (point: Point): number => Math.hypot(point[0] - x - width / 2, point[1] - y);
   return route.toSorted((a, b) => distance(a) - distance(b))[0]!;
+}
+
+/** A route that passes the row of the servers is labelled above it, away from the writes. */
+function labelledPartOf(route: Route, { rows }: Layout): Route {
+  if (rows.length < 3) return route;
+  const { top, bottom } = rows[1]!;
+  const above = route.filter(([, y]) => y < top);
+  return above.length > 1 && route.some(([, y]) => y > bottom) ? above : route;
 }
 
 /** Positions along the route, on it and beside it, with the two labels in one line or in two. */
@@ -82,6 +97,7 @@ export function layOutArrows(
 ): Arrow[] {
   const all = rounds.flatMap((messages, round) => messages.map((message) => ({ message, round })));
   const routes = all.map(({ message: { from, to, state } }, index) => {
+    if (!layout.places.has(from)) return routeFromOutside(layout.places.get(to)!, layout);
     const earlier = all
       .slice(0, index)
       .filter(({ message }) => [from, to].includes(message.from) && [from, to].includes(message.to));
@@ -121,9 +137,13 @@ export function layOutArrows(
       `${round + 1}. ${message.label.text}`,
       outcomeOf(message, recipients.sort().join(', ')),
     ].filter(Boolean);
+    const previous = arrows.findLast(
+      (each) => each.message.from === message.from && each.message.to === message.to,
+    );
+    const previousY = previous?.labels[0]?.box.y ?? 0;
     let best = { anchor: route[0]!, boxes: [] as Box[], cost: Number.POSITIVE_INFINITY };
     for (const candidate of candidatesFor(
-      route,
+      labelledPartOf(route, layout),
       texts.map((text) => widthOf(text) + 12),
       layout,
     )) {
@@ -135,6 +155,8 @@ export function layOutArrows(
         candidate.cost +=
           points.filter((box) => overlap(box, candidate.bounds)).length *
           (keys[other] === keys[index] ? 3 : 8);
+      // Labels between the same two cards read from top to bottom.
+      if (y < previousY) candidate.cost += 40;
       if (candidate.cost < best.cost) best = candidate;
     }
     for (const box of best.boxes) obstacles.push([box, 5000]);

@@ -136,7 +136,10 @@ export class MessageAnimator {
       if (route === null || position === null) continue;
       const { fraction, isReply = false, opacity } = position;
       const [x, y] = pointOn(route.points, fraction);
-      const isLabelHidden = fraction < 0.16 || (messageKind === 'question' && rate > 0.6);
+      const isLabelHidden =
+        fraction < 0.16 ||
+        (messageKind === 'question' && rate > 0.6) ||
+        (messageKind === 'vote' && !this.#isCandidate(from[row]!, sent));
       dots.push({
         row,
         group: label === null ? MESSAGE_GROUP_BY_KIND[messageKind] : 'failover',
@@ -190,6 +193,14 @@ export class MessageAnimator {
     const fraction = (Math.max(endSec + legSec, screenAfter(answeredAfter[row]!)) - at) / legSec;
     if (fraction < 0 || fraction > 1 || isBlockedAt(trace, recipient, sender, now)) return null;
     return { fraction, isReply: true };
+  }
+
+  /** A leader repeats its vote request until the failover ends. With a label, that would look like a new election. */
+  #isCandidate(sentinel: number, t: number): boolean {
+    const { sentinels, messages } = this.#trace;
+    return Object.values(sentinels[messages.names[sentinel]!] ?? {}).some(
+      ({ track }) => track.length > 0 && trackEntryAt(track, t + 1).snapshot?.state === 'wait_start',
+    );
   }
 
   /** Whether a write sent at `t` falls in the period of the client's acknowledged but lost writes. */

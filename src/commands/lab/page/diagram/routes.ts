@@ -44,7 +44,8 @@ export function routeBetween(
     return curve(from, from[1] + offset + gap * (ARC_DEPTH - 0.45 / columns), below(a.row, toX - shift));
   }
   // The ends lean towards each other, so that the arrowheads at one card stay apart.
-  const lean = ((toX - fromX) / layout.width) * a.width * 0.45;
+  // That of a client leans less, to stay clear of the arcs of replication.
+  const lean = ((toX - fromX) / layout.width) * a.width * (b.kind === 'client' ? 0.22 : 0.45);
   const [from, to] = [below(a.row, fromX + lean + offset), above(b.row, toX - lean + offset)];
   if (b.row === a.row + 1) return descent(from, to, level);
   const distanceTo = (x: number) => Math.abs(x - (fromX + toX) / 2);
@@ -58,6 +59,12 @@ export function pointOn(route: Route, fraction: number): Point {
   const position = fraction * (route.length - 1);
   const [[x0, y0], [x1, y1]] = [route[Math.floor(position)]!, route[Math.ceil(position)]!];
   return [x0 + (x1 - x0) * (position % 1), y0 + (y1 - y0) * (position % 1)];
+}
+
+/** From the gap below a card, for a sender that has no card. */
+export function routeFromOutside({ x, width, row }: NodePosition, { rows, gap }: Layout): Route {
+  const [left, { bottom }] = [x + width / 4, rows[row]!];
+  return descent([left, bottom + gap / 2], [left, bottom + CLEARANCE]);
 }
 
 /** The beginning of a route, up to this fraction. */
