@@ -47,8 +47,10 @@ describeLab('the live sandbox in Chromium', () => {
 
   test('goes on after an error that cannot be closed', async () => {
     const page = await open(await encodeShareLink(sandbox));
-    await page.route('**/*.js', (route) => route.abort());
-    await pickMenuItem(page, '#list', 'Who replaces');
+    await page.evaluate(() =>
+      globalThis.sentinelsimLab.list([{ title: 'Missing', file: 'missing.js' }], 'Lesson'),
+    );
+    await pickMenuItem(page, '#list', 'Missing');
     await page.waitForSelector('.trouble');
     await page.keyboard.press('End');
     await page.waitForSelector('.trouble', { state: 'detached' });

@@ -52,9 +52,10 @@ function layoutFor({ scenario }, { parts }, width) {
   );
 }
 
-function isBeyondBoundary({ from, to }, point, areas) {
+function isBeyondBoundary({ from, to, group }, point, areas) {
   const [own, other] = [from, to].map((name) => areas.findIndex(({ names }) => names.includes(name)));
-  if (own < 0 || other < 0 || own === other) return false;
+  if (own < 0 || other < 0) return false;
+  if (own === other) return own === 0 && group === 'heartbeats' && covers(areas[1], point);
   return own > 0 ? !covers(areas[own], point) : covers(areas[other], point);
 }
 

@@ -46,7 +46,7 @@ export function Partitions({ layout }: { readonly layout: Layout }): JSX.Element
   return (
     <>
       <g class="sides">
-        {/* The first side surrounds the others, so that it is one area even if they lie between its nodes. */}
+        {/* The first side is the background of the others. */}
         {areas.length > 0 && <rect width={layout.width} height={Math.min(layout.height, openY + 1)} />}
         {areas.map((area) => (
           <path key={area.names[0]} d={fillOf(area)} />

@@ -14,7 +14,7 @@ import { isBlockedAt, trackEntryAt } from '../../nodeViewModels.ts';
 import { MESSAGE_GROUP_BY_KIND, type MessageGroup } from '../../visibleParts.ts';
 import { LOST_AT } from './arrowLayout.ts';
 import type { Layout } from './diagramLayout.ts';
-import { messageRoute, sideAreasOf, stopOn } from './partitionAreas.ts';
+import { isOnSideOf, messageRoute, type SideArea, sideAreasOf, stopOn } from './partitionAreas.ts';
 import { pointOn, type Route, svgPathOf } from './routes.ts';
 
 export interface Dot {
@@ -36,6 +36,7 @@ export interface Dot {
 }
 
 interface DrawnRoute {
+  readonly areas: readonly SideArea[];
   readonly points: Route;
   readonly path: string;
 }
@@ -101,7 +102,7 @@ export class MessageAnimator {
       const areas = sideAreasOf(partition.snapshot, this.#layout);
       const points =
         a === undefined || b === undefined || a === b ? null : messageRoute(a, b, this.#layout, areas);
-      route = points && { points, path: svgPathOf(from < to ? points : points.toReversed()) };
+      route = points && { areas, points, path: svgPathOf(from < to ? points : points.toReversed()) };
       this.#routes.set(key, route);
     }
     return route;
@@ -136,6 +137,10 @@ export class MessageAnimator {
       if (route === null || position === null) continue;
       const { fraction, isReply = false, opacity } = position;
       const [x, y] = pointOn(route.points, fraction);
+      // A plain message within one side passes behind another side, so that it does not seem to enter it.
+      const ends = [names[from[row]!]!, names[to[row]!]!] as const;
+      const isWithinSide = route.areas.some((area) => ends.every((name) => area.names.includes(name)));
+      if (label === null && isWithinSide && !isOnSideOf(ends[0], [x, y], route.areas)) continue;
       const isLabelHidden =
         fraction < 0.16 ||
         (messageKind === 'question' && rate > 0.6) ||
@@ -143,8 +148,8 @@ export class MessageAnimator {
       dots.push({
         row,
         group: label === null ? MESSAGE_GROUP_BY_KIND[messageKind] : 'failover',
-        from: names[from[row]!]!,
-        to: names[to[row]!]!,
+        from: ends[0],
+        to: ends[1],
         master: names[(messageKind === 'data' ? from : to)[row]!]!,
         x,
         y,
