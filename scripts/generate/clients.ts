@@ -25,6 +25,7 @@ const minReplicasResults = Object.fromEntries(
   ]),
 ) as MinReplicasResults;
 const page = readFileSync(PAGE, 'utf8');
+if (!page.includes(KEPT_HEADING)) throw new Error(`The page lacks "${KEPT_HEADING.trim()}"`);
 const text =
   pageText(measureAll(CONFIGURATIONS), minReplicasResults) + page.slice(page.indexOf(KEPT_HEADING));
 

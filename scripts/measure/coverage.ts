@@ -23,10 +23,10 @@ const [name = '../sentinelsim-coverage', ...vitestArgs] = process.argv.slice(2);
 const folder = resolve(name);
 const [blocksFile, hitsFile] = [join(folder, 'blocks.json'), join(folder, 'hits.txt')];
 
-const MARK_FUNCTION = `
+const markFunctionFor = (blockCount: number): string => `
 var $entered;
 function $enter(index, id) {
-  if (($entered ??= new Uint8Array(500))[index]) return;
+  if (($entered ??= new Uint8Array(${blockCount}))[index]) return;
   $entered[index] = 1;
   try { Reflect.get(globalThis, 'process').getBuiltinModule('fs').appendFileSync(${JSON.stringify(hitsFile)}, id + ' '); } catch {}
 }
@@ -52,13 +52,15 @@ function markBlocks(file: string, blocks: Block[]): void {
   };
   visit(source, null);
   if (marked === '') return;
-  const whole = marked + text.slice(copied) + MARK_FUNCTION;
+  const whole = marked + text.slice(copied) + markFunctionFor(blocks.length - firstId);
   writeFileSync(join(folder, file), whole.replace(/^(?:#!.*\n)?/, '$&// @ts-nocheck\n'));
 }
 
 function runTests(): void {
   cpSync('.', folder, { recursive: true, verbatimSymlinks: true });
-  const listed = execFileSync('git', ['ls-files', 'src/*.ts', 'models/*.ts', 'properties/*.ts'], { encoding: 'utf8' });
+  const listed = execFileSync('git', ['ls-files', 'src/*.ts', 'models/*.ts', 'properties/*.ts'], {
+    encoding: 'utf8',
+  });
   const blocks: Block[] = [];
   for (const file of listed.trim().split('\n')) if (!BROWSER_CODE.test(file)) markBlocks(file, blocks);
   writeFileSync(blocksFile, JSON.stringify(blocks));
@@ -69,9 +71,13 @@ function runTests(): void {
 }
 
 if (!existsSync(folder)) runTests();
+if (!existsSync(hitsFile))
+  throw new Error(`${folder} has no measurement. Name a folder that does not exist yet.`);
 const blocks: Block[] = JSON.parse(readFileSync(blocksFile, 'utf8'));
-const hits = new Set(readFileSync(hitsFile, 'utf8').trim().split(' ').map(Number));
+const hits = new Set(readFileSync(hitsFile, 'utf8').match(/\d+/g)?.map(Number));
 const missed = blocks.filter(({ parent }, id) => !hits.has(id) && (parent === null || hits.has(parent)));
-console.log(`The tests entered ${hits.size} of ${blocks.length} blocks. The largest others, in lines:`);
+process.stdout.write(
+  `The tests entered ${hits.size} of ${blocks.length} blocks. The largest others, in lines:\n`,
+);
 for (const { place, lines } of missed.sort((a, b) => b.lines - a.lines).slice(0, LISTED))
-  console.log(`${String(lines).padStart(4)}  ${place}`);
+  process.stdout.write(`${String(lines).padStart(4)}  ${place}\n`);

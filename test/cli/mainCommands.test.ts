@@ -1,7 +1,8 @@
 /** One small call of the main commands of the built command line. */
-import { expect, test } from 'vitest';
+
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
 import { writeFiles } from '../support/inputFiles.ts';
 
 test.each([
@@ -10,6 +11,10 @@ test.each([
   ['test example:basic --faults crash --max-faults 1 --runs 3 --workers 1', 0, /^PASS /],
 ])('%s', (line, expectedStatus, expected) => {
   const options = { cwd: writeFiles({}), encoding: 'utf8', env: { NO_COLOR: '1' } };
-  const { status, stdout, stderr } = spawnSync(process.execPath, [resolve('dist/cli.js'), ...line.split(' ')], options);
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [resolve('dist/cli.js'), ...line.split(' ')],
+    options,
+  );
   expect([status, stdout], stderr).toEqual([expectedStatus, expect.stringMatching(expected)]);
 });

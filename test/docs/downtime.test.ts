@@ -28,10 +28,8 @@ test('the manual lists the conditions for a write', () => {
     ...rows.map((row) => rowOf(row, page)),
     '',
   ]);
-  expectGoldenFile(
-    PAGE,
-    page.replace(/(?<=## The conditions\n\n).*?(?=### The breakdown in JSON)/s, `${lines.join('\n')}\n`),
-  );
+  const [old] = /(?<=## The conditions\n\n).*?(?=### The breakdown in JSON)/s.exec(page);
+  expectGoldenFile(PAGE, page.replace(old, `${lines.join('\n')}\n`));
 });
 
 test('the what-if guide names each fault of --help', () => {

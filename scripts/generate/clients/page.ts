@@ -91,7 +91,7 @@ function rowsOf(results: FaultResults, name: string, configuration: Configuratio
   });
   const real = FAULT_NAMES.map((fault) => {
     const outcome = recordedOutcome(fault, configuration);
-    return outcome === null ? '' : `*${outcome.isOpen ? 'over ' : ''}${outcomeText(outcome)}*`;
+    return outcome === null ? '' : `*${outcomeText(outcome)}*`;
   });
   const { library } = configuration;
   const isTrusted = library.framework === undefined || adviceFor(library).evidence === 'recorded';
