@@ -27,7 +27,15 @@ import {
   stopTimer,
 } from './application.ts';
 import { credential, credentialsOr } from './credentials.ts';
-import { DATABASE, LABEL, milliseconds, notChecked, type OptionsOf, resolveOptions } from './options.ts';
+import {
+  DATABASE,
+  LABEL,
+  milliseconds,
+  notChecked,
+  type OptionsOf,
+  resolveOptions,
+  SENTINEL_DATABASE,
+} from './options.ts';
 
 const CLIENT = {
   user: credential,
@@ -44,6 +52,7 @@ const OPTIONS = {
   clientConfig: CLIENT,
   sentinelClientConfig: {
     ...CLIENT,
+    database: SENTINEL_DATABASE,
     blockingSocketTimeoutMillis: notChecked('it may end the subscription to a Sentinel', 0),
   },
   subscribeRetryWaitTimeMillis: milliseconds(5000),

@@ -140,6 +140,8 @@ export const FIRST_CONNECTION = irrelevant(
   'it concerns only the first connection, which the application repeats until it succeeds',
 );
 
+export const SENTINEL_DATABASE = notChecked('a Sentinel rejects SELECT, so the client may find no master', 0);
+
 export const POOL_RISK = 'the pool may run out, or keep dead connections';
 export const ROUTING_RISK = 'the model sends everything to the master';
 

@@ -8,10 +8,10 @@ import {
   ENCODING,
   flag,
   integerInRange,
-  irrelevant,
   LABEL,
   milliseconds,
   notChecked,
+  SENTINEL_DATABASE,
 } from '../options.ts';
 
 export const DEFAULT_RECONNECT_STRATEGY =
@@ -45,11 +45,11 @@ export const OPTIONS = {
   scanInterval: milliseconds(0),
   commandOptions: { timeout: milliseconds(5000), rejectInFlight: flag(false) },
   nodeClientOptions: CLIENT,
-  sentinelClientOptions: CLIENT,
+  sentinelClientOptions: { ...CLIENT, database: SENTINEL_DATABASE },
   masterPoolSize: integerInRange(1, MAX_POOL_SIZE, count(1)),
   /** If greater than 0, read-only commands go to replicas. */
   replicaPoolSize: integerInRange(0, MAX_POOL_SIZE, count(0)),
   reserveClient: flag(false),
-  passthroughClientErrorEvents: irrelevant('it only passes error events on'),
+  passthroughClientErrorEvents: notChecked('an error event without a listener ends the process', false),
   RESP: ENCODING,
 };

@@ -14,6 +14,7 @@ import {
   orNull,
   POOL_RISK,
   resolveOptions,
+  SENTINEL_DATABASE,
   seconds,
 } from '../options.ts';
 import { NO_RETRY, type Retry, retryOption } from './retry.ts';
@@ -58,7 +59,10 @@ function connectionOptions(traits: Traits, defaultRetry: Retry | null) {
 /** The keyword arguments of `Sentinel()`, `master_for()` and `slave_for()`. */
 function optionTable(traits: Traits) {
   const connection = connectionOptions(traits, null);
-  const sentinel_kwargs = connectionOptions(traits, defaultSentinelRetry(traits));
+  const sentinel_kwargs = {
+    ...connectionOptions(traits, defaultSentinelRetry(traits)),
+    db: SENTINEL_DATABASE,
+  };
   return {
     sentinel: { ...connection, min_other_sentinels: count(0), sentinel_kwargs },
     master_for: connection,
