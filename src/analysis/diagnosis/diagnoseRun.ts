@@ -9,8 +9,8 @@ import { lazy } from '../../util/memoize.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
 import type { FigureName } from '../explain/figures.ts';
-import { FIGURE_BY_THRESHOLD } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
+import { CHECK_FIGURES } from '../search/checkAdvice.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
 import { causeOf } from './cause.ts';
 import type { Reload } from './fixes/fix.ts';
@@ -43,7 +43,7 @@ function missedFiguresOf({ scenario }: PreparedRun, { expectations }: RunDocumen
     .filter(({ text }) =>
       expectations.some(({ expect, held, needs }) => expect === text && !held && needs === undefined),
     )
-    .flatMap(({ kind }) => lookUp(FIGURE_BY_THRESHOLD, kind) ?? []);
+    .flatMap((each) => lookUp(CHECK_FIGURES, each.kind === 'check' ? each.name : each.kind) ?? []);
 }
 
 function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boolean {

@@ -60,7 +60,7 @@ const CHECK_OUTCOMES: Readonly<Record<string, BadOutcome>> = {
 /** The least that a failure of the check means. Undefined for a threshold or a property. */
 export const outcomeOfCheck = ({ name }: Check): BadOutcome | undefined => lookUp(CHECK_OUTCOMES, name);
 
-const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
+export const CHECK_FIGURES: Readonly<Record<string, FigureName>> = {
   'keeps-data': 'lostWrites',
   'lost-writes': 'lostWrites',
   'takes-over': 'downtimeMs',
