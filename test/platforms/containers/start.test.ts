@@ -1,11 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell scripts
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { runScripts as runScriptsInLab } from '../../../src/commands/lab/shims/runScripts.ts';
 import type { Container, StartResult } from '../../../src/platforms/containers/container.ts';
 import { readFile } from '../../../src/platforms/containers/containerFiles.ts';
 import type { Image } from '../../../src/platforms/containers/images/image.ts';
 import { buildImage } from '../../../src/platforms/containers/images/imageLayer.ts';
+import { loadShell } from '../../../src/platforms/containers/live/loadShell.ts';
 import { startContainers } from '../../../src/platforms/containers/start.ts';
+import { MASK, maskKnownPasswords } from '../../../src/util/text/knownPasswords.ts';
 import { type Files, writeFiles } from '../../support/inputFiles.ts';
 import { STANDALONE_PLACEMENT } from './standalonePlacement.ts';
 
@@ -247,4 +250,15 @@ test.each([
   expect(commandLinesOf(start(words, { environment: { POD: 'redis-2' } }))).toEqual([
     'redis-server --port 7002',
   ]);
+});
+
+test("the lab's page masks a password that only the run of a script shows", () => {
+  // The page gets this bundle from a script tag.
+  vi.stubGlobal('sentinelsimShell', loadShell());
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const script = 'for REDIS_PASSWORD in plum-7-orchard; do :; done; exec redis-server';
+  expect(maskKnownPasswords(script)).toBe(script);
+  const [{ servers }] = runScriptsInLab([container(['sh', '-c', script])], [null]);
+  expect(servers).toHaveLength(1);
+  expect(maskKnownPasswords(script)).toBe(script.replace('plum-7-orchard', MASK));
 });
