@@ -88,7 +88,7 @@ export function judgeDrawnRun(run: ArbitraryRun, plan: EvaluablePlan, stopsEarly
   return hasRandomFaults(plan) ? withExpectedOutages(judged, plan) : judged;
 }
 
-function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<JudgedCase> {
+export function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<JudgedCase> {
   const { space, seed } = plan;
   if (isNamedFaultRun(index) && 'base' in space) return judgeNamedFault(space.base, plan, index, seed);
   return space.kind === 'single'

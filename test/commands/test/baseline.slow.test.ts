@@ -51,6 +51,7 @@ test('leads with the larger harm, and shows the advice on the next and every fig
   expect(out).toMatch(
     /^FAIL .*Lost writes: .*"app-beside-master".*\nFinding +Write downtime.*\nCause +The edit of sentinel down-after.*✗ Lost writes/s,
   );
+  expect(out).toMatch(/✗ Lost writes .*\d \(writes of app-beside-master\) +worse/);
 });
 
 test('says what an edit costs that played no part in the runs', async () => {

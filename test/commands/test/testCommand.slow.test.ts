@@ -8,7 +8,7 @@ import { testCommand } from '../../../src/commands/test/command.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { parseOutput } from '../../support/cli.ts';
+import { parseOutput, runCli } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { soundProject } from '../../support/soundProject.ts';
 import { runWithoutFix } from '../../support/stages.ts';
@@ -230,4 +230,12 @@ it('fails a deployment whose servers lack their config file', async () => {
     status: 1,
     text: expect.stringMatching(/^FAIL {2}Redis does not start/),
   });
+});
+
+it('names the measuring client whose loss misses a limit', async () => {
+  const flags = ['--fault', 'isolate @master for 20s', '--require', 'lostWrites atMost 0', '--runs', '2'];
+  const { out } = await runCli(['test', 'example:basic', ...flags], { cwd: temporaryFolder() });
+  expect(out.replace(/\s+/g, ' ')).toMatch(
+    /is not met in 2 of 2 runs: \d+ in the worst run \(writes of app-beside-master\)/,
+  );
 });

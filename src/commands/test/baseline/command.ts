@@ -141,7 +141,7 @@ function jsonOf(
     isUnchanged: isSame,
     changeId: acceptance?.id ?? null,
     differences: differences.map(
-      ({ finding, failure: _, outcome: __, addedMs: ___, advice = {}, ...each }) => ({
+      ({ finding, failure: _, outcome: __, addedMs: ___, whoseLoss: ____, advice = {}, ...each }) => ({
         ...each,
         ...Object.fromEntries(causeAndFixRows(advice).map(({ label, text }) => [label.toLowerCase(), text])),
         file: saved.find((run) => run.finding === finding)?.file ?? null,

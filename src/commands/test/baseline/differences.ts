@@ -25,7 +25,7 @@ import {
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { asLowerBound, capitalize } from '../../../util/text/format.ts';
-import { losingClientsText } from '../report/checkRows.ts';
+import { losingClientsText, measuringClientText } from '../report/checkRows.ts';
 import { displayOf } from '../report/checkTable.ts';
 import { type CheckChange, compareChecks, isCutShort } from './compareTests.ts';
 
@@ -35,6 +35,8 @@ export interface Difference {
   /** A figure, `passes` or `fails`. */
   readonly before: string;
   readonly after: string;
+  /** What follows `after` in the table. */
+  readonly whoseLoss?: string;
   /** A sentence about what fails or is worse. Otherwise empty. */
   readonly text: string;
   /** For a regression of a check: its finding, with the run that shows it. */
@@ -99,7 +101,8 @@ function differenceOf(change: CheckChange, tested: JudgedTest): Difference {
       return asLowerBound(show(run.value), run.isOpen);
     return run.violation === null ? 'passes' : 'fails';
   };
-  const row = { label, status, before: cellOf(change.before), after: cellOf(change.after) };
+  const whoseLoss = measuringClientText(check, change.after, tested.plan);
+  const row = { label, status, before: cellOf(change.before), after: cellOf(change.after), whoseLoss };
   const failureOf = (each: SearchFinding) => `${capitalize(failureText(each, tested.plan))}.`;
   if (!isRegression(change))
     return { ...row, text: status === 'still-fails' ? failureOf(change.finding) : '' };

@@ -62,10 +62,10 @@ const MAIN_FIGURES = ['Write downtime', 'Lost writes'];
 
 const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[][] => [
   ['  Worst run', 'Baseline', 'Now', ''],
-  ...differences.map(({ label, status, before, after }) => [
+  ...differences.map(({ label, status, before, after, whoseLoss = '' }) => [
     `${STATUSES[status][0]} ${label}`,
     before,
-    after,
+    after + whoseLoss,
     STATUSES[status][1],
   ]),
 ];

@@ -1,7 +1,9 @@
 /** The rows of the default screen of `sentinelsim test`: the worst figures, or the checks that fail. */
 
+import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { judgeRunAt } from '../../../analysis/search/searchTasks.ts';
 import { limitsUnbounded } from '../../../analysis/search/unboundedFigures.ts';
 import { counterexampleSummary } from '../../../analysis/verdict/faultSummary.ts';
 import { limitText, percentileText } from '../../../analysis/verdict/measuredValues.ts';
@@ -83,6 +85,21 @@ export function losingClientsText({ check, counterexample }: SearchFinding): str
   return `; writes${whoseLossText(clients)}`;
 }
 
+/** Such as " (writes of neighbour)", if the run's figure is the loss of a client that only measures loss. */
+export function measuringClientText(
+  { name, requirement }: Check,
+  run: { readonly index: number; readonly value?: number | undefined } | null | undefined,
+  plan: SearchPlan,
+): string {
+  const limit = requirement?.expectation;
+  const isCountedLoss = name === 'lost-writes' || (limit?.kind === 'lostWrites' && limit.client === null);
+  if (!isCountedLoss || !run?.value) return '';
+  const { clients } = judgeRunAt({ ...plan, evaluateProperties }, run.index).document;
+  const losing = losingClientsOf(clients);
+  if (!clients.some((each) => each.measuresLossOnly && losing.includes(each.name))) return '';
+  return ` (writes${whoseLossText(clients)})`;
+}
+
 function figureRow(figure: SearchFinding, search: SearchSummary, plan: SearchPlan): Row {
   const threshold = thresholdOn(figure, search);
   const limit = threshold ? ` (limit ${limitText(threshold.check.requirement!.expectation)})` : '';
@@ -146,7 +163,8 @@ export function failedRows(failed: readonly SearchFinding[], plan: SearchPlan): 
   return shown.map((finding, index) => {
     const [label, text] = failureOf(finding);
     const fault = faults[index] === faults[0] ? '' : faults[index]!.replace(', ', ', such as ');
-    return { mark: '✗', label, texts: [text + fault] };
+    const whose = measuringClientText(finding.check, finding.atPercentile ?? finding.worst, plan);
+    return { mark: '✗', label, texts: [text + whose + fault] };
   });
 }
 
