@@ -16,11 +16,15 @@ interface DomainSpan {
   readonly row?: 'sentinel' | 'server';
 }
 
-/** Outer domains precede inner ones. Of two that overlap in part, as `boxes` allows, the later is left out. */
+/**
+ * Outer domains precede inner ones. Of two that overlap in part, as `boxes` allows, the later is left out.
+ * The domains of the nodes in `last` get the last columns.
+ */
 export function columnsOf(
   { deployment, clients }: Scenario,
   isShown: (node: string) => boolean = () => true,
   hasFrames = true,
+  last: readonly string[] = [],
 ): {
   readonly columns: readonly Column[];
   readonly spans: readonly DomainSpan[];
@@ -53,7 +57,10 @@ export function columnsOf(
     }
     addColumns(rest);
   };
-  const all = failureDomainsOf(deployment).filter(({ nodes }) => nodes.some(isShown));
+  const rankOf = ({ nodes }: FailureDomain): number => Number(nodes.every((node) => last.includes(node)));
+  const all = failureDomainsOf(deployment)
+    .filter(({ nodes }) => nodes.some(isShown))
+    .sort((a, b) => rankOf(a) - rankOf(b));
   const smallPods = all.filter(({ kind, nodes }) => kind === 'pod' && nodes.length === 1);
   place(
     nodeNamesOf(deployment),
@@ -73,4 +80,19 @@ export function columnsOf(
     });
   }
   return { columns, spans: hasFrames ? spans.sort((a, b) => a.depth - b.depth) : [] };
+}
+
+/** The side of a partition whose whole columns would divide another side. */
+export function dividingSideOf(
+  scenario: Scenario,
+  sides: readonly (readonly string[])[],
+): readonly string[] | undefined {
+  if (sides.length !== 2) return undefined;
+  const { columns } = columnsOf(scenario);
+  return sides.find((side) => {
+    const isInside = columns.map(({ server, sentinel }) =>
+      [server, sentinel].every((node) => node === undefined || side.includes(node)),
+    );
+    return !isInside[0] && isInside.includes(true) && isInside.includes(false, isInside.indexOf(true));
+  });
 }

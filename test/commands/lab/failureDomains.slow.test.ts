@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
-import { columnsOf } from '../../../src/commands/lab/diagramColumns.ts';
+import { columnsOf, dividingSideOf } from '../../../src/commands/lab/diagramColumns.ts';
 import { domainStateAt, failureDomainsOf } from '../../../src/commands/lab/failureDomains.ts';
 import { analyzeRun } from '../../../src/commands/lab/runView.ts';
 import { talliesAt } from '../../../src/commands/lab/tallies.ts';
@@ -30,6 +30,18 @@ test('each site and host covers the columns of its nodes', () => {
     expect(new Set(columns.slice(from, to).flatMap(({ server, sentinel }) => [server, sentinel]))).toEqual(
       new Set(domain.nodes),
     );
+});
+
+test.each([
+  [1, '1 2 3'],
+  [2, '1 3 2'],
+  [3, '1 2 3'],
+])('with host %d partitioned, the columns are %s', (host, order) => {
+  const { scenario } = prepare('example:basic');
+  const nodesOn = (each) => [`redis-${each}`, `sentinel-${each}`];
+  const sides = [[1, 2, 3].filter((each) => each !== host).flatMap(nodesOn), nodesOn(host)];
+  const { columns } = columnsOf(scenario, undefined, true, dividingSideOf(scenario, sides));
+  expect(columns.map(({ server }) => server.at(-1)).join(' ')).toBe(order);
 });
 
 test('the pods of a server and a Sentinel on one host share a column', () => {

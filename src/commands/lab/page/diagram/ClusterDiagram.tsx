@@ -3,6 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { dividingSideOf } from '../../diagramColumns.ts';
 import { focusedMasterAt, sentinelViewModel, trackEntryAt } from '../../nodeViewModels.ts';
 import { BacklogPanel } from '../BacklogPanel.tsx';
 import { DataStrips } from '../DataStrips.tsx';
@@ -34,6 +35,15 @@ import { StepArrows } from './StepArrows.tsx';
 
 const containerSize = signal<Point>([880, 390]);
 
+const liveSides = computed(() => {
+  if (!isLive.value || shownView.value === null) return undefined;
+  return trackEntryAt(shownView.value.trace.partitions, now.value).snapshot.sides;
+});
+
+const dividingSide = computed(
+  () => liveSides.value && dividingSideOf(shownRun.value!.scenario, liveSides.value),
+);
+
 const currentLayout = computed(() =>
   shownRun.value === null
     ? null
@@ -41,6 +51,7 @@ const currentLayout = computed(() =>
         maxScale: isPresentationMode.value || isLive.value ? 2.4 : 1.35,
         hasFrames: isPanelShown('hosts'),
         hasArrows: lessonSteps.value.some((step) => step.arrows !== undefined),
+        last: dividingSide.value,
         isShown: isNodeShown,
       }),
 );

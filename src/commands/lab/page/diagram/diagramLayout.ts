@@ -69,6 +69,7 @@ function rowsOf(
   { columns, spans }: ReturnType<typeof columnsOf>,
   remoteClients: readonly string[],
   columnCount: number,
+  last: readonly string[],
 ): Row[] {
   const rows = (['sentinel', 'server', 'client'] as const).map(
     (kind): Row => ({
@@ -85,9 +86,11 @@ function rowsOf(
   else
     for (let first = 0; first < remoteClients.length; first += columnCount) {
       const names = remoteClients.slice(first, first + columnCount);
+      const spare = columnCount - names.length;
+      const start = names.every((name) => last.includes(name)) ? spare : spare / 2;
       rows.push({
         kind: 'client',
-        cells: names.map((name, index) => ({ name, column: index + (columnCount - names.length) / 2 })),
+        cells: names.map((name, index) => ({ name, column: start + index })),
       });
     }
   return rows.filter(({ cells }) => cells.length > 0);
@@ -99,20 +102,22 @@ interface LayoutOptions {
   readonly hasFrames: boolean;
   /** Whether the gaps must hold the labels of arrows. */
   readonly hasArrows?: boolean;
+  /** These nodes and clients move to the right edge. */
+  readonly last?: readonly string[] | undefined;
   isShown(node: string): boolean;
 }
 
 export function layoutOf(
   scenario: Scenario,
   [widthPx, heightPx]: Point,
-  { maxScale, hasFrames, hasArrows, isShown }: LayoutOptions,
+  { maxScale, hasFrames, hasArrows, last = [], isShown }: LayoutOptions,
 ): Layout {
-  const { columns, spans } = columnsOf(scenario, isShown, hasFrames);
+  const { columns, spans } = columnsOf(scenario, isShown, hasFrames, last);
   const remoteClients = scenario.clients
     .map(({ name }) => name)
     .filter((name) => isShown(name) && !columns.some(({ client }) => client === name));
   const columnCount = Math.max(1, columns.length);
-  const rows = rowsOf({ columns, spans }, remoteClients, columnCount);
+  const rows = rowsOf({ columns, spans }, remoteClients, columnCount, last);
   const isCompact = widthPx / MIN_SCALE / columnCount < MIN_WIDE_COLUMN;
   const cardHeights = CARD_HEIGHTS[isCompact ? 'compact' : 'wide'];
   const levels = Math.max(0, ...spans.map(({ depth }) => depth + 1));
