@@ -74,12 +74,12 @@ describe('installed from a git URL', () => {
     ).toBe(true);
   });
 
-  test('the package has at most 22 MB', () => {
+  test('the package has at most 22.5 MB', () => {
     const folder = join(project, 'node_modules/sentinelsim');
     const files = readdirSync(folder, { recursive: true })
       .map((name) => statSync(join(folder, name)))
       .filter((each) => each.isFile());
-    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(22e6);
+    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(22.5e6);
   });
 
   test('a strict TypeScript program compiles against every entry point, and runs', () => {

@@ -80,7 +80,12 @@ export function notCheckedInRun(deployment: Deployment, item: string, text: stri
 function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;
   if (item !== undefined) {
-    const details = { text: notCheckedText(note), at, allow: notCheckedId(item), ...(note.code === 'unknown-roles' && { hidesRoles: true as const }) };
+    const details = {
+      text: notCheckedText(note),
+      at,
+      allow: notCheckedId(item),
+      ...(note.code === 'unknown-roles' && { hidesRoles: true as const }),
+    };
     return item === SCRIPT_ITEM
       ? [{ source: 'run', code: UNSIMULATED_SCRIPT, ...details }]
       : [{ source: 'input', code: notCheckedId(item), ...details }];

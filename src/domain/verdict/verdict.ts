@@ -92,7 +92,9 @@ export function verdictFields(verdict: Verdict | null, knownFailures: readonly K
     knownFailures:
       verdict === 'WARN'
         ? knownFailures
-        : knownFailures.filter((each) => isStartFailure(each) || each.required || each.ineffectiveAction || each.hidesRoles),
+        : knownFailures.filter(
+            (each) => isStartFailure(each) || each.required || each.ineffectiveAction || each.hidesRoles,
+          ),
   };
 }
 

@@ -1,10 +1,10 @@
 /** Finds containers that may start a Sentinel or a replica in a way that is not simulated. */
 
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { isAssumedCopy } from '../../platforms/containers/images/knownImages.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { field, listAt, scalarsBelow, textAt } from '../kubernetes/fields.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 

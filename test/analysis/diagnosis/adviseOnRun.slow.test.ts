@@ -65,7 +65,7 @@ test('an outage outranks a small loss, its fix holds for the next master, and it
   ).toMatchObject({
     harm: 'downtimeMs',
     fix: ['sentinels=3', 'quorum=2'],
-    now: [expect.stringContaining('sentinel-2, SENTINEL, FAILOVER')],
+    now: [expect.stringContaining('sentinel-2 SENTINEL FAILOVER')],
   });
 });
 
@@ -73,7 +73,7 @@ test('a stranded replica has its own cause and action', () => {
   expect(adviceOn(['add-node redis-4 at 10s', 'crash @master at 11s'], 'replicas=3')).toMatchObject({
     harm: 'unsyncedReplicas',
     cause: expect.stringContaining('redis-4 still follows redis-1'),
-    now: [expect.stringContaining('redis-4, REPLICAOF')],
+    now: [expect.stringContaining('redis-4 REPLICAOF')],
   });
 });
 
@@ -147,7 +147,7 @@ test('a partition of the master gets the mildest min-replicas-to-write, and no n
 });
 
 test('a master without replicas accepts writes again by CONFIG SET, only if no replica can be started', () => {
-  expect(adviceOn(['down redis-2,redis-3 for 40s']).now[0]).toContain('min-replicas-to-write, 0');
+  expect(adviceOn(['down redis-2,redis-3 for 40s']).now[0]).toContain('min-replicas-to-write 0');
   expect(adviceOn(['crash redis-2,redis-3 for 40s']).now[0]).toMatch(/^start /);
 });
 
@@ -159,14 +159,14 @@ test('after raising a priority of 0, the operator waits for no retry', () => {
   ];
   expect(adviceOn(faults, 'min-replicas-to-write=0')).toMatchObject({
     cause: expect.stringContaining('replica-priority 0'),
-    now: [expect.stringContaining('replica-priority, 100'), expect.stringContaining('SENTINEL, FAILOVER')],
+    now: [expect.stringContaining('replica-priority 100'), expect.stringContaining('SENTINEL FAILOVER')],
   });
 });
 
 test('a planned failover disconnects a library that stays on the old master', () => {
   expect(adviceOn(['failover'], '', '--client', 'redis-py@5.2').fix).toEqual([
-    expect.stringContaining('CLIENT, PAUSE'),
-    expect.stringContaining('CLIENT, KILL'),
+    expect.stringContaining('CLIENT PAUSE'),
+    expect.stringContaining('CLIENT KILL'),
   ]);
 });
 
