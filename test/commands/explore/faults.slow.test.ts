@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { defineCluster } from '../../../src/index.ts';
 import { explore, studyOf } from '../../../src/study.ts';
 import { runCli } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const explored = (vary, fault, ...more) =>
   runCli(['explore', 'example:basic', '--runs', '2', '--vary', vary, '--fault', fault, ...more]);
@@ -62,4 +65,27 @@ test('without a fault, studyOf judges a range by the single faults of test', asy
 test('two targets are compared with the settings in which they differ', () => {
   const other = defineCluster({ downAfter: '2s', settings: { appendfsync: 'always' } });
   expect(studyOf([defineCluster(), other]).varied).toEqual(['down-after-milliseconds', 'appendfsync']);
+});
+
+test('the page of a range draws the passing value below the threshold, and the failing one above', async () => {
+  const file = join(temporaryFolder(), 'range.html');
+  await explored('quorum=2..3', 'down host-1', '--require', 'downtime within 15s', '--html', file);
+  const page = readFileSync(file, 'utf8');
+  const numbers = (pattern) => page.match(pattern).slice(1).map(Number);
+  const [passX, passY] = numbers(/<circle cx="([\d.]+)" cy="([\d.]+)" r="4"/);
+  const [failX, failY] = numbers(/d="M([\d.]+) ([\d.]+)m-4 -4/);
+  const [thresholdY] = numbers(/ ([\d.]+)H[\d.]+" stroke="var\(--ink\)" stroke-dasharray/);
+  const [left, width] = numbers(/<rect x="([\d.]+)" width="([\d.]+)"[^>]*good-soft/);
+  // In SVG, y grows downwards.
+  expect(passY).toBeGreaterThan(thresholdY);
+  expect(failY).toBeLessThan(thresholdY);
+  expect([passX, failX].map((x) => x >= left && x <= left + width)).toEqual([true, false]);
+  expect(page).toMatch(/>threshold 15(\.0)?\ss</);
+});
+
+test('--csv and --md give each variant its verdict', async () => {
+  const csv = await explored('quorum=2,3', 'down host-1', '--csv');
+  expect(csv.out).toMatch(/^variant,value,verdict,runs,.*\nquorum 2,,PASS,2,.*\nquorum 3,,FAIL,2,/s);
+  const markdown = await explored('quorum=2,3', 'down host-1', '--md');
+  expect(markdown.out).toMatch(/^\| ✓ \| (quorum )?2\b.*\n\| ✗ \| (quorum )?3\b/m);
 });

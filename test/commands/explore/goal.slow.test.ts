@@ -7,7 +7,7 @@ import { prepare } from '../../../src/index.ts';
 import { runCli } from '../../support/cli.ts';
 import { NO_WORKER } from '../../support/commandHost.ts';
 import { searchTest } from '../../support/judging.ts';
-import { runShareOfTests } from '../../support/share.ts';
+import { IN_EVERY_SHARE, runShareOfTests } from '../../support/share.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 runShareOfTests(9);
@@ -114,4 +114,18 @@ test('an interruption keeps the best settings so far', async () => {
     verdict: 'INCONCLUSIVE',
     changes: [{ name: 'down-after-milliseconds', value: '10000' }],
   });
+});
+
+test('recommends the current settings when they meet the goal', IN_EVERY_SHARE, async () => {
+  const { status, out } = await explored(['no failover when pause @master for 1s'], '--json');
+  expect([status, JSON.parse(out)]).toMatchObject([
+    0,
+    {
+      decision: 'requirement',
+      recommended: 'current',
+      advice: [],
+      variants: [{ name: 'current', isRecommended: true }],
+      goalSearch: { changes: [] },
+    },
+  ]);
 });

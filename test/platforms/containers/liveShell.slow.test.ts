@@ -27,8 +27,15 @@ describe('the shell behaves as the real one', () => {
     'x=1; { x=2; exit 3; } & wait $!; echo $? $x',
     'echo a > /nonexistent/x || echo failed; case a in [!0-9]) echo letter;; esac',
     'echo a | sha1sum; bash -euo pipefail -c "false | true; echo no"; echo $?',
+    'f() { :; }; command -v f; command -v cd; command -v absent; echo $?; echo() { :; }; command echo a',
+    'echo r{1..3} {a,b{c,d}}.{x,y} {08..10} {e..a..2} {one} {open',
+    'type cd; type absent > /dev/null; echo $?; basename $(which sed); which absent; echo $?',
+    'set -- -ab -p 1 -p2 -- -a; while getopts abp: o; do echo "$o ${OPTARG-unset}"; done; shift $((OPTIND - 1)); echo "$o $*"',
+    'set -- -x -p; while getopts :p: o; do echo "$o $OPTARG"; done; echo $OPTIND',
+    'f() { getopts ab o; echo "$? $o"; }; f -a; f -b',
   ];
   const ONLY_BASH = [
+    'f() { :; }; type -t f cd sed; type -P f; echo $?',
     `f() { local a=("$@" $1 $(echo 1 2)); printf '%s|' "\${a[@]}"; }; f 'x y' '"'`,
     `x=$(printf 'a\\r'); echo "\${x//[$'\\r\\n']/}"`,
   ];
@@ -255,4 +262,13 @@ describe('the cache', () => {
     const text = 'redis-cli ping; sleep 1 & redis-cli info | grep -q offset:5';
     expect(probe(text, { size: 0, suspendedScripts: 0 }).statuses).toEqual([0, 1, 0]);
   });
+});
+
+test.each([
+  ["ip addr | awk '/inet / { print $2 }' | cut -d/ -f1", '127.0.0.1\n10.0.0.5\n'],
+  ["ip -o -4 addr show eth0 | awk '{ print $4 }' | cut -d/ -f1", '10.0.0.5\n'],
+  ["ip route get 1 | awk '{ print $7 }'", '10.0.0.5\n'],
+  ["ip route | awk '/default/ { print $3 }'", '10.0.0.1\n'],
+])('a script finds its addresses with %s', (text, output) => {
+  expect(runLive(['sh', '-c', text], { container: { image: 'redis:7.2-alpine' } }).log).toBe(output);
 });

@@ -182,3 +182,17 @@ test('-t limits connecting, and is refused by releases before 7.4', () => {
 test.each(['-3', '--name', '--eval'])('%s is reported, not ignored', (option) => {
   expect(runCli(newSimulation(), 'redis-master', `${option} x PING`).unsimulated).toBe(option);
 });
+
+test('--json prints each kind of reply as redis-cli 7.0.15 does', () => {
+  const simulation = newSimulation();
+  for (const [line, json] of [
+    ['ping', '"PONG"'],
+    ['incr n', '1'],
+    ['echo a"b', '"a\\"b"'],
+    ['mget n none', '["1",null]'],
+    ['get', `error:"ERR wrong number of arguments for 'get' command"`],
+    ['config get port', '{"port":"6379"}'],
+    ['-2 config get port', '["port","6379"]'],
+  ])
+    expect(runCli(simulation, 'redis-master', `--json ${line}`).stdout).toBe(`${json}\n`);
+});

@@ -6,15 +6,16 @@ import { Drill } from '../../../../src/commands/rehearse/shell/drill.ts';
 import { PromptSession } from '../../../../src/commands/rehearse/shell/session.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
 import { createPaint } from '../../../../src/util/text/terminalColours.ts';
+import { composeProject } from '../../../platforms/runtime/clusters.ts';
 
 const PATH = 'examples/redis-ha';
 const MASTER = 'odoo19_redis_master';
 const QUERY_MASTER =
   'docker exec odoo19_redis_sentinel_1 redis-cli -p 26379 SENTINEL get-master-addr-by-name mymaster';
 
-function newSession(drill?: Drill): PromptSession {
+function newSession(drill?: Drill, path = PATH): PromptSession {
   return new PromptSession({
-    open: () => openHost(prepare(PATH), 1),
+    open: () => openHost(prepare(path), 1),
     seed: 1,
     paint: createPaint(false),
     save: () => 'written\n',
@@ -112,3 +113,26 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     expect(drill.debrief(session)).toMatch(/^Fault +\S.*\nFix +\S.*\nResult +Recovered after /s);
   },
 );
+
+test('compose run starts a new container on the network of the service, without its server', async () => {
+  const session = newSession(undefined, composeProject({}));
+  const run = (words) => session.enter(`docker compose run --rm ${words}`);
+  expect(await run('r2 redis-cli -h r1 ping')).toBe('PONG\n');
+  expect(await run('r2 redis-cli ping')).toContain('127.0.0.1:6379: Connection refused');
+  expect(await run('--entrypoint redis-cli r2 -h r1 incr n')).toBe('(integer) 1\n');
+  expect(await run('-T r2 redis-cli -h r1 incr n')).toBe('2\n');
+  expect(await run('absent true')).toContain('no such service');
+});
+
+test('systemctl stops and starts a server on a host, and redis-server starts it from its file', async () => {
+  const session = newSession(undefined, 'test/commands/rehearse/runbooks/hosts');
+  const state = () => session.enter('systemctl is-active redis-a; echo $?');
+  for (const start of ['sudo systemctl start redis-a', 'redis-server redis-a.conf']) {
+    await session.enter('sudo systemctl stop redis-a');
+    expect(await state()).toMatch(/^inactive\n3$/m);
+    expect(await session.enter('redis-cli -h 10.0.0.1 ping')).toContain('Connection refused');
+    expect(await session.enter('systemctl status redis-b')).toContain('active (running)');
+    await session.enter(start);
+    expect(await state()).toMatch(/^active\n0$/m);
+  }
+});
