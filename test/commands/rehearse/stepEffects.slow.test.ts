@@ -95,6 +95,8 @@ test.each([
     ],
     /^wrong key a was written earlier/,
   ],
+  ['a bare prompt of a server', withVolume, [block('127.0.0.1:6379> INCR n\n(integer) 1')], /^ok/],
+  ['a bare prompt of a Sentinel', withVolume, [block('127.0.0.1:26379> SENTINEL ckquorum main')], /^ok/],
   ['a key of another database', withVolume, [typed('r1 redis-cli', 'SET a 1', 'SELECT 1', 'GET a')], /^ok/],
   [
     'a replica that is recreated',

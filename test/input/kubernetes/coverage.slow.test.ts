@@ -95,3 +95,15 @@ test.each([
       .join(' '),
   ).toBe(hosts);
 });
+
+test.each([
+  ['restricted', 'false', true],
+  ['baseline', 'false', false],
+  ['baseline', 'true', true],
+  ['privileged', 'true', false],
+])('a Namespace at the level %s, with hostPID %s, may reject the pods: %s', (level, hostPid, mayReject) => {
+  const metadata = `{ name: default, labels: { pod-security.kubernetes.io/enforce: ${level} } }`;
+  const text = `${edited(inPod(`hostPID: ${hostPid}`))}\n---\napiVersion: v1\nkind: Namespace\nmetadata: ${metadata}\n`;
+  const { problems } = readManifests('redis.yaml', [{ file: 'redis.yaml', text }], {});
+  expect(problems.flatMap(({ notChecked }) => notChecked ?? []).includes('Namespace')).toBe(mayReject);
+});
