@@ -270,7 +270,7 @@ export function readDeploymentSource(
   const source = readTarget(path, { ...options, set }, collectsAllErrors);
   rememberDeployment(source.name, source.draft);
   reportUnknownStarts(source);
-  reportUnreadFiles(path, source);
+  reportUnreadFiles(path, source, options);
   if (source.compose === undefined) {
     source.draft.problems.unshift(...reportIgnoredOptions(options, formatOf(source.draft), path));
   }

@@ -3,10 +3,12 @@
 import { basename, dirname, join, relative } from 'node:path';
 import { leadsBack } from '../../../models/network/address.ts';
 import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addNote, CHOICE_RULE, fileStart } from '../../util/parsing/problems.ts';
 import { pathKind, readText, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
 import { pluralize } from '../../util/text/format.ts';
+import { isManifestText } from '../kubernetes/manifestFiles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { isWithin, listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 import { ADDS_REPLICA, ADDS_SENTINEL, type SetupFile, setupFilesIn } from './setupFiles.ts';
@@ -67,7 +69,7 @@ function concernsNodes(file: SetupFile, source: DeploymentSource): boolean {
   return ADDS_SENTINEL.test(file.text) && namesNode(file, source);
 }
 
-function report(path: string, source: DeploymentSource): void {
+function report(path: string, source: DeploymentSource, { isStored }: LoadOptions): void {
   const { draft, compose } = source;
   const isFolder = pathKind(path) === 'folder';
   const root = isFolder ? path : dirname(path);
@@ -80,6 +82,8 @@ function report(path: string, source: DeploymentSource): void {
   for (const file of setupFilesIn(folders)) {
     const { at, role, description } = file;
     if (!file.hasNoReader && used.some((each) => isWithin(at.file, each))) continue;
+    // A scenario lists the manifests that it applies.
+    if (isStored && isManifestText(file.text)) continue;
     const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
     if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
     const mayNameNodes = VARIABLE_MASTER.test(file.text) || namesNode(file, source);
@@ -101,12 +105,13 @@ function report(path: string, source: DeploymentSource): void {
     else if (role !== 'script' || ADDS_SENTINEL.test(file.text)) others.push(relative(root, at.file));
   }
   const more = others.length > 1 ? ` and ${pluralize(others.length - 1, 'other file')}` : '';
-  if (isFolder && others.length > 0)
+  // A file or a scenario has chosen its deployment.
+  if (isFolder && !isStored && others.length > 0)
     addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${others[0]}${more}`, {
       rule: CHOICE_RULE,
     });
 }
 
-export function reportUnreadFiles(path: string, source: DeploymentSource): void {
-  if (!isStream(path)) withoutTrackingReads(() => report(path, source));
+export function reportUnreadFiles(path: string, source: DeploymentSource, options: LoadOptions): void {
+  if (!isStream(path)) withoutTrackingReads(() => report(path, source, options));
 }
