@@ -136,3 +136,9 @@ test('systemctl stops and starts a server on a host, and redis-server starts it 
     expect(await state()).toMatch(/^active\n0$/m);
   }
 });
+
+test('no other server answers for a stopped one whose address the files lack', async () => {
+  const session = newSession(undefined, 'test/commands/rehearse/runbooks/hosts');
+  await session.enter('sudo systemctl stop redis-b');
+  expect(await session.enter('redis-cli -h 10.0.0.2 ping')).toContain('Connection refused');
+});

@@ -130,7 +130,7 @@ export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): 
       return portsOf(config).some((each) => publishes(container, port, each));
     }),
   );
-  const candidates = hasNoContainers
+  let candidates = hasNoContainers
     ? nodes
         .filter(
           ({ name, config }) =>
@@ -142,6 +142,10 @@ export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): 
       : nodes
           .filter(({ name, config }) => addressOf(name) === host && listensOn(config, port))
           .map(({ name }) => name);
+  if (hasNoContainers && isLocal && !isLoopback(host) && candidates.length > 1) {
+    candidates = candidates.filter((name) => !runtime.deployment.addresses.has(name));
+    if (candidates.length !== 1) return { gap: `the files do not say which node has the address ${host}` };
+  }
   const node = candidates.find((name) => runtime.isUp(name));
   if (node === undefined)
     return (
