@@ -16,7 +16,7 @@ import { PROFILES } from '../../../domain/clients/profiles.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import { moveBetween } from '../../../domain/deployment/changes/settingMoves.ts';
 import { describeTradeOff, type SettingMove } from '../../../domain/deployment/changes/tradeOffs.ts';
-import { settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
+import { lineOfSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
@@ -63,7 +63,7 @@ function editOf(change: Change, { repaired, prepared }: GoalResult): Edit {
       node: node.name,
       name: each.name,
       value: each.after ?? value,
-      at: each.at,
+      at: lineOfSetting(olds[index]!, each.name),
       move: moveBetween(olds[index]!, node),
     })),
   );

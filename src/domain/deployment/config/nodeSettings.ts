@@ -86,12 +86,15 @@ export function hasNodeSetting(node: Node, setting: NodeSetting): boolean {
   );
 }
 
+/** The line of the setting, or else of the node. */
+export const lineOfSetting = (node: Node, name: string): Node['at'] =>
+  node.lines?.get(placeKeyOf(name)) ?? node.at;
+
 interface SettingChange {
   readonly name: string;
   /** Null for the default. */
   readonly before: string | null;
   readonly after: string | null;
-  /** The line of the setting, or else of the node. */
   readonly at: Node['at'];
 }
 
@@ -103,6 +106,6 @@ export function settingChangesOf(before: Node, after: Node): SettingChange[] {
       name,
       before: old.get(name) ?? null,
       after: now.get(name) ?? null,
-      at: after.lines?.get(placeKeyOf(name)) ?? after.at,
+      at: lineOfSetting(after, name),
     }));
 }
