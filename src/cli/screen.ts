@@ -107,10 +107,16 @@ export function headlineOf(
   const prefix = verdict === null ? '' : `${paint[VERDICT_COLOURS[verdict]](verdict)}  `;
   const indent = verdict === null ? '' : ' '.repeat(verdict.length + 2);
   const width = PAGE_WIDTH - indent.length;
-  const unread = knownFailures.find(({ hidesRoles }) => hidesRoles);
+  const unread = knownFailures.find(({ mayRefute }) => mayRefute === 'any');
   if (unread !== undefined && verdict !== 'WARN' && verdict !== 'FAIL') {
     const scope = `${unread.text} What follows is about the nodes without it, and may not hold for yours.`;
     return headlineOf({ verdict, result: 'The roles of the nodes are not known.', notes: [scope] }, paint);
+  }
+  const unknownValues = knownFailures.filter(({ mayRefute }) => mayRefute === 'requested');
+  if (unknownValues.length > 0 && verdict !== 'WARN') {
+    const others = knownFailures.filter((each) => !unknownValues.includes(each));
+    const texts = unknownValues.map(({ text }) => text);
+    return headlineOf({ verdict, result, knownFailures: others, reason, notes: [...texts, ...notes] }, paint);
   }
   const actions = knownFailures.filter(({ ineffectiveAction }) => ineffectiveAction);
   if (actions.length > 0 && !knownFailures.some((each) => isStartFailure(each) || each.required)) {

@@ -1,5 +1,6 @@
 /** Orders the findings of `check`, so that the deployment's own problem leads. */
 
+import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import { COMMON_RULES } from '../../input/lint/allRules.ts';
@@ -9,6 +10,9 @@ import { breaksLinks, type LintFinding } from '../../input/lint/runRules.ts';
 import { groupBy } from '../../util/sorted.ts';
 import { failoverTestFails } from './failoverTestFails.ts';
 import { costRankOf } from './severity.ts';
+
+const UNCHECKED_RANK = 3;
+const COMMON_RANK = 4;
 
 export function isAboutApplication({ rule, at }: LintFinding, { compose }: LintContext): boolean {
   const { services = [], inactive = [] } = compose?.project ?? {};
@@ -28,11 +32,12 @@ const compareHarm = (a: LintFinding, b: LintFinding): number =>
 /** First what fails the built-in failover test, then unusual values, then the risks that most deployments share. */
 function rankOf(finding: LintFinding, findings: readonly LintFinding[], context: LintContext): number {
   const { rule, fault, severity, isUnusual } = finding;
-  if (isAboutApplication(finding, context) || isHarmless(finding)) return 3;
+  if (isAboutApplication(finding, context) || isHarmless(finding)) return COMMON_RANK;
   const stopsFailover = severity === 'error' && costRankOf(finding, findings, context) === 0;
   if (rule === failoverTestFails || stopsFailover) return 0;
   if (breaksLinks(finding) || fault?.outage === 'old-master-rejected') return severity === 'error' ? 0 : 1;
-  return isUnusual || !COMMON_RULES.includes(rule) ? 2 : 3;
+  if (rule.id === NOT_CHECKED_RULE) return UNCHECKED_RANK;
+  return isUnusual || !COMMON_RULES.includes(rule) ? 2 : COMMON_RANK;
 }
 
 /** `findings` come most severe first. Consequences stay under their cause, and their harm counts for it. */
@@ -47,5 +52,13 @@ export function inReportOrder(findings: readonly LintFinding[], context: LintCon
   );
   const byRank = (all: typeof blocks) => all.sort((a, b) => ranks.get(a)! - ranks.get(b)!);
   const warnings = of('warning').sort((a, b) => compareHarm(worstOf(a), worstOf(b)));
-  return [byRank(of('error')), byRank(warnings), of('note')].flat(2);
+  return [...byRank(of('error')), ...byRank(warnings), ...of('note')].flatMap((block) => {
+    const isCommon = ranks.get(block)! >= UNCHECKED_RANK || block[0]!.severity === 'note';
+    return block.map((finding) => ({ ...finding, isCommon }));
+  });
+}
+
+/** For people, an own warning comes before a common error. */
+export function ownFirst(findings: readonly LintFinding[]): LintFinding[] {
+  return [...findings.filter(({ isCommon }) => !isCommon), ...findings.filter(({ isCommon }) => isCommon)];
 }

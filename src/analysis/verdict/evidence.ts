@@ -2,9 +2,9 @@
 
 import {
   notCheckedOf,
+  refutingInputOf,
   startFailuresOf,
   uncheckedOptionFailuresOf,
-  unknownRolesOf,
 } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
@@ -110,9 +110,9 @@ export const EVIDENCE = {
     find: ({ deployment }) => startFailuresOf(deployment),
     skippedBy: [OWN_FINDINGS],
   },
-  unknownRoles: {
-    when: 'An unread script or an unknown image may start Sentinels or replicas. A failed check then gives INCONCLUSIVE.',
-    find: ({ deployment }) => unknownRolesOf(deployment),
+  refutingInput: {
+    when: 'The roles of the nodes or a [deciding value](input-formats.md#unknown-values) are unknown. A failure that may rest on that gives INCONCLUSIVE.',
+    find: ({ deployment }) => refutingInputOf(deployment),
     rank: () => 'leading',
     skippedBy: [OWN_FINDINGS],
   },
@@ -239,7 +239,7 @@ export const ROWS: readonly Row[] = Object.values(EVIDENCE);
 export const LEADING_ROWS: readonly Row[] = [
   EVIDENCE.ineffectiveActions,
   EVIDENCE.failedStarts,
-  EVIDENCE.unknownRoles,
+  EVIDENCE.refutingInput,
 ];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 

@@ -77,6 +77,15 @@ export function notCheckedInRun(deployment: Deployment, item: string, text: stri
   return [{ source: 'run', code, text: `Not checked: ${text}.`, allow: notCheckedId(item) }];
 }
 
+/** A failover works with their defaults, but other values are common, and shorten downtime or limit lost writes. */
+const SETS_FIGURES = /^(?:down-after-milliseconds|failover-timeout|min-replicas-.*)$/;
+
+function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure, 'mayRefute'> {
+  if (code === 'unknown-roles') return { mayRefute: 'any' };
+  if (code === 'unknown-value' && SETS_FIGURES.test(notChecked)) return { mayRefute: 'requested' };
+  return {};
+}
+
 function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;
   if (item !== undefined) {
@@ -84,7 +93,7 @@ function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment
       text: notCheckedText(note),
       at,
       allow: notCheckedId(item),
-      ...(note.code === 'unknown-roles' && { hidesRoles: true as const }),
+      ...refutationBy(note),
     };
     return item === SCRIPT_ITEM
       ? [{ source: 'run', code: UNSIMULATED_SCRIPT, ...details }]
@@ -118,8 +127,8 @@ export function uncheckedOptionFailuresOf(scenario: Scenario, others: Clients): 
     .map(({ at: _, ...failure }) => ({ ...failure, source: 'run' }));
 }
 
-export const unknownRolesOf = (deployment: Deployment): KnownFailure[] =>
-  notCheckedOf(deployment).filter(({ hidesRoles }) => hidesRoles);
+export const refutingInputOf = (deployment: Deployment): KnownFailure[] =>
+  notCheckedOf(deployment).filter(({ mayRefute }) => mayRefute);
 
 export const startFailuresOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(isStartFailure);

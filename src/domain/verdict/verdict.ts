@@ -26,8 +26,8 @@ export interface KnownFailure {
   readonly application?: { readonly name: string; readonly cause: string; readonly neverWrites: boolean };
   /** Set for an action that did not take effect. A report begins with it, whatever the verdict. */
   readonly ineffectiveAction?: IneffectiveAction;
-  /** Set for an unread file or an unknown image that may start Sentinels or replicas, and so refute a failed check. */
-  readonly hidesRoles?: true;
+  /** Set for unknown input. Unknown roles may refute any failed check, and an unknown timer one that was asked for. */
+  readonly mayRefute?: 'any' | 'requested';
   /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
   readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
@@ -61,14 +61,21 @@ export function checkStatusOf(hasHeld: boolean | null): CheckStatus {
   return hasHeld ? 'passed' : 'failed';
 }
 
+function mayBeRefuted({ isRequested }: CheckOutcome, knownFailures: readonly KnownFailure[]): boolean {
+  return knownFailures.some(
+    ({ mayRefute }) => mayRefute === 'any' || (mayRefute === 'requested' && isRequested),
+  );
+}
+
 export function decideVerdict(own: readonly CheckOutcome[], knownFailures: readonly KnownFailure[]): Verdict {
   const checks = [
     ...own,
     ...knownFailures.flatMap(({ required }) => (required ? { status: required, isRequested: true } : [])),
   ];
   if (knownFailures.some(isStartFailure)) return 'FAIL';
-  if (checks.some(({ status }) => status === 'failed'))
-    return knownFailures.some(({ hidesRoles }) => hidesRoles) ? 'INCONCLUSIVE' : 'FAIL';
+  const failed = checks.filter(({ status }) => status === 'failed');
+  if (failed.some((check) => !mayBeRefuted(check, knownFailures))) return 'FAIL';
+  if (failed.length > 0) return 'INCONCLUSIVE';
   const unexercised = checks.filter(({ status }) => status === 'unexercised');
   if (unexercised.length === checks.length || unexercised.some(({ isRequested }) => isRequested))
     return 'INCONCLUSIVE';
@@ -93,7 +100,7 @@ export function verdictFields(verdict: Verdict | null, knownFailures: readonly K
       verdict === 'WARN'
         ? knownFailures
         : knownFailures.filter(
-            (each) => isStartFailure(each) || each.required || each.ineffectiveAction || each.hidesRoles,
+            (each) => isStartFailure(each) || each.required || each.ineffectiveAction || each.mayRefute,
           ),
   };
 }

@@ -5,6 +5,7 @@ import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
 import type { Service } from './hosts.ts';
 import { ABOUT_REDIS, COPY_HINT, refuse } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
+import { unknownOf } from './unknownLines.ts';
 
 const VARIABLES_HINT = 'pass the playbook, inventory or variables that you deploy with --file';
 
@@ -23,7 +24,8 @@ function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering):
     return 'sets up a replica';
   const hasMaster = configs.some(
     ({ kind, allLines }) =>
-      kind === 'redis' && linesNamed(allLines, 'replicaof').every(({ text }) => /no one/i.test(text)),
+      kind === 'redis' &&
+      linesNamed(allLines, 'replicaof').every((line) => unknownOf(line) || /no one/i.test(line.text)),
   );
   return !hasMaster && (!isAllKnown || walk.usesHostnames) ? 'sets up a master' : null;
 }
@@ -62,7 +64,9 @@ export function refuseIncomplete(rendering: Rendering): void {
       `${VARIABLES_HINT}; or ${COPY_HINT}`,
     );
   // A role leaves empty what its user must set.
-  const empty = configs.flatMap(({ allLines }) => allLines).find((line) => wordsOf(line).length === 1);
+  const empty = configs
+    .flatMap(({ allLines }) => allLines)
+    .find((line) => wordsOf(line).length === 1 && line.dependsOn === undefined);
   if (
     empty !== undefined &&
     (playbooks.length === 0 || walk.omissions.some(({ item }) => item !== 'ansible-task'))

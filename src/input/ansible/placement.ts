@@ -10,6 +10,7 @@ import { isPlaceholder, type Machine } from './hosts.ts';
 import { hostsHint } from './project.ts';
 import { COPY_HINT, refuse } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
+import { unknownOf } from './unknownLines.ts';
 
 const labelOf = ({ label }: Machine): string =>
   label
@@ -44,6 +45,7 @@ function refuseUnknownMasters({ configs, walk }: Rendering, known: ReadonlySet<s
   for (const line of configs.flatMap(({ allLines }) => allLines)) {
     const directive = directiveOf(line);
     if (directive !== 'monitor' && directive !== 'replicaof') continue;
+    if (unknownOf(line) !== undefined) continue;
     const [host = '', port = ''] = wordsOf(line).slice(directive === 'monitor' ? 3 : 1);
     if (leadsBack(host) || /^no$/i.test(host)) continue;
     const isListed = machinesOf(walk).some(({ names }) => names.has(host));

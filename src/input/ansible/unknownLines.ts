@@ -14,9 +14,16 @@ const STAND_IN = 'unknown-Secret-5f1c9a7e';
 const PASSWORD_DIRECTIVE = /^(?:requirepass|masterauth|auth-pass|sentinel-pass)$/;
 /** Paths are assumed to exist, and an id to be unique. */
 const ANY_VALUE_WORKS = /^(?:daemonize|logfile|unixsocket|myid|slowlog-max-len|dir)$/;
-/** They are simulated, but a failover works with their defaults. */
-const TUNING =
-  /^(?:hz|timeout|rdbcompression|tcp-keepalive|appendfsync|replica-priority|repl-(?:backlog-.*|timeout|ping-replica-period)|auto-aof-.*|parallel-syncs)$/;
+/** Without them, it is unknown which nodes there are, or whether they can connect to each other. */
+const NEEDED =
+  /^(?:monitor|include|port|tls-(?:port|replication|auth-clients|(?:cert|key|ca-cert)-(?:file|dir))|acl(?:file|-pubsub-default)|user|rename-command|requirepass|master(?:auth|user)|(?:auth|sentinel)-(?:pass|user))$/;
+/** The defaults of these would look like defects of the project. */
+const ASSUMED_LINES: ReadonlyMap<string, string> = new Map([
+  ['appendonly', 'appendonly yes'],
+  ['bind', 'bind 0.0.0.0'],
+  ['protected-mode', 'protected-mode no'],
+  ['resolve-hostnames', 'sentinel resolve-hostnames yes'],
+]);
 
 function hasUnknownPassword(line: Line): boolean {
   const directive = directiveOf(line);
@@ -55,16 +62,30 @@ function standInFor(lines: readonly Line[], problems: Problems): string {
   return known ?? STAND_IN;
 }
 
-/** @throws InputError if a finding could rest on the directive's absence. */
-function reportLeftOut(line: Line, unknown: Unknown, problems: Problems): void {
+export function unknownOf(line: Line): Unknown | undefined {
+  if (line.dependsOn !== undefined) return line.dependsOn;
+  return hasUnknownPassword(line) ? undefined : unknownIn(line.text);
+}
+
+/** @throws InputError if there is no cluster to simulate without the directive. */
+function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
   const name = directiveOf(line);
   const coverage = (SERVER_DIRECTIVE_COVERAGE.get(name) ?? SENTINEL_DIRECTIVE_COVERAGE.get(name))?.class;
   const reason = `${coverage === undefined ? 'the config' : name} depends on ${unknown.subject}`;
-  if (coverage === 'irrelevant' || ANY_VALUE_WORKS.test(name))
+  if (coverage === undefined || NEEDED.test(name)) refuse(line.at, reason, wayToGive(unknown));
+  if (coverage === 'irrelevant' || ANY_VALUE_WORKS.test(name)) {
     addNote(problems, line.at, `${reason}, and is left out`);
-  else if ((coverage === 'not-checked' && !/^(?:user|rename-command)$/.test(name)) || TUNING.test(name))
-    addNotChecked(problems, line.at, name, `${reason}, and is left out. To check it, ${wayToGive(unknown)}`);
-  else refuse(line.at, reason, wayToGive(unknown));
+    return;
+  }
+  const assumed = ASSUMED_LINES.get(name)?.split(' ').at(-1);
+  const treatment =
+    assumed === undefined
+      ? 'and is left out, so its default is simulated'
+      : `and is assumed to be ${assumed}`;
+  addNote(problems, line.at, `${reason}, ${treatment}. To check it, ${wayToGive(unknown)}`, {
+    notChecked: name,
+    code: name === 'replicaof' ? 'unknown-roles' : 'unknown-value',
+  });
 }
 
 /** Returns a function that gives the known lines of a file. A directive that is unknown on one node is left out on all of its kind, so that they do not seem to differ. */
@@ -76,19 +97,21 @@ export function knownLinesFor(
     configs.flatMap(({ allLines }) => allLines),
     problems,
   );
-  const leftOut = new Set<string>();
+  const unknownKeys = new Set<string>();
   for (const { allLines, kind } of configs)
     for (const line of allLines) {
-      const unknown = line.dependsOn ?? (hasUnknownPassword(line) ? undefined : unknownIn(line.text));
+      const unknown = unknownOf(line);
       const key = `${kind} ${directiveOf(line)}`;
-      if (unknown === undefined || leftOut.has(key)) continue;
-      reportLeftOut(line, unknown, problems);
-      leftOut.add(key);
+      if (unknown === undefined || unknownKeys.has(key)) continue;
+      reportUnknown(line, unknown, problems);
+      unknownKeys.add(key);
     }
   return (lines, kind) =>
     lines.flatMap((line) => {
       const directive = directiveOf(line);
-      if (directive === '' || leftOut.has(`${kind} ${directive}`)) return [];
+      const assumed = ASSUMED_LINES.get(directive);
+      if (assumed !== undefined) return unknownOf(line) ? { at: line.at, text: assumed } : line;
+      if (directive === '' || unknownKeys.has(`${kind} ${directive}`)) return [];
       return { ...line, text: line.text.replace(PLACEHOLDERS, () => standIn) };
     });
 }

@@ -176,6 +176,7 @@ export const COMMON_RULES: readonly LintRule[] = [
   podAppointsItself,
   slowDetection,
   nameVanishes,
+  savedAddresses,
   staleAddresses,
   noAntiAffinity,
   rolesNotKept,

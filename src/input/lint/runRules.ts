@@ -41,6 +41,8 @@ export interface LintFinding
   > {
   /** Set if the finding merely follows from one of this rule. It then has no fix of its own. */
   readonly causedBy?: LintRule;
+  /** Set by `check` if it is no problem of this cluster in particular. */
+  readonly isCommon?: boolean;
   readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;

@@ -1,23 +1,37 @@
-/** An unread file or an unknown image may start Sentinels and replicas, so their absence is no finding. */
+/** No rule reports what an unread file, an unknown image or an unknown value may refute. */
 
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 
 /** The rules that count nodes, or that depend on their roles. */
-const REFUTABLE_RULE =
+const RULES_OF_ROLES =
   /^(?:no-(?:sentinel|replica|anti-affinity)|single-|quorum-|majority-|min-replicas-too-high|master-not-found|failover-test-fails|setting-without-effect|client-not-following|data-loss-on-restart)/;
 
-const unknownSourceIn = (problems: readonly Diagnostic[]): Diagnostic | undefined =>
-  problems.find(({ code }) => code === 'unknown-roles');
+/** For a directive, the rules that its default or its assumed value would set off. */
+const RULES_OF_VALUES: readonly (readonly [directive: RegExp, rule: RegExp])[] = [
+  [/^down-after-milliseconds$/, /^slow-detection$/],
+  [/^failover-timeout$/, /^failover-timeout$/],
+  [/^min-replicas-/, /^no-write-fence$/],
+  [/^appendonly$/, /^settings-on-master-only$/],
+  [/^(?:bind|protected-mode)$/, /^(?:open-to-network|ports-published)$/],
+  [/announce-(?:ip|hostnames)$/, /^names-and-addresses-mixed$/],
+];
+
+function mayRefute({ code, notChecked = '' }: Diagnostic, rule: string): boolean {
+  if (code === 'unknown-roles') return RULES_OF_ROLES.test(rule);
+  if (code !== 'unknown-value') return false;
+  return RULES_OF_VALUES.some(([directive, rules]) => directive.test(notChecked) && rules.test(rule));
+}
 
 export const isRefutable = (rule: string, problems: readonly Diagnostic[]): boolean =>
-  REFUTABLE_RULE.test(rule) && unknownSourceIn(problems) !== undefined;
+  problems.some((problem) => mayRefute(problem, rule));
 
 /** @throws InputError with that file or image, in place of the errors that it may refute. */
 export function rejectUnknownRoles(problems: Problems): void {
-  if (!problems.some(({ severity, rule = '' }) => severity === 'error' && isRefutable(rule, problems)))
-    return;
-  const { at, message, hint } = unknownSourceIn(problems)!;
+  const errors = problems.filter(({ severity }) => severity === 'error');
+  const source = problems.find((each) => errors.some(({ rule = '' }) => mayRefute(each, rule)));
+  if (source === undefined) return;
+  const { at, message, hint } = source;
   const limits: Problems = [];
   addLimit(limits, at, 'this deployment', message, { hint });
   throw toInputError(limits);

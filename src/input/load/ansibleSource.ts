@@ -1,11 +1,18 @@
 /** An Ansible project as a target. */
 import { basename, join, resolve } from 'node:path';
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { fileStart, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import {
+  addNote,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { likelyPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { findProject, type Project } from '../ansible/project.ts';
 import { refuse } from '../ansible/projectFiles.ts';
 import { readAnsible } from '../ansible/readAnsible.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
@@ -48,19 +55,26 @@ export function readAnsibleProject(
   };
 }
 
-/** Whether config files that form no cluster by themselves are those that a playbook copies to its hosts. */
-export function isCompletedByAnsible(
+/** The project that copies config files to its hosts, if they form no cluster by themselves. */
+export function projectThatCopies(
   { draft, containers, compose }: DeploymentSource,
   path: string,
   options: LoadOptions,
-): boolean {
+): Project | null {
   const { redis, sentinels } = draft;
   const isCluster = sentinels.length > 1 && redis.some(({ node }) => node.config.replicaof !== null);
-  if (containers || compose !== undefined || isCluster) return false;
-  // The timeline of a stored scenario names the nodes of those files.
-  if (options.isStored && !options.file?.length && !options.hosts?.size) return false;
-  const project = unlessInputError(() => readAnsible(path, options, filesOfRepository));
-  return (
-    project !== null && [...redis, ...sentinels].every(({ node }) => project.usedFiles.includes(node.at.file))
+  if (containers || compose !== undefined || isCluster) return null;
+  const project = unlessInputError(() => findProject(path, options, filesOfRepository));
+  const names = filesOfNodes([...redis, ...sentinels]).map((file) => basename(file));
+  return names.some((name) => project?.text.includes(name)) ? project : null;
+}
+
+export function reportUnreadProject({ playbooks, roles }: Project, problems: Problems): void {
+  const wayOut = playbooks.length > 0 ? `add --file ${playbooks[0]}` : 'add your inventory with --file';
+  addNote(
+    problems,
+    fileStart(playbooks[0] ?? roles[0]!),
+    `Ansible may copy these config files to several hosts, and its tasks were not read. To follow them, ${wayOut}`,
+    { notChecked: 'setup-file', code: 'unknown-roles' },
   );
 }

@@ -89,7 +89,7 @@ import { readHelm, readRelease } from './helmSources.ts';
 import { formatOf, reportIgnoredOptions } from './ignoredOptions.ts';
 import { dockerfilesOf, mayFillIn } from './imageFiles.ts';
 import { readProjectThresholds } from './projectThresholds.ts';
-import { needsRendering, readRendered } from './renderedTargets.ts';
+import { plainOrRendered } from './renderedTargets.ts';
 import { rejectPlaceholders } from './setupFiles.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { reportUncertainStarts } from './uncertainStarts.ts';
@@ -247,12 +247,7 @@ function readTarget(path: string, options: LoadOptions, collectsAllErrors: boole
     rejectWrongPath(path);
     return (options.file ?? []).length === 0 ? choose(path, options, read) : read(path, options);
   });
-  const rendered = needsRendering(path, plain, options)
-    ? readRendered(path, options, collectsAllErrors)
-    : null;
-  if (rendered !== null) return rendered;
-  if (plain instanceof InputError) throw plain;
-  return plain;
+  return plainOrRendered(path, plain, options, collectsAllErrors);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
-import { isCompletedByAnsible, readAnsibleProject } from './ansibleSource.ts';
+import { projectThatCopies, readAnsibleProject, reportUnreadProject } from './ansibleSource.ts';
 import { readChart } from './chartSource.ts';
 import { isLoadable } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
@@ -23,16 +23,29 @@ export const readRendered: Reader = (path, options, collectsAllErrors) => {
   return null;
 };
 
-/** `plain` is what the other readers make of the path. The errors of a deployment with Sentinels are an answer too. */
-export function needsRendering(
-  path: string,
-  plain: DeploymentSource | InputError,
-  options: LoadOptions,
-): boolean {
+/** The errors of a deployment with Sentinels are an answer too. */
+function needsRendering(path: string, plain: DeploymentSource | InputError): boolean {
   const isRejected = plain instanceof InputError;
-  if (!isRejected && isCompletedByAnsible(plain, path, options)) return true;
   if (!isRejected && isLoadable(plain)) return false;
   if (pathKind(path) !== 'folder') return isRejected;
   if (isRejected && plain.diagnostics[0]?.rule === UNSUPPORTED_RULE) return true;
   return findDeployments(path).deployments.every(({ isPartial }) => isPartial);
+}
+
+/** `plain` is what the other readers make of the path. */
+export function plainOrRendered(
+  path: string,
+  plain: DeploymentSource | InputError,
+  options: LoadOptions,
+  collectsAllErrors: boolean,
+): DeploymentSource {
+  const rendered = needsRendering(path, plain) ? readRendered(path, options, collectsAllErrors) : null;
+  if (rendered !== null) return rendered;
+  if (plain instanceof InputError) throw plain;
+  const project = projectThatCopies(plain, path, options);
+  if (project === null) return plain;
+  if (options.file?.length || !isLoadable(plain))
+    return readAnsibleProject(path, options, collectsAllErrors) ?? plain;
+  reportUnreadProject(project, plain.draft.problems);
+  return plain;
 }

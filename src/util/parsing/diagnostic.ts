@@ -45,6 +45,8 @@ export type DiagnosticCode =
   | 'may-be-accepted'
   /** An unread file or an unknown image may start Sentinels or replicas. */
   | 'unknown-roles'
+  /** The value of the directive `notChecked` is unknown. */
+  | 'unknown-value'
   | 'monitors-nothing'
   | 'unmonitored-server'
   /** A copy of a finding, which its rule must not report again. */

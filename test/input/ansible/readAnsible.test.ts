@@ -68,10 +68,16 @@ test.each([
     { redis: "{% if ansible_facts.os_family == 'RedHat' %}appendonly yes{% endif %}" },
   ],
   ['ansible_memtotal_mb', '5', { redis: '{% if ansible_memtotal_mb < 9 %}#{% endif %}appendonly yes' }],
-  ['stage', 'cache', { tasks: '- include_vars: group_vars/{{ stage }}.yml' }],
-])('an unknown %s that could refute a finding is asked for', (key, value, parts) => {
-  expect(refusalOf(parts)).toMatchObject({ rule: 'unknown', hint: expect.stringContaining(`--set ${key}=`) });
-  expect(mastersOf(load(parts, { set: [{ key, value }] }))).toEqual(ONE_MASTER);
+])('an unknown %s is named, with the option that gives it', (key, value, parts) => {
+  expect(load(parts).notes.find(({ notChecked }) => notChecked).message).toContain(`--set ${key}=`);
+  const given = load(parts, { set: [{ key, value }] });
+  expect([mastersOf(given), uncheckedOf(given)]).toEqual([ONE_MASTER, []]);
+});
+
+test('an unknown file of variables is asked for', () => {
+  const parts = { tasks: '- include_vars: group_vars/{{ stage }}.yml' };
+  expect(refusalOf(parts)).toMatchObject({ rule: 'unknown', hint: expect.stringContaining('--set stage=') });
+  expect(mastersOf(load(parts, { set: [{ key: 'stage', value: 'cache' }] }))).toEqual(ONE_MASTER);
 });
 
 test.each([
@@ -108,11 +114,17 @@ test.each([
 test.each([
   "- shell: sed -i 's/^# replicaof/replicaof/' /etc/redis/redis.conf",
   '- shell: redis-cli replicaof $(cat /tmp/master) 6379',
-  '- include_role: name=someone.redis_replica',
-  '- script: missing.sh',
-])('no missing replica is claimed after %s', (tasks) => {
-  expect(refusalOf({ replicaof: '', tasks })).toMatchObject({ rule: 'unknown', at: { line: 3 } });
+])('the roles are unknown after %s', (tasks) => {
+  const { notes } = load({ replicaof: '', tasks });
+  expect(notes.find(({ code }) => code === 'unknown-roles').at.line).toBe(3);
 });
+
+test.each(['- include_role: name=someone.redis_replica', '- script: missing.sh'])(
+  'no missing replica is claimed after %s',
+  (tasks) => {
+    expect(refusalOf({ replicaof: '', tasks })).toMatchObject({ rule: 'unknown', at: { line: 3 } });
+  },
+);
 
 test('a Sentinel that only other hosts start is not checked', () => {
   expect(

@@ -149,10 +149,8 @@ test.each([
     },
     'master-without-masterauth',
   ],
-])('with %j, %s leads the findings of its severity', (lines, id) => {
-  const findings = findingsOf(hosts(lines));
-  const own = findings.find(({ rule }) => rule.id === id);
-  const alike = findings.filter(({ severity }) => severity === own.severity);
-  expect(alike.length).toBeGreaterThan(1);
-  expect(alike[0].rule.id).toBe(id);
+])('with %j, %s comes before the error that most deployments have', async (lines, id) => {
+  const { out } = await runCli(['check', '.'], { cwd: writeFiles(hosts(lines)) });
+  const ids = [...out.matchAll(/ {2}(?:error|warning) {2}(\S+)/g)].map(([, rule]) => rule);
+  expect(ids.slice(0, 2)).toEqual([id, 'data-loss-on-restart']);
 });

@@ -1,5 +1,6 @@
 /** The text output of `sentinelsim check`. The default screen shows every error in full, and as many warnings as fit. */
 
+import { ownFirst } from '../../../analysis/check/reportOrder.ts';
 import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
@@ -175,7 +176,7 @@ function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
   const { findings, detail, fixFlags, targetArgs } = report;
   const header = headerLines(report, paint);
   const blocksOf = (shown: readonly LintFinding[], level: FindingStyle['level']) =>
-    shown.map((finding) =>
+    ownFirst(shown).map((finding) =>
       findingLines(finding, { level, fixFlag: fixFlags.get(finding) ?? null, targetArgs }, paint),
     );
   if (detail !== 'default') {
@@ -198,11 +199,12 @@ function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
   const partial = (count: number, limit: number) =>
     withBlankLines([
       header,
-      ...blocks.slice(0, count),
+      ...blocksOf(severe.slice(0, count), 'compact'),
       overflowLines(severe.slice(count), limit, paint),
       footerFor(count),
     ]);
-  const minCount = Math.max(1, severe.filter(({ severity }) => severity === 'error').length);
+  const errorCount = severe.filter(({ severity }) => severity === 'error').length;
+  const minCount = Math.max(1, errorCount, severe.indexOf(ownFirst(severe)[0]!) + 1);
   for (let count = Math.min(severe.length - 1, SCREEN_LINES); count > minCount; count--)
     yield partial(count, MAX_LISTED);
   for (let limit = MAX_LISTED; limit >= 0; limit--) yield partial(minCount, limit);

@@ -254,12 +254,19 @@ export function differencesOf(
   ]).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status) || (b.addedMs ?? 0) - (a.addedMs ?? 0));
 }
 
+function unknownInputOf(knownFailures: JudgedTest['knownFailures']): string {
+  const codes = knownFailures.filter(({ mayRefute }) => mayRefute).map(({ code }) => code);
+  return [...new Set(codes)].sort().join();
+}
+
 export function verdictOfDifferences(
   differences: readonly Difference[],
   before: JudgedTest,
   { summary, knownFailures }: JudgedTest,
 ): Verdict {
-  if (differences.some(isRegression)) return 'FAIL';
+  // Input that is unknown in only one revision may make the difference.
+  const isComparable = unknownInputOf(before.knownFailures) === unknownInputOf(knownFailures);
+  if (differences.some(isRegression)) return isComparable ? 'FAIL' : 'INCONCLUSIVE';
   // A shared failure must not hide a threshold that nothing measures.
   const findings = summary.findings.map((each) =>
     each.verdict === 'falsified' ? { ...each, verdict: 'held' as const } : each,

@@ -49,6 +49,8 @@ export function inconclusiveText({
   unfinishedPart,
   missedSelection,
 }: SearchSummary): string {
+  const failed = findings.find(({ verdict }) => verdict === 'falsified');
+  if (failed) return `"${failed.check.name}" fails, but that may rest on input that is not known.`;
   if (missedSelection) return `The timeline needs ${missedSelection}.`;
   if (unfinishedPart) return `The run ends ${unfinishedPart}. Lengthen or remove the scenario's duration.`;
   const untested = findings.flatMap(({ check, verdict }) => (verdict === 'not tested' ? check : []));

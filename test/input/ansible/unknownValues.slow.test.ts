@@ -1,0 +1,119 @@
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { checkDeployment, lintDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { runCli } from '../../support/cli.ts';
+import { project, refusalOf, uncheckedOf } from './project.ts';
+
+/** Every line departs from its default, and the cluster has no finding. */
+const SOUND = {
+  redis: [
+    'bind {{ ansible_host }}',
+    'protected-mode no',
+    'appendonly yes',
+    'save 60 1',
+    'min-replicas-to-write 1',
+    'min-replicas-max-lag 3',
+    'replica-announce-ip {{ inventory_hostname }}',
+    'repl-backlog-size 8mb',
+    'repl-diskless-sync no',
+    'maxmemory 1gb',
+    "{% if inventory_hostname != 'c1' %}replicaof c1 6379{% endif %}",
+  ],
+  sentinel: [
+    'sentinel resolve-hostnames yes',
+    'sentinel announce-hostnames yes',
+    'sentinel announce-ip {{ inventory_hostname }}',
+    'sentinel down-after-milliseconds m 5000',
+    'sentinel failover-timeout m 20000',
+  ],
+};
+const PASSWORDS = 'requirepass Zq81-kkT0\nmasterauth Zq81-kkT0';
+const TIMER = { variables: 'patience: "{{ ansible_memtotal_mb }}"' };
+
+function findingsWithUnknown(unknown, authPass = 'sentinel auth-pass m Zq81-kkT0') {
+  const textOf = (lines) =>
+    lines
+      .map((line) => (line === unknown ? `{% if ansible_memtotal_mb > 9 %}${line}{% endif %}` : line))
+      .join('\n\n');
+  const files = {
+    'roles/redis/templates/redis.j2': `${PASSWORDS}\n${textOf(SOUND.redis)}`,
+    'roles/redis/templates/sentinel.j2': `bind {{ ansible_host }}\nrequirepass Zq81-kkT0\nsentinel monitor m c1 6379 2\n${authPass}\n${textOf(SOUND.sentinel)}`,
+  };
+  return lintDeployment(loadLintContext(project({ files }), {}))
+    .findings.filter(({ severity }) => severity !== 'note')
+    .map(({ severity, rule }) => `${severity} ${rule.id}`);
+}
+
+test('the cluster has no finding while all is known', () => {
+  expect(findingsWithUnknown('')).toEqual([]);
+});
+
+describe.each([...SOUND.redis, ...SOUND.sentinel])('if it is unknown whether there is %s', (line) => {
+  test('that is the only finding', () => {
+    expect(findingsWithUnknown(line)).toEqual(['warning not-checked']);
+  });
+
+  test('an error that does not depend on it stays', () => {
+    expect(findingsWithUnknown(line, '')).toContain('error missing-auth-pass');
+  });
+});
+
+test.each(['port {{ x }}', '{{ x }}', 'tls-replication {{ x }}', 'masteruser {{ x }}'])(
+  'no cluster is made up for %s',
+  (redis) => {
+    expect(refusalOf({ redis })).toMatchObject({
+      rule: 'unknown',
+      hint: expect.stringContaining('--set x='),
+    });
+  },
+);
+
+test.each([
+  ['WARN', '60s', TIMER],
+  ['INCONCLUSIVE', '10s', TIMER],
+  ['FAIL', '10s', { ...TIMER, redis: PASSWORDS }],
+  ['FAIL', '10s', { redis: 'appendonly {{ ansible_memtotal_mb }}' }],
+  ['INCONCLUSIVE', '60s', { replicaof: 'replicaof {{ ansible_local.master }} 6379' }],
+])('run and test give %s for a failover within %s on %j', async (verdict, limit, parts) => {
+  const cwd = project(parts);
+  for (const command of [['run'], ['test', '--runs', '1', '--workers', '1']]) {
+    const { out, err } = await runCli([...command, '.', '--require', `failover within ${limit}`], { cwd });
+    expect(out.split(' ')[0]).toBe(verdict);
+    expect(out + err).toMatch(/--set\s+ansible_/);
+  }
+});
+
+test('a timer that becomes unknown is no proven regression', async () => {
+  const cwd = project({ variables: 'patience: 5000' });
+  for (const args of [
+    'init -q',
+    'add .',
+    '-c user.name=test -c user.email=test@example.com commit -qm first',
+  ])
+    execFileSync('git', args.split(' '), { cwd });
+  writeFileSync(join(cwd, 'group_vars/cache.yml'), TIMER.variables);
+  const { out } = await runCli(['test', '.', '--baseline', 'HEAD', '--runs', '1', '--workers', '1'], { cwd });
+  expect(out).toMatch(/^INCONCLUSIVE/);
+});
+
+test('config files that load alone keep their nodes, and the playbook that copies them is named', () => {
+  const copy = (name) => `- copy: src=${name} dest=/etc/redis/${name}\n`;
+  const folder = project({
+    files: {
+      'redis.conf': 'protected-mode no\n',
+      'sentinel.conf': 'sentinel monitor m 10.0.0.1 6379 2\n',
+      'roles/redis/templates/sentinel.j2': null,
+      'roles/redis/tasks/main.yml': `${copy('redis.conf')}${copy('sentinel.conf')}- lineinfile: path=/etc/redis/redis.conf line="replicaof {{ first }} 6379"\n  when: ansible_host != first\n`,
+    },
+  });
+  const alone = loadDeployment(folder);
+  expect([alone.sentinels.length, uncheckedOf(alone)]).toEqual([1, ['setup-file']]);
+  const { findings } = checkDeployment(loadLintContext(folder, {}));
+  expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+  const [, playbook] = alone.notes.find(({ notChecked }) => notChecked).message.split('--file ');
+  expect(loadDeployment(folder, { file: [playbook] }).sentinels).toHaveLength(3);
+});
