@@ -1,6 +1,6 @@
 /** Chooses the inventory and the playbooks of a project, and renders the config files of its hosts. */
 import { basename, dirname } from 'node:path';
-import { InputError } from '../../util/parsing/diagnostic.ts';
+import { InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readStartArguments } from './commands.ts';
@@ -112,11 +112,11 @@ const hasBothKinds = ({ configs }: Rendering): boolean =>
 const contentOf = ({ configs }: Rendering): string =>
   JSON.stringify(configs.map(({ machine, allLines }) => [machine.label, allLines.map(({ text }) => text)]));
 
-function refuseChoice(kind: string, files: readonly string[]): never {
+function refuseChoice(kind: string, files: readonly string[], suggested = files[0]!): never {
   refuse(
     fileStart(files[0]!),
     `it has several ${kind}: ${formatList(files)}`,
-    `choose one, such as --file ${files[0]}`,
+    `choose one, such as --file ${suggested}`,
   );
 }
 
@@ -163,19 +163,35 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
       );
 }
 
-export function renderProject(project: Project): Rendering {
-  const { inventories, root, playbooks } = project;
-  if (project.mergesMappings) refuse(fileStart(root), 'ansible.cfg sets hash_behaviour = merge', COPY_HINT);
-  const all: Rendering[] = [];
-  for (const files of inventories.length > 0 ? inventories : [[]]) {
-    all.push(renderPlaybooks(project, files));
-    if (all.filter(({ configs }) => configs.length > 0).length > 1)
-      refuseChoice(
-        'inventories',
-        inventories.filter((_, index) => all[index]?.configs.length !== 0).map(([file]) => file!),
-      );
+/** Of several inventories that may have nodes, the refusal suggests one with Sentinels. */
+function renderOnlyInventory(project: Project): Rendering {
+  const { inventories } = project;
+  if (inventories.length <= 1) return renderPlaybooks(project, inventories[0] ?? []);
+  const withNodes: (readonly string[])[] = [];
+  let withSentinels: readonly string[] | undefined;
+  let rendering: Rendering | null = null;
+  for (const files of inventories) {
+    // With a choice certain, and one to suggest, the rest need no rendering.
+    const isDecided = withSentinels !== undefined && withNodes.length > 1;
+    const own = isDecided ? null : unlessInputError(() => renderPlaybooks(project, files));
+    if (own?.configs.length === 0) continue;
+    rendering = own;
+    withNodes.push(files);
+    if (own !== null && hasBothKinds(own)) withSentinels ??= files;
   }
-  const rendering = all.find(({ configs }) => configs.length > 0) ?? all[0]!;
+  if (withNodes.length > 1)
+    refuseChoice(
+      'inventories',
+      withNodes.map(([file]) => file!),
+      withSentinels?.[0],
+    );
+  return rendering ?? renderPlaybooks(project, withNodes[0] ?? inventories[0]!);
+}
+
+export function renderProject(project: Project): Rendering {
+  const { root, playbooks } = project;
+  if (project.mergesMappings) refuse(fileStart(root), 'ansible.cfg sets hash_behaviour = merge', COPY_HINT);
+  const rendering = renderOnlyInventory(project);
   if (rendering.configs.length === 0 && rendering.walk.inventory.hosts.size === 0)
     refuse(fileStart(playbooks[0] ?? root), 'no inventory lists its hosts', hostsHint(project));
   return rendering;

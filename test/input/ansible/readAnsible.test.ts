@@ -145,6 +145,12 @@ test("edits of a package's file are read only if they replace its addresses", ()
   expect(uncheckedOf(deployment)).toEqual(['ansible-file']);
 });
 
+test('the inventory to choose is one with Sentinels', () => {
+  const tasks = '- file: path=/etc/redis/sentinel.conf state=absent\n  when: groups.cache | length == 1';
+  const { hint } = refusalOf({ tasks, files: { alone: '[cache]\nc1 ansible_host=10.0.0.1\n' } });
+  expect(hint).toMatch(/--file \S*hosts$/);
+});
+
 test('several inventories need a choice', () => {
   const folder = project({ files: { staging: `${INVENTORY}[all:vars]\npatience=1000` } });
   expect(diagnosticsOf(() => loadDeployment(folder))[0].hint).toContain('--file');

@@ -131,6 +131,14 @@ describe.each([
   });
 });
 
+test('a hostname that Redis 6.0 would resolve is an error only for the assumed version', () => {
+  const [{ rule, message }] = findingsOf({
+    ...hosts(),
+    'h2/sentinel.conf': 'sentinel monitor m h1 6379 2\n',
+  });
+  expect([rule.id, message]).toEqual(['hostname-not-resolved', expect.stringContaining('server=redis:6.0')]);
+});
+
 test('only a finding that another version lacks says that it assumes one', () => {
   const marked = findingsOf(hosts({ server: '' })).filter(({ message }) =>
     message.includes('assumes Redis 7.0'),

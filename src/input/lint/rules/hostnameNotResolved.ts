@@ -29,6 +29,8 @@ export const hostnameNotResolved: SimulatedRule = {
   repairs: ['resolve-hostnames', 'announce-names'],
   source: 'createSentinelAddr; S-HOST-3',
   find: (context) => {
+    const { sentinels } = context.draft;
+    if (sentinels.length > 0 && sentinels.every(({ node }) => resolvesHostnamesOnce(node.server))) return [];
     const rejecting = context.monitorSets.flatMap(({ monitors }) => monitors).filter(rejectsHostname);
     const [first] = rejecting;
     // No Sentinel rejects its master's hostname. Report only what loading found: rejected hostnames of
@@ -41,7 +43,7 @@ export const hostnameNotResolved: SimulatedRule = {
       }));
     }
     const sentinelNames = [...new Set(rejecting.map(({ sentinel }) => nameOf(sentinel)))];
-    const isAll = sentinelNames.length === context.draft.sentinels.length;
+    const isAll = sentinelNames.length === sentinels.length;
     const host = hostAsWritten(first);
     const why = isPlaceholder(host)
       ? `${host} is neither an IP address nor a hostname`
