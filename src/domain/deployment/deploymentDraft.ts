@@ -62,6 +62,8 @@ export interface DeploymentDraft
   readonly hasChartTls?: true;
   /** Set if the positions are those of templates, which no fix edits. */
   readonly renderedBy?: 'Helm' | 'Ansible';
+  /** For each source of a password that has a stand-in, the first line that uses it. */
+  readonly unknownPasswords?: ReadonlyMap<string, Position>;
   /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */
   readonly findChartValue?: (key: string) => Position | undefined;
   /** Set if the nodes are defined in a scenario. */

@@ -4,9 +4,10 @@ import { isLoopback } from '../../../models/network/address.ts';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
 import { SENTINEL_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/directiveCoverage.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
-import type { Machine, Walk } from './hosts.ts';
+import { type Machine, omitFirewall, type Walk } from './hosts.ts';
 import type { Line } from './jinja/render.ts';
 import { placeholderFor, Unknown, unknownIn } from './jinja/values.ts';
+import { ABOUT_REDIS } from './projectFiles.ts';
 import { splitWords, unquote } from './variables.ts';
 
 function append({ machine, path }: ConfigFile, added: readonly Line[]): void {
@@ -46,6 +47,7 @@ function directivesFor(command: string): string[] {
 const SENT_COMMAND =
   /(?:redis|valkey)-cli\b([^|;&]*?)\s((?:(?:replicaof|slaveof)|(?:sentinel\s+)?config\s+set|sentinel\s+(?:monitor|set)|acl\s+setuser)\s(?:"[^"]*"|'[^']*'|(?!\s\d?>\s*[/&])[^|;&"'])*)/gi;
 
+const FIREWALL_COMMAND = /(?<![\w.-])(?:ip6?tables(?:-restore)?|nft|ufw|firewall-cmd)\s+\S/;
 const OTHER_CHANGE = /(?:redis|valkey)-cli\b.*\s(?:sentinel\s+remove|failover)(?!\S)/i;
 
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */
@@ -110,6 +112,18 @@ function readFileChange(machine: Machine, { text, at }: Line): void {
       );
 }
 
+function readServiceCommands({ services }: Machine, { text, at }: Line): void {
+  for (const [command] of text.matchAll(/(?<![\w.-])(?:systemctl|service)\s[^|;&]*/g)) {
+    const words = command.split(/\s+/);
+    const now = words.includes('--now') ? words : [];
+    const isStarted = words.includes('start') || words.includes('restart') || now.includes('enable');
+    const isStopped = words.includes('stop') || words.includes('mask') || now.includes('disable');
+    if (!isStarted && !isStopped) continue;
+    for (const name of words.filter((word) => ABOUT_REDIS.test(word)))
+      services.set(unquote(name).replace(/\.service$/, ''), { isStarted, at });
+  }
+}
+
 export function copyFile(machine: Machine, from: string, to: string): void {
   const file = machine.files.get(from);
   if (file !== undefined && to.endsWith('.conf') && !/backup|bak|orig/.test(to))
@@ -139,6 +153,8 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
         item: 'ansible-task',
         text: 'this task changes what Sentinel monitors or the roles, and is not simulated',
       });
+    if (FIREWALL_COMMAND.test(line.text)) omitFirewall(walk, line.at);
+    readServiceCommands(machine, line);
     readFileChange(machine, line);
   }
   readStartArguments(machine, lines);

@@ -6,7 +6,15 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
 import type { Line } from './jinja/render.ts';
-import { type Dict, dictOf, LazyDict, type Lookup, Unknown, type Value } from './jinja/values.ts';
+import {
+  type Dict,
+  dictOf,
+  LazyDict,
+  type Lookup,
+  storedValue,
+  Unknown,
+  type Value,
+} from './jinja/values.ts';
 import type { Project } from './project.ts';
 import { wayToGive, withYamlEndings } from './projectFiles.ts';
 import { dictFromYaml, isEncrypted, type Layer, lookupOf, SECRET_NAME } from './variables.ts';
@@ -45,6 +53,10 @@ export interface Machine {
   readonly files: Map<string, HostFile>;
   /** The last task about each service. */
   readonly services: Map<string, Service>;
+  /** The facts that were asked for its address, such as `eth1`. */
+  readonly interfaces: Set<string>;
+  /** The value of `redis_version` where a config was written. */
+  version?: string;
 }
 
 export interface Host {
@@ -85,8 +97,6 @@ export interface Walk {
   playbookFolder: string;
   usesSystem?: true;
   usesHostnames?: true;
-  /** The value of `redis_version` where a config was written. */
-  version?: string;
 }
 
 export const isPlaceholder = (host: string): boolean =>
@@ -107,6 +117,11 @@ export function omitUnknownFile(walk: Walk, at: Position, unknown: Unknown): voi
   });
 }
 
+export function omitFirewall({ omissions }: Walk, at: Position): void {
+  if (omissions.some(({ item }) => item === 'firewall')) return;
+  omissions.push({ at, item: 'firewall', text: 'the firewall is assumed to let the nodes reach each other' });
+}
+
 /** By convention a vault has only variables named `vault_…`. Otherwise it may have any password. */
 export function unreadVariables(walk: Walk, at: Position, subject: string): Layer {
   const followsConvention = /\{\{ *vault_/.test(walk.project.text) && subject === 'an encrypted file';
@@ -119,7 +134,11 @@ export function unreadVariables(walk: Walk, at: Position, subject: string): Laye
     });
   const mayHave = (name: string): boolean =>
     name.startsWith('vault_') || (!followsConvention && SECRET_NAME.test(name));
-  return { get: (name) => (mayHave(name) ? new Unknown(`${name} of ${subject}`, name) : undefined) };
+  const text = walk.project.files.textOf(at.file);
+  const source = isEncrypted(text) ? text : '';
+  const valueNamed = (name: string): Unknown =>
+    storedValue(`${name} of ${subject}`, name + source).assignedTo(name);
+  return { get: (name) => (mayHave(name) ? valueNamed(name) : undefined) };
 }
 
 export function variablesIn(walk: Walk, file: string): Layer {
@@ -201,6 +220,7 @@ function machineOf(walk: Walk, entry: InventoryHost): Machine {
     names,
     files: new Map(),
     services: new Map(),
+    interfaces: new Set(),
   };
 }
 
@@ -224,9 +244,11 @@ function factOf(walk: Walk, { entry, machine }: Host, name: string): Value {
     new LazyDict((each) => (each === key ? value : unknown));
   const given = lookupOf(walk.extraVariables)(`ansible_${name}`);
   if (given !== undefined) return given;
+  const isInterface = /^(?:eth|en[a-z]|bond)\d/.test(name);
+  if (isInterface || name === 'default_ipv4') machine.interfaces.add(name);
   if (name === 'default_ipv4') return partly('address', machine.address);
   if (name === 'all_ipv4_addresses') return [machine.address];
-  if (/^(?:eth|en[a-z]|bond)\d/.test(name)) return partly('ipv4', partly('address', machine.address));
+  if (isInterface) return partly('ipv4', partly('address', machine.address));
   if (name === 'system') return 'Linux';
   if (name === 'service_mgr') return 'systemd';
   if (Object.hasOwn(walk.system, name)) {

@@ -4,8 +4,17 @@ import { fileStart } from '../../util/parsing/problems.ts';
 import { pathFrom } from '../../util/parsing/readFiles.ts';
 import { child, childText, toPlain } from '../../util/parsing/yamlTree.ts';
 import { copyFile, readCommands } from './commands.ts';
+import { configFilesOn } from './configFiles.ts';
 import { EDITS, type EditArguments, eitherOf } from './edits.ts';
-import { type Host, type HostFile, hostNamed, type Machine, omitUnknownFile, variablesIn } from './hosts.ts';
+import {
+  type Host,
+  type HostFile,
+  hostNamed,
+  type Machine,
+  omitFirewall,
+  omitUnknownFile,
+  variablesIn,
+} from './hosts.ts';
 import { countLength, countSteps } from './jinja/limits.ts';
 import { type Line, renderLines, type SourceFile, textOfLines } from './jinja/render.ts';
 import {
@@ -102,7 +111,7 @@ function writeFile(task: Task, scope: Scope, machine: Machine): void {
   for (const product of ['redis', 'valkey']) {
     const written = attempt(() => toText(lookupFor(scope, at)(`${product}_version`)));
     const [version] = /\d+(?:\.\d+){1,2}/.exec(typeof written === 'string' ? written : '') ?? [];
-    if (version !== undefined) scope.walk.version = `${product}:${version}`;
+    if (version !== undefined) machine.version = `${product}:${version}`;
   }
 }
 
@@ -144,7 +153,7 @@ function setFacts(task: Task, scope: Scope, hosts: readonly Host[]): void {
   const facts = [...task.args].map(([key, written]) => {
     const name = toText(resolve(key, lookup));
     let value = resolve(written, lookup);
-    if (value instanceof Unknown) value = new Unknown(value.subject, value.variable ?? name);
+    if (value instanceof Unknown) value = value.assignedTo(name);
     if (task.body.kind === 'scalar' && typeof value === 'string' && /^(?:true|false)$/i.test(value))
       value = isYes(value);
     return [name, certainValue(task, scope, name, value)] as const;
@@ -225,6 +234,22 @@ function commandLines(task: Task, scope: Scope, machine: Machine): readonly Line
   return [...lines, ...(script?.[1].lines ?? [])];
 }
 
+function changeService(task: Task, scope: Scope, { services }: Machine): void {
+  const isMasked = task.args.has('masked') && isYes(argumentOf(task, scope, 'masked'));
+  if (!isMasked && !task.args.has('state')) return;
+  const isStarted = !isMasked && pathOf(task, scope, 'state') !== 'stopped';
+  services.set(pathOf(task, scope, 'name').replace(/\.service$/, ''), { isStarted, at: task.at });
+}
+
+/** For modules such as `get_url` and `unarchive`, whose content is not read. */
+function overwriteFile(task: Task, scope: Scope, machine: Machine): void {
+  const dest = pathOf(task, scope, 'dest').replace(/\/$/, '');
+  const config = configFilesOn(machine).find(({ path }) => path === dest || posix.dirname(path) === dest);
+  if (config === undefined) return;
+  const text = `${task.module} may replace a config file, which is simulated as it was before`;
+  scope.walk.omissions.push({ at: task.at, item: 'ansible-task', text });
+}
+
 function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefined {
   const { module, at, node } = task;
   const { walk, condition } = scope;
@@ -240,11 +265,7 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
   else if (module === 'add_host' || module === 'group_by') addToGroups(task, scope);
   else if (module === 'file' && task.args.get('state') === 'absent' && condition === undefined)
     machine.files.delete(pathOf(task, scope, 'path', 'dest', 'name'));
-  else if (/^(?:service|systemd|systemd_service)$/.test(module) && task.args.has('state'))
-    machine.services.set(pathOf(task, scope, 'name').replace(/\.service$/, ''), {
-      isStarted: pathOf(task, scope, 'state') !== 'stopped',
-      at,
-    });
+  else if (/^(?:service|systemd|systemd_service)$/.test(module)) changeService(task, scope, machine);
   else if (/^(?:command|shell|raw|script|redis|\w+_container)$/.test(module))
     readCommands(
       walk,
@@ -254,6 +275,8 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
         dependsOn: line.dependsOn ?? condition?.unknown,
       })),
     );
+  else if (module !== 'fetch' && module !== 'file' && task.args.has('dest'))
+    overwriteFile(task, scope, machine);
   if (
     /^(?:docker|podman)_(?:container|compose|compose_v2|stack|swarm_service)$/.test(module) &&
     mayConcernRedis(scope)
@@ -263,12 +286,7 @@ function apply(task: Task, scope: Scope, hosts: readonly Host[]): Value | undefi
       item: 'ansible-task',
       text: 'the networks, ports and volumes of containers are not read. The nodes are simulated directly on their hosts',
     });
-  if (FIREWALL_MODULE.test(module) && !walk.omissions.some(({ item }) => item === 'firewall'))
-    walk.omissions.push({
-      at,
-      item: 'firewall',
-      text: 'the firewall is assumed to let the nodes reach each other',
-    });
+  if (FIREWALL_MODULE.test(module)) omitFirewall(walk, at);
   // On a new host, a task that writes a file changes it.
   if ((module === 'template' || module === 'copy') && condition === undefined)
     return new LazyDict((key) => (key === 'changed' ? true : new Unknown('the result of a task')));

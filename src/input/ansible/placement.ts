@@ -5,6 +5,7 @@ import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
+import { formatList } from '../../util/text/format.ts';
 import { type ConfigFile, directiveOf, linesNamed, machinesOf, wordsOf } from './configFiles.ts';
 import { isPlaceholder, type Machine } from './hosts.ts';
 import { hostsHint } from './project.ts';
@@ -94,6 +95,13 @@ export function placeNodes(
         machine.at,
         'nat',
         `${machine.label} announces ${announced[0]}, which is assumed to reach it`,
+      );
+    if (machine.interfaces.size > 1)
+      addNotChecked(
+        problems,
+        machine.at,
+        'ansible-variables',
+        `${formatList([...machine.interfaces])} of ${machine.label} are assumed to have the same address`,
       );
     addresses.set(nodes[0]!, address);
     for (const name of [...names, ...announced]) {

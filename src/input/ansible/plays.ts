@@ -14,7 +14,17 @@ import {
 } from './hosts.ts';
 import { flatten } from './jinja/builtins.ts';
 import { countSteps, nested, setPosition } from './jinja/limits.ts';
-import { attempt, type Dict, dictOf, isYes, LazyDict, toText, Unknown, type Value } from './jinja/values.ts';
+import {
+  attempt,
+  type Dict,
+  dictOf,
+  isYes,
+  LazyDict,
+  storedValue,
+  toText,
+  Unknown,
+  type Value,
+} from './jinja/values.ts';
 import { applyModule, mayMatter } from './modules.ts';
 import { findRole, hostsHint } from './project.ts';
 import { ABOUT_REDIS, wayToGive, withYamlEndings } from './projectFiles.ts';
@@ -299,7 +309,7 @@ function runPlay(walk: Walk, node: YamlNode, imports: readonly YamlNode[]): void
   const prompted: Dict = new Map(
     itemsOf(child(node, 'vars_prompt')).map((each) => [
       childText(each, 'name') ?? '',
-      childText(each, 'default') ?? new Unknown('a prompt'),
+      childText(each, 'default') ?? storedValue('a prompt', childText(each, 'name') ?? ''),
     ]),
   );
   const variables = [prompted, ...[node, ...imports].map((each) => dictFromYaml(child(each, 'vars')))];

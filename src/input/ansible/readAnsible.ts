@@ -23,7 +23,7 @@ import { nodeNameOf, placeNodes } from './placement.ts';
 import { findProject, type Project } from './project.ts';
 import { COPY_HINT, refuse, wayToGive } from './projectFiles.ts';
 import { type Rendering, renderProject } from './renderProject.ts';
-import { knownLinesFor } from './unknownLines.ts';
+import { knownLinesFor, unknownPasswordsIn } from './unknownLines.ts';
 
 export interface AnsibleDeployment {
   readonly draft: DeploymentDraft;
@@ -77,7 +77,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
     );
   const server =
     changedServerOf(options.change) ??
-    parseServerName(walk.version ?? '') ??
+    parseServerName(configs.find(({ machine }) => machine.version)?.machine.version ?? '') ??
     requiredServer(
       configs.map(({ at, allLines }) => ({ path: at.file, words: allLines.map(wordsOf), folder: '' })),
       problems,
@@ -93,7 +93,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
           config.path,
           nodeNameOf(config, configs),
           problems,
-          server,
+          changedServerOf(options.change) ?? parseServerName(config.machine.version ?? '') ?? server,
           viewOf(config, knownLines),
         );
         return { ...draft, node: { ...draft.node, at: config.at } };
@@ -101,6 +101,7 @@ function draftOf(rendering: Rendering): DeploymentDraft {
   return {
     file: root,
     renderedBy: 'Ansible',
+    unknownPasswords: unknownPasswordsIn(configs),
     redis: nodesOf('redis', readRedis),
     sentinels: nodesOf('sentinel', readSentinel),
     ...placeNodes(rendering, problems),

@@ -120,6 +120,26 @@ function refuseChoice(kind: string, files: readonly string[], suggested = files[
   );
 }
 
+/** Another playbook is not checked if it gives one of these config files a line that it lacks. */
+function withOthersNamed(chosen: Rendering, all: readonly Rendering[]): Rendering {
+  const changesFile = ({ machine, path, allLines }: ConfigFile): boolean => {
+    const own = chosen.configs.find((each) => each.machine.label === machine.label && each.path === path);
+    const texts = new Set(own?.allLines.map(({ text }) => text));
+    return own !== undefined && allLines.some(({ text, isAssumed }) => !isAssumed && !texts.has(text));
+  };
+  for (const { playbooks, configs } of all) {
+    const playbook = playbooks[0]!;
+    if (chosen.playbooks.includes(playbook) || !configs.some(changesFile)) continue;
+    chosen.walk.omissions.push({
+      at: fileStart(playbook),
+      item: 'ansible-task',
+      text: 'this playbook changes the config files too, and was not followed',
+      wayOut: 'pass each playbook that you run with --file, in their order',
+    });
+  }
+  return chosen;
+}
+
 /** Takes the playbook that sets up the whole cluster, or else all that set up a part. */
 function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): Rendering {
   if (project.hasChosenPlaybooks || project.playbooks.length <= 1)
@@ -144,9 +164,9 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
   const overlaps = new Set(nodes).size < nodes.length;
   const whole = writing.filter(hasBothKinds);
   const site = whole.filter(({ playbooks }) => /^(?:site|main)\./.test(basename(playbooks[0]!)));
-  if (site.length === 1) return site[0]!;
+  if (site.length === 1) return withOthersNamed(site[0]!, writing);
   if (whole.length === 0 && errors.length > 0) throw errors[0];
-  if (overlaps && new Set(whole.map(contentOf)).size === 1) return whole[0]!;
+  if (overlaps && new Set(whole.map(contentOf)).size === 1) return withOthersNamed(whole[0]!, writing);
   if (overlaps)
     refuseChoice(
       'playbooks for these nodes',
@@ -154,13 +174,8 @@ function renderPlaybooks(project: Project, inventoryFiles: readonly string[]): R
     );
   const parts =
     nodes.length > 0 ? writing.filter((each) => nodesOf(each).length > 0 || whole.length === 0) : outermost;
-  return parts.length === 1
-    ? parts[0]!
-    : render(
-        project,
-        inventoryFiles,
-        parts.flatMap(({ playbooks }) => playbooks),
-      );
+  const chosen = parts.flatMap(({ playbooks }) => playbooks);
+  return withOthersNamed(parts.length === 1 ? parts[0]! : render(project, inventoryFiles, chosen), writing);
 }
 
 /** Of several inventories that may have nodes, the refusal suggests one with Sentinels. */

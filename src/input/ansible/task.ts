@@ -16,6 +16,7 @@ import {
   known,
   LazyDict,
   type Lookup,
+  storedValue,
   toDict,
   toList,
   toText,
@@ -49,6 +50,9 @@ export interface Task {
 
 const KEYWORD =
   /^(?:name|when|tags|vars|args|register|notify|listen|loop|loop_control|with_.*|become.*|sudo.*|delegate_.*|ignore_.*|(?:changed|failed)_when|until|retries|delay|run_once|no_log|environment|check_mode|always_run|diff|async|poll|throttle|timeout|connection|remote_user|any_errors_fatal|collections|module_defaults|debugger|static|rescue|always)$/;
+
+/** Lookups that may give each host another value. */
+const DRAWS_ANEW = /^\S*\b(?:pipe|lines|url|random\w*|password \/dev\/null)\b/;
 
 export function parseTask(node: YamlNode): Task | undefined {
   const [key, entry] = entriesOf(node).find(([name]) => !KEYWORD.test(name)) ?? [];
@@ -90,10 +94,14 @@ export function findFile(
 
 export function openFile(scope: Scope, from: Position, part: string, name: string): SourceFile {
   const file = findFile(scope, from, part, name);
-  if (file === undefined) throw new Unknown(`the file ${name}, which is not in the project`);
+  if (file === undefined)
+    throw storedValue(
+      `the file ${name}, which is not in the project`,
+      name.replace(resolvePath(scope.walk.project.root), ''),
+    );
   const opened = readText(file);
   if ('error' in opened || isEncrypted(opened.text))
-    throw new Unknown(`the file ${name}, which cannot be read`);
+    throw storedValue(`the file ${name}, which cannot be read`, scope.walk.project.files.textOf(file));
   return opened;
 }
 
@@ -122,6 +130,13 @@ function sequence(term: string): Value[] {
   return Array.from({ length }, (_, index) => String(Number(start) + index));
 }
 
+function unknownLookup(name: string, terms: Value[], { project }: Walk): Unknown {
+  const subject = `the lookup ${name}, which is not run`;
+  const call = attempt(() => [name, ...terms].map(toText).join(' '));
+  if (call instanceof Unknown || DRAWS_ANEW.test(call)) return new Unknown(subject);
+  return storedValue(subject, call.replaceAll(resolvePath(project.root), ''));
+}
+
 /** Any other lookup, such as `pipe` or `env`, gives an unknown value. */
 function runLookup(name: string, terms: Value[], scope: Scope, at: Position, lookup: Lookup): Value[] {
   switch (name.split('.').at(-1)) {
@@ -145,21 +160,8 @@ function runLookup(name: string, terms: Value[], scope: Scope, at: Position, loo
       return terms.map((term) => openFile(scope, at, 'files', toText(term)).text.trimEnd());
     case 'template':
       return terms.map((term) => renderValue(openFile(scope, at, 'templates', toText(term)).text, lookup));
-    case 'password':
-      if (
-        terms
-          .map(toText)
-          .some((term) => term.startsWith('/dev/null') || term.includes(scope.host.entry.name)) &&
-        mayConcernRedis(scope)
-      )
-        scope.walk.omissions.push({
-          at,
-          item: 'ansible-variables',
-          text: 'a generated password may differ between the hosts, but is assumed to be the same',
-        });
-      throw new Unknown('a generated password');
     default:
-      throw new Unknown(`the lookup ${name}, which is not run`);
+      throw unknownLookup(name, terms, scope.walk);
   }
 }
 

@@ -4,11 +4,13 @@ import {
   SERVER_DIRECTIVE_COVERAGE,
 } from '../../domain/deployment/config/directiveCoverage.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import { type ConfigFile, directiveOf, wordsOf } from './configFiles.ts';
 import type { Line } from './jinja/render.ts';
 import { PLACEHOLDERS, type Unknown, unknownIn } from './jinja/values.ts';
 import { refuse, wayToGive } from './projectFiles.ts';
+import { RECURSIVE_SOURCE, splitWords, unquote } from './variables.ts';
 
 const STAND_IN = 'unknown-Secret-5f1c9a7e';
 const PASSWORD_DIRECTIVE = /^(?:requirepass|masterauth|auth-pass|sentinel-pass)$/;
@@ -43,23 +45,33 @@ function standInFor(lines: readonly Line[], problems: Problems): string {
   const unknown = lines.filter(hasUnknownPassword);
   const known = lines
     .filter((line) => PASSWORD_DIRECTIVE.test(directiveOf(line)) && !unknownIn(line.text))
-    .map((line) => wordsOf(line).at(-1)!)
+    .map(({ text }) => unquote(splitWords(text).at(-1)!))
     .find(Boolean);
-  const names = new Set(unknown.map(({ text }) => unknownIn(text)!.variable));
+  const sources = new Set(unknown.map(({ text }) => unknownIn(text)!.sourceId));
   if (unknown[0] !== undefined) {
     const { at, text } = unknown[0];
     const message = `a password depends on ${unknownIn(text)!.subject}`;
     const wayOut = 'To check that, pass its variable with --file';
-    if (names.size > 1 || known !== undefined)
+    if (sources.size > 1 || sources.has(undefined) || sources.has(RECURSIVE_SOURCE) || known !== undefined)
       addNotChecked(
         problems,
         at,
         'ansible-variables',
-        `${message}, and is assumed to equal the others. ${wayOut}`,
+        `${message}, and is assumed to be the same everywhere. ${wayOut}`,
       );
     else addNote(problems, at, `${message}, so a stand-in is used`);
   }
   return known ?? STAND_IN;
+}
+
+function withStandIn({ text }: Line, standIn: string): string {
+  const needsQuotes = /\s/.test(standIn) && !/["']/.test(text);
+  return text.replace(PLACEHOLDERS, () => (needsQuotes ? `"${standIn}"` : standIn));
+}
+
+export function unknownPasswordsIn(configs: readonly ConfigFile[]): Map<string, Position> {
+  const lines = configs.flatMap(({ allLines }) => allLines).filter(hasUnknownPassword);
+  return new Map(lines.toReversed().map(({ text, at }) => [unknownIn(text)!.sourceId ?? '', at]));
 }
 
 export function unknownOf(line: Line): Unknown | undefined {
@@ -72,7 +84,8 @@ function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
   const name = directiveOf(line);
   const coverage = (SERVER_DIRECTIVE_COVERAGE.get(name) ?? SENTINEL_DIRECTIVE_COVERAGE.get(name))?.class;
   const reason = `${coverage === undefined ? 'the config' : name} depends on ${unknown.subject}`;
-  if (coverage === undefined || NEEDED.test(name)) refuse(line.at, reason, wayToGive(unknown));
+  if (coverage === undefined || NEEDED.test(name) || unknown.sourceId === RECURSIVE_SOURCE)
+    refuse(line.at, reason, wayToGive(unknown));
   if (coverage === 'irrelevant' || ANY_VALUE_WORKS.test(name)) {
     addNote(problems, line.at, `${reason}, and is left out`);
     return;
@@ -112,6 +125,6 @@ export function knownLinesFor(
       const assumed = ASSUMED_LINES.get(directive);
       if (assumed !== undefined) return unknownOf(line) ? { at: line.at, text: assumed } : line;
       if (directive === '' || unknownKeys.has(`${kind} ${directive}`)) return [];
-      return { ...line, text: line.text.replace(PLACEHOLDERS, () => standIn) };
+      return { ...line, text: withStandIn(line, standIn) };
     });
 }

@@ -9,6 +9,7 @@ import {
   Float,
   type Lookup,
   placeholderFor,
+  storedValue,
   Undefined,
   Unknown,
   unknownIn,
@@ -19,12 +20,14 @@ export interface Layer {
   readonly get: Lookup;
 }
 
+/** The source of a variable that is defined by itself, which stops Ansible. */
+export const RECURSIVE_SOURCE = 'recursive';
 export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i;
 export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
 
 /** Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
 function scalarValue({ value, text, at, textColumn }: YamlScalar): Value {
-  if (isEncrypted(text)) return new Unknown('an encrypted value');
+  if (isEncrypted(text)) return storedValue('an encrypted value', text);
   if (textColumn !== at.column) return text;
   if (/^(?:[Yy]es|YES|[Oo]n|ON)$/.test(text)) return true;
   if (/^(?:[Nn]o|NO|[Oo]ff|OFF)$/.test(text)) return false;
@@ -81,7 +84,7 @@ export function pairsIn(words: readonly string[]): [string, string][] {
 /** An unknown secret is taken to be set, so that `{% if password %}` can be decided. */
 function withSecretHandled(name: string, value: Value): Value {
   if (!SECRET_NAME.test(name) || value instanceof Undefined) return value;
-  if (value instanceof Unknown) return placeholderFor(new Unknown(value.subject, value.variable ?? name));
+  if (value instanceof Unknown) return placeholderFor(value.assignedTo(name));
   if (typeof value === 'string' && !/^(?:yes|no|)$/.test(value) && !unknownIn(value))
     rememberPasswords([value]);
   return value;
@@ -103,15 +106,14 @@ export function lookupOf(layers: readonly Layer[]): Lookup {
     if (resolved.has(name)) return resolved.get(name);
     const written = layers.findLast((layer) => layer.get(name) !== undefined)?.get(name);
     if (written === undefined) return undefined;
-    resolved.set(name, new Unknown(`the recursive variable ${name}`, name));
+    resolved.set(name, new Unknown(`the recursive variable ${name}`, name, RECURSIVE_SOURCE));
     let value = resolve(written, lookup);
     if (
       value instanceof Unknown &&
       value.variable === undefined &&
       !(value instanceof TaskResult && value === written)
     ) {
-      value =
-        value instanceof Undefined ? new Undefined(value.subject, name) : new Unknown(value.subject, name);
+      value = value instanceof Undefined ? new Undefined(value.subject, name) : value.assignedTo(name);
     }
     resolved.set(name, withSecretHandled(value instanceof TaskResult ? '' : name, value));
     return resolved.get(name);

@@ -9,6 +9,7 @@ import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.t
 import { RUN_BY_SYSTEMD } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
+import { readNamingVersion } from '../../domain/deployment/versions/assumedVersion.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { introducedIn, supportsName } from '../../domain/deployment/versions/versionSupport.ts';
 import { hasKnownDirectives, isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
@@ -162,8 +163,8 @@ export function readSentinel(
   files: FileView = viewFrom(path),
 ): SentinelDraft {
   const lines = readConfLines(path, fileStart(path), files, problems);
-  const { config, places } = readAsIntended(lines, problems, (each, found) =>
-    readSentinelLines(each, found, server),
+  const { config, places } = readAsIntended(lines, problems, (each, all) =>
+    readNamingVersion(server, all, (found, version) => readSentinelLines(each, found, version), 'this file'),
   );
   return {
     node: {

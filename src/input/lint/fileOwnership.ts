@@ -1,13 +1,9 @@
 /** Determines whether a server's user may write to a file or folder of its container. */
-import { hostPath, type Mount, mountOf } from '../../platforms/containers/containerFiles.ts';
+import { hostPath, isInside, type Mount, mountOf } from '../../platforms/containers/containerFiles.ts';
 import { isSentinelCommand } from '../../platforms/containers/serverCommandLine.ts';
 import { isWorldWritable, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
 import { serviceArgs } from '../compose/serviceArgs.ts';
-
-function isInside(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`);
-}
 
 /** Matches a chmod that grants write access to all users, such as `chmod -R 777` or `chmod a+w`. */
 const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;

@@ -83,6 +83,12 @@ test('an unknown file of variables is asked for', () => {
 test.each([
   [{ variables: `secret: !vault |\n  ${VAULT}` }, []],
   [{ variables: 'secret: "{{ vault_key }}"', files: { 'group_vars/all/vault.yml': VAULT } }, []],
+  [{ variables: `secret: "{{ lookup('env', 'PW') }}"` }, []],
+  [{ variables: `secret: "{{ lookup('env', inventory_hostname) }}"` }, ['ansible-variables']],
+  [{ variables: `secret: "{{ lookup('pipe', 'pwgen') }}"` }, ['ansible-variables']],
+  [{ variables: 'secret: "{{ 9999 | random | to_uuid }}"' }, ['ansible-variables']],
+  [{ redis: PASSWORDS }, ['ansible-variables']],
+  [{ redis: PASSWORDS, sentinel: 'sentinel auth-pass m "two words"' }, ['ansible-variables', 'auth-pass']],
   [{ variables: VAULT }, ['ansible-variables']],
   [{ variables: `secret: "{{ lookup('password', '/dev/null') }}"` }, ['ansible-variables']],
   [
@@ -145,6 +151,32 @@ test("edits of a package's file are read only if they replace its addresses", ()
   expect(uncheckedOf(deployment)).toEqual(['ansible-file']);
 });
 
+test('each host has its own version', () => {
+  const { redis } = load({
+    variables: 'redis_version: 6.2.14',
+    files: { 'host_vars/c1.yml': 'redis_version: 7.4.1' },
+  });
+  expect(redis.map(({ server }) => server.version[0])).toEqual([7, 6, 6]);
+});
+
+test('two interfaces of a host are not known to have one address', () => {
+  const redis = 'bind {{ ansible_eth1.ipv4.address }}';
+  const withMasterOn = (name) =>
+    load({ redis, variables: `first: "{{ hostvars.c1.ansible_${name}.ipv4.address }}"` });
+  expect(['eth1', 'eth0'].map((name) => uncheckedOf(withMasterOn(name)))).toEqual([
+    [],
+    ['ansible-variables'],
+  ]);
+});
+
+test.each([
+  ['replica-priority 0', ['ansible-task']],
+  ['protected-mode no', []],
+])('another playbook that writes %s is named if that is a change', (line, items) => {
+  const playbook = `- hosts: cache\n  tasks:\n  - lineinfile: path=/etc/redis/redis.conf line="${line}"\n`;
+  expect(uncheckedOf(load({ files: { 'tune.yml': playbook } }))).toEqual(items);
+});
+
 test('the inventory to choose is one with Sentinels', () => {
   const tasks = '- file: path=/etc/redis/sentinel.conf state=absent\n  when: groups.cache | length == 1';
   const { hint } = refusalOf({ tasks, files: { alone: '[cache]\nc1 ansible_host=10.0.0.1\n' } });
@@ -195,6 +227,11 @@ test.each([
 
 test.each([
   ['- ufw: policy=deny', 'firewall'],
+  ['- command: iptables -A INPUT -j DROP', 'firewall'],
+  ['- command: systemctl disable --now redis-sentinel', 'ansible-task'],
+  ['- systemd: name=redis-sentinel masked=true', 'ansible-task'],
+  ['- get_url: url=file:///a dest=/etc/redis/redis.conf', 'ansible-task'],
+  ['- synchronize: src=conf/ dest=/etc/redis/', 'ansible-task'],
   ['- command: redis-cli -p 26379 sentinel remove mymaster', 'ansible-task'],
 ])('the task %s is not checked', (tasks, item) => {
   expect(uncheckedOf(load({ tasks }))).toEqual([item]);

@@ -87,17 +87,33 @@ test.each([
   }
 });
 
-test('a timer that becomes unknown is no proven regression', async () => {
-  const cwd = project({ variables: 'patience: 5000' });
+const vault = (digits) => `secret: !vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  ${digits}\n`;
+const WITH_SECRET = {
+  redis: 'requirepass {{ secret }}\nmasterauth {{ secret }}',
+  sentinel: 'sentinel auth-pass m {{ secret }}',
+};
+
+test.each([
+  ['a timer that becomes unknown', { variables: 'patience: 5000' }, TIMER.variables, /^INCONCLUSIVE/],
+  [
+    'a factor of an unknown value',
+    { redis: 'maxmemory {{ ansible_memtotal_mb * part }}', variables: 'part: 9' },
+    'part: 1',
+    /^WARN/,
+  ],
+  ['another encrypted password', { ...WITH_SECRET, variables: vault(61) }, vault(62), /^WARN.*password/],
+  ['the same encrypted password', { ...WITH_SECRET, variables: vault(61) }, `${vault(61)}other: 1`, /^PASS/],
+])('the gate says no more than it knows of %s', async (_, parts, variables, headline) => {
+  const cwd = project(parts);
   for (const args of [
     'init -q',
     'add .',
     '-c user.name=test -c user.email=test@example.com commit -qm first',
   ])
     execFileSync('git', args.split(' '), { cwd });
-  writeFileSync(join(cwd, 'group_vars/cache.yml'), TIMER.variables);
+  writeFileSync(join(cwd, 'group_vars/cache.yml'), variables);
   const { out } = await runCli(['test', '.', '--baseline', 'HEAD', '--runs', '1', '--workers', '1'], { cwd });
-  expect(out).toMatch(/^INCONCLUSIVE/);
+  expect(out).toMatch(headline);
 });
 
 test('config files that load alone keep their nodes, and the playbook that copies them is named', () => {

@@ -129,6 +129,8 @@ export function checkOutMergeBase(folder: string, revision: string): Checkout | 
       `error: git cannot check out ${revision}: ${missing.get(root)}\nFix: Check it out in a folder, and pass that to --baseline.`,
     );
   }
+  // The readers find the root of a project by this folder.
+  mkdirSync(join(root, '.git'), { recursive: true });
   const renames = renamesSince(top, mergeBase ?? commit);
   const real = (path: string): string =>
     existsSync(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));

@@ -50,6 +50,11 @@ export function isUnchanged(
   changedLines: readonly ChangedLines[],
   facts: ChangeFacts,
 ): boolean {
+  // Any edit may change a value that is unknown.
+  const hasUnknown = base.scenario.deployment.notes.some(
+    ({ code }) => code === 'unknown-value' || code === 'unknown-roles',
+  );
+  if (hasUnknown && changedLines.length > 0) return false;
   const [before, after] = [contentOf(old), contentOf(base)];
   const isOwn = (file: string): boolean => before.files.has(resolve(file)) || after.files.has(resolve(file));
   if (before.text !== after.text || changedLines.some(({ at }) => at.some(({ file }) => isOwn(file))))

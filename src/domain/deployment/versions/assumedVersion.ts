@@ -5,10 +5,10 @@ import { isFloating, isNewerThanKnown, seriesOf } from './versions.ts';
 import { SERIES_WITH_KNOWN_DIRECTIVES } from './versionTable.ts';
 
 /** Such as "Redis 8.10 is assumed for the image". Null if the tag states a known version. */
-function assumptionOf(server: ServerVersion | undefined): string | null {
+function assumptionOf(server: ServerVersion | undefined, subject = 'the image'): string | null {
   if (server !== undefined && !isFloating(server) && !isNewerThanKnown(server)) return null;
   const assumed = server === undefined ? SIMULATED_VERSION : seriesOf({ ...server, version: [] });
-  return `${formatVersion(assumed)} is assumed for the image`;
+  return `${formatVersion(assumed)} is assumed for ${subject}`;
 }
 
 /** A sentence, after a space, for a finding that depends on the versions of these nodes. Empty if their tags state them. */
@@ -24,10 +24,11 @@ export function readNamingVersion<T>(
   server: ServerVersion | undefined,
   problems: Problems,
   read: (problems: Problems, server: ServerVersion | undefined) => T,
+  subject?: string,
 ): T {
   const start = problems.length;
   const result = read(problems, server);
-  const assumption = assumptionOf(server);
+  const assumption = assumptionOf(server, subject);
   const errors = problems.slice(start).filter(({ severity }) => severity === 'error');
   if (assumption === null || errors.length === 0) return result;
   const products = server === undefined ? (['redis', 'valkey'] as const) : [server.product];

@@ -1,4 +1,5 @@
 /** The values of templates, which behave like Python's. None gives access to a JavaScript object. */
+import { createHash } from 'node:crypto';
 import { countLength, countSteps, withRegexLimit } from './limits.ts';
 
 /** A value that the files do not tell. It can be stored, and is thrown when it is used. */
@@ -6,12 +7,24 @@ export class Unknown {
   readonly subject: string;
   /** The variable with which the user can give the value. */
   readonly variable: string | undefined;
+  /** Identifies a stored value, such as one in a vault. Any other may differ from host to host. */
+  readonly sourceId: string | undefined;
 
-  constructor(subject: string, variable?: string) {
+  constructor(subject: string, variable?: string, sourceId?: string) {
     this.subject = subject;
     this.variable = variable;
+    this.sourceId = sourceId;
+  }
+
+  /** The user can give it as `name`, unless it has a variable already. */
+  assignedTo(name: string): Unknown {
+    return new Unknown(this.subject, this.variable ?? name, this.sourceId);
   }
 }
+
+/** `source` tells it from other stored values. */
+export const storedValue = (subject: string, source: string): Unknown =>
+  new Unknown(subject, undefined, createHash('sha256').update(source).digest('hex'));
 
 export class Undefined extends Unknown {}
 
@@ -42,13 +55,13 @@ export type Value = null | boolean | number | string | Float | Value[] | Dict | 
 export const dictOf = (fields: Record<string, Value>): Dict => new Map(Object.entries(fields));
 
 /** Marks an unknown part of a text, with characters of the private use area. */
-export const placeholderFor = ({ subject, variable = '' }: Unknown): string =>
-  `\uE000${subject}\uE001${variable}\uE002`;
-export const PLACEHOLDERS = /\uE000([^\uE000\uE001]*)\uE001([^\uE000\uE002]*)\uE002/g;
+export const placeholderFor = ({ subject, variable = '', sourceId = '' }: Unknown): string =>
+  `\uE000${subject}\uE001${variable}\uE001${sourceId}\uE002`;
+export const PLACEHOLDERS = /\uE000([^\uE000\uE001]*)\uE001([^\uE000\uE001]*)\uE001(\w*)\uE002/g;
 
 export function unknownIn(text: string): Unknown | undefined {
   const [match] = text.matchAll(PLACEHOLDERS);
-  return match && new Unknown(match[1]!, match[2] || undefined);
+  return match && new Unknown(match[1]!, match[2] || undefined, match[3] || undefined);
 }
 
 export function attempt<Result>(work: () => Result): Result | Unknown {

@@ -64,11 +64,17 @@ function comparisonOf(
   return { old, next, opaqueFiles, uncheckedItems: new Set(items) };
 }
 
+function unknownPasswordChanges({ old, next }: Comparison): UncheckedChange[] {
+  return [...(next.draft.unknownPasswords ?? [])]
+    .filter(([source]) => !old.draft.unknownPasswords?.has(source))
+    .map(([, at]) => ({ text: 'the vault or other source of a password changes', at: [at] }));
+}
+
 export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFacts): UncheckedChange[] {
   const comparison = comparisonOf(old, next, facts);
   if (comparison === null) return [{ text: 'the files of a version cannot be compared', at: [] }];
   const ofPlatform = {
-    hosts: () => hostFileChanges(comparison),
+    hosts: () => [...hostFileChanges(comparison), ...unknownPasswordChanges(comparison)],
     containers: () => composeChanges(comparison),
     pods: () => [
       ...manifestChanges(comparison),
