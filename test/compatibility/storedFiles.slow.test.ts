@@ -61,12 +61,24 @@ test.each([
   ['9d72ddfb', '0.4.0'],
   ['7af41dee', '0.5.0'],
   ['9287edf9', '0.6.0'],
+  ['78c52bbd', '0.9.0'],
 ])('the scenario in a run result of %s gives the stored events again in the lab', (release, version) => {
   const file = join(FIXTURES, release, 'run.json');
   const { prepared, seed, ask } = loadDocumentInput(file, null);
   expect(ask).toContain(`saved by sentinelsim ${version}`);
   expect(prepared.scenario.deployment.redis[0].config.replRdbChannel).toBe(true);
   expect(simulate(prepared, seed).document.events).toEqual(stored(file).events);
+});
+
+test.each([
+  ['78c52bbd', 'scenario.yaml', 0],
+  ['0.10.0', 'saved/counterexample-failover-within-5s.yaml', 1],
+])('a counterexample of %s and its run result give the stored events', async (release, name, status) => {
+  const file = join(FIXTURES, release, 'run.json');
+  const { actions, events } = stored(file);
+  expect(await json(['run', join(FIXTURES, release, name)], status)).toMatchObject({ actions, events });
+  const { prepared, seed } = loadDocumentInput(file, null);
+  expect(simulate(prepared, seed).document.events).toEqual(events);
 });
 
 describe('stored by d069b8ea only', () => {
