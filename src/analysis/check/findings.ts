@@ -17,6 +17,7 @@ import {
   losesData,
   runRules,
 } from '../../input/lint/runRules.ts';
+import { isRefutable } from '../../input/lint/unknownRoles.ts';
 import { memoize } from '../../util/memoize.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
@@ -124,7 +125,10 @@ export function checkDeployment(
   const tested = runRules(context, needsTest ? [failoverTestFails] : []);
   const findings = [...tested.findings, ...defects.findings];
   const allowed = tested.allowed + defects.allowed;
-  const costed = findings.map((finding) => (isReported(finding) ? withCost(finding, context) : finding));
+  const canSimulate = !isRefutable(failoverTestFails.id, context.problems);
+  const costed = findings.map((finding) =>
+    canSimulate && isReported(finding) ? withCost(finding, context) : finding,
+  );
   // What the replies of a snapshot show has happened, so it stays in front.
   return {
     findings: context.draft.snapshot ? costed : inReportOrder(withVersionMarks(costed, context), context),

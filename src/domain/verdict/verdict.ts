@@ -100,7 +100,11 @@ export function verdictFields(verdict: Verdict | null, knownFailures: readonly K
       verdict === 'WARN'
         ? knownFailures
         : knownFailures.filter(
-            (each) => isStartFailure(each) || each.required || each.ineffectiveAction || each.mayRefute,
+            (each) =>
+              isStartFailure(each) ||
+              each.required ||
+              each.ineffectiveAction ||
+              (each.mayRefute && verdict !== 'FAIL'),
           ),
   };
 }

@@ -2,7 +2,7 @@ import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
 
 /**
  * Reports an error if the cluster accepts no writes even without a fault, because simulating faults would
@@ -17,6 +17,11 @@ export function reportUnwritable(
   simulation.runTo(0);
   const [client] = simulation.document().clients;
   if (client === undefined || client.acked > 0) return;
+  const unknown = scenario.deployment.notes.find(({ code }) => code === 'unknown-roles');
+  if (unknown !== undefined) {
+    addLimit(problems, unknown.at, name, unknown.message, { hint: unknown.hint });
+    return;
+  }
   const found = Object.keys(client.refused).join(', ');
   addError(problems, at, `${name}: no write succeeds, even without a fault`, {
     found: found === '' ? 'no acknowledged write' : found,

@@ -47,7 +47,8 @@ function directivesFor(command: string): string[] {
 const SENT_COMMAND =
   /(?:redis|valkey)-cli\b([^|;&]*?)\s((?:(?:replicaof|slaveof)|(?:sentinel\s+)?config\s+set|sentinel\s+(?:monitor|set)|acl\s+setuser)\s(?:"[^"]*"|'[^']*'|(?!\s\d?>\s*[/&])[^|;&"'])*)/gi;
 
-const FIREWALL_COMMAND = /(?<![\w.-])(?:ip6?tables(?:-restore)?|nft|ufw|firewall-cmd)\s+\S/;
+const FIREWALL_COMMAND =
+  /(?:^|[;&|/]|\b(?:sudo|do|then)\s)\s*(?:ip6?tables(?:-restore)?|nft|ufw|firewall-cmd)\s+\S/;
 const OTHER_CHANGE = /(?:redis|valkey)-cli\b.*\s(?:sentinel\s+remove|failover)(?!\S)/i;
 
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */

@@ -244,8 +244,10 @@ function changeService(task: Task, scope: Scope, { services }: Machine): void {
 /** For modules such as `get_url` and `unarchive`, whose content is not read. */
 function overwriteFile(task: Task, scope: Scope, machine: Machine): void {
   const dest = pathOf(task, scope, 'dest').replace(/\/$/, '');
-  const config = configFilesOn(machine).find(({ path }) => path === dest || posix.dirname(path) === dest);
-  if (config === undefined) return;
+  const url = task.args.has('url') ? pathOf(task, scope, 'url') : undefined;
+  const mayReplace = (path: string): boolean =>
+    [dest, posix.join(dest, basename(url ?? path))].includes(path);
+  if (!configFilesOn(machine).some(({ path }) => mayReplace(path))) return;
   const text = `${task.module} may replace a config file, which is simulated as it was before`;
   scope.walk.omissions.push({ at: task.at, item: 'ansible-task', text });
 }

@@ -31,14 +31,15 @@ export interface AnsibleDeployment {
   readonly usedFiles: readonly string[];
 }
 
-function viewOf({ machine, kind }: ConfigFile, knownLines: ReturnType<typeof knownLinesFor>): FileView {
+function viewOf(config: ConfigFile, knownLines: ReturnType<typeof knownLinesFor>): FileView {
+  const { machine } = config;
   return {
     expand: (pattern) => pathsMatching(machine, pattern),
     open: (path) => {
       const file = machine.files.get(path) ?? machine.files.get(pathsMatching(machine, path)[0] ?? '');
       if (file === undefined || file.isPartial)
         return { error: `no task that was followed writes ${path}`, hint: COPY_HINT, isUnknown: true };
-      const lines = knownLines(file.lines, kind);
+      const lines = knownLines(file.lines, config);
       const positions = new Map(lines.map(({ text, at }) => [text.trim(), at]));
       return {
         file: file.at.file,

@@ -138,7 +138,14 @@ function unknownLookup(name: string, terms: Value[], { project }: Walk): Unknown
 }
 
 /** Any other lookup, such as `pipe` or `env`, gives an unknown value. */
-function runLookup(name: string, terms: Value[], scope: Scope, at: Position, lookup: Lookup): Value[] {
+function runLookup(
+  name: string,
+  terms: Value[],
+  scope: Scope,
+  at: Position,
+  lookup: Lookup,
+  named: Dict = new Map(),
+): Value[] {
   switch (name.split('.').at(-1)) {
     case 'list':
       return terms;
@@ -161,7 +168,7 @@ function runLookup(name: string, terms: Value[], scope: Scope, at: Position, loo
     case 'template':
       return terms.map((term) => renderValue(openFile(scope, at, 'templates', toText(term)).text, lookup));
     default:
-      throw unknownLookup(name, terms, scope.walk);
+      throw unknownLookup(name, [...terms, ...[...named].flat()], scope.walk);
   }
 }
 
@@ -169,7 +176,7 @@ export function lookupFor(scope: Scope, at: Position): Lookup {
   countSteps(4);
   const query: Callable = ([name, ...terms], named) => {
     if (named.has('default') || named.has('template_vars')) unsupported('an argument of a lookup');
-    return runLookup(toText(name), terms, scope, at, lookup);
+    return runLookup(toText(name), terms, scope, at, lookup, named);
   };
   const single: Callable = (args, named) => {
     const results = toList(query(args, named));

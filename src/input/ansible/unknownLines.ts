@@ -1,16 +1,19 @@
 /** Decides what becomes of a directive that depends on an unknown value. */
+
 import {
   SENTINEL_DIRECTIVE_COVERAGE,
   SERVER_DIRECTIVE_COVERAGE,
 } from '../../domain/deployment/config/directiveCoverage.ts';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import { parseServerName } from '../../domain/deployment/versions/serverVersion.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { type ConfigFile, directiveOf, wordsOf } from './configFiles.ts';
 import type { Line } from './jinja/render.ts';
-import { PLACEHOLDERS, type Unknown, unknownIn } from './jinja/values.ts';
+import { PLACEHOLDERS, RECURSIVE_SOURCE, type Unknown, unknownIn } from './jinja/values.ts';
 import { refuse, wayToGive } from './projectFiles.ts';
-import { RECURSIVE_SOURCE, splitWords, unquote } from './variables.ts';
+import { splitWords, unquote } from './variables.ts';
 
 const STAND_IN = 'unknown-Secret-5f1c9a7e';
 const PASSWORD_DIRECTIVE = /^(?:requirepass|masterauth|auth-pass|sentinel-pass)$/;
@@ -53,12 +56,10 @@ function standInFor(lines: readonly Line[], problems: Problems): string {
     const message = `a password depends on ${unknownIn(text)!.subject}`;
     const wayOut = 'To check that, pass its variable with --file';
     if (sources.size > 1 || sources.has(undefined) || sources.has(RECURSIVE_SOURCE) || known !== undefined)
-      addNotChecked(
-        problems,
-        at,
-        'ansible-variables',
-        `${message}, and is assumed to be the same everywhere. ${wayOut}`,
-      );
+      addNote(problems, at, `${message}, and is assumed to be the same everywhere. ${wayOut}`, {
+        notChecked: 'ansible-variables',
+        code: 'unknown-value',
+      });
     else addNote(problems, at, `${message}, so a stand-in is used`);
   }
   return known ?? STAND_IN;
@@ -101,30 +102,29 @@ function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
   });
 }
 
-/** Returns a function that gives the known lines of a file. A directive that is unknown on one node is left out on all of its kind, so that they do not seem to differ. */
+function assumedLinesFor(line: Line, { machine }: ConfigFile): Line[] {
+  const directive = directiveOf(line);
+  const server = parseServerName(machine.version ?? '') ?? undefined;
+  if (directive === 'resolve-hostnames' && resolvesHostnamesOnce(server)) return [];
+  return [{ at: line.at, text: ASSUMED_LINES.get(directive)! }];
+}
+
+/** Returns a function that gives the known ones among some lines of a config. */
 export function knownLinesFor(
   configs: readonly ConfigFile[],
   problems: Problems,
-): (lines: readonly Line[], kind: ConfigFile['kind']) => Line[] {
-  const standIn = standInFor(
-    configs.flatMap(({ allLines }) => allLines),
-    problems,
-  );
-  const unknownKeys = new Set<string>();
-  for (const { allLines, kind } of configs)
-    for (const line of allLines) {
-      const unknown = unknownOf(line);
-      const key = `${kind} ${directiveOf(line)}`;
-      if (unknown === undefined || unknownKeys.has(key)) continue;
-      reportUnknown(line, unknown, problems);
-      unknownKeys.add(key);
-    }
-  return (lines, kind) =>
-    lines.flatMap((line) => {
+): (lines: readonly Line[], config: ConfigFile) => Line[] {
+  const all = configs.flatMap(({ allLines }) => allLines);
+  const standIn = standInFor(all, problems);
+  for (const line of firstOfEach(all.filter(unknownOf), directiveOf))
+    reportUnknown(line, unknownOf(line)!, problems);
+  return (lines, config) => {
+    const leftOut = new Set(config.allLines.filter(unknownOf).map(directiveOf));
+    return lines.flatMap((line) => {
       const directive = directiveOf(line);
-      const assumed = ASSUMED_LINES.get(directive);
-      if (assumed !== undefined) return unknownOf(line) ? { at: line.at, text: assumed } : line;
-      if (directive === '' || unknownKeys.has(`${kind} ${directive}`)) return [];
+      if (ASSUMED_LINES.has(directive)) return unknownOf(line) ? assumedLinesFor(line, config) : line;
+      if (directive === '' || leftOut.has(directive)) return [];
       return { ...line, text: withStandIn(line, standIn) };
     });
+  };
 }

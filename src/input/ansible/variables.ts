@@ -9,6 +9,7 @@ import {
   Float,
   type Lookup,
   placeholderFor,
+  RECURSIVE_SOURCE,
   storedValue,
   Undefined,
   Unknown,
@@ -20,8 +21,6 @@ export interface Layer {
   readonly get: Lookup;
 }
 
-/** The source of a variable that is defined by itself, which stops Ansible. */
-export const RECURSIVE_SOURCE = 'recursive';
 export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i;
 export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
 

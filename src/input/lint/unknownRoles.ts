@@ -3,21 +3,23 @@
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 
-/** The rules that count nodes, or that depend on their roles. */
+const RULES_OF_SENTINEL_COUNT = /^(?:no-sentinel|single-sentinel|quorum-|majority-)/;
 const RULES_OF_ROLES =
-  /^(?:no-(?:sentinel|replica|anti-affinity)|single-|quorum-|majority-|min-replicas-too-high|master-not-found|failover-test-fails|setting-without-effect|client-not-following|data-loss-on-restart)/;
+  /^(?:no-(?:replica|anti-affinity)|single-replica|replicas-on-|priority-zero|min-replicas-too-high|master-not-found|failover-test-fails|setting-without-effect|client-not-following|data-loss-on-restart)/;
 
 /** For a directive, the rules that its default or its assumed value would set off. */
 const RULES_OF_VALUES: readonly (readonly [directive: RegExp, rule: RegExp])[] = [
   [/^down-after-milliseconds$/, /^slow-detection$/],
   [/^failover-timeout$/, /^failover-timeout$/],
-  [/^min-replicas-/, /^no-write-fence$/],
-  [/^appendonly$/, /^settings-on-master-only$/],
+  [/^min-replicas-/, /^(?:no-write-fence|min-replicas-master-only)$/],
+  [/^(?:appendonly|save|maxmemory)/, /^settings-on-master-only$/],
+  [/^maxmemory/, /^memory-limit$/],
   [/^(?:bind|protected-mode)$/, /^(?:open-to-network|ports-published)$/],
   [/announce-(?:ip|hostnames)$/, /^names-and-addresses-mixed$/],
 ];
 
 function mayRefute({ code, notChecked = '' }: Diagnostic, rule: string): boolean {
+  if (code === 'unknown-roles' && RULES_OF_SENTINEL_COUNT.test(rule)) return notChecked !== 'replicaof';
   if (code === 'unknown-roles') return RULES_OF_ROLES.test(rule);
   if (code !== 'unknown-value') return false;
   return RULES_OF_VALUES.some(([directive, rules]) => directive.test(notChecked) && rules.test(rule));

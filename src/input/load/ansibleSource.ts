@@ -1,6 +1,6 @@
 /** An Ansible project as a target. */
-import { basename, join, resolve } from 'node:path';
-import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
+import { basename, dirname, join, resolve } from 'node:path';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -55,6 +55,14 @@ export function readAnsibleProject(
   };
 }
 
+function mayCopy({ text, playbooks, roles }: Project, file: string): boolean {
+  const owners = [...playbooks.map((playbook) => dirname(playbook)), ...roles];
+  const isAt = (path: string): boolean => owners.some((owner) => resolve(owner, path) === resolve(file));
+  if (isAt(`files/${basename(file)}`) || isAt(`templates/${basename(file)}`)) return true;
+  const sources = [...text.matchAll(/\bsrc *[:=] *["']?(?:\{\{[^{}]*\}\}\/)?([\w./-]+)/g)];
+  return sources.some(([, source]) => isAt(source!) || isAt(`files/${source}`));
+}
+
 /** The project that copies config files to its hosts, if they form no cluster by themselves. */
 export function projectThatCopies(
   { draft, containers, compose }: DeploymentSource,
@@ -65,8 +73,8 @@ export function projectThatCopies(
   const isCluster = sentinels.length > 1 && redis.some(({ node }) => node.config.replicaof !== null);
   if (containers || compose !== undefined || isCluster) return null;
   const project = unlessInputError(() => findProject(path, options, filesOfRepository));
-  const names = filesOfNodes([...redis, ...sentinels]).map((file) => basename(file));
-  return names.some((name) => project?.text.includes(name)) ? project : null;
+  if (project === null) return null;
+  return [...redis, ...sentinels].every(({ node }) => mayCopy(project, node.at.file)) ? project : null;
 }
 
 export function reportUnreadProject({ playbooks, roles }: Project, problems: Problems): void {

@@ -87,6 +87,8 @@ test.each([
   [{ variables: `secret: "{{ lookup('env', inventory_hostname) }}"` }, ['ansible-variables']],
   [{ variables: `secret: "{{ lookup('pipe', 'pwgen') }}"` }, ['ansible-variables']],
   [{ variables: 'secret: "{{ 9999 | random | to_uuid }}"' }, ['ansible-variables']],
+  [{ variables: `secret: "{{ lookup('env', 'PW') ~ inventory_hostname }}"` }, ['ansible-variables']],
+  [{ variables: `secret: "{{ lookup('store', 'a', field=inventory_hostname) }}"` }, ['ansible-variables']],
   [{ redis: PASSWORDS }, ['ansible-variables']],
   [{ redis: PASSWORDS, sentinel: 'sentinel auth-pass m "two words"' }, ['ansible-variables', 'auth-pass']],
   [{ variables: VAULT }, ['ansible-variables']],

@@ -62,6 +62,47 @@ describe.each([...SOUND.redis, ...SOUND.sentinel])('if it is unknown whether the
   });
 });
 
+const UNKNOWN_ROLES = { replicaof: '{% if ansible_local.a %}replicaof {{ first }} 6379{% endif %}' };
+
+test.each([
+  [
+    'quorum-unreachable',
+    {
+      ...UNKNOWN_ROLES,
+      files: { 'roles/redis/templates/sentinel.j2': 'sentinel monitor m {{ first }} 6379 5' },
+    },
+  ],
+  ['priority-zero', { redis: 'replica-priority {{ x if ansible_host == first else 0 }}' }],
+  [
+    'quorum-unreachable',
+    {
+      files: {
+        'dev/redis.conf': 'port 6379\n',
+        'dev/sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 2\n',
+      },
+    },
+  ],
+])('the known lines still show %s with %j', (id, parts) => {
+  expect(lintDeployment(loadLintContext(project(parts), {})).findings.map(({ rule }) => rule.id)).toContain(
+    id,
+  );
+});
+
+test.each([
+  ['', []],
+  ['c1-sentinel.', ['down-after-milliseconds']],
+])('--change %sdown-after-milliseconds leaves %j unknown', (scope, items) => {
+  const change = [{ name: `${scope}down-after-milliseconds`, value: '5000' }];
+  expect(uncheckedOf(loadDeployment(project(TIMER), { change }))).toEqual(items);
+});
+
+test('survive blames no setting for unknown roles', async () => {
+  const { status, err } = await runCli(['survive', '.'], {
+    cwd: project({ ...UNKNOWN_ROLES, redis: 'min-replicas-to-write 1' }),
+  });
+  expect([status, err]).toEqual([2, expect.stringMatching(/error: could not simulate.*replicaof/)]);
+});
+
 test.each(['port {{ x }}', '{{ x }}', 'tls-replication {{ x }}', 'masteruser {{ x }}'])(
   'no cluster is made up for %s',
   (redis) => {
@@ -132,4 +173,12 @@ test('config files that load alone keep their nodes, and the playbook that copie
   expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
   const [, playbook] = alone.notes.find(({ notChecked }) => notChecked).message.split('--file ');
   expect(loadDeployment(folder, { file: [playbook] }).sentinels).toHaveLength(3);
+});
+
+test('a comparison does not fail for the default of an unknown timer', async () => {
+  const options = ['--fault', 'crash @master', '--require', 'failover within 10s', '--vary', 'quorum=2,3'];
+  const { out } = await runCli(['explore', '.', ...options, '--runs', '1', '--workers', '1'], {
+    cwd: project(TIMER),
+  });
+  expect(out).toMatch(/^INCONCLUSIVE/);
 });

@@ -3,7 +3,7 @@
 import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
-import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import { refutingInputOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { type CheckStatus, decideVerdict } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
@@ -164,7 +164,10 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
   );
   if (accepted.length + inside.length === 0)
     knownFailures.push(
-      ...(await knownFailuresIn(judged, variants, host.stop, async (trial) => ineffectiveActionsOf(trial))),
+      ...(await knownFailuresIn(judged, variants, host.stop, async (trial) => [
+        ...ineffectiveActionsOf(trial),
+        ...refutingInputOf(trial.prepared.scenario.deployment),
+      ])),
     );
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';
   const targets = [...groupBy(judged, ({ trial }) => trial.configuration.source).values()];

@@ -1,6 +1,7 @@
 /** The verdict of a yearly study: whether some variant meets the requirements, and each compared target does. */
 
 import { COMMAND_EVIDENCE } from '../../../analysis/verdict/evidence.ts';
+import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import {
   type CheckStatus,
   decideVerdict,
@@ -30,7 +31,8 @@ export function studyVerdictOf(
 ): Verdict | null {
   if (stats.study.requirements.length === 0)
     return knownFailures.length === 0 ? null : decideVerdict([{ status: 'passed' }], knownFailures);
-  return decideVerdict([{ status: statusOf(stats, end) }], knownFailures);
+  const unknown = stats.candidates.flatMap(({ variant }) => refutingInputOf(variant.scenario.deployment));
+  return decideVerdict([{ status: statusOf(stats, end), isRequested: true }], [...knownFailures, ...unknown]);
 }
 
 /** Judges the leading variants rather than the files, because a variant may repair an error, or cause one. */

@@ -3,7 +3,7 @@
 import { evaluateProperties } from '../../../../properties/runner/evaluateProperties.ts';
 import { figureOfCheck, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import type { CheckedRun } from '../../../analysis/search/recordedSearch.ts';
-import { type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
+import { isRequested, type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
 import { checksOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
@@ -16,7 +16,12 @@ import type { CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { type BadOutcome, worstFirst } from '../../../domain/verdict/outcomes.ts';
-import { isStartFailure, type KnownFailure, type Verdict } from '../../../domain/verdict/verdict.ts';
+import {
+  decideVerdict,
+  isStartFailure,
+  type KnownFailure,
+  type Verdict,
+} from '../../../domain/verdict/verdict.ts';
 import {
   type OperationCase,
   RACE_SEED_OFFSETS,
@@ -233,6 +238,12 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
   }));
 }
 
+/** Input that is unknown in only one revision may make the difference. */
+export function unknownInOneOf(...tests: readonly JudgedTest[]): KnownFailure[] {
+  const unknown = tests.map(({ knownFailures }) => knownFailures.filter(({ mayRefute }) => mayRefute));
+  return unknown.flat().filter(({ code }) => unknown.some((all) => all.every((each) => each.code !== code)));
+}
+
 /** The worst first. */
 export function differencesOf(
   before: JudgedTest,
@@ -240,9 +251,10 @@ export function differencesOf(
   ofRollout: readonly Difference[] = [],
 ): Difference[] {
   const known = knownFailureDifferences(before, after);
+  // A test that was cut short has too few runs to show an improvement.
+  const showsImprovements = !isCutShort(after) && unknownInOneOf(before, after).length === 0;
   const checks = compareChecks(before, after, evaluateProperties)
-    // A test that was cut short has too few runs to show an improvement.
-    .filter(({ status }) => !isCutShort(after) || (status !== 'fixed' && status !== 'better'))
+    .filter(({ status }) => showsImprovements || (status !== 'fixed' && status !== 'better'))
     .map((each) => differenceOf(each, after));
   return worstFirst([
     ...known.filter(isRegression),
@@ -254,19 +266,17 @@ export function differencesOf(
   ]).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status) || (b.addedMs ?? 0) - (a.addedMs ?? 0));
 }
 
-function unknownInputOf(knownFailures: JudgedTest['knownFailures']): string {
-  const codes = knownFailures.filter(({ mayRefute }) => mayRefute).map(({ code }) => code);
-  return [...new Set(codes)].sort().join();
-}
-
 export function verdictOfDifferences(
   differences: readonly Difference[],
   before: JudgedTest,
-  { summary, knownFailures }: JudgedTest,
+  after: JudgedTest,
 ): Verdict {
-  // Input that is unknown in only one revision may make the difference.
-  const isComparable = unknownInputOf(before.knownFailures) === unknownInputOf(knownFailures);
-  if (differences.some(isRegression)) return isComparable ? 'FAIL' : 'INCONCLUSIVE';
+  const regressions = differences.filter(isRegression).map(({ status, finding }) => ({
+    status: 'failed' as const,
+    isRequested: status === 'worse' || (finding !== undefined && isRequested(finding.check)),
+  }));
+  if (regressions.length > 0) return decideVerdict(regressions, unknownInOneOf(before, after));
+  const { summary, knownFailures } = after;
   // A shared failure must not hide a threshold that nothing measures.
   const findings = summary.findings.map((each) =>
     each.verdict === 'falsified' ? { ...each, verdict: 'held' as const } : each,
@@ -278,5 +288,6 @@ export function verdictOfDifferences(
     ) === 'INCONCLUSIVE'
   )
     return 'INCONCLUSIVE';
+  if (unknownInOneOf(before, after).length > 0) return 'WARN';
   return isCutShort(before) || differences.some(({ text }) => text !== '') ? 'WARN' : 'PASS';
 }

@@ -215,9 +215,13 @@ export function applyChange(deployment: Deployment, requested: Change): ChangeRe
   if (TIMING_NAMES.includes(normalized.name))
     return withTiming(deployment, normalized.name, normalized.value);
   if (normalized.name === 'quorum') return withQuorum(deployment, normalized.value);
+  // The change gives a value that the files may have left unknown.
+  const notes = deployment.notes.filter(
+    ({ code, notChecked }) => code !== 'unknown-value' || notChecked !== normalized.name,
+  );
   return MASTER_DIRECTIVES.includes(normalized.name)
-    ? withMasterDirective(deployment, normalized)
-    : withDirective(deployment, normalized);
+    ? withMasterDirective({ ...deployment, notes }, normalized)
+    : withDirective({ ...deployment, notes }, normalized);
 }
 
 const SENTINEL_SETTINGS: readonly string[] = ['quorum', ...MASTER_DIRECTIVES];
@@ -243,6 +247,8 @@ export function applyNodeChange(deployment: Deployment, node: string, change: Ch
   return {
     deployment: {
       ...changed,
+      // What is unknown stays so for the other nodes.
+      notes: [...new Set([...deployment.notes, ...changed.notes])],
       redis: deployment.redis.map((each) => (isMeant(each) ? changed.redis[0]! : each)),
       sentinels: deployment.sentinels.map((each) => (isMeant(each) ? changed.sentinels[0]! : each)),
     },

@@ -11,6 +11,7 @@ import {
   known,
   type Lookup,
   memberOf,
+  RECURSIVE_SOURCE,
   toList,
   toNumber,
   toText,
@@ -125,9 +126,18 @@ function compute(node: Node, lookup: Lookup): Value {
   }
 }
 
+/** What an expression makes of a stored value is another value. */
+function isDerived({ sourceId }: Unknown, node: Node): boolean {
+  if (sourceId === undefined || sourceId === RECURSIVE_SOURCE) return false;
+  return (node.type === 'CallExpression' ? node.callee : node).type !== 'Identifier';
+}
+
 export function evaluate(node: Node, lookup: Lookup): Value {
   countSteps();
-  const value = known(compute(node, lookup));
+  const result = attempt(() => compute(node, lookup));
+  if (result instanceof Unknown && isDerived(result, node))
+    throw new Unknown(result.subject, result.variable);
+  const value = known(result);
   if (typeof value === 'string' || Array.isArray(value)) countLength(value.length);
   return value;
 }

@@ -22,6 +22,9 @@ export class Unknown {
   }
 }
 
+/** The source of a variable that is defined by itself, which stops Ansible. */
+export const RECURSIVE_SOURCE = 'recursive';
+
 /** `source` tells it from other stored values. */
 export const storedValue = (subject: string, source: string): Unknown =>
   new Unknown(subject, undefined, createHash('sha256').update(source).digest('hex'));
