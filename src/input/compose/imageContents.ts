@@ -9,6 +9,7 @@ import { findDockerfile } from '../../platforms/containers/images/dockerfile.ts'
 import { type Image, runStepsText } from '../../platforms/containers/images/image.ts';
 import { isInBaseImage } from '../../platforms/containers/images/imagePrograms.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
+import { isWithin } from '../../util/paths.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { serviceArgs } from './serviceArgs.ts';
 
@@ -68,10 +69,6 @@ function dockerfileOf({ build }: ComposeService): string {
   if ('text' in build.dockerfile) return build.dockerfile.text;
   const opened = readText(findDockerfile(build) ?? '');
   return 'text' in opened ? opened.text.replace(/\\\r?\n/g, ' ') : '';
-}
-
-function isWithin(path: string, folder: string): boolean {
-  return !posix.relative(folder, path).startsWith('..');
 }
 
 function unreadBuildStep({ service, image }: ServiceImage, path: string): string | null {

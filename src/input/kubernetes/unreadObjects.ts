@@ -6,6 +6,7 @@ import {
   type Problems,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
+import { SNAPSHOT_HINT } from '../waysOut.ts';
 import { isSentinelResource } from './customResources.ts';
 import { field, listAt, scalarsBelow, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
@@ -32,8 +33,6 @@ const REDIS = /redis|valkey/i;
 const SHAPES_CLUSTER =
   /\b(?:redis|valkey)-(?:server|sentinel)(?![\w.:-])|\bsentinel +monitor\b|\b(?:replicaof|slaveof)\b/i;
 const SERVER_IMAGE = /(?:^|\/)(?:redis|valkey)(?:-sentinel)?(?:[:@]|$)/;
-
-const SNAPSHOT_HINT = 'read the running servers with sentinelsim snapshot redis://SENTINEL:26379';
 
 function operatorOf(apiVersion: string): string {
   return (

@@ -8,6 +8,7 @@ import { isInputError, readOrError, unlessInputError } from '../../util/parsing/
 import { addNote, CHOICE_RULE, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { childText, readYaml } from '../../util/parsing/yamlTree.ts';
+import { isWithin } from '../../util/paths.ts';
 import { formatList } from '../../util/text/format.ts';
 import { rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
 import { areBitnamiValues, RUNS_SENTINEL } from '../helm/chartDetection.ts';
@@ -20,7 +21,6 @@ import { severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
-import { isWithin } from './repositoryFiles.ts';
 
 const MAX_NAME_WORDS = 3;
 const VALUES_FILE = /values.*\.ya?ml$/i;

@@ -5,6 +5,7 @@ import { findRedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
+import { isWithin } from '../../util/paths.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { enablesSentinel, isBitnamiCopy, isSubchart, RUNS_SENTINEL } from '../helm/chartDetection.ts';
 import { typed } from '../helm/helmYaml.ts';
@@ -14,7 +15,7 @@ import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
 import { CONF_FOLDER, describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import { dockerfilesOf } from './imageFiles.ts';
-import { isWithin, listRepository, type RepositoryFolder } from './repositoryFiles.ts';
+import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
 export interface SearchResult {
   readonly deployments: readonly FoundDeployment[];

@@ -59,7 +59,8 @@ import { rememberPasswords, withIsolatedSecrets } from '../../util/text/knownPas
 import { areHelmValues } from '../helm/valuesFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
-import { isDeployment, type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
+import { type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
+import { isDeployment } from './readTarget.ts';
 import { readTopology } from './readTopology.ts';
 import { readRendered } from './renderedTargets.ts';
 import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';

@@ -1,7 +1,7 @@
 /** Lists the folders of a repository in which a deployment may be, and the YAML files in them. */
-import { realpathSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { join } from 'node:path';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
+import { realPathOf } from '../../util/paths.ts';
 
 const DEPTH_MAX = 8;
 const FOLDERS_MAX = 5000;
@@ -29,18 +29,6 @@ function yamlFilesIn(folder: string, names: readonly string[]): readonly YamlFil
       const opened = readText(path);
       return 'text' in opened ? [{ path, text: opened.text }] : [];
     });
-}
-
-export function isWithin(path: string, folder: string): boolean {
-  return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`);
-}
-
-function realPathOf(path: string): string {
-  try {
-    return realpathSync.native(path);
-  } catch {
-    return path;
-  }
 }
 
 /** `root` and the folders below it, level by level, so that the limits cut off the deepest ones. */

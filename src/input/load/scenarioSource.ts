@@ -15,8 +15,8 @@ import { child, childText, readYaml, type YamlNode } from '../../util/parsing/ya
 import { isManifestText } from '../kubernetes/manifestFiles.ts';
 import { isAllowSetting, readAllowSettings } from '../lint/readAllowed.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
-import { isDeployment } from './loadDeployment.ts';
 import { readDataset, readLoadOptions } from './loadScenario.ts';
+import { isDeployment } from './readTarget.ts';
 import { readTopologyDraft } from './readTopology.ts';
 import { readTopologyScripts } from './topologyScripts.ts';
 

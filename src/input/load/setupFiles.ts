@@ -4,6 +4,7 @@ import { type Diagnostic, type Position, positionAt } from '../../util/parsing/d
 import { addError, type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { readLineAt } from '../lint/sourceLine.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import type { RepositoryFolder } from './repositoryFiles.ts';
 
 interface Kind {
@@ -22,8 +23,6 @@ export interface SetupFile extends Pick<Kind, 'role' | 'description' | 'hasNoRea
 }
 
 const NAMED_MAX = 3;
-const WAY_OUT =
-  "run sentinelsim snapshot redis://SENTINEL:26379, or copy each host's redis.conf and sentinel.conf into a subfolder of its own";
 /** Those of shells, Terraform, Jinja, Go, ERB and of `sed` commands. */
 const PLACEHOLDER =
   /[$%]\{|\{[{%]|<%|(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>)(?![^\s"'])/;
@@ -110,7 +109,7 @@ export function rejectSetupFiles(files: readonly SetupFile[]): void {
   const sources = files.filter(({ role }) => role === 'template' || role === 'script');
   for (const { at, description } of sources.slice(0, NAMED_MAX))
     addError(problems, at, `this is ${description}, and sentinelsim cannot tell which cluster it sets up`, {
-      hint: WAY_OUT,
+      hint: COPY_HINT,
       rule: UNSUPPORTED_RULE,
     });
   throwIfErrors(problems);
@@ -121,7 +120,7 @@ export function asPlaceholderLimit(problem: Diagnostic): Diagnostic {
   const { severity, at } = problem;
   if (severity !== 'error' || !PLACEHOLDER.test(readLineAt(at))) return problem;
   const message = 'this line has a placeholder, so the file is a template. Redis itself fills in nothing';
-  return { severity, at, message, found: '', expected: '', hint: WAY_OUT, rule: UNSUPPORTED_RULE };
+  return { severity, at, message, found: '', expected: '', hint: COPY_HINT, rule: UNSUPPORTED_RULE };
 }
 
 /** @throws InputError if one of the errors is such a limit. */

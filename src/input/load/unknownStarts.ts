@@ -6,6 +6,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { field, listAt, scalarsBelow, textAt } from '../kubernetes/fields.ts';
+import { SNAPSHOT_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 
 /** A container that runs the default command of its image. */
@@ -76,7 +77,7 @@ function reportSentinelInHook(draft: DeploymentDraft, problems: Problems): void 
   addNote(problems, word.at, 'this hook starts a Sentinel, which is not simulated', {
     notChecked: 'postStart',
     code: 'unknown-roles',
-    hint: 'read the running cluster with sentinelsim snapshot',
+    hint: SNAPSHOT_HINT,
   });
 }
 

@@ -7,10 +7,12 @@ import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addNote, CHOICE_RULE, fileStart } from '../../util/parsing/problems.ts';
 import { pathKind, readText, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
+import { isWithin } from '../../util/paths.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { isManifestText } from '../kubernetes/manifestFiles.ts';
+import { SNAPSHOT_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
-import { isWithin, listRepository, type RepositoryFolder } from './repositoryFiles.ts';
+import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 import { ADDS_REPLICA, ADDS_SENTINEL, type SetupFile, setupFilesIn } from './setupFiles.ts';
 
 /** Every load pays for this search. */
@@ -98,7 +100,7 @@ function report(path: string, source: DeploymentSource, { isStored }: LoadOption
           notChecked: role === 'proxy' ? 'proxy' : 'setup-file',
           ...(mayAddNodes && {
             code: 'unknown-roles',
-            hint: 'read the running cluster with sentinelsim snapshot',
+            hint: SNAPSHOT_HINT,
           }),
         },
       );
