@@ -148,6 +148,9 @@ function start(path: string, workloads: Workloads, manifests: Manifests): Starte
   return inOrder;
 }
 
+export const firstWorkloadNameOf = ({ kubernetes }: DeploymentDraft): string | undefined =>
+  kubernetes?.workloads[0]?.name;
+
 const fullNameOf = ({ namespace, name }: KubernetesObject) => `${namespace}/${name}`;
 
 /** Chooses the set with the wanted workload, or else the first, and says which others there are. */

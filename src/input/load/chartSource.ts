@@ -2,10 +2,17 @@
 
 import { basename, dirname, join, resolve } from 'node:path';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
-import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { isInputError, readOrError, unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { addNote, CHOICE_RULE, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addNote,
+  CHOICE_RULE,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+} from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { childText, readYaml } from '../../util/parsing/yamlTree.ts';
 import { isWithin } from '../../util/paths.ts';
@@ -13,9 +20,11 @@ import { formatList } from '../../util/text/format.ts';
 import { rememberPasswordsInYaml } from '../../util/text/knownPasswords.ts';
 import { areBitnamiValues, RUNS_SENTINEL } from '../helm/chartDetection.ts';
 import { type ChartRelease, refuseChart } from '../helm/charts/helmTemplate.ts';
+import { refuseOutdatedDependencies } from '../helm/charts/packedDependencies.ts';
 import { renderChart } from '../helm/charts/renderChart.ts';
 import { mergeValues } from '../helm/valuesFiles.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
+import { parseManifests } from '../kubernetes/objects.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
 import { severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
@@ -25,7 +34,8 @@ import { helmSource } from './helmSources.ts';
 const MAX_NAME_WORDS = 3;
 const VALUES_FILE = /values.*\.ya?ml$/i;
 const CHART_CONTENT = /^(?:templates|charts|requirements\.yaml)$/;
-const NAMESPACE_IN_HOSTNAME = /(?<=^[^#\n]*[a-z\d]\.)[a-z\d-]+(?=\.svc\b)/gm;
+const SERVICE_HOSTNAME = /(?<![\w-])([a-z\d-]+)\.([a-z\d-]+)\.svc\b/g;
+const SETTINGS = ['release', 'namespace', 'workload'];
 
 function isChart(folder: string): boolean {
   const opened = readText(join(folder, 'Chart.yaml'));
@@ -54,18 +64,37 @@ function chartAt(path: string): string | null {
   );
 }
 
-/** Without a given namespace, the one that the chart's hostnames spell out is taken. */
+/** Users know `--set` from Helm, where it sets values. */
+function rejectValueSettings({ set = [] }: LoadOptions): void {
+  const problems: Problems = [];
+  for (const { key } of set.filter((each) => !SETTINGS.includes(each.key)))
+    addError(problems, fileStart('--set'), `unknown setting ${key} for a chart`, {
+      expected: SETTINGS.join(', '),
+      hint: 'put values of the chart in a file, and add it with -f',
+    });
+  throwIfErrors(problems);
+}
+
 function releaseOf(chart: string, valuesFiles: readonly string[], { set = [] }: LoadOptions): ChartRelease {
   const given = new Map(set.map(({ key, value }) => [key, value]));
   const file = join(chart, 'Chart.yaml');
   const chartName = childText(readYaml(requireText(file), file, []) ?? undefined, 'name') ?? 'redis';
   const name = given.get('release') ?? chartName.toLowerCase().replace(/[^a-z\d]+/g, '-');
-  const release = { chart, name, valuesFiles, namespace: given.get('namespace') ?? 'default' };
-  if (given.has('namespace')) return release;
-  const named = new Set(
-    renderChart(release, []).flatMap(({ text }) => text.match(NAMESPACE_IN_HOSTNAME) ?? []),
-  );
-  named.delete('default');
+  return { chart, name, valuesFiles, namespace: given.get('namespace') ?? 'default' };
+}
+
+/** Without a given namespace, the one that the hostnames of the chart's own Services spell out is taken. */
+function withFittingNamespace(release: ChartRelease, { set = [] }: LoadOptions): ChartRelease {
+  if (set.some(({ key }) => key === 'namespace')) return release;
+  const manifests = renderChart(release, []);
+  const hostnames = manifests
+    .flatMap(({ text }) => [...text.replace(/^\s*#.*/gm, '').matchAll(SERVICE_HOSTNAME)])
+    .filter(([, , namespace]) => namespace !== release.namespace);
+  if (hostnames.length === 0) return release;
+  const { objects } = parseManifests(manifests, release.namespace, []);
+  const services = objects.filter(({ kind }) => kind === 'Service').map(({ name }) => name);
+  const own = hostnames.filter(([, service]) => services.includes(service!));
+  const named = new Set(own.map(([, , namespace]) => namespace!));
   return named.size === 1 ? { ...release, namespace: [...named][0]! } : release;
 }
 
@@ -84,15 +113,18 @@ function draftOf(release: ChartRelease, options: LoadOptions): DeploymentDraft |
 
 /** A hostname that is spelt out may begin with the name of the release that the chart was written for. */
 function withFittingName(
-  release: ChartRelease,
+  initial: ChartRelease,
   options: LoadOptions,
 ): { readonly release: ChartRelease; readonly draft: DeploymentDraft | null } {
+  const release = withFittingNamespace(initial, options);
   const draft = draftOf(release, options);
   const [unknown] = draft?.unknownNames?.keys() ?? [];
   if (unknown === undefined || options.set?.some(({ key }) => key === 'release')) return { release, draft };
   const words = unknown.split(/[ .]/)[1]!.split('-', MAX_NAME_WORDS);
   for (const index of words.keys()) {
-    const other = { ...release, name: words.slice(0, index + 1).join('-') };
+    const name = words.slice(0, index + 1).join('-');
+    const other = unlessInputError(() => withFittingNamespace({ ...initial, name }, options));
+    if (other === null) continue;
     const fitting = unlessInputError(() => draftOf(other, options));
     if (fitting === null || fitting.unknownNames?.size) continue;
     const message = `the chart's hostnames resolve in a release named ${other.name}, but not in every other. Give yours with --set release=NAME`;
@@ -133,6 +165,7 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
   const values = mergeValues(withSection, problems);
   // Their own reader has refused them, and its error says more than a missing helm or dependency.
   if (isValuesFile && values !== undefined && areBitnamiValues(values, path)) return null;
+  rejectValueSettings(options);
   const { release, draft } = withFittingName(releaseOf(chart, valuesFiles, options), options);
   const { name, namespace } = release;
   const unread = unreadValuesOf(release);
@@ -146,6 +179,7 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
       'with these values, none of its containers starts a Sentinel',
       `add the values file that turns Sentinel on, as with -f ${unread[0] === undefined ? 'FILE' : join(chart, unread[0])}`,
     );
+  refuseOutdatedDependencies(chart, filesOfNodes([...draft.redis, ...draft.sentinels]));
   const rendered = { ...draft, renderedBy: 'Helm' as const, problems: [...problems, ...draft.problems] };
   return {
     ...helmSource(name, rendered, values, { withSection, others: [] }),

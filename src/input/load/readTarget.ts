@@ -37,7 +37,7 @@ import { isHelmValues, rejectOtherValues } from '../helm/chartDetection.ts';
 import { areHelmValues, valuesFileOf } from '../helm/valuesFiles.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
-import { readManifests } from '../kubernetes/readManifests.ts';
+import { firstWorkloadNameOf, readManifests } from '../kubernetes/readManifests.ts';
 import { definesRedis } from '../kubernetes/relatedManifests.ts';
 import { withoutProxyClients } from '../lint/applicationCode.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
@@ -164,7 +164,7 @@ function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: bo
   if (release !== null) return release;
   const draft = readManifests(path, manifests, options);
   return {
-    name: draft.kubernetes?.workloads[0]?.name ?? basename(resolve(path)),
+    name: firstWorkloadNameOf(draft) ?? basename(resolve(path)),
     draft,
     containers: true,
     withProxies: withHaproxyWorkloads,

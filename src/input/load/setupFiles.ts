@@ -1,5 +1,6 @@
 /** The files that set up Sentinel, or a proxy for it, and that a reader may have left out. */
 import { basename, join } from 'node:path';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { type Diagnostic, type Position, positionAt } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
@@ -28,7 +29,7 @@ const PLACEHOLDER =
   /[$%]\{|\{[{%]|<%|(?<![^\s"'])(?:\$[A-Z_]{2}\w*|(__|%+|@+)[A-Za-z]\w*\1|<[\w -]+>)(?![^\s"'])/;
 
 export const ADDS_SENTINEL = /\bsentinel +monitor +\S+ +\S+ +\S/i;
-export const ADDS_REPLICA = /\b(?:replicaof|slaveof) +(?!no one)\S+ +["']?[\d$]/i;
+const ADDS_REPLICA = /\b(?:replicaof|slaveof) +(?!no one)\S+ +["']?[\d$]/i;
 const SETS_UP = new RegExp(`${ADDS_SENTINEL.source}|${ADDS_REPLICA.source}`, 'i');
 
 /** The first that matches counts. */
@@ -36,7 +37,8 @@ const KINDS: readonly Kind[] = [
   {
     role: 'proxy',
     name: /haproxy|\.cfg(?:\.\w+)?$/i,
-    content: /^ *(?:tcp-check .*(?:master|PING)|option redis-check|server .*:6379\b)/m,
+    content:
+      /^ *(?:tcp-check .*(?:master|PING)|option redis-check|server .*:(?:6379\b|\{\{ *(?:redis|valkey)))/m,
     description: 'a configuration of HAProxy',
   },
   {
@@ -87,6 +89,13 @@ const KINDS: readonly Kind[] = [
     description: 'a manifest',
   },
 ];
+
+/** Whether a script sets up Sentinels or replicas, of which the deployment has none. */
+export function addsMissingNodes(script: string, { redis, sentinels }: DeploymentDraft): boolean {
+  if (ADDS_SENTINEL.test(script) && sentinels.every(({ node }) => node.config.masters.length === 0))
+    return true;
+  return ADDS_REPLICA.test(script) && redis.every(({ node }) => node.config.replicaof === null);
+}
 
 export function setupFileAt(file: string): SetupFile[] {
   const kinds = KINDS.filter(({ name }) => name.test(basename(file)) && !file.endsWith('.md'));

@@ -5,9 +5,10 @@ import { isAssumedCopy } from '../../platforms/containers/images/knownImages.ts'
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
-import { field, listAt, scalarsBelow, textAt } from '../kubernetes/fields.ts';
+import { type Field, field, listAt, scalarsBelow, textAt } from '../kubernetes/fields.ts';
 import { SNAPSHOT_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
+import { addsMissingNodes } from './setupFiles.ts';
 
 /** A container that runs the default command of its image. */
 interface PlainContainer {
@@ -18,6 +19,7 @@ interface PlainContainer {
 }
 
 const ROLE = /(?<![a-z])(?:sentinels?|slave(?:of)?|replica(?:of|tion)?|master|primary|quorum)(?![a-z])/i;
+const STARTS_SENTINEL = /--sentinel\b|(?:redis|valkey)-sentinel\b/;
 const SENTINEL_PORT = /^26\d{3}$/;
 
 const podContainersOf = ({ objects = [] }: DeploymentDraft): YamlNode[] =>
@@ -69,21 +71,50 @@ function reportUnknownImage(source: DeploymentSource, problems: Problems): void 
   }
 }
 
-function reportSentinelInHook(draft: DeploymentDraft, problems: Problems): void {
-  const word = podContainersOf(draft)
-    .flatMap((container) => scalarsBelow(field(container, 'lifecycle', 'postStart')))
-    .find(({ text }) => /--sentinel\b|(?:redis|valkey)-sentinel\b/.test(text));
-  if (word === undefined || draft.sentinels.length > 0) return;
-  addNote(problems, word.at, 'this hook starts a Sentinel, which is not simulated', {
-    notChecked: 'postStart',
-    code: 'unknown-roles',
-    hint: SNAPSHOT_HINT,
-  });
+/** Whether the commands, or a script of a ConfigMap that they name, set up nodes that the deployment lacks. */
+function setsUpNodes(commands: Field, draft: DeploymentDraft): boolean {
+  const line = scalarsBelow(commands)
+    .map(({ text }) => text)
+    .join(' ');
+  const words = line.split(/[^\w.-]+/);
+  const scripts = (draft.objects ?? [])
+    .filter(({ kind }) => kind === 'ConfigMap')
+    .flatMap(({ root }) => words.flatMap((word) => textAt(root, 'data', word) ?? []));
+  const text = [line, ...scripts].join('\n').replace(/^\s*#.*/gm, '');
+  return addsMissingNodes(text, draft) || (draft.sentinels.length === 0 && STARTS_SENTINEL.test(text));
+}
+
+function reportSetupHook(draft: DeploymentDraft, problems: Problems): void {
+  const hook = podContainersOf(draft)
+    .flatMap((container) => field(container, 'lifecycle', 'postStart') ?? [])
+    .find((each) => setsUpNodes(each, draft));
+  if (hook === undefined) return;
+  addNote(
+    problems,
+    hook.at,
+    'this hook sets up a Sentinel or a replica, but the first start is simulated without it',
+    {
+      notChecked: 'postStart',
+      code: 'unknown-roles',
+      hint: SNAPSHOT_HINT,
+    },
+  );
+}
+
+/** The reader has already reported the Jobs that send commands to these pods. */
+function markSetupJobs(draft: DeploymentDraft): void {
+  for (const [index, problem] of draft.problems.entries()) {
+    if (problem.notChecked !== 'Job') continue;
+    const job = draft.objects?.find(({ at }) => at === problem.at);
+    if (setsUpNodes(field(job?.root, 'spec'), draft))
+      draft.problems[index] = { ...problem, code: 'unknown-roles', hint: SNAPSHOT_HINT };
+  }
 }
 
 export function reportUnknownStarts(source: DeploymentSource): void {
   const problems: Problems = [];
   reportUnknownImage(source, problems);
-  reportSentinelInHook(source.draft, problems);
+  reportSetupHook(source.draft, problems);
+  markSetupJobs(source.draft);
   source.draft.problems.unshift(...problems);
 }

@@ -2,21 +2,22 @@
 
 import { basename, dirname, join, relative } from 'node:path';
 import { leadsBack } from '../../../models/network/address.ts';
-import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
+import { filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { addNote, CHOICE_RULE, fileStart } from '../../util/parsing/problems.ts';
 import { pathKind, readText, withoutTrackingReads } from '../../util/parsing/readFiles.ts';
 import { isStream } from '../../util/parsing/streamPaths.ts';
 import { isWithin } from '../../util/paths.ts';
-import { pluralize } from '../../util/text/format.ts';
+import { formatList, pluralize } from '../../util/text/format.ts';
 import { isManifestText } from '../kubernetes/manifestFiles.ts';
 import { SNAPSHOT_HINT } from '../waysOut.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
-import { ADDS_REPLICA, ADDS_SENTINEL, type SetupFile, setupFilesIn } from './setupFiles.ts';
+import { ADDS_SENTINEL, addsMissingNodes, type SetupFile, setupFilesIn } from './setupFiles.ts';
 
 /** Every load pays for this search. */
 const FOLDERS_MAX = 300;
+const NAMED_MAX = 3;
 const VARIABLE_MASTER = /(?:replicaof|slaveof|monitor +\S+) +(?:\S+ +)?\S*[$%{]/i;
 const CONTAINER_FILE = /(?:Docker|Container)file|compose.*\.ya?ml$|^Chart\.yaml$/i;
 
@@ -58,13 +59,6 @@ function namesNode({ text }: SetupFile, { draft, containers }: DeploymentSource)
   );
 }
 
-function addsMissingNodes({ role, text }: SetupFile, { redis, sentinels }: DeploymentDraft): boolean {
-  if (role !== 'script') return false;
-  if (ADDS_SENTINEL.test(text) && sentinels.every(({ node }) => node.config.masters.length === 0))
-    return true;
-  return ADDS_REPLICA.test(text) && redis.every(({ node }) => node.config.replicaof === null);
-}
-
 function concernsNodes(file: SetupFile, source: DeploymentSource): boolean {
   if (file.role === 'deployment') return false;
   if (file.role === 'proxy') return source.draft.renderedBy === 'Ansible' || namesNode(file, source);
@@ -74,7 +68,10 @@ function concernsNodes(file: SetupFile, source: DeploymentSource): boolean {
 function report(path: string, source: DeploymentSource, { isStored }: LoadOptions): void {
   const { draft, compose } = source;
   const isFolder = pathKind(path) === 'folder';
-  const root = isFolder ? path : dirname(path);
+  const isAnsible = draft.renderedBy === 'Ansible';
+  const folder = isFolder ? path : dirname(path);
+  // A playbook or an inventory may be in a subfolder of its project.
+  const root = isAnsible ? draft.file : folder;
   const folders = listRepository(root, FOLDERS_MAX);
   const used = usedPathsOf(source);
   const builds = compose?.project.services.flatMap(({ build }) => build?.context ?? []) ?? [];
@@ -83,13 +80,14 @@ function report(path: string, source: DeploymentSource, { isStored }: LoadOption
   const others: string[] = [];
   for (const file of setupFilesIn(folders)) {
     const { at, role, description } = file;
-    if (!file.hasNoReader && used.some((each) => isWithin(at.file, each))) continue;
+    const hasReader = !file.hasNoReader && !(isAnsible && role === 'proxy');
+    if (hasReader && used.some((each) => isWithin(at.file, each))) continue;
     // A scenario lists the manifests that it applies.
     if (isStored && isManifestText(file.text)) continue;
     const owners = ownersOf(at.file, folders).filter((owner) => !isOwn(owner));
     if (owners.some((owner) => builds.some((folder) => isWithin(owner, folder)))) continue;
     const mayNameNodes = VARIABLE_MASTER.test(file.text) || namesNode(file, source);
-    const mayAddNodes = mayNameNodes && addsMissingNodes(file, draft);
+    const mayAddNodes = role === 'script' && mayNameNodes && addsMissingNodes(file.text, draft);
     const isForNodes = concernsNodes(file, source);
     if (owners.length === 0 && (mayAddNodes || isForNodes))
       addNote(
@@ -106,10 +104,11 @@ function report(path: string, source: DeploymentSource, { isStored }: LoadOption
       );
     else if (role !== 'script' || ADDS_SENTINEL.test(file.text)) others.push(relative(root, at.file));
   }
-  const more = others.length > 1 ? ` and ${pluralize(others.length - 1, 'other file')}` : '';
+  const named = others.slice(0, NAMED_MAX);
+  if (others.length > NAMED_MAX) named.push(pluralize(others.length - NAMED_MAX, 'other file'));
   // A file or a scenario has chosen its deployment.
   if (isFolder && !isStored && others.length > 0)
-    addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${others[0]}${more}`, {
+    addNote(draft.problems, fileStart(root), `also about Sentinel, but not read: ${formatList(named)}`, {
       rule: CHOICE_RULE,
     });
 }

@@ -16,6 +16,7 @@ down-after 5 s, appendonly yes and min-replicas-to-write 1`,
 failover-timeout 3 min, appendonly no and min-replicas-to-write 0`,
   recommended: 'a sound Compose project',
   kubernetes: 'sound Kubernetes manifests',
+  ansible: 'a sound Ansible project',
   'redis-ha': 'a Compose project with typical flaws',
 };
 

@@ -152,10 +152,80 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(downAfterOf(folder)).toBe(900);
   });
 
-  test('reads no file outside the project', () => {
-    const folder = project();
-    symlinkSync(join(writeFiles({ key: 'a' }), 'key'), join(folder, 'chart/key'));
-    expect(refusalOf(folder).message).toContain('leads out of the project');
+  test.each(['', 'key', 'k*', 'a/', '/a', 'a/k?y', '/key', 'key/', '*/*/key', '# key'])(
+    'with %j in .helmignore, a link out of the project is refused only if helm reads it',
+    (rule) => {
+      const chart = writeFiles({
+        'Chart.yaml': CHART['chart/Chart.yaml'],
+        '.helmignore': rule,
+        'a/other': '',
+        'templates/b.yaml': 'b: {{ .Files.Get "a/key" }}',
+      });
+      symlinkSync(join(writeFiles({ key: 'private' }), 'key'), join(chart, 'a/key'));
+      const isRead = execFileSync('helm', ['template', chart], { stdio: 'pipe' }).includes('private');
+      expect(refusalOf(chart).message).toMatch(isRead ? /leads out of the project/ : /starts a Sentinel/);
+    },
+  );
+
+  test.each([
+    ['version', ['chart/Chart.yaml', 'shop/Chart.yaml'], '1.0.0', '1.1.0', /asks for kv 1\.0\.0/],
+    ['source', ['chart/values.yaml'], '4700', '4600', /differs from its source/],
+  ])('lends no baseline an ignored archive with another %s', async (_, files, from, to, reason) => {
+    const cwd = project({
+      '.gitignore': '*.tgz',
+      'shop/Chart.yaml':
+        'apiVersion: v2\nname: shop\nversion: 3.0.0\ndependencies: [{ name: kv, version: 1.0.0, repository: "file://../chart" }]',
+      'shop/charts/.gitkeep': '',
+    });
+    commitAll(cwd);
+    for (const file of files.map((name) => join(cwd, name)))
+      writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+    execFileSync('helm', ['package', 'chart', '-d', 'shop/charts'], { cwd });
+    const request = { target: join(cwd, 'shop') };
+    const baseline = await withBaseline(request, 'HEAD', loadTarget(request), async (found) => found);
+    expect(baseline).toMatchObject({ reason: expect.stringMatching(reason) });
+  });
+
+  test('renders the same each time with the time of day', () => {
+    expect(rendered('a: {{ now | quote }}').trim()).toBe('a: "2000-01-01T00:00:00"');
+  });
+
+  test('keeps a drawn number, and says that runs may differ', () => {
+    const pods = PODS.replace('.Values.downAfter', 'randInt 100000 9000000');
+    const { sentinels, notes } = deploymentOf(project({ 'chart/templates/pods.yaml': pods }));
+    expect(sentinels[0].config.masters[0].downAfterMs).toBeGreaterThanOrEqual(100_000);
+    expect(notes.map(({ notChecked }) => notChecked)).toContain('random-values');
+  });
+
+  test.each([
+    ['kv-0.kv', 'default'],
+    ['kv-0.kv.data.svc.cluster.local', 'data'],
+  ])("with the master %s, takes the namespace %s and not another Service's", (master, namespace) => {
+    const folder = project({
+      'chart/values-a.yaml': `master: ${master}`,
+      'chart/templates/a.yaml':
+        'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata: { a: otel.monitoring.svc }',
+    });
+    const { notes } = deploymentOf(join(folder, 'chart/values-a.yaml'));
+    expect(notes[0].message).toContain(`namespace=${namespace}`);
+  });
+
+  test('says where values go that were given with --set', () => {
+    const [{ hint }] = diagnosticsOf(() => prepare(project(), { set: [{ key: 'downAfter', value: '1' }] }));
+    expect(hint).toContain('-f');
+  });
+
+  test.each([
+    ['password', 'tulipfield'],
+    ['licence', 'Zq81kkT0xw7Lm2Pq'],
+  ])('masks the %s that an error of helm quotes', (key, value) => {
+    const { message } = refusalOf(
+      project({
+        'chart/values.yaml': `${CHART['chart/values.yaml']}${key}: ${value}\n`,
+        'chart/templates/a.yaml': `{{ range .Values.${key} }}{{ end }}`,
+      }),
+    );
+    expect(message).toMatch(/iterate over \*{6}$/);
   });
 
   test('says that helm is missing', () => {
@@ -213,15 +283,12 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(baseline).toMatchObject({ isFirstDeployment: false });
   });
 
-  test('keeps its password out of a saved run and of an error of helm', () => {
+  test('keeps its password out of a saved run', () => {
     const values = { 'chart/values.yaml': `${CHART['chart/values.yaml']}password: Tulip1971\n` };
-    const saved = defineCluster({ from: project(values) })
+    const saved = defineCluster({ from: prepare(project(values)) })
       .start({ seed: 1 })
       .toScenario();
-    const { message } = refusalOf(
-      project({ ...values, 'chart/templates/a.yaml': '{{ fail .Values.password }}' }),
-    );
-    expect(message).toContain('******');
+    expect(saved).toContain('--masterauth');
     expect(saved).not.toMatch(new RegExp(`Tulip1971|${btoa('Tulip1971')}`));
   });
 

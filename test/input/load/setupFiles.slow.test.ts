@@ -1,4 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are templates
+import { appendFileSync, cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkDeployment, unprovenFindingsOf } from '../../../src/analysis/check/findings.ts';
@@ -138,6 +139,60 @@ test('a hostname that Redis 6.0 would resolve is an error only for the assumed v
   });
   expect([rule.id, message]).toEqual(['hostname-not-resolved', expect.stringContaining('server=redis:6.0')]);
 });
+
+function podsWith({ hook = 'true', job = 'true' }) {
+  const object = (apiVersion, kind, name, rest) =>
+    JSON.stringify({ apiVersion, kind, metadata: { name }, ...rest });
+  const labels = { app: 'kv' };
+  const lifecycle = { postStart: { exec: { command: ['sh', '-c', hook] } } };
+  const server = { name: 'kv', image: 'redis:7.2', lifecycle };
+  const client = { name: 'join', image: 'redis:7.2', command: job.split(' ') };
+  const watch = `echo "sentinel monitor m $(hostname -i) 6379 1" >/data/s.conf; redis-sentinel /data/s.conf`;
+  const sentinels = hook.includes('sentinel')
+    ? []
+    : [{ name: 's', image: 'redis:7.2', command: ['sh', '-c', watch] }];
+  return {
+    'kv.json': object('apps/v1', 'Deployment', 'kv', {
+      spec: {
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: { containers: [server, ...sentinels] } },
+      },
+    }),
+    'job.json': object('batch/v1', 'Job', 'join', { spec: { template: { spec: { containers: [client] } } } }),
+    'scripts.json': object('v1', 'ConfigMap', 'scripts', {
+      data: { 'join.sh': 'redis-cli replicaof kv 6379' },
+    }),
+  };
+}
+
+test.each([
+  [{ hook: 'echo sentinel' }, 'no-sentinel,no-replica'],
+  [{ hook: 'redis-sentinel /data/s.conf &' }, 'not-checked/postStart'],
+  [{}, 'no-replica'],
+  [{ hook: 'redis-cli replicaof kv 6379' }, 'not-checked/postStart'],
+  [{ hook: '/scripts/join.sh' }, 'not-checked/postStart'],
+  [{ job: 'redis-cli -h other replicaof kv 6379' }, 'not-checked/Job'],
+])('pods with %j get %s', (commands, rule) => {
+  const rules = rulesOf(podsWith(commands));
+  expect(rules.filter((id) => /^no-(?:sentinel|replica)$|postStart|Job/.test(id)).join()).toBe(rule);
+});
+
+test.each(['.', 'plays/redis.yml'])(
+  'a proxy that Ansible sets up is not checked, for the target %s',
+  (target) => {
+    const folder = writeFiles({
+      'plays/redis.yml': '- import_playbook: ../site.yml\n',
+      'roles/redis/templates/haproxy.cfg.j2': 'listen a\n  server one {{ redis_master }}:{{ redis_port }}\n',
+    });
+    cpSync('examples/ansible', folder, { recursive: true });
+    appendFileSync(
+      join(folder, 'roles/redis/tasks/main.yml'),
+      '- template: src=haproxy.cfg.j2 dest=/etc/haproxy/haproxy.cfg\n',
+    );
+    const { notes } = loadDeployment(join(folder, target));
+    expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(['proxy']);
+  },
+);
 
 test('only a finding that another version lacks says that it assumes one', () => {
   const marked = findingsOf(hosts({ server: '' })).filter(({ message }) =>

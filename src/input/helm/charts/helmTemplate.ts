@@ -4,9 +4,11 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { join, resolve } from 'node:path';
+import { maskPasswordWords } from '../../../domain/secrets/quotedLine.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addLimit, fileStart, type Problems, toInputError } from '../../../util/parsing/problems.ts';
 import { currentFileOverrides } from '../../../util/parsing/readFiles.ts';
+import { rememberTokensIn } from '../../../util/text/randomTokens.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 
 const TIME_LIMIT_SEC = 10;
@@ -77,16 +79,16 @@ function refuseForMessage(chart: string, stderr: string): never {
     line: Number(line),
     column: Number(column) || 1,
   };
-  // A word that is cut in two might be a password that can no longer be masked.
-  const message = `${text} `
+  // Helm quotes values in its errors.
+  rememberTokensIn(text);
+  const message = `${maskPasswordWords(text)} `
     .replace(/\s+/g, ' ')
     .slice(0, MAX_MESSAGE_LENGTH)
     .replace(/ ?\S*$/, '');
-  refuseChart(
-    at || start,
-    `helm template fails: ${message}`,
-    'add your values files with -f, or correct this',
-  );
+  const hint = text.includes('larger than the maximum')
+    ? 'list what is no part of the chart in .helmignore'
+    : 'add your values files with -f, or correct this';
+  refuseChart(at || start, `helm template fails: ${message}`, hint);
 }
 
 /** @throws InputError if Helm is missing, fails or exceeds a limit. */

@@ -6,6 +6,10 @@ const WORD = /[A-Za-z\d]+/g;
 const DIGEST = /\b[\da-f]{64}\b/g;
 const BASE64_VALUE = /(?<=: +["']?|: *[|>]-?\n +)[A-Za-z\d+/]{4,}={0,2}(?=["']?(?: *[,}]| *$))/gm;
 const PEM_BODY = /(?<=-----BEGIN [A-Z ]+-----(?:\s|\\n)+)[A-Za-z\d][^-]*?(?=(?:\s|\\n)+-----END)/g;
+/** As `now` prints it, or in the form of ISO 8601. */
+const TIME = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d+)?(?: \S+ \S+ m=\+[\d.]+)?/g;
+/** Such a number may be a setting, whose range a stand-in would leave. */
+const SHORT_NUMBER = /^\d{1,7}$/;
 /** Private-use characters enclose the values that were base64. */
 const DECODED = /\uE000([^\uE001]*)\uE001/g;
 /** Two random texts can share a shorter word. */
@@ -24,7 +28,10 @@ function decodeSecrets(document: string, other: string): string {
 
 function decoded(text: string, other: string): string {
   const all = documentsOf(text).map((document) => decodeSecrets(document, other));
-  return all.join('').replace(PEM_BODY, (body) => (other.includes(body) ? body : 'AAAA'));
+  return all
+    .join('')
+    .replace(PEM_BODY, (body) => (other.includes(body) ? body : 'AAAA'))
+    .replace(TIME, (time) => (other.includes(time) ? time : '2000-01-01T00:00:00'));
 }
 
 /** A stand-in depends only on the key of its first use, so that an edit elsewhere in the chart does not change it. */
@@ -37,6 +44,8 @@ function standInsOf(text: string, known: ReadonlySet<string>): Map<string, strin
   const uses = new Map<string, number>();
   for (const { 0: word, 1: value = word, index } of [...whole, ...words]) {
     if (standIns.has(value)) continue;
+    const isWholeValue = /^[\s"'=]{2}$/.test(rest.charAt(index - 1) + rest.charAt(index + word.length));
+    if (isWholeValue && SHORT_NUMBER.test(word)) continue;
     const before = rest.slice(rest.lastIndexOf('\n', index) + 1, index).match(WORD) ?? [];
     const key = before.filter((each) => known.has(each)).join();
     uses.set(key, (uses.get(key) ?? 0) + 1);

@@ -1,48 +1,20 @@
 /** Turns a chart into manifests that are the same each time, and that cite its templates. */
 
 import { createHash } from 'node:crypto';
-import { existsSync, realpathSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { join, resolve } from 'node:path';
 import { addNotChecked } from '../../../domain/deployment/coverage.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { fileStart, type Problems } from '../../../util/parsing/problems.ts';
-import { listFolder, pathKind, readBytes, readText } from '../../../util/parsing/readFiles.ts';
+import { readBytes, readText } from '../../../util/parsing/readFiles.ts';
 import type { ManifestFile } from '../../kubernetes/manifestFiles.ts';
-import { type ChartRelease, helmTemplate, refuseChart, templatePathOf } from './helmTemplate.ts';
+import { filesOf } from './chartFiles.ts';
+import { type ChartRelease, helmTemplate, templatePathOf } from './helmTemplate.ts';
 import { withFixedValues } from './randomValues.ts';
 import { templateLinesOf } from './templateLines.ts';
 
 /** A command loads its target several times, and the gate has two. */
 const MAX_CACHED = 4;
 const renderings = new Map<string, readonly [string, string]>();
-
-function repositoryOf(folder: string): string | null {
-  if (existsSync(join(folder, '.git'))) return folder;
-  return dirname(folder) === folder ? null : repositoryOf(dirname(folder));
-}
-
-/** Helm follows symbolic links, and a template can print any file of its chart. */
-function filesOf(chart: string): string[] {
-  const realChart = realpathSync(chart);
-  const projects = [repositoryOf(realChart) ?? realChart, repositoryOf(realpathSync('.')) ?? realChart];
-  const seen = new Set<string>();
-  const below = (path: string): string[] => {
-    const kind = pathKind(path);
-    if (kind === 'missing') return [];
-    const real = realpathSync(path);
-    if (!projects.some((project) => `${real}${sep}`.startsWith(join(project, sep))))
-      refuseChart(fileStart(path), 'this link leads out of the project', 'replace the link by a copy');
-    if (seen.has(real)) return [];
-    seen.add(real);
-    return kind === 'folder' ? listFolder(path).flatMap((name) => below(join(path, name))) : [path];
-  };
-  return below(chart).filter(
-    (file) =>
-      !/(?:^|[\\/])(?:\.git|node_modules|\.sentinelsim)[\\/]/.test(
-        resolve(file).slice(resolve(chart).length),
-      ),
-  );
-}
 
 /** Reading the files also tells `--watch` and the gate about them. */
 function fingerprintOf(release: ChartRelease): string {

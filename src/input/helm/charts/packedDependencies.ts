@@ -1,0 +1,77 @@
+/**
+ * Helm renders whatever archive is in charts/. Git usually ignores those, so a baseline has the target's,
+ * and an upgrade of the dependency would seem to change nothing.
+ */
+
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { LIMITS } from '../../../util/limits.ts';
+import { listFolder, pathFrom, readBytes, readText } from '../../../util/parsing/readFiles.ts';
+import { child, childText, itemsOf, readYaml, type YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { isWithin } from '../../../util/paths.ts';
+import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { filesOf } from './chartFiles.ts';
+import { refuseChart } from './helmTemplate.ts';
+
+const EXACT_VERSION = /^v?(\d+\.\d+\.\d+(?:[-+]\S+)?)$/;
+const TAR_BLOCK_BYTES = 512;
+
+function dependenciesIn(chart: string, ending: 'yaml' | 'lock'): YamlNode[] {
+  return ['Chart', 'requirements'].flatMap((name) => {
+    const opened = readText(join(chart, `${name}.${ending}`));
+    if ('error' in opened) return [];
+    return itemsOf(child(readYaml(opened.text, opened.file, []) ?? undefined, 'dependencies'));
+  });
+}
+
+function bytesOf(file: string): Buffer {
+  const opened = readBytes(file, LIMITS.resultFileBytes);
+  return Buffer.from('bytes' in opened ? opened.bytes : []);
+}
+
+/** Helm packs values and templates unchanged, but for a byte order mark. Tar puts zeros around each. */
+function isPackedFrom(archive: string, source: string): boolean {
+  const tar = gunzipSync(bytesOf(archive));
+  return filesOf(source)
+    .filter((file) => ['values.yaml', 'templates'].some((part) => isWithin(file, join(source, part))))
+    .every((file) => {
+      const content = bytesOf(file)
+        .toString('latin1')
+        .replace(/^\xEF\xBB\xBF/, '');
+      const padding = content.length % TAR_BLOCK_BYTES === 0 ? '' : '\0';
+      return tar.includes(`\0${content}${padding}`, 0, 'latin1');
+    });
+}
+
+/** Says how the archive differs from what the chart asks for. */
+function differenceOf(chart: string, dependency: YamlNode): string | null {
+  const name = childText(dependency, 'name');
+  const versionOf = (archive: string): string | undefined =>
+    EXACT_VERSION.exec(archive.slice(`${name}-`.length, -'.tgz'.length))?.[1];
+  const archives = listFolder(join(chart, 'charts')).filter(
+    (each) => each.startsWith(`${name}-`) && each.endsWith('.tgz') && versionOf(each) !== undefined,
+  );
+  if (archives.length === 0) return null;
+  const locked = dependenciesIn(chart, 'lock').filter((each) => childText(each, 'name') === name);
+  const [version] = [dependency, ...locked].flatMap(
+    (each) => EXACT_VERSION.exec(childText(each, 'version') ?? '')?.[1] ?? [],
+  );
+  const archive = archives.find((each) => version === undefined || versionOf(each) === version);
+  if (archive === undefined) return `it asks for ${name} ${version}, but charts/ has ${archives[0]}`;
+  const [, source] = /^file:\/\/(.+)/.exec(childText(dependency, 'repository') ?? '') ?? [];
+  if (source === undefined || isPackedFrom(join(chart, 'charts', archive), pathFrom(chart, source)))
+    return null;
+  return `charts/${archive} differs from its source, ${source}`;
+}
+
+/** Only the dependencies that have one of `templates` count. Helm must have accepted the archives. */
+export function refuseOutdatedDependencies(chart: string, templates: readonly string[]): void {
+  for (const dependency of dependenciesIn(chart, 'yaml')) {
+    const names = ['name', 'alias'].flatMap((key) => childText(dependency, key) ?? []);
+    if (!names.some((name) => templates.some((file) => isWithin(file, join(chart, 'charts', name)))))
+      continue;
+    const difference = differenceOf(chart, dependency);
+    if (difference !== null)
+      refuseChart(dependency.at, difference, `run ${shellCommand(['helm', 'dependency', 'build', chart])}`);
+  }
+}
