@@ -92,8 +92,10 @@ function withFittingNamespace(release: ChartRelease, { set = [] }: LoadOptions):
     .filter(([, , namespace]) => namespace !== release.namespace);
   if (hostnames.length === 0) return release;
   const { objects } = parseManifests(manifests, release.namespace, []);
-  const services = objects.filter(({ kind }) => kind === 'Service').map(({ name }) => name);
-  const own = hostnames.filter(([, service]) => services.includes(service!));
+  const services = objects.filter(({ kind }) => kind === 'Service');
+  const own = hostnames.filter(([, name, namespace]) =>
+    services.some((service) => service.name === name || service.namespace === namespace),
+  );
   const named = new Set(own.map(([, , namespace]) => namespace!));
   return named.size === 1 ? { ...release, namespace: [...named][0]! } : release;
 }

@@ -210,6 +210,14 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     expect(notes[0].message).toContain(`namespace=${namespace}`);
   });
 
+  test('takes the namespace of its Services from a hostname with a wrong Service', () => {
+    const folder = project({
+      'chart/values-a.yaml': 'master: kv-0.other.data.svc',
+      'chart/templates/a.yaml': 'apiVersion: v1\nkind: Service\nmetadata: { name: a, namespace: data }',
+    });
+    expect(() => prepare(join(folder, 'chart/values-a.yaml'))).toThrow('namespace=data');
+  });
+
   test('says where values go that were given with --set', () => {
     const [{ hint }] = diagnosticsOf(() => prepare(project(), { set: [{ key: 'downAfter', value: '1' }] }));
     expect(hint).toContain('-f');
