@@ -2,6 +2,7 @@
 
 import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
+import { refutingInputOf } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
@@ -141,6 +142,9 @@ export function causeOf(
     problem = blockerOfRun(run) ?? likelyCauseOfRun(run),
   }: CauseInput = {},
 ): RunCause {
+  // Any harm may come from the roles that the simulation lacks.
+  if (refutingInputOf(run.prepared.scenario.deployment).some(({ mayRefute }) => mayRefute === 'any'))
+    return { harm: undefined, trigger: undefined, reasons: [], defects: [] };
   const observed = observedCauseOf(run, missed);
   const { harm } = observed;
   // A defect that loses data does not explain an outage.

@@ -57,7 +57,11 @@ export async function explainTest(
   folder: string | null,
 ): Promise<ExplainedTest> {
   const { plan, summary, knownFailures, splitVote } = test;
-  const hasFailedCheck = verdictOfSearch(summary, knownFailures.filter(isStartFailure)) === 'FAIL';
+  const hasFailedCheck =
+    verdictOfSearch(
+      summary,
+      knownFailures.filter((each) => isStartFailure(each) || each.mayRefute === 'any'),
+    ) === 'FAIL';
   const operations: OperationReport | null = knownFailures.some(
     (each) => isOperationFailure(each) && (!hasFailedCheck || each.required),
   )

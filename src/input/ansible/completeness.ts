@@ -1,9 +1,11 @@
 /** Refuses a rendering that lacks a part of the cluster, which would look like a defect, and reports what else was not followed. */
+
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
 import type { Service } from './hosts.ts';
-import { ABOUT_REDIS, COPY_HINT, refuse } from './projectFiles.ts';
+import { ABOUT_REDIS, refuse } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
 import { unknownOf } from './unknownLines.ts';
 

@@ -1,4 +1,5 @@
 /** Gives the nodes the addresses and names of their hosts. */
+
 import { isIP } from 'node:net';
 import { leadsBack } from '../../../models/network/address.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
@@ -6,10 +7,11 @@ import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { type ConfigFile, directiveOf, linesNamed, machinesOf, wordsOf } from './configFiles.ts';
 import { isPlaceholder, type Machine } from './hosts.ts';
 import { hostsHint } from './project.ts';
-import { COPY_HINT, refuse } from './projectFiles.ts';
+import { refuse } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
 import { unknownOf } from './unknownLines.ts';
 

@@ -1,11 +1,13 @@
 /** Finds the playbooks, roles and inventories of a target. */
+
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Hosts, LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathFrom, pathKind, requireText } from '../../util/parsing/readFiles.ts';
+import { isWithin } from '../../util/paths.ts';
 import { type Inventory, inventoryFormatOf, readInventory } from './inventory.ts';
 import { dictOf } from './jinja/values.ts';
-import { ABOUT_REDIS, isInside, ProjectFiles, refuse } from './projectFiles.ts';
+import { ABOUT_REDIS, ProjectFiles, refuse } from './projectFiles.ts';
 
 export interface Project {
   readonly root: string;
@@ -56,7 +58,7 @@ export function findProject(
   const besideNamed = named.flatMap((file) =>
     ['group_vars', 'host_vars'].map((name) => join(dirname(file), name)),
   );
-  const files = new ProjectFiles([root, ...named, ...besideNamed.filter((each) => !isInside(root, each))]);
+  const files = new ProjectFiles([root, ...named, ...besideNamed.filter((each) => !isWithin(each, root))]);
   const isPlaybookFile = (file: string): boolean => isPlaybook(files.textOf(file));
   const isInventory = (file: string): boolean =>
     inventoryFormatOf(files.textOf(file)) !== null && !file.endsWith('.json');
@@ -85,7 +87,7 @@ export function findProject(
   for (const file of named) if (pathKind(file) !== 'folder') requireText(file);
 
   const configs = outer.filter(
-    (file) => basename(file) === 'ansible.cfg' && playbooks.some((each) => isInside(dirname(file), each)),
+    (file) => basename(file) === 'ansible.cfg' && playbooks.some((each) => isWithin(each, dirname(file))),
   );
   const configuredPaths = (key: string): string[] =>
     configs.flatMap((file) => {

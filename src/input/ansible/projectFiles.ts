@@ -1,16 +1,16 @@
 /** Reads the files of a project, and none outside it. */
-import { realpathSync } from 'node:fs';
-import { isAbsolute, join, relative, sep } from 'node:path';
+
+import { join } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addLimit, type Problems, toInputError } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { isWithin, realPathOf } from '../../util/paths.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { countSteps, nested } from './jinja/limits.ts';
 import type { Unknown } from './jinja/values.ts';
 
 export const ABOUT_REDIS = /redis|valkey|sentinel/i;
-export const COPY_HINT =
-  "run sentinelsim snapshot redis://SENTINEL:26379, or copy each host's redis.conf and sentinel.conf into a subfolder of its own";
 
 export const wayToGive = ({ variable }: Unknown): string =>
   variable === undefined ? COPY_HINT : `give the value with --set ${variable}=VALUE`;
@@ -19,19 +19,6 @@ export function refuse(at: Position, reason: string, hint: string): never {
   const problems: Problems = [];
   addLimit(problems, at, 'the Ansible project', reason, { hint });
   throw toInputError(problems);
-}
-
-export function isInside(folder: string, path: string): boolean {
-  const steps = relative(folder, path);
-  return steps.split(sep)[0] !== '..' && !isAbsolute(steps);
-}
-
-function realPathOf(path: string): string {
-  try {
-    return realpathSync.native(path);
-  } catch {
-    return path;
-  }
 }
 
 export const withYamlEndings = (path: string): string[] =>
@@ -48,16 +35,16 @@ export class ProjectFiles {
   }
 
   kindOf(path: string): ReturnType<typeof pathKind> {
-    if (!this.#roots.some((root) => isInside(root, path))) return 'missing';
+    if (!this.#roots.some((root) => isWithin(path, root))) return 'missing';
     const kind = pathKind(path);
     if (kind === 'missing') return kind;
-    return this.#roots.some((root) => isInside(realPathOf(root), realPathOf(path))) ? kind : 'missing';
+    return this.#roots.some((root) => isWithin(realPathOf(path), realPathOf(root))) ? kind : 'missing';
   }
 
   /** True of a symbolic link to something outside. */
   leadsOutside(path: string): boolean {
     return (
-      this.#roots.some((root) => isInside(root, path)) &&
+      this.#roots.some((root) => isWithin(path, root)) &&
       pathKind(path) !== 'missing' &&
       this.kindOf(path) === 'missing'
     );

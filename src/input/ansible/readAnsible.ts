@@ -1,4 +1,5 @@
 /** Reads an Ansible project as a deployment, from the config files that it would write. */
+
 import { changedServerOf } from '../../domain/deployment/changes/serverChange.ts';
 import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -14,6 +15,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readRedis, readSentinel, requiredServer } from '../conf/confFolder.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { refuseIncomplete, refuseUnknownFiles, reportOmissions } from './completeness.ts';
 import { type ConfigFile, pathsMatching, wordsOf } from './configFiles.ts';
 import { LimitError, withLimits } from './jinja/limits.ts';
@@ -21,7 +23,7 @@ import { textOfLines } from './jinja/render.ts';
 import { attempt, Unknown } from './jinja/values.ts';
 import { nodeNameOf, placeNodes } from './placement.ts';
 import { findProject, type Project } from './project.ts';
-import { COPY_HINT, refuse, wayToGive } from './projectFiles.ts';
+import { refuse, wayToGive } from './projectFiles.ts';
 import { type Rendering, renderProject } from './renderProject.ts';
 import { knownLinesFor, unknownPasswordsIn } from './unknownLines.ts';
 

@@ -1,8 +1,10 @@
 /** Chooses the inventory and the playbooks of a project, and renders the config files of its hosts. */
+
 import { basename, dirname } from 'node:path';
 import { InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
+import { COPY_HINT } from '../waysOut.ts';
 import { readStartArguments } from './commands.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
 import { eitherOf } from './edits.ts';
@@ -10,7 +12,7 @@ import { type System, variablesIn, type Walk } from './hosts.ts';
 import { Unknown, unknownIn, type Value } from './jinja/values.ts';
 import { runPlaybook, runRolesOnAllHosts } from './plays.ts';
 import { hostsHint, inventoryOf, type Project } from './project.ts';
-import { ABOUT_REDIS, COPY_HINT, refuse } from './projectFiles.ts';
+import { ABOUT_REDIS, refuse } from './projectFiles.ts';
 import { fromLiteral, lookupOf } from './variables.ts';
 
 export interface Rendering {

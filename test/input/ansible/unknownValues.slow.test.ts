@@ -96,6 +96,16 @@ test.each([
   expect(uncheckedOf(loadDeployment(project(TIMER), { change }))).toEqual(items);
 });
 
+test.each([[['run']], [['test', '--runs', '1', '--workers', '1']]])(
+  '%j names no cause or fix while the roles are unknown',
+  async (command) => {
+    const labelsOf = async (parts) =>
+      (await runCli([...command, '.'], { cwd: project(parts) })).out.match(/^(?:Cause|Fix)\b/gm);
+    expect(await labelsOf({ replicaof: '' })).toContain('Cause');
+    expect(await labelsOf(UNKNOWN_ROLES)).toBeNull();
+  },
+);
+
 test('survive blames no setting for unknown roles', async () => {
   const { status, err } = await runCli(['survive', '.'], {
     cwd: project({ ...UNKNOWN_ROLES, redis: 'min-replicas-to-write 1' }),

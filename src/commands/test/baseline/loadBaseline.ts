@@ -94,6 +94,14 @@ function missingEnvFiles({ files }: LoadedTarget, target: string, path: string):
   });
 }
 
+/** Whether the file belongs to a dependency that its chart lists, and that may be packed or not yet fetched. */
+function isOfListedDependency(file: string): boolean {
+  const [, chart, name] = /^(.*[\\/]|)charts[\\/]([^\\/]+)[\\/]/.exec(file) ?? [];
+  if (name === undefined) return false;
+  const opened = readText(join(chart!, 'Chart.yaml'));
+  return 'text' in opened && opened.text.split(/[^\w.-]+/).includes(name);
+}
+
 /** Also true of files that are too broken for the search to recognize. */
 function hasDeployment(path: string, formerFiles: readonly string[]): boolean {
   const runsRedis = (file: string): boolean => {
@@ -103,6 +111,7 @@ function hasDeployment(path: string, formerFiles: readonly string[]): boolean {
       /^[^#\n]*(?:sentinel(?!sim)|(?:redis|valkey)-server|image:.*(?:redis|valkey))/im.test(opened.text)
     );
   };
+  if (formerFiles.some(isOfListedDependency)) return true;
   const folder = pathKind(path) === 'folder' ? findDeployments(path) : null;
   return (
     [path, ...formerFiles].some(runsRedis) || Boolean(folder?.deployments.length || folder?.charts.length)
