@@ -183,7 +183,7 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
     execFileSync('helm', ['package', 'chart', '-d', 'shop/charts'], { cwd });
     const request = { target: join(cwd, 'shop') };
     const baseline = await withBaseline(request, 'HEAD', loadTarget(request), async (found) => found);
-    expect(baseline).toMatchObject({ reason: expect.stringMatching(reason) });
+    expect(baseline).toMatchObject({ reason: expect.stringMatching(reason), isFirstDeployment: false });
   });
 
   test('renders the same each time with the time of day', () => {
