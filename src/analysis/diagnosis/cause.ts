@@ -142,11 +142,11 @@ export function causeOf(
     problem = blockerOfRun(run) ?? likelyCauseOfRun(run),
   }: CauseInput = {},
 ): RunCause {
-  // Any harm may come from the roles that the simulation lacks.
-  if (refutingInputOf(run.prepared.scenario.deployment).some(({ mayRefute }) => mayRefute === 'any'))
-    return { harm: undefined, trigger: undefined, reasons: [], defects: [] };
   const observed = observedCauseOf(run, missed);
   const { harm } = observed;
+  // Any harm may come from the roles that the simulation lacks.
+  if (refutingInputOf(run.prepared.scenario.deployment).some(({ mayRefute }) => mayRefute === 'any'))
+    return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
   // A defect that loses data does not explain an outage.
   const isBeside = problem?.losesData && harm?.figure === 'downtimeMs' && harm.needsFix;
   if (problem && !isBeside) return withProblem(observed, problem);

@@ -44,7 +44,9 @@ export function plainOrRendered(
   if (plain instanceof InputError) throw plain;
   const project = projectThatCopies(plain, path, options);
   if (project === null) return plain;
-  if (options.file?.length || !isLoadable(plain))
+  // Without a Sentinel, the files are a deployment only for a scenario that names their nodes.
+  const isDeployment = isLoadable(plain) && (plain.draft.sentinels.length > 0 || options.isStored);
+  if (options.file?.length || !isDeployment)
     return readAnsibleProject(path, options, collectsAllErrors) ?? plain;
   reportUnreadProject(project, plain.draft.problems);
   return plain;
