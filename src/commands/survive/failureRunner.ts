@@ -20,7 +20,7 @@ import { type Failure, failureInjectionOf, type Topology } from './failures.ts';
 import { type FailureTask, serializeScenario, survivalScenarioOf } from './failureTask.ts';
 import type { FailureResult } from './survivalRows.ts';
 import { behaviorOf } from './survivalRows.ts';
-import { isRunSurvived, type SurvivalSummary, summarizeOutcomes } from './survivalSummary.ts';
+import { isRunSurvived, summarizeOutcomes } from './survivalSummary.ts';
 import { analyzeSurvivors } from './survivors.ts';
 
 export interface SurviveOptions {
@@ -52,24 +52,6 @@ function groupMirrorImages(failures: readonly Failure[], { deployment, network }
     keyOf(parts.map(({ kind, ends }) => ({ effect: `${kind} ${form}`, nodes: ends.flat() }))),
   );
   return [...groups.values()];
-}
-
-/**
- * The reason to report for stopped or discarded writes. If a master was replaced while it was still running,
- * the reason says that the application keeps finding that old master.
- */
-function outageReasonOf(
-  { stopped, splitBrainRuns, replaced }: SurvivalSummary,
-  isMasterLost: boolean,
-  why: string | null,
-): string | null {
-  const isOldMasterAlive = replaced > 0 && !isMasterLost;
-  if (splitBrainRuns > 0 && isOldMasterAlive)
-    return 'The client keeps writing to the old master, which discards those writes when it is demoted.';
-  if (stopped === 0) return null;
-  return isOldMasterAlive && why !== null
-    ? `The client stays on the old master, which refuses writes. ${why}`
-    : why;
 }
 
 const PILOT_SEEDS = 3;
@@ -126,9 +108,9 @@ export class FailureRunner {
       const outcomes = samples.get(failure)!;
       // The analysis was interrupted before this failure ran.
       if (outcomes.length === 0) return [];
-      const { isMasterLost, canFailOver, why } = analyzeSurvivors(failure, deployment);
+      const { isMasterLost, canFailOver } = analyzeSurvivors(failure, deployment);
       const summary = summarizeOutcomes(outcomes, canFailOver, deployment);
-      return [{ failure, summary, isMasterLost, why: outageReasonOf(summary, isMasterLost, why) }];
+      return [{ failure, summary, isMasterLost }];
     });
   }
 

@@ -16,13 +16,13 @@ export interface FailureResult {
   readonly failure: Failure;
   readonly summary: SurvivalSummary;
   readonly isMasterLost: boolean;
-  /** The reason why writes fail. Null if writes continue or the reason is unknown. */
-  readonly why: string | null;
 }
 
 /** The failures of one name, with their own figures. */
-export interface FailureKind extends Pick<NamedFailures, 'name' | 'role'> {
+export interface FailureKind extends NamedFailures {
   readonly isSingle: boolean;
+  /** The Cause of one of their runs that is not survived, as sentences. */
+  readonly why?: string | undefined;
   readonly summary: SurvivalSummary;
 }
 
@@ -33,9 +33,6 @@ export interface SurvivalRow {
   readonly kinds: readonly FailureKind[];
   readonly isSurvived: boolean;
   readonly isMasterLost: boolean;
-  readonly why: string | null;
-  /** That of one run, of a single failure if the row has one. */
-  readonly cause?: string | undefined;
   /**
    * Totals over the row's failures. A double failure is left out if one of its two parts is not survived even
    * alone.
@@ -59,8 +56,8 @@ export function behaviorOf(summary: SurvivalSummary): string {
   return [...shares, losesManyWrites, longDowntimeMs(summary) !== null].join('/');
 }
 
-const behaviorKey = ({ summary, isMasterLost, why }: FailureResult): string =>
-  [behaviorOf(summary), isMasterLost, why].join('/');
+const behaviorKey = ({ summary, isMasterLost }: FailureResult): string =>
+  [behaviorOf(summary), isMasterLost].join('/');
 
 function mergeRanges(ranges: readonly (Range | null)[]): Range | null {
   const present = ranges.filter((range) => range !== null);
@@ -131,17 +128,19 @@ export function groupIntoRows(results: readonly FailureResult[], topology: Topol
   const allFailures = results.map(({ failure }) => failure);
   return [...groups.values()]
     .map((members): SurvivalRow => {
-      const { isMasterLost, why } = members[0]!;
+      const { isMasterLost } = members[0]!;
       const counted = members.filter((each) => (fatalPartOf(each) ?? each) === each);
       const summary = sumSummaries(counted.map((each) => each.summary));
       const failures = members.map(({ failure }) => failure);
-      const kinds = nameFailures(failures, allFailures, topology).map(({ failures: own, ...names }) => ({
-        ...names,
-        isSingle: own[0]!.parts.length === 1,
-        summary: sumSummaries(members.flatMap((each) => (own.includes(each.failure) ? each.summary : []))),
+      const kinds = nameFailures(failures, allFailures, topology).map((named) => ({
+        ...named,
+        isSingle: named.failures[0]!.parts.length === 1,
+        summary: sumSummaries(
+          members.flatMap((each) => (named.failures.includes(each.failure) ? each.summary : [])),
+        ),
       }));
       const what = kinds.map(({ name }) => name);
-      return { what, kinds, isSurvived: isSurvived(summary), isMasterLost, why, summary, failures };
+      return { what, kinds, isSurvived: isSurvived(summary), isMasterLost, summary, failures };
     })
     .sort(bySeverity);
 }

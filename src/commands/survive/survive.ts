@@ -157,24 +157,26 @@ const RUNS_PER_CHANGE = 5;
 const MAX_CANDIDATES = 24;
 const MAX_FULLY_EVALUATED = 2;
 
-/** Gives a row the Cause of its first run that is not survived. A double failure keeps what the numbers of nodes explain. */
-function withReason(row: SurvivalRow, base: Scenario, firstSeed: number, runs: number): SurvivalRow {
-  const single = row.failures.find(isSingle);
-  if (row.isSurvived || (row.why !== null && single === undefined)) return row;
-  const injections = [failureInjectionOf(single ?? row.failures[0]!, base.deployment)];
-  for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
+/** The Cause of the first run of the failure that is not survived. */
+function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOptions): string | undefined {
+  const injections = [failureInjectionOf(failure, base.deployment)];
+  for (let seed = options.seed; seed < options.seed + options.runs; seed++) {
     if (isRunSurvived(measureFault(base, injections, seed), base.deployment)) continue;
     const cause = causeOf(
       replay(prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }), seed),
     );
     const text = causeText(cause);
-    if (text === undefined) return row;
-    const told = seed === firstSeed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
-    const sentence = `${joinSentences([told, ...defectFixesOf(cause)])}.`;
-    if (row.why !== null && cause.defects.length === 0) return { ...row, cause: sentence };
-    return { ...row, why: sentence };
+    if (text === undefined) return undefined;
+    const told = seed === options.seed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
+    return `${joinSentences([told, ...defectFixesOf(cause)])}.`;
   }
-  return row;
+  return undefined;
+}
+
+function withCauses(row: SurvivalRow, base: Scenario, options: SurviveOptions): SurvivalRow {
+  if (row.isSurvived) return row;
+  const kinds = row.kinds.map((kind) => ({ ...kind, why: causeOfFailure(kind.failures[0]!, base, options) }));
+  return { ...row, kinds };
 }
 
 /** Only single failures decide. Hardly any cluster survives every double failure. */
@@ -237,7 +239,7 @@ async function survivalOf(
     lines: options.stop.aborted
       ? []
       : await interruptibly(() =>
-          groupIntoRows(results, topology).map((row) => withReason(row, base, seed, runs)),
+          groupIntoRows(results, topology).map((row) => withCauses(row, base, options)),
         ),
     change: await findBestChange(topology, runner, options),
   };

@@ -7,15 +7,12 @@ import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/platforms/pods.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
-import { formatList, pluralize } from '../../util/text/format.ts';
 import type { Component, Failure, FailureMode } from './failures.ts';
 
 export interface Survivors {
   readonly isMasterLost: boolean;
   /** True if enough surviving Sentinels can reach each other to perform a failover. */
   readonly canFailOver: boolean;
-  /** The reason why writes must fail. Null if the node counts do not explain an outage. */
-  readonly why: string | null;
 }
 
 /** True if Kubernetes brings the component back while the failure lasts, or may do so. */
@@ -54,24 +51,6 @@ export function analyzeSurvivors({ parts, form }: Failure, deployment: Deploymen
   const requiredVotes = votesNeeded(sentinels.length, quorum);
   const canFailOver = sentinels.length > 0 && reachableSentinels >= requiredVotes;
 
-  const isMasterLost = failedNodes.has(master);
-  const servers = surviving(group?.servers ?? [master]);
-  const writable = isMasterLost ? servers : [master];
-  const replicasOf = (name: string) =>
-    servers.filter((other) => other !== name && canReach(name, other)).length;
-  const replicaCounts = deployment.redis
-    .filter(({ name }) => writable.includes(name))
-    .map(({ name, config }) => ({ asked: config.minReplicasToWrite, has: replicasOf(name) }));
-
-  const why = () => {
-    if (servers.length === 0) return 'No server with the data is left.';
-    if (isMasterLost && sentinels.length === 0) return 'There is no Sentinel to promote a replica.';
-    if (isMasterLost && !canFailOver)
-      return `No leader can be elected: it needs ${pluralize(requiredVotes, 'vote')}, and only ${reachableSentinels} of ${pluralize(sentinels.length, 'Sentinel')} can vote.`;
-    return replicaCounts.every(({ asked, has }) => has < asked)
-      ? `Too few replicas are connected for min-replicas-to-write ${formatList([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}.`
-      : null;
-  };
   const isMasterHit = hit.some(({ ends }) => ends.flat().includes(master));
-  return { isMasterLost: isMasterHit, canFailOver, why: why() };
+  return { isMasterLost: isMasterHit, canFailOver };
 }

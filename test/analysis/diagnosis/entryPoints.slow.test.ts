@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-import { rowOf } from './screenRows.ts';
+import { rowOf, unwrapped } from './screenRows.ts';
 
 test('the loss of a host under a quorum of all Sentinels', async () => {
   const cwd = temporaryFolder();
@@ -24,4 +24,21 @@ test('the loss of a host under a quorum of all Sentinels', async () => {
   expect(await causeOf('test', 'new', ...limit)).toContain(cause);
   expect(await causeOf('test', 'new', '--baseline', 'old', ...limit)).toContain(cause);
   expect(await causeOf('survive', 'new', '--runs', '1')).toContain(cause);
+});
+
+test('the double failures of survive', async () => {
+  const table = unwrapped((await runCli(['survive', 'example:basic', '--runs', '1', '--verbose'])).out);
+  for (const faults of [
+    ['down host-1', 'down host-2'],
+    ['down host-1', 'crash sentinel-2'],
+    ['crash redis-2', 'crash redis-3'],
+  ]) {
+    const { out } = await runCli([
+      'run',
+      'example:basic',
+      ...faults.flatMap((each) => ['--fault', `${each} at 0s`]),
+    ]);
+    expect(rowOf(out, 'Cause')).toContain(' needs ');
+    expect(table).toContain(rowOf(out, 'Cause'));
+  }
 });

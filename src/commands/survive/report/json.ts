@@ -7,11 +7,11 @@ import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import type { SurvivalRow } from '../survivalRows.ts';
 import { type Survival, survivalVerdictOf } from '../survive.ts';
 
-function rowJson({ what, isSurvived, why, summary, failures }: SurvivalRow) {
+function rowJson({ what, isSurvived, kinds, summary, failures }: SurvivalRow) {
   return {
     what,
     isSurvived,
-    why,
+    why: kinds[0]?.why ?? null,
     ...withRenamedKey(summary, 'splitBrainRuns', 'inVain'),
     losses: failures.map(({ parts, form }) => ({
       form,

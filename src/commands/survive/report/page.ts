@@ -27,7 +27,7 @@ import { type TableRow, tableRowsOf } from './tableRows.ts';
 function tableRowOf(row: TableRow, survival: Survival) {
   const { isSurvived, why, summary } = row;
   const runs = pluralize(summary.runs, 'run');
-  const note = why === null ? runs : `${runs}. ${why}`;
+  const note = why === undefined ? runs : `${runs}. ${why}`;
   return {
     head: html`${isSurvived ? '✓' : '✗'} ${prose(row.name)}<small>${prose(note)}</small>`,
     cells: RESULT_COLUMNS.map(({ cell }) => ({ content: prose(cell(row, survival)) })),

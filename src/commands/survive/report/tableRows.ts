@@ -4,7 +4,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { type FailureKind, type SurvivalRow, sumSummaries } from '../survivalRows.ts';
 import type { Survival } from '../survive.ts';
 
-export type TableRow = FailureKind & Pick<SurvivalRow, 'isSurvived' | 'isMasterLost' | 'why' | 'cause'>;
+export type TableRow = FailureKind & Pick<SurvivalRow, 'isSurvived' | 'isMasterLost'>;
 
 /** A component that survives in every mode of failure needs only one row. */
 function mergeModes(rows: readonly TableRow[]): readonly TableRow[] {
@@ -14,8 +14,8 @@ function mergeModes(rows: readonly TableRow[]): readonly TableRow[] {
 }
 
 export function tableRowsOf({ lines }: Survival, isComplete: boolean): TableRow[] {
-  const rows = lines.flatMap(({ kinds, isSurvived, isMasterLost, why, cause }) =>
-    kinds.map((kind) => ({ ...kind, isSurvived, isMasterLost, why, cause })),
+  const rows = lines.flatMap(({ kinds, isSurvived, isMasterLost }) =>
+    kinds.map((kind) => ({ ...kind, isSurvived, isMasterLost })),
   );
   const singles = rows.filter(({ isSingle }) => isSingle);
   const merged = isComplete

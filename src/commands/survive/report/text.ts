@@ -6,6 +6,7 @@ import type { OperationRow } from '../../../cli/operationText.ts';
 import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../cli/testAdvice.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { withExampleNames } from '../../../util/text/exampleNames.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
@@ -46,16 +47,6 @@ function formatCells(cells: readonly string[], widths: readonly number[]): strin
   );
 }
 
-/** Rows with the same reason state it once, after the last of them. */
-function reasonLines(rows: readonly TableRow[], index: number): string[] {
-  const { why, isSingle } = rows[index]!;
-  const isSame = (row?: TableRow) => row?.why === why && row.isSingle === isSingle;
-  if (why === null || isSame(rows[index + 1])) return [];
-  const count = index - rows.slice(0, index).findLastIndex((row) => !isSame(row));
-  const scope = count === 1 ? '' : count === 2 ? 'In both cases: ' : `In all ${count} cases: `;
-  return wrap(scope + why, PAGE_WIDTH - MARK_WIDTH - GAP);
-}
-
 function rowsLines(
   rows: readonly TableRow[],
   survival: Survival,
@@ -72,10 +63,11 @@ function rowsLines(
       [row.name, ...RESULT_COLUMNS.map(({ cell }) => cell(row, survival)), String(row.summary.runs)],
       widths,
     );
+    const cause = row.why ? wrap(withExampleNames(row.why), PAGE_WIDTH - MARK_WIDTH - GAP) : [];
     return [
       ...head.map((text) => `  ${paint.dim(text)}`),
       ...cells.map((text, line) => `${line === 0 ? mark : ' '} ${text}`),
-      ...reasonLines(rows, index).map((text) => `    ${paint.dim(text)}`),
+      ...cause.map((text) => `    ${paint.dim(text)}`),
     ];
   });
 }
@@ -113,7 +105,7 @@ const curesSingleFailure = ({ change }: Survival): boolean =>
 function causeAndFixOfSurvival(survival: Survival): CauseAndFix {
   const row = fatalRowOf(survival);
   return {
-    cause: row?.why ? `${(row.cause ?? row.why).replace(/\.$/, '')} (failure: ${row.name})` : undefined,
+    cause: row?.why ? `${row.why.replace(/\.$/, '')} (failure: ${row.name})` : undefined,
     fixes: curesSingleFailure(survival) ? [{ text: suggestionText(survival)! }] : [],
   };
 }
@@ -128,10 +120,11 @@ function tableLines(
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const isInFooter = survival.assumptions.placement?.hosts.every(({ site }) => site === null) === true;
   const suggestion = isVerbose || !showsFix ? suggestionText(survival) : null;
-  const fatal = isVerbose ? undefined : fatalRowOf(survival);
-  // The Cause above the table has this reason.
-  const rows = tableRowsOf(survival, isVerbose).map((row) =>
-    row.isSingle && row.name === fatal?.name ? { ...row, why: null } : row,
+  const all = tableRowsOf(survival, isVerbose);
+  // A short report has one Cause. That of a single failure is above the table.
+  const explained = all.find(({ isSurvived }) => !isSurvived);
+  const rows = all.map((row) =>
+    isVerbose || (row === explained && !row.isSingle) ? row : { ...row, why: undefined },
   );
   const tail = [
     ...operationLines(operations, isVerbose, paint),
