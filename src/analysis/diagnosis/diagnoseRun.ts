@@ -12,7 +12,7 @@ import type { FigureName } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import { CHECK_FIGURES } from '../search/checkAdvice.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
-import { causeOf } from './cause.ts';
+import { causeOf, type RunCause } from './cause.ts';
 import type { Reload } from './fixes/fix.ts';
 import { type LikelyCause, likelyCauseOfRun } from './likelyCause.ts';
 import { explanationOfRun, hasFailover, noFailoverReasonsOf } from './noFailover.ts';
@@ -33,6 +33,7 @@ export interface RunDiagnosis {
   /** These take replays, so each is computed on its first call. */
   original(): Replay;
   explanation(): Explanation;
+  cause(): RunCause;
   advice(): RunAdvice;
   /** Null without a fault or a timeline. */
   otherEndings(): OtherEndings | null;
@@ -68,6 +69,7 @@ export function diagnoseRun(
   const fitting = blocker ? null : likelyCauseOfRun(original(), podRestarts);
   const likelyCause = fitting && withReplayedFix(fitting, original(), reload);
   const input = { problem: blocker ?? likelyCause, reload, missed: missedFiguresOf(prepared, document) };
+  const cause = lazy(() => causeOf(original(), input));
   return {
     noFailover,
     likelyCause,
@@ -76,6 +78,7 @@ export function diagnoseRun(
     original,
     explanation: () => explanationOfRun(original()),
     otherEndings: () => (hasTimeline(prepared) ? otherEndingsOf(original()) : null),
-    advice: lazy(() => adviseOnRun(original(), causeOf(original(), input), reload)),
+    cause,
+    advice: lazy(() => adviseOnRun(original(), cause(), reload)),
   };
 }

@@ -25,9 +25,6 @@ export function fixText({ at, fix }: PermanentProblem): string {
   return `Fix (${at.file.startsWith('--') ? 'instead of ' : ''}${lineText(at)}): ${fix}`;
 }
 
-export const likelyCauseTexts = (cause: PermanentProblem | null = null): string[] =>
-  cause === null ? [] : [`Likely cause: ${cause.why}. ${fixText(cause)}`];
-
 /** With `hasCause`, it leaves the reason for a missing failover and its fix to those rows. */
 export function testOutcomeOf(
   run: RunDocument,

@@ -1,11 +1,9 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
-import { lintContextOf } from '../../analysis/check/loadLintContext.ts';
-import { problemWithoutFaults } from '../../analysis/check/problemWithoutFaults.ts';
+import { defectFixesOf } from '../../analysis/diagnosis/adviseOnRun.ts';
+import { causeText } from '../../analysis/diagnosis/cause.ts';
+import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
-import { likelyCauseOfRun } from '../../analysis/diagnosis/likelyCause.ts';
-import { outlookAfterDuration } from '../../analysis/diagnosis/outlook.ts';
-import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
@@ -26,7 +24,7 @@ import {
 } from '../../cli/printing.ts';
 import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
 import { cornerFields, podFailures, runDependenceOf } from '../../cli/runScreen/cornerTexts.ts';
-import { likelyCauseTexts, testOutcomeOf } from '../../cli/runScreen/masterOutcome.ts';
+import { testOutcomeOf } from '../../cli/runScreen/masterOutcome.ts';
 import { runScreenText } from '../../cli/runScreen/runScreen.ts';
 import { unmetMark } from '../../cli/runScreen/unmetChecks.ts';
 import { dataLossAdvice, scopeTexts } from '../../cli/runScreen/verdict.ts';
@@ -51,10 +49,10 @@ import {
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
-import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
+import { breakdownOf } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
-import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
+import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
 import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
@@ -137,6 +135,12 @@ export function replayCommand(
   ]);
 }
 
+/** A fix is replayed with the clients of the run. */
+function reloaderOf(request: RunRequest): Reload {
+  const same = request.fault === undefined ? { ...request, client: [] } : request;
+  return (change) => prepareRun(withFurtherChanges(same, change)).prepared;
+}
+
 async function runOnce(
   request: RunRequest,
   { prepared, namedRuns }: RunWithThresholds,
@@ -177,11 +181,8 @@ async function runOnce(
     await printRunResult(output, `${text}\n`);
     printPodFailures(podFailures(evidence), output);
   } else if (!request.quiet) {
-    // A fix is replayed with the clients of this run.
-    const same = request.fault === undefined ? { ...request, client: [] } : request;
-    const reload: Reload = (change) => prepareRun(withFurtherChanges(same, change)).prepared;
     const context = {
-      ...analyseRun(request, prepared, result, requested, evidence, reload),
+      ...analyseRun(request, prepared, result, requested, evidence, reloaderOf(request)),
       replay,
       speed,
       staleReads,
@@ -257,43 +258,42 @@ interface Batch extends Required<VerdictContext> {
   readonly verdict: Verdict | null;
 }
 
-/** The paragraphs of a summary besides its figures: their reasons, and lint warnings. */
+/** The paragraphs of a summary besides its figures: the diagnosis of the worst run, and lint warnings. */
 function summaryTexts(
-  { seed, verbose }: RunRequest,
+  request: RunRequest,
   prepared: PreparedRun,
   { first, runs, podRestarts, verdict }: Batch,
 ) {
-  const { document, tests } = first;
+  if (runs.length === 0) return { details: [], warnings: [], advice: {} };
+  const { seed } = worstRunOf(runs);
+  const result = seed === request.seed ? first : simulate(prepared, seed);
+  const { document, tests } = result;
   const { deployment } = prepared.scenario;
-  const hasFailures = runs.some(({ unmet }) => unmet.length > 0);
-  const needsReasons = hasFailures && tests.length > 0 && deployment.sentinels.length > 0;
-  const reasons = needsReasons
-    ? whyNoFailover(explainRun(prepared, seed, lintContextOf)).filter(({ lasting }) => lasting)
-    : [];
+  const diagnosis = diagnoseRun(prepared, result, reloaderOf(request), podRestarts);
+  const { noFailover, outlook, problemWithoutFaults } = diagnosis;
   const blockers = tests
-    .filter(({ name, isWatched }) => !isWatched || reasons.some(({ master }) => master === name))
-    .map((test) => testOutcomeOf(document, test, reasons))
+    .filter(
+      ({ name, isWatched }) =>
+        !isWatched || noFailover.some(({ master, lasting }) => lasting && master === name),
+    )
+    .map((test) => testOutcomeOf(document, test, noFailover, tests.length === 1))
     .flatMap(({ text, details }) => [text, ...details]);
-  const likelyCause =
-    reasons.length > 0 ? null : likelyCauseOfRun({ prepared, document, tests }, podRestarts);
-  const openRun = runs.find(({ hasOpenOutage }) => hasOpenOutage);
-  const outlook = openRun && outlookAfterDuration(prepared, simulateLazily(prepared, openRun.seed).document);
   const details = [
-    ...(outlook ? [`With seed ${openRun.seed}, ${outlook}.`] : []),
-    // The reasons describe a failed master, which a scenario need not have.
-    ...(tests.length === 1 && runs.length > 0 && !hasFailures
-      ? largestPartTexts(prepared, worstRunOf(runs).seed)
-      : []),
+    ...(outlook ? [`With seed ${seed}, ${outlook}.`] : []),
     ...scopeTexts(verdict, { tests, podRestarts }),
     ...blockers,
-    ...likelyCauseTexts(likelyCause),
     ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice({ deployment, tests, podRestarts }),
   ];
+  const cause = causeText(diagnosis.cause());
   return {
-    problemWithoutFaults: needsReasons ? problemWithoutFaults(prepared.scenario) : null,
+    problemWithoutFaults,
     details: withCautions(details, deployment, tests),
-    warnings: configWarningsOf({ deployment, tests, noFailover: reasons, likelyCause }, verbose === true),
+    advice: {
+      cause: cause && `With seed ${seed}: ${cause}`,
+      fixes: defectFixesOf(diagnosis.cause()).map((text) => ({ text })),
+    },
+    warnings: configWarningsOf({ ...diagnosis, deployment, tests }, request.verbose === true),
   };
 }
 

@@ -15,6 +15,7 @@ import { causeAndFixOfRun } from '../../../src/cli/runScreen/adviceRows.ts';
 import { diagnosisTexts } from '../../../src/cli/testAdvice.ts';
 import { failedRunLines } from '../../../src/library/failedRunLines.ts';
 import { settingValuesOf } from '../../../src/simulation/run/settingValues.ts';
+import { runCli } from '../../support/cli.ts';
 import { diagnosisOf, preparedRunOf } from '../../support/diagnosis.ts';
 import { searchTest, setupOf } from '../../support/judging.ts';
 import { blockOf, rowOf, screenOf, unwrapped } from './screenRows.ts';
@@ -219,8 +220,21 @@ function storyHasItsEvents({ run, screen }) {
   ];
 }
 
+/** The summary of `run --runs` against a single run with the seed that it names. */
+async function summaryViolationsOf(args) {
+  const { out } = await runCli(['run', ...args, '--runs', '2']);
+  const seed = /^Next .* --seed (\d+)$/m.exec(out)[1];
+  const cause = causeText(diagnosisOf([...args, '--seed', seed]).cause());
+  const [said, expected] = [rowOf(out, 'Cause'), cause ? `With seed ${seed}: ${cause}.` : ''];
+  // A line can break inside a long path.
+  return unless(
+    said.replaceAll(' ', '') === expected.replaceAll(' ', ''),
+    `--runs says ${said}, and run ${cause}`,
+  );
+}
+
 /** Precondition: the run does harm. `test` is asked if a threshold can fail for that harm. */
-async function hasOneCause({ run, advice, figure }) {
+async function hasOneCause({ args, run, advice, figure }) {
   const cause = causeOf(advice);
   if (cause === undefined) return null;
   const ofProperty = failedRunLines({ prepared: run.prepared, seed: 1 }, '').find((row) =>
@@ -230,6 +244,7 @@ async function hasOneCause({ run, advice, figure }) {
     ofProperty === `Cause: ${cause}`,
     `a property says ${ofProperty}, and run ${cause}`,
   );
+  violations.push(...(await summaryViolationsOf(args)));
   if (figure !== 'downtimeMs' && figure !== 'lostWrites') return violations;
   const require = [LOSS_FIGURES.includes(figure) ? 'lostWrites atMost 0' : 'downtime within 100ms'];
   const settings = { require, runs: 1 };

@@ -3,6 +3,7 @@
 import { lookUp } from '../../../../models/lookUp.ts';
 import { BROKEN_CLUSTER } from '../../../analysis/verdict/brokenCluster.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
+import { type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { podFailureText, podRunAssumptions } from '../../../cli/runScreen/cornerTexts.ts';
 import { figureLines } from '../../../cli/runScreen/keyFigures.ts';
@@ -38,7 +39,12 @@ import {
 import type { LostWrites, RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { keysAtTimeZeroOf } from '../../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../../domain/scenario/scenario.ts';
-import { type BadOutcome, OUTCOME_TEXTS, worstFirst } from '../../../domain/verdict/outcomes.ts';
+import {
+  type BadOutcome,
+  OUTCOME_TEXTS,
+  outcomeRankOf,
+  worstFirst,
+} from '../../../domain/verdict/outcomes.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
@@ -103,6 +109,8 @@ export interface SummaryContext extends VerdictContext {
   readonly problemWithoutFaults?: string | null;
   /** Paragraphs below the verdict, such as why a master can never fail over. */
   readonly details: readonly string[];
+  /** That of the worst run. */
+  readonly advice: CauseAndFix;
   readonly warnings: readonly string[];
   /** Returns the command that reproduces the run with this seed. */
   readonly replay: (seed: number) => string;
@@ -152,6 +160,7 @@ export function runsSummaryText(
       context,
       paint,
     ),
+    fixedSection(causeAndFixLines(context.advice)),
     fixedSection(distributionLines(runs, paint)),
     fixedSection(figureLines(podRestartFigures(podRestarts))),
     talliesSection(runs, isVerbose),
@@ -165,7 +174,7 @@ export function runsSummaryText(
 
 function countText(runs: readonly RunSummary[], total: string): string {
   const unmet = runs.filter((run) => run.unmet.length > 0);
-  const failed = unmet.filter((run) => run.unmet.some(({ status }) => status === 'failed'));
+  const failed = unmet.filter(hasFailed);
   if (failed.length > 0) return `${formatNumber(failed.length)} of ${total} failed.`;
   return unmet.length > 0
     ? `${formatNumber(unmet.length)} of ${total} could not measure every expectation.`
@@ -190,7 +199,7 @@ function headlineText(runs: readonly RunSummary[], context: SummaryContext): str
     context.verdict === null
       ? `${total}.${mostLost === 0 ? '' : ` The largest loss was ${pluralize(mostLost, 'write')}${whose}.`}`
       : countText(runs, total);
-  const downtimeMs = worstRunOf(runs).figures.downtime;
+  const downtimeMs = runs.reduce((most, { figures }) => Math.max(most, figures.downtime ?? 0), 0);
   const open = runs.filter((run) => run.hasOpenOutage).length;
   const text =
     open > 0
@@ -331,5 +340,15 @@ function failuresSection(runs: readonly RunSummary[], context: SummaryContext, p
   return { entries, moreLine: moreLineFor('failed check') };
 }
 
-export const worstRunOf = (runs: readonly RunSummary[]) =>
-  runs.reduce((a, b) => ((b.figures.downtime ?? 0) > (a.figures.downtime ?? 0) ? b : a));
+const hasFailed = ({ unmet }: RunSummary): boolean => unmet.some(({ status }) => status === 'failed');
+
+/** A failed run precedes the others. Then the gravest outcome decides, the downtime, and last the loss. */
+export function worstRunOf(runs: readonly RunSummary[]): RunSummary {
+  return runs.toSorted(
+    (a, b) =>
+      Number(hasFailed(b)) - Number(hasFailed(a)) ||
+      outcomeRankOf(a.worstOutcome) - outcomeRankOf(b.worstOutcome) ||
+      (b.figures.downtime ?? 0) - (a.figures.downtime ?? 0) ||
+      (b.figures.lost ?? 0) - (a.figures.lost ?? 0),
+  )[0]!;
+}
