@@ -10,10 +10,8 @@ import { contextOfDeployment, isUnsafeRepair } from '../../input/lint/repairs/re
 import { defectOf, fixWithoutRemark, type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import { type DowntimePart, largestPartOfRun } from '../../simulation/conditions/breakdown.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
-import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { firstOfEach } from '../../util/sorted.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
 import { simulateCost } from '../check/simulateCost.ts';
 import { LOSS_FIGURES } from '../explain/figures.ts';
 import { type FoundCause, findDecidingVersion } from '../repair/findCause.ts';
@@ -27,6 +25,7 @@ import { failedChecksOf, Trials } from '../repair/trials.ts';
 import { figureOfCheck } from '../search/checkAdvice.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
 import { failedWorstFirst } from '../verdict/faultSummary.ts';
+import { filesOf } from '../verdict/filesOf.ts';
 import type { DeploymentTest, TestSetup } from '../verdict/testDeployment.ts';
 import { defectFixesOf } from './adviseOnRun.ts';
 import { causeOf, causeText, observedCauseOf } from './cause.ts';
@@ -169,14 +168,14 @@ function objectionsTo(revision: Revision): FailureAdvice['objections'] {
 }
 
 /** The deployment as it is. Its files are edited only for the default test of an input without `--change`. */
-function revisionOf(prepared: PreparedRun, isDefaultTest: boolean, files?: LintContext | null) {
+function revisionOf(prepared: PreparedRun, isDefaultTest: boolean) {
   const {
     path,
     reading = {},
     scenario: { deployment },
   } = prepared;
   const source = deploymentSource(path, reading);
-  const loaded = files === undefined ? unlessInputError(source.loadContext) : files;
+  const loaded = filesOf(prepared);
   const context = loaded ?? contextOfDeployment(deployment);
   const isForFiles = isDefaultTest && loaded !== null && !reading.change?.length;
   const base = new Revision(
@@ -245,7 +244,7 @@ export async function diagnose(
   test: DeploymentTest,
   setup: TestSetup,
 ): Promise<Diagnosis> {
-  const { base } = revisionOf(prepared, false, lintContextOf(prepared));
+  const { base } = revisionOf(prepared, false);
   const suspect = await remainingCauseOf(test, base, base.findings(), new Trials(setup, base, test));
   return { suspect, run: accountOfWorstRun(test, Boolean(suspect?.evidence)) };
 }

@@ -3,12 +3,10 @@
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import type { TriedFix } from '../explain/explanation.ts';
 import { figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
-import type { RunCause } from './cause.ts';
-import { mayHaveDefect } from './cause.ts';
+import { mayHaveDefect, type RunCause } from './cause.ts';
 import { FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
-import type { LossPart } from './lossParts.ts';
-import { lossPartsOf } from './lossParts.ts';
+import { type LossPart, lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';
 import { defectFixText, defectText, replayedDefectOf, versionSuspectsOf } from './runSuspects.ts';
 

@@ -3,8 +3,7 @@
 import { promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
+import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { placeSuffix, startFailuresOf } from '../../domain/verdict/notChecked.ts';
 import { staleReadsOf, staleReadsText } from '../../experiment/runner/staleReads.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';

@@ -10,8 +10,7 @@ import { runningVersionOf } from '../../simulation/conditions/governingSetting.t
 import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
-import type { FigureName } from '../explain/figures.ts';
-import { figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';

@@ -7,11 +7,11 @@ import { keysAtTimeZeroOf } from '../../domain/scenario/runConditions.ts';
 import { directivePosition, nameOf, serversOf } from '../../input/lint/lintContext.ts';
 import { defectOf, fixOutsideCheck, type LintFinding, losesData } from '../../input/lint/runRules.ts';
 import { lintDeployment } from '../check/findings.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
 import { findingFor } from '../explain/findingFor.ts';
 import { interruptedLoadOf } from '../pods/interruptedLoad.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
+import { filesOf } from '../verdict/filesOf.ts';
 import { symptomsOfTest } from '../verdict/testSymptoms.ts';
 import type { Replay } from './replay.ts';
 
@@ -82,7 +82,7 @@ export function likelyCauseOfRun(
       .filter(({ isWatched, steps }) => isWatched && steps.some(({ verdict }) => verdict === false))
       .flatMap((test) => symptomsOfTest(document, test)),
   ];
-  const context = symptoms.length === 0 ? null : lintContextOf(prepared);
+  const context = symptoms.length === 0 ? null : filesOf(prepared);
   if (context === null) return null;
   const found = findingFor(symptoms, lintDeployment(context).findings, context);
   if (found === undefined) return null;

@@ -1,7 +1,6 @@
 /** Splits the lost writes of a run by the way in which they were lost, and names the setting that allowed each. */
 
-import type { SourcedSetting } from '../../domain/deployment/config/settingOrigin.ts';
-import { sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
+import { type SourcedSetting, sourcedSettingText } from '../../domain/deployment/config/settingOrigin.ts';
 import { endsProcess } from '../../domain/runResult/actions/classifyActions.ts';
 import type { LostWrite, WriteCopy, WriteTrace } from '../../domain/runResult/lostWrites.ts';
 import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';

@@ -5,15 +5,15 @@ import { writeDowntimeOf } from '../../domain/metrics/writeOutage.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import { memoize } from '../../util/memoize.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { Explanation, NoFailover, PermanentProblem } from '../explain/explanation.ts';
+import { filesOf } from '../verdict/filesOf.ts';
 import type { Replay } from './replay.ts';
 
 /** Takes a further replay. */
 export const explanationOfRun = memoize(
   ({ prepared, withActualDuration, document }: Replay): Explanation =>
-    explainRun(prepared.isDeployment ? prepared : withActualDuration, document.seed, lintContextOf),
+    explainRun(prepared.isDeployment ? prepared : withActualDuration, document.seed, () => filesOf(prepared)),
 );
 
 /** Whether every tested master was replaced or, without a failover test, whether any replica was promoted. */

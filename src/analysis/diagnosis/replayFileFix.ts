@@ -1,7 +1,6 @@
 /** Replays a run with the edit of the files that `check` gives for a defect. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
 import type { PermanentProblem } from '../explain/explanation.ts';
 import {
   clearlyImproves,
@@ -13,13 +12,14 @@ import {
   sizeOf,
 } from '../explain/figures.ts';
 import { deploymentSource, Revision } from '../repair/revision.ts';
+import { filesOf } from '../verdict/filesOf.ts';
 import { endsWorse } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
 import { type Replay, replay } from './replay.ts';
 
 /** Null if the run has no files. */
 export function revisionOf(prepared: PreparedRun, reload: Reload): Revision | null {
-  const context = lintContextOf(prepared);
+  const context = filesOf(prepared);
   const source = {
     ...deploymentSource(prepared.path, prepared.reading ?? {}),
     prepare: () => reload([]),

@@ -13,12 +13,10 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { formatList, formatRoughTime, joinSentences } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';
-import type { FigureName } from '../explain/figures.ts';
-import { figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossOnsetMs, lossPartsOf } from './lossParts.ts';
-import type { Replay } from './replay.ts';
-import { replay, withActions } from './replay.ts';
+import { type Replay, replay, withActions } from './replay.ts';
 
 export interface Trigger {
   readonly atMs: number;

@@ -3,12 +3,9 @@
 import type { IneffectiveAction } from '../../domain/runResult/runDocument.ts';
 import type { Reload } from './fixes/fix.ts';
 import type { Reason } from './harmReasons.ts';
-import type { Replay } from './replay.ts';
-import { otherSeedsOf, replay } from './replay.ts';
-import type { Defect } from './runSuspects.ts';
-import { fileSuspectsOf } from './runSuspects.ts';
-import type { Trigger } from './trigger.ts';
-import { triggerFrom } from './trigger.ts';
+import { otherSeedsOf, type Replay, replay } from './replay.ts';
+import { type Defect, fileSuspectsOf } from './runSuspects.ts';
+import { type Trigger, triggerFrom } from './trigger.ts';
 
 const undoneIn = ({ document }: Replay): IneffectiveAction | undefined =>
   document.ineffectiveActions?.find(({ reason }) => reason === 'demoted');

@@ -61,7 +61,7 @@ export function whyNoFailover({ findings }: Explanation): NoFailover[] {
   }));
 }
 
-function explanationOf(evidence: Evidence): Explanation {
+export function explanationOf(evidence: Evidence): Explanation {
   const { clients } = evidence.document;
   const findings = [
     ...monitoredMasterNames(evidence).flatMap((master) => masterFindings(evidence, master)),

@@ -12,7 +12,7 @@ import type { LintContext } from '../../input/lint/lintContext.ts';
 import { contextOfDeployment } from '../../input/lint/repairs/repair.ts';
 import { defectOf, fixOutsideCheck } from '../../input/lint/runRules.ts';
 import { lintDeployment } from '../check/findings.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
+import { filesOf } from '../verdict/filesOf.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
 import { limitPartsOf, networkPartsOf, separatePartsOf } from './idealParts.ts';
 import { plainRemediesOf, type Remedy, revertRemediesOf } from './remedies.ts';
@@ -91,7 +91,7 @@ export function adviseOnOperations(
   prepared: PreparedRun,
   operations: OperationResults,
   seed: number,
-  context = lintContextOf(prepared) ?? contextOfDeployment(prepared.scenario.deployment),
+  context = filesOf(prepared) ?? contextOfDeployment(prepared.scenario.deployment),
 ): OperationAdvice {
   const remedies = findRemedies(prepared, context, operations, seed);
   return remedies.length > 0

@@ -2,14 +2,17 @@
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { isThresholdName, THRESHOLDS } from '../../domain/scenario/thresholdTable.ts';
-import { simulate } from '../../simulation/run/simulate.ts';
-import type { Evidence } from '../explain/evidence.ts';
-import { explainRun } from '../explain/explain.ts';
+import { memoize } from '../../util/memoize.ts';
+import { type Evidence, evidenceOfRun } from '../explain/evidence.ts';
+import { explanationOf } from '../explain/explain.ts';
 import type { Finding as Cause } from '../explain/explanation.ts';
 import type { Check } from './searchPlan.ts';
 import type { Counterexample } from './searchTasks.ts';
 
 const DOWNTIME_CAUSES: readonly Cause['kind'][] = ['no-failover', 'refused-writes', 'waited'];
+
+/** Saving a run and reporting it share one replay. */
+const evidenceOf = memoize(({ prepared, seed }: Counterexample) => evidenceOfRun(prepared, seed));
 
 /** True if this kind of cause can explain a violation of the check. */
 function isRelevant({ requirement, name }: Check, { kind, outcome }: Cause): boolean {
@@ -32,10 +35,10 @@ function isRelevant({ requirement, name }: Check, { kind, outcome }: Cause): boo
  */
 export function findRelevantCauses(
   check: Check,
-  { prepared, seed }: Counterexample,
-  loadFiles?: Evidence['loadFiles'],
+  counterexample: Counterexample,
+  loadFiles: Evidence['loadFiles'] = () => null,
 ): Cause[] {
-  const all = explainRun(prepared, seed, loadFiles).findings;
+  const all = explanationOf({ ...evidenceOf(counterexample), loadFiles }).findings;
   const isOvercome = ({ kind, at, until }: Cause) =>
     kind === 'no-failover' &&
     all.some((each) => each.kind === 'failover' && (until !== null || each.at >= at));
@@ -66,7 +69,7 @@ export function explainCounterexample(
   loadFiles: Evidence['loadFiles'],
 ): ExplainedCounterexample {
   return {
-    document: simulate(counterexample.prepared, counterexample.seed).document,
+    document: evidenceOf(counterexample).run!.document,
     causes: findRelevantCauses(check, counterexample, loadFiles),
   };
 }

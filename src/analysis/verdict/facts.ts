@@ -12,12 +12,12 @@ import { type OperationResults, runOperations } from '../../experiment/runner/op
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
-import { lintContextOf } from '../check/loadLintContext.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
 import type { BadEnd } from '../search/badEnds.ts';
 import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
+import { filesOf } from './filesOf.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
 
 export interface KnownFacts {
@@ -74,7 +74,7 @@ export function factsOf(known: KnownFacts) {
     /** Grows with the runs that the rows cause. */
     scriptAssumptions: () => [...(run ? scriptAssumptionsIn(run.document, deployment) : []), ...assumed],
     failoverTest,
-    lintContext: lazy(() => lintContextOf(prepared)),
+    lintContext: lazy(() => filesOf(prepared)),
     singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
     operations: lazy(() => noted(knownOr(known.operations, () => runOperations(prepared, seed))())),
     splitVote: knownOr(known.splitVote, () =>

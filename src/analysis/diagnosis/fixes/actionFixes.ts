@@ -2,8 +2,7 @@
 
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
-import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { actionDurationUs } from '../../../domain/scenario/scenario.ts';
+import { actionDurationUs, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { canCoordinateFailover } from '../../../input/lint/failoverRights.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { toMs } from '../../../util/time.ts';

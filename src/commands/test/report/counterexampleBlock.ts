@@ -1,6 +1,5 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
-import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import type { FailureAdvice } from '../../../analysis/diagnosis/adviseOnFailure.ts';
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
@@ -15,6 +14,7 @@ import {
   podEntryText,
   withoutPreparation,
 } from '../../../analysis/verdict/faultSummary.ts';
+import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import { percentileText } from '../../../analysis/verdict/measuredValues.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
@@ -185,8 +185,8 @@ function fixesOf(
   return advice.length > 0 && check.name !== 'keeps-data' ? advice : [...fixes, ...advice];
 }
 
-const filesOf = ({ space }: SearchPlan): LintContext | null =>
-  space.kind === 'clusters' ? null : lintContextOf(space.base);
+const filesOfPlan = ({ space }: SearchPlan): LintContext | null =>
+  space.kind === 'clusters' ? null : filesOf(space.base);
 
 /** The whole block. */
 export function counterexampleLines(
@@ -196,7 +196,7 @@ export function counterexampleLines(
   tried?: FailureAdvice,
 ): string[] {
   const { finding, counterexample, replayArgs, explainArgs } = saved;
-  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOf(plan));
+  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOfPlan(plan));
   const command = (label: string, args: readonly string[]) =>
     `  ${label.padEnd(LABEL_WIDTH)}${shellCommand(args)}`;
   const fixes = fixesOf(saved, causes, tried);
@@ -226,7 +226,7 @@ export function briefCounterexampleLines(
   tried?: FailureAdvice,
 ): string[] {
   const { finding, counterexample } = saved;
-  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOf(plan));
+  const { document, causes } = explainCounterexample(finding.check, counterexample, () => filesOfPlan(plan));
   const { otherSeeds, shrinks } = counterexample;
   const unshrunk = shrinks === null && finding.check.property ? ' (not shrunk)' : '';
   const again = otherSeeds ? `, which ${otherSeedsText(otherSeeds)}` : '';
