@@ -19,6 +19,10 @@ export interface CauseAndFix {
   readonly cause?: string | undefined;
   /** The part of `cause` that names a line of the files. It has no row of its own. */
   readonly defect?: string | undefined;
+  /** The part of `cause` that tells of one run. */
+  readonly runCause?: string | undefined;
+  /** The defect, if the finding states it and `cause` therefore does not. It has no row. */
+  readonly statedDefect?: string;
   /** Set if a whole test has passed with the fix. */
   readonly isTried?: boolean;
   /** A second harm, with its reason. */

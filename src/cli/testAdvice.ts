@@ -188,6 +188,7 @@ export function causeAndFixOfTest(advice: FailureAdvice | undefined, placementFi
   return {
     cause: causeText(advice),
     defect: defectsText(advice) || undefined,
+    runCause: advice.run?.cause,
     isTried: advice.result !== null && failedChecksOf(advice.result).length === 0,
     fixes: [{ text: fixText(advice, placementFix) }],
     cost: costText(advice),

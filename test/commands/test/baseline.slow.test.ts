@@ -6,7 +6,11 @@ import { buildSearchPlan } from '../../../src/cli/testPlan.ts';
 import { DEFAULT_TEST } from '../../../src/cli/testSetup.ts';
 import { acceptanceOf } from '../../../src/commands/test/baseline/acceptance.ts';
 import { repeaterOf } from '../../../src/commands/test/baseline/repeatRun.ts';
+import { baselineText } from '../../../src/commands/test/baseline/report.ts';
+import { assumptionsOfRun } from '../../../src/experiment/assumptions.ts';
 import { prepare } from '../../../src/index.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
+import { rowOf, unwrapped } from '../../analysis/diagnosis/screenRows.ts';
 import { expectScreen } from '../../cli/savedOutput.ts';
 import { parseOutput, runCli } from '../../support/cli.ts';
 import { editedExample } from '../../support/editedExample.ts';
@@ -215,6 +219,36 @@ test('a missing baseline is bad input', async () => {
   expect((await compared('example:basic', 'no-such-folder')).status).toBe(2);
 });
 
+test.each([
+  ['an untried fix', [QUORUM_3, ['appendonly yes', 'appendonly no']], 'up to 60 min of writes are lost'],
+  ['a tried fix', [QUORUM_3], 'requires all 3 Sentinels'],
+])('states an error of check once, and its edit as the Cause, with %s', async (_, edits, defect) => {
+  const args = ['--baseline', 'example:basic', '--runs', '1', '--fault', 'down host-1 for 60s'];
+  const { out } = await runCli(['test', '.', ...args], { cwd: basicWith(...edits) });
+  expect(unwrapped(out).split(defect), out).toHaveLength(2);
+  expect(rowOf(out, 'Cause')).toContain('The edit of');
+});
+
+test('a screen of any height has each paragraph whole, or not at all', () => {
+  const paragraph = (words) => `Begin ${'word '.repeat(words)}end.`;
+  const comparison = {
+    verdict: 'PASS',
+    result: 'Nothing is worse.',
+    differences: [],
+    unusedSettings: [20, 50].map(paragraph),
+    changedLines: [20, 20, 40].map((words) => ({ text: paragraph(words), at: [] })),
+    rollout: [paragraph(40)],
+    assumptions: assumptionsOfRun(prepare('example:basic')),
+    method: '1 run',
+    next: 'sentinelsim test',
+  };
+  for (let maxLines = 10; maxLines <= 30; maxLines++) {
+    const text = baselineText(comparison, createPaint(false), maxLines);
+    expect(text.match(/end\./g), text).toHaveLength(text.match(/Begin/g).length);
+    expect(text.split('\n').length).toBeLessThanOrEqual(maxLines);
+  }
+});
+
 test('each repetition of a fault after a failover has its own seed', () => {
   const plan = { ...buildSearchPlan(DEFAULT_TEST, prepare('example:basic')), properties: [] };
   const repeat = repeaterOf(
@@ -243,7 +277,10 @@ test.each(shareOf(['kill @master for 2s'], 4))('a new probe is the cause under %
           readinessProbe:`;
   const change = editedExample('kubernetes', (text) => text.replace('readinessProbe:', probe));
   const { differences } = await comparisonOf(change, 'examples/kubernetes', '--fault', fault, '--runs', '1');
-  expect(differences[0].cause).toMatch(/livenessProbe.*redis\.yaml:93.*\(baseline: /);
+  // The trigger, the reason with its time in the baseline, and then the defect.
+  expect(differences[0].cause).toMatch(
+    /^At 0\.0 s, redis-0: pod is killed.*failover-timeout.*\(baseline: never\)\. The livenessProbe.*redis\.yaml:93\)\. Replayed without/,
+  );
 });
 
 test('leads with a lower memory limit, and not with a rollout that is as slow without it', async () => {

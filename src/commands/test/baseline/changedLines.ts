@@ -1,13 +1,11 @@
 /** What differs between the files of two deployments. */
 
 import { dirname, join, relative, resolve } from 'node:path';
-import { lintContextOf } from '../../../analysis/check/loadLintContext.ts';
 import { linesText } from '../../../cli/positionText.ts';
 import { type NodeSetting, settingChangesOf } from '../../../domain/deployment/config/nodeSettings.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { serverName } from '../../../domain/deployment/versions/serverVersion.ts';
 import { textAt } from '../../../input/kubernetes/fields.ts';
-import { memoize } from '../../../util/memoize.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { pathKind, readText } from '../../../util/parsing/readFiles.ts';
 import { readGoYaml } from '../../../util/parsing/yamlTree.ts';
@@ -26,9 +24,6 @@ export const changedText = ({ text, at }: ChangedLines): string =>
 
 /** The values of these settings, and the text of other lines, may be secret. */
 const HIDDEN = /pass|auth|^user |rename-command|loadmodule|script/;
-
-/** The files of one side, read once. */
-export const filesOf = memoize(lintContextOf);
 
 export const folderOf = (path: string): string => (pathKind(path) === 'folder' ? path : dirname(path));
 

@@ -146,7 +146,11 @@ function jsonOf(
     differences: differences.map(
       ({ finding, failure: _, outcome: __, addedMs: ___, whoseLoss: ____, advice = {}, ...each }) => ({
         ...each,
-        ...Object.fromEntries(causeAndFixRows(advice).map(({ label, text }) => [label.toLowerCase(), text])),
+        ...Object.fromEntries(
+          causeAndFixRows({ ...advice, cause: advice.statedDefect ?? advice.cause }).map(
+            ({ label, text }) => [label.toLowerCase(), text],
+          ),
+        ),
         file: saved.find((run) => run.finding === finding)?.file ?? null,
       }),
     ),

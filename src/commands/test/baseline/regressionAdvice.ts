@@ -17,6 +17,7 @@ import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
+import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { JudgedTest } from '../../../analysis/verdict/testDeployment.ts';
 import { asSentence, type CauseAndFix } from '../../../cli/causeAndFix.ts';
 import { placeText } from '../../../cli/positionText.ts';
@@ -29,9 +30,10 @@ import { defectOf, fixWithoutRemark } from '../../../input/lint/runRules.ts';
 import { mainPartOf, partText } from '../../../simulation/conditions/breakdown.ts';
 import { mostGrownPartOf } from '../../../simulation/conditions/compareParts.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatDowntime } from '../../../util/text/format.ts';
 import type { ExplainedTest } from '../explainTest.ts';
-import { type ChangedLines, changedText, filesOf } from './changedLines.ts';
+import { type ChangedLines, changedText } from './changedLines.ts';
 import { exceeds } from './compareTests.ts';
 import type { Difference } from './differences.ts';
 import { repeaterOf } from './repeatRun.ts';
@@ -83,12 +85,15 @@ function adviceByUndoing(finding: SearchFinding, { changedLines, after }: Sides)
   );
 }
 
+const isSameLine = (a: Position, b: Position): boolean =>
+  a.line === b.line && resolve(a.file) === resolve(b.file);
+
 /** Replays the run without each suspect on a changed line, such as a probe. */
 function adviceBySuspects(run: Replay, figure: FigureName, { changedLines }: Sides): CauseAndFix | undefined {
   const reload = () => run.prepared;
   const lines = changedLines.flatMap(({ at }) => at);
   const suspects = [...fileSuspectsOf(run, reload)].filter(
-    ({ at }) => at && lines.some(({ file, line }) => line === at.line && resolve(file) === resolve(at.file)),
+    ({ at }) => at && lines.some((each) => isSameLine(each, at)),
   );
   const found = replayedDefectOf(new FixSearch(run, reload), suspects, figure);
   return found && { cause: defectText(found), fixes: [{ text: defectFixText(found) }] };
@@ -127,12 +132,16 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   };
 }
 
-function adviceOfLint({ label }: Difference, base: PreparedRun): CauseAndFix | undefined {
-  const context = filesOf(base);
-  const finding = context && unprovenFindingsOf(context).find(({ rule }) => rule.id === label);
+/** The text of the difference states the defect, so the cause is the edit behind it. */
+function adviceOfLint({ label, failure }: Difference, sides: Sides): CauseAndFix | undefined {
+  const context = filesOf(sides.base);
+  const findings = context ? unprovenFindingsOf(context).filter(({ rule }) => rule.id === label) : [];
+  const finding = findings.find(({ at }) => failure?.at && isSameLine(at, failure.at)) ?? findings[0];
   if (!finding) return undefined;
+  const edit = sides.changedLines.find(({ at }) => at.some((each) => isSameLine(each, finding.at)));
   return {
-    cause: defectOf(finding) + placeText(finding.at),
+    ...(edit ? { cause: `The edit of ${changedText(edit)}` } : onlyChangeOf(sides)),
+    statedDefect: defectOf(finding) + placeText(finding.at),
     fixes: [{ text: `${fixWithoutRemark(finding)} (Not tried.)` }],
   };
 }
@@ -161,7 +170,7 @@ export async function regressionAdviceOf(
   }
   if (finding) return interruptibly(() => adviceOnCheck(finding, sides));
   return (
-    adviceOfLint(difference, sides.base) ?? {
+    adviceOfLint(difference, sides) ?? {
       ...(failure && causeAndFixOfFailure(failure)),
       ...onlyChangeOf(sides),
     }

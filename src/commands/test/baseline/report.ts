@@ -15,13 +15,14 @@ import {
   shortFooterLines,
 } from '../../../cli/footer.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
+import { hangingLines } from '../../../cli/runScreen/screenLayout.ts';
 import { clampLines, fitBlocks, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import { firstOfEach } from '../../../util/sorted.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeMarkdown, formatGitHubAnnotation, markdownCode } from '../../../util/text/escapes.ts';
-import { pluralize } from '../../../util/text/format.ts';
+import { joinSentences, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { type Acceptance, acceptComment, howToAccept } from './acceptance.ts';
 import type { ChangedLines } from './changedLines.ts';
@@ -73,22 +74,27 @@ const tableOf = ({ differences }: Pick<BaselineResult, 'differences'>): string[]
 const sentenceOf = ({ status, text }: Difference): string =>
   status === 'still-fails' ? `In both: ${text}` : text;
 
-/** Each piece of advice once, after its finding. A fix that was tried replaces an untried one for the same cause. */
+/** Each piece of advice once, after its finding. A fix that was tried replaces an untried one for the same defect. */
 function adviceOf({ differences, result }: BaselineResult, isVerbose: boolean): CauseAndFix[] {
   const shown = differences
     .filter(({ status }, index) => isVerbose || index === 0 || status !== 'still-fails')
     .filter(({ advice }) => causeAndFixTexts(advice).length > 0);
   const tried = shown.flatMap(({ advice }) => advice ?? []).filter(({ isTried }) => isTried);
-  const advised = shown.map(({ advice = {}, ...difference }) => {
-    if (advice.isTried || advice.cause === undefined) return { ...difference, advice };
-    return { ...difference, advice: tried.find(({ defect }) => defect === advice.cause) ?? advice };
+  const advised = shown.map(({ advice: own = {}, ...difference }) => {
+    const same = tried.find(({ defect }) => defect && defect === (own.statedDefect ?? own.cause));
+    return { ...difference, own, advice: same ?? own };
   });
-  return firstOfEach(advised, ({ advice }) => causeAndFixTexts(advice).join()).map((each, index) => ({
-    ...each.advice,
+  const distinct = firstOfEach(advised, ({ advice }) => causeAndFixTexts(advice).join());
+  return distinct.map(({ own, advice, ...difference }, index) => {
+    const finding = result.includes(difference.text) ? undefined : sentenceOf(difference);
     // The screen has room for the account of one run.
-    ...(index > 0 && !isVerbose && { cause: each.advice.defect ?? each.advice.cause }),
-    finding: result.includes(each.text) ? undefined : sentenceOf(each),
-  }));
+    const hasRoom = index === 0 || isVerbose;
+    if (own.statedDefect) {
+      const cause = joinSentences([hasRoom ? advice.runCause : undefined, own.cause]);
+      return { ...advice, finding, cause };
+    }
+    return { ...advice, finding, cause: hasRoom ? advice.cause : (advice.defect ?? advice.cause) };
+  });
 }
 
 /** The sentences that neither the first line nor the advice has. */
@@ -119,6 +125,20 @@ function adviceLines(advice: readonly CauseAndFix[], maxLines: number): string[]
 const joinSections = (...sections: (readonly string[])[]): string[] =>
   sections.flatMap((lines) => (lines.length === 0 ? [] : [...lines, '']));
 
+const MORE_LINE = `${' '.repeat(LABEL_WIDTH)}… (--verbose shows the rest)`;
+
+/** One block for each paragraph, so that none is cut. */
+function labelledBlocks(label: string, texts: readonly string[]): string[][] {
+  return texts.map((text, index) => hangingLines((index === 0 ? label : '').padEnd(LABEL_WIDTH), text));
+}
+
+/** As many whole paragraphs as fit. Empty lines between the sections are given up first. */
+function detailLines(sections: readonly (readonly string[])[][], maxLines: number): string[] {
+  const spaced = joinSections(...sections.map((blocks) => blocks.flat()));
+  if (spaced.length <= maxLines) return spaced;
+  return fitBlocks(sections.flat(), Math.max(0, maxLines), () => MORE_LINE);
+}
+
 export function baselineText(comparison: BaselineResult, paint: Paint, maxLines: number): string {
   const { verdict, result, changedLines, unusedSettings, rollout, assumptions, method, next, acceptance } =
     comparison;
@@ -133,19 +153,18 @@ export function baselineText(comparison: BaselineResult, paint: Paint, maxLines:
       : []),
     ...(isVerbose ? footerLines : shortFooterLines)({ assumptions, alsoAssumes: [method], next: [next] }),
   ];
-  const changed = changedLines.flatMap((each, index) =>
-    labelledText(index === 0 ? 'Changed' : '', changedText(each)),
-  );
-  const details = joinSections(
-    noteLines([...rest, ...unusedSettings]),
-    clampLines(changed, isVerbose ? maxLines : MAX_CHANGED_LINES, LABEL_WIDTH),
-    rollout.length === 0 ? [] : labelledText('Deploy', rollout.join(' ')),
-  );
+  const changed = labelledBlocks('Changed', changedLines.map(changedText));
+  const details = [
+    labelledBlocks('Note', [...rest, ...unusedSettings]),
+    [fitBlocks(changed, isVerbose ? maxLines : MAX_CHANGED_LINES, () => MORE_LINE)],
+    rollout.length === 0 ? [] : [labelledText('Deploy', rollout.join(' '))],
+  ];
   const room = maxLines - footer.length;
   // The advice leaves an empty line after it, and room for the first details.
-  const reserved = 1 + Math.min(details.length, MIN_DETAIL_LINES);
+  const reserved = 1 + Math.min(detailLines(details, Infinity).length, MIN_DETAIL_LINES);
   const advised = adviceLines(advice, room - joinSections(headline, table).length - reserved);
-  const body = [...joinSections(headline, advised, table), ...details];
+  const main = joinSections(headline, advised, table);
+  const body = [...main, ...detailLines(details, room - main.length)];
   return [...clampLines(body, room, LABEL_WIDTH), ...footer].join('\n');
 }
 

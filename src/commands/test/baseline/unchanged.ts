@@ -2,10 +2,11 @@
 
 import { resolve } from 'node:path';
 import { unprovenFindingsOf } from '../../../analysis/check/findings.ts';
+import { filesOf } from '../../../analysis/verdict/filesOf.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { applicationWiringsOf } from '../../../input/lint/applicationWirings.ts';
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
-import { type ChangedLines, filesOf, folderOf } from './changedLines.ts';
+import { type ChangedLines, folderOf } from './changedLines.ts';
 import { isRenamedProject } from './rollout/composeReplacement.ts';
 import { keepsNoData } from './rollout/dataFiles.ts';
 import { rolloutPlanOf } from './rollout/rolloutPlan.ts';

@@ -1,12 +1,13 @@
 /** The differences between two versions that no run shows, and that are not known to be irrelevant. */
 
+import { filesOf } from '../../../../analysis/verdict/filesOf.ts';
 import { uncheckedDirectivesOf } from '../../../../domain/deployment/config/uncheckedDirectives.ts';
 import { SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
 import { loadNotesOf } from '../../../../domain/verdict/notChecked.ts';
 import { firstOfEach, groupBy } from '../../../../util/sorted.ts';
-import { type ChangedLines, filesOf, lineAt } from '../changedLines.ts';
+import { type ChangedLines, lineAt } from '../changedLines.ts';
 import { installerChanges, valueChanges } from './changes/chartChanges.ts';
 import type { Comparison, UncheckedChange } from './changes/comparison.ts';
 import { composeChanges } from './changes/composeChanges.ts';
