@@ -65,7 +65,10 @@ test.for(shareOf(defects.filter(isSimulated), 120))(
       );
       expect(same, `${command}: ${text} / ${JSON.stringify(fatal)}`).not.toEqual([]);
     }
-    expect(findings.map(({ place }) => place)).toEqual(expect.arrayContaining(reports.test.places));
+    // The reason from the state cites its own setting, which need not be wrong.
+    const { places, settingPlaces, text } = reports.test;
+    const known = [...findings.map(({ place }) => place), ...settingPlaces];
+    expect(known, text).toEqual(expect.arrayContaining(places));
   },
 );
 

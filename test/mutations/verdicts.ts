@@ -1,9 +1,11 @@
 /** What `test`, `propertiesOf` and `check --fix` make of a deployment, computed in this process. */
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { propertiesOf } from '../../properties/index.ts';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { verdictOfSearch } from '../../src/analysis/search/search.ts';
+import { SETTINGS } from '../../src/domain/deployment/changes/settingTable.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { parseArguments } from '../../src/main.ts';
 import { maskPasswords } from '../../src/util/text/knownPasswords.ts';
@@ -50,20 +52,38 @@ const squeezed = (text: string) => text.replace(/[\s.]/g, '').toLowerCase();
 
 const CAUSE_AND_FIX = /^Cause .*?^Fix .*?\n(?! )/ms;
 
+const CITED_SETTING = new RegExp(
+  String.raw`(${Object.keys(SETTINGS).join('|')}) ?([\w-]+) ?\(([^()]+):(\d+)\)`,
+  'g',
+);
+
+const placeOf = (file: string, line: number | string) => `${file.split('/').slice(-2).join('/')}:${line}`;
+
+/** The places that follow a setting and its value, and whose line has both. */
+function settingPlacesIn(text: string): string[] {
+  const lettersOf = (words: string) => words.toLowerCase().replace(/[^a-z]/g, '');
+  return [...text.matchAll(CITED_SETTING)].flatMap(([, name, value, file, line]) => {
+    const written = readFileSync(file, 'utf8').split('\n')[line - 1].replace('monitor', 'quorum');
+    const isTrue = lettersOf(written).includes(lettersOf(name)) && written.split(/[^\w.-]/).includes(value);
+    return isTrue ? placeOf(file, line) : [];
+  });
+}
+
 /** The lines and fixes that `test`, `run` and `explain` give for the cause, and the errors and warnings of `check`. */
 export async function adviceOf(path: string) {
   const read = async (pattern: RegExp, ...args: string[]) => {
     const text = pattern.exec((await runWithoutReplay(args)).out)?.[0].replace(/\n */g, '') ?? '';
     return {
       places: [...text.matchAll(/([\w.-]+\/[\w.-]+:\d+)\)/g)].map(([, place]) => place),
+      settingPlaces: settingPlacesIn(text),
       text: squeezed(text),
     };
   };
   // Another Cause gives the line of a timer or limit, for which `check` may have no finding.
-  const { isDefect } = diagnosisOf([path]).advice();
+  const { problem } = diagnosisOf([path]).cause();
   return {
     test: await read(CAUSE_AND_FIX, 'test', path),
-    ...(isDefect && {
+    ...(problem && {
       run: await read(CAUSE_AND_FIX, 'run', path),
       explain: await read(CAUSE_AND_FIX, 'explain', path),
     }),
@@ -72,7 +92,7 @@ export async function adviceOf(path: string) {
       // This finding says that no rule knows the cause, so it has no line or fix to compare.
       .filter(({ rule }) => rule.id !== 'failover-test-fails')
       .map((each) => ({
-        place: `${each.at.file.split('/').slice(-2).join('/')}:${each.at.line}`,
+        place: placeOf(each.at.file, each.at.line),
         // A broken link is only a warning if writes go on, but it fails the test.
         isFatal: isError(each) || each.consequence?.breaks !== undefined,
         alternatives: each.fix
