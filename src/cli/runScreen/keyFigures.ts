@@ -78,7 +78,9 @@ export function notableFigureLines(document: RunDocument, context: ReportContext
     'Lost load': Boolean(lostLoadOf(document)?.bytes),
     'Split brain': lostWritesOf(document.clients) !== 0 || Boolean(document.unmeasuredSplitBrain?.length),
     'Stale reads': Boolean(staleReads?.client),
-    Replication: hasData || (countResyncs(document).full > 0 && !writeDowntimeOf(document)?.gap),
+    Replication:
+      hasData ||
+      (countResyncs(document).full > 0 && !writeDowntimeOf(document)?.gap && !lostWritesOf(document.clients)),
   };
   return figureLines(keyFiguresOf(document, context, false).filter(([label]) => isNotable[label] ?? true));
 }

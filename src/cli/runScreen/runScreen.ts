@@ -64,7 +64,12 @@ export function runScreenText(
   const rows = causeAndFixOfRun(advice, false);
   const sections = [
     runVerdictSection(document, context, paint, false),
-    storySection(events, eventsOfCause(advice), doesLossLead(advice) ? advice.losses[0] : undefined),
+    storySection(
+      events,
+      eventsOfCause(advice),
+      advice.harm?.needsFix === true,
+      doesLossLead(advice) ? advice.losses[0] : undefined,
+    ),
     fixedSection(notableFigureLines(document, context)),
     failedChecksSection(document, context, paint),
     partsSection(advice, steps, hidesCause),

@@ -41,8 +41,16 @@ const MIN_NOTABLE_MS = 1500;
 const USUAL_EVENTS = 7;
 const MAX_EVENTS = 11;
 
-/** `namedMs` has the times of the events that the Cause names, and `loss` is the one that it explains. */
-export function storySection(context: EventContext, namedMs: readonly number[], loss?: LossPart): Section {
+/**
+ * `namedMs` has the times of the events that the Cause names, and `loss` is the one that it explains. If `isBrief`, a
+ * failover without a delay takes one line.
+ */
+export function storySection(
+  context: EventContext,
+  namedMs: readonly number[],
+  isBrief: boolean,
+  loss?: LossPart,
+): Section {
   const all = [
     ...context.document.actions.flatMap((action) => actionEvents(context, action)),
     ...earlyPromotionEvents(context),
@@ -58,9 +66,11 @@ export function storySection(context: EventContext, namedMs: readonly number[], 
     ...namedAttemptEvents(context, namedMs),
     ...discardEvents(loss),
   ];
-  const events = withElectionsMerged(
+  const steps = withElectionsMerged(
     [...all, ...namedDemotionEvents(context, namedMs, all)].sort((a, b) => a.at - b.at),
   );
+  const events = isBrief ? withFailoversMerged(steps, context, namedMs) : steps;
+  const usualCount = events.length < steps.length ? USUAL_EVENTS - 2 : USUAL_EVENTS;
   const timeWidth = Math.max(6, ...events.map(({ at }) => formatRoughTime(at).length));
   // The steps of the first failover are the subject of the report, so only a failure and its fix displace them.
   const firstSteps = firstOfEach(
@@ -78,7 +88,7 @@ export function storySection(context: EventContext, namedMs: readonly number[], 
   };
   const limit = Math.min(
     MAX_EVENTS,
-    Math.max(USUAL_EVENTS, events.filter((event) => rankOf(event) <= RANK.high).length),
+    Math.max(usualCount, events.filter((event) => rankOf(event) <= RANK.high).length),
   );
   const told = events
     .toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -129,6 +139,24 @@ function withElectionsMerged(events: readonly StoryEvent[]): StoryEvent[] {
     if (event.step === 'election' && last?.step === 'quorum' && event.at - last.at < 500)
       merged[merged.length - 1] = { ...event, text: `${last.text}, and ${event.text}` };
     else merged.push(event);
+  }
+  return merged;
+}
+
+/** The detection and the election join the line of a promotion that follows at once, unless the Cause names them. */
+function withFailoversMerged(
+  events: readonly StoryEvent[],
+  { document }: EventContext,
+  namedMs: readonly number[],
+): StoryEvent[] {
+  const merged = [...events];
+  for (const { from, electedAt } of promotionsOf(document)) {
+    const start = merged.findIndex(({ step, at }) => step === 'election' && at === electedAt) - 1;
+    const [detection, promotion] = [merged[start], merged[start + 2]];
+    if (detection?.step !== 'detection' || promotion?.step !== 'promotion') continue;
+    if (promotion.at - detection.at >= MIN_NOTABLE_MS) continue;
+    if (namedMs.includes(detection.at) || namedMs.includes(electedAt!)) continue;
+    merged.splice(start, 3, { ...promotion, text: `a quorum marks ${from} as down, and ${promotion.text}` });
   }
   return merged;
 }

@@ -22,6 +22,7 @@ import { proxyClientName } from '../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
 import { asLowerBound, capitalize, formatDowntime, formatList, pluralize } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { asSentence } from '../causeAndFix.ts';
@@ -168,6 +169,15 @@ export function asideTexts(document: RunDocument, context: ReportContext, subjec
   ].filter(Boolean);
 }
 
+/** The findings of `check` that the Cause gives as its defect. */
+function textsInCause({ knownFailures = [], advice }: ReportContext): string[] {
+  const { problem, defects = [] } = advice?.() ?? {};
+  const lines = defects.flatMap(({ at }) => (at ? lineText(at) : []));
+  return knownFailures
+    .filter(({ code, at }) => code === problem?.rule && at && lines.includes(lineText(at)))
+    .map(({ text }) => text);
+}
+
 /** What the run has cost, and what became of the master. */
 function resultTexts(document: RunDocument, context: ReportContext, outcome: MasterOutcome): string[] {
   const [test, another] = context.tests;
@@ -204,7 +214,7 @@ export function runVerdictSection(
   const checks = steps ? [] : runChecksOf(document, tests);
   const verdict = steps ? null : overallVerdictOf(checks, context);
   const outcome = isVerbose ? outcomeOf(document, tests, noFailover) : briefOutcomeOf(document, context);
-  const omitted = isVerbose ? [] : asideTexts(document, context);
+  const omitted = isVerbose ? [] : [...asideTexts(document, context), ...textsInCause(context)];
   const podFailure = podFailureText(context);
   const sentences = [
     ...(verdict === null ? [] : expectationsText(document)),
