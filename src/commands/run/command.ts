@@ -23,6 +23,7 @@ import {
   speedText,
 } from '../../cli/printing.ts';
 import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
+import { isCauseMinor } from '../../cli/runScreen/adviceRows.ts';
 import { cornerFields, podFailures, runDependenceOf } from '../../cli/runScreen/cornerTexts.ts';
 import { testOutcomeOf } from '../../cli/runScreen/masterOutcome.ts';
 import { runScreenText } from '../../cli/runScreen/runScreen.ts';
@@ -49,7 +50,7 @@ import {
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
 import { checkMasking } from '../../input/scenarioWriter/checkMasking.ts';
-import { breakdownOf } from '../../simulation/conditions/breakdown.ts';
+import { breakdownOf, largestPartTexts } from '../../simulation/conditions/breakdown.ts';
 import { missedSelectionOf } from '../../simulation/run/missedTargets.ts';
 import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
@@ -278,14 +279,18 @@ function summaryTexts(
     )
     .map((test) => testOutcomeOf(document, test, noFailover, tests.length === 1))
     .flatMap(({ text, details }) => [text, ...details]);
+  // Without a harm that needs a fix, the advice takes no search.
+  const hidesCause =
+    !request.verbose && !diagnosis.cause().harm?.needsFix && isCauseMinor(diagnosis.advice(), document);
   const details = [
     ...(outlook ? [`With seed ${seed}, ${outlook}.`] : []),
+    ...(hidesCause ? largestPartTexts(prepared, seed) : []),
     ...scopeTexts(verdict, { tests, podRestarts }),
     ...blockers,
     ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice({ deployment, tests, podRestarts }),
   ];
-  const cause = causeText(diagnosis.cause());
+  const cause = hidesCause ? undefined : causeText(diagnosis.cause());
   return {
     problemWithoutFaults,
     details: withCautions(details, deployment, tests),

@@ -222,7 +222,7 @@ function storyHasItsEvents({ run, screen }) {
 
 /** The summary of `run --runs` against a single run with the seed that it names. */
 async function summaryViolationsOf(args) {
-  const { out } = await runCli(['run', ...args, '--runs', '2']);
+  const { out } = await runCli(['run', ...args, '--runs', '2', '--verbose']);
   const seed = /^Next .* --seed (\d+)$/m.exec(out)[1];
   const cause = causeText(diagnosisOf([...args, '--seed', seed]).cause());
   const [said, expected] = [rowOf(out, 'Cause'), cause ? `With seed ${seed}: ${cause}.` : ''];
