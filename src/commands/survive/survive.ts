@@ -157,8 +157,13 @@ const RUNS_PER_CHANGE = 5;
 const MAX_CANDIDATES = 24;
 const MAX_FULLY_EVALUATED = 2;
 
+interface FailureCause {
+  readonly why?: string;
+  readonly hasDefect: boolean;
+}
+
 /** The Cause of the first run of the failure that is not survived. */
-function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOptions): string | undefined {
+function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOptions): FailureCause {
   const injections = [failureInjectionOf(failure, base.deployment)];
   for (let seed = options.seed; seed < options.seed + options.runs; seed++) {
     if (isRunSurvived(measureFault(base, injections, seed), base.deployment)) continue;
@@ -166,17 +171,20 @@ function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOption
       replay(prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }), seed),
     );
     const text = causeText(cause);
-    if (text === undefined) return undefined;
+    if (text === undefined) break;
     const told = seed === options.seed ? capitalizeWord(text) : `With seed ${seed}, ${text}`;
-    return `${joinSentences([told, ...defectFixesOf(cause)])}.`;
+    return { why: `${joinSentences([told, ...defectFixesOf(cause)])}.`, hasDefect: cause.defects.length > 0 };
   }
-  return undefined;
+  return { hasDefect: false };
 }
 
+/** Of failures that end alike, one that shows a defect comes first, because a short report has only the first Cause. */
 function withCauses(row: SurvivalRow, base: Scenario, options: SurviveOptions): SurvivalRow {
   if (row.isSurvived) return row;
-  const kinds = row.kinds.map((kind) => ({ ...kind, why: causeOfFailure(kind.failures[0]!, base, options) }));
-  return { ...row, kinds };
+  const kinds = row.kinds
+    .map((kind) => ({ ...kind, ...causeOfFailure(kind.failures[0]!, base, options) }))
+    .sort((a, b) => Number(b.isSingle) - Number(a.isSingle) || Number(b.hasDefect) - Number(a.hasDefect));
+  return { ...row, kinds, what: kinds.map(({ name }) => name) };
 }
 
 /** Only single failures decide. Hardly any cluster survives every double failure. */
