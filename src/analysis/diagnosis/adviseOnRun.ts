@@ -1,5 +1,6 @@
 /** The Cause of one run with its rows and fixes. */
 
+import { refutingInputOf } from '../../domain/verdict/notChecked.ts';
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import type { TriedFix } from '../explain/explanation.ts';
 import { figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
@@ -38,6 +39,8 @@ export const defectFixesOf = ({ defects }: RunCause): string[] => defects.map(de
 
 function needsSearch({ harm, problem, isUndone }: RunCause, { prepared }: Replay): boolean {
   if (isUndone) return false;
+  // The real value of an unknown setting may already be the one that a search would find.
+  if (refutingInputOf(prepared.scenario.deployment).length > 0) return false;
   // A setting would change the old version, and so undo the change that is deployed.
   if (!harm?.needsFix || prepared.scenario.next !== undefined) return false;
   if (problem === undefined) return true;

@@ -60,7 +60,7 @@ export async function explainTest(
   const hasFailedCheck =
     verdictOfSearch(
       summary,
-      knownFailures.filter((each) => isStartFailure(each) || each.mayRefute === 'any'),
+      knownFailures.filter((each) => isStartFailure(each) || each.mayRefute),
     ) === 'FAIL';
   const operations: OperationReport | null = knownFailures.some(
     (each) => isOperationFailure(each) && (!hasFailedCheck || each.required),

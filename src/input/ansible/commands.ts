@@ -47,8 +47,8 @@ function directivesFor(command: string): string[] {
 const SENT_COMMAND =
   /(?:redis|valkey)-cli\b([^|;&]*?)\s((?:(?:replicaof|slaveof)|(?:sentinel\s+)?config\s+set|sentinel\s+(?:monitor|set)|acl\s+setuser)\s(?:"[^"]*"|'[^']*'|(?!\s\d?>\s*[/&])[^|;&"'])*)/gi;
 
-const FIREWALL_COMMAND =
-  /(?:^|[;&|/]|\b(?:sudo|do|then)\s)\s*(?:ip6?tables(?:-restore)?|nft|ufw|firewall-cmd)\s+\S/;
+const FIREWALL_COMMAND = /(?<![\w.-])(?:ip6?tables(?:-restore)?|nft|ufw|firewall-cmd)\s+\S/;
+const PACKAGE_LIST = /\binstall\s[^;&|]*/g;
 const OTHER_CHANGE = /(?:redis|valkey)-cli\b.*\s(?:sentinel\s+remove|failover)(?!\S)/i;
 
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */
@@ -154,7 +154,7 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
         item: 'ansible-task',
         text: 'this task changes what Sentinel monitors or the roles, and is not simulated',
       });
-    if (FIREWALL_COMMAND.test(line.text)) omitFirewall(walk, line.at);
+    if (FIREWALL_COMMAND.test(line.text.replace(PACKAGE_LIST, ''))) omitFirewall(walk, line.at);
     readServiceCommands(machine, line);
     readFileChange(machine, line);
   }

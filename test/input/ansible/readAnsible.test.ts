@@ -229,7 +229,7 @@ test.each([
 
 test.each([
   ['- ufw: policy=deny', 'firewall'],
-  ['- command: iptables -A INPUT -j DROP', 'firewall'],
+  ['- shell: apt install ufw curl && sudo -n iptables -A INPUT -j DROP', 'firewall'],
   ['- command: systemctl disable --now redis-sentinel', 'ansible-task'],
   ['- systemd: name=redis-sentinel masked=true', 'ansible-task'],
   ['- get_url: url=file:///a dest=/etc/redis/redis.conf', 'ansible-task'],

@@ -134,6 +134,7 @@ test.each([
   for (const command of [['run'], ['test', '--runs', '1', '--workers', '1']]) {
     const { out, err } = await runCli([...command, '.', '--require', `failover within ${limit}`], { cwd });
     expect(out.split(' ')[0]).toBe(verdict);
+    if (verdict !== 'WARN') expect(/^Fix /m.test(out)).toBe(verdict === 'FAIL');
     expect(out + err).toMatch(/--set\s+ansible_/);
   }
 });

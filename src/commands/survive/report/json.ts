@@ -12,6 +12,7 @@ function rowJson({ what, isSurvived, kinds, summary, failures }: SurvivalRow) {
     what,
     isSurvived,
     why: kinds[0]?.why ?? null,
+    causes: kinds.map(({ why }) => why ?? null),
     ...withRenamedKey(summary, 'splitBrainRuns', 'inVain'),
     losses: failures.map(({ parts, form }) => ({
       form,

@@ -215,9 +215,10 @@ export function applyChange(deployment: Deployment, requested: Change): ChangeRe
   if (TIMING_NAMES.includes(normalized.name))
     return withTiming(deployment, normalized.name, normalized.value);
   if (normalized.name === 'quorum') return withQuorum(deployment, normalized.value);
-  // The change gives a value that the files may have left unknown.
+  // The change gives a value that the files may have left unknown, unless it sets one class of several.
+  const isPartial = normalized.name === 'client-output-buffer-limit';
   const notes = deployment.notes.filter(
-    ({ code, notChecked }) => code !== 'unknown-value' || notChecked !== normalized.name,
+    ({ code, notChecked }) => isPartial || code !== 'unknown-value' || notChecked !== normalized.name,
   );
   return MASTER_DIRECTIVES.includes(normalized.name)
     ? withMasterDirective({ ...deployment, notes }, normalized)
