@@ -21,8 +21,8 @@ export interface FailureResult {
 /** The failures of one name, with their own figures. */
 export interface FailureKind extends NamedFailures {
   readonly isSingle: boolean;
-  /** The Cause of one of their runs that is not survived, as sentences. */
-  readonly why?: string | undefined;
+  /** The Cause of one of their runs that is not survived, as sentences. The first call may take replays. */
+  readonly why?: (() => string | undefined) | undefined;
   readonly summary: SurvivalSummary;
 }
 

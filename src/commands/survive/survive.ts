@@ -19,6 +19,7 @@ import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts
 import { searchChanges } from '../../experiment/changeSearch.ts';
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
+import { lazy } from '../../util/memoize.ts';
 import { capitalizeWord, joinSentences } from '../../util/text/format.ts';
 import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
 import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
@@ -178,11 +179,14 @@ function causeOfFailure(failure: Failure, base: Scenario, options: SurviveOption
   return { hasDefect: false };
 }
 
-/** Of failures that end alike, one that shows a defect comes first, because a short report has only the first Cause. */
+/** Of single failures that end alike, one that shows a defect comes first, because a short report has only the first Cause. */
 function withCauses(row: SurvivalRow, base: Scenario, options: SurviveOptions): SurvivalRow {
   if (row.isSurvived) return row;
   const kinds = row.kinds
-    .map((kind) => ({ ...kind, ...causeOfFailure(kind.failures[0]!, base, options) }))
+    .map((kind) => {
+      const cause = lazy(() => causeOfFailure(kind.failures[0]!, base, options));
+      return { ...kind, why: () => cause().why, hasDefect: kind.isSingle && cause().hasDefect };
+    })
     .sort((a, b) => Number(b.isSingle) - Number(a.isSingle) || Number(b.hasDefect) - Number(a.hasDefect));
   return { ...row, kinds, what: kinds.map(({ name }) => name) };
 }

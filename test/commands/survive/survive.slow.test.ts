@@ -30,7 +30,7 @@ describe('1 master, 2 replicas, 3 Sentinels on 3 machines', () => {
 
   test('each kind of failure that is not survived has a Cause', async () => {
     for (const { isSurvived, kinds } of (await exampleSurvival()).lines)
-      for (const { name, why } of kinds) expect(why === undefined, name).toBe(isSurvived);
+      for (const { name, why } of kinds) expect(why?.() === undefined, name).toBe(isSurvived);
   });
 
   test('every failure is in exactly one row, and fatal rows come first', async () => {
@@ -80,8 +80,8 @@ test('1 master, 1 replica, 1 Sentinel with quorum 2: no failover happens, and th
   const survival = await survivalOf('test/deployments/one-sentinel');
   const [first] = survival.lines;
   expect(first!.isSurvived).toBe(false);
-  expect(first!.kinds[0].why).toContain('quorum is 2, but only one Sentinel');
-  expect(first!.kinds[0].why).toContain('sentinel.conf:3');
+  expect(first!.kinds[0].why()).toContain('quorum is 2, but only one Sentinel');
+  expect(first!.kinds[0].why()).toContain('sentinel.conf:3');
   expect(survival.change!.text).toBe('Set the quorum to 1');
 });
 
@@ -115,10 +115,8 @@ test('ioredis with default options: a paused master is fatal, and a lost quorum 
       isSurvived ? [] : failures.map((each) => JSON.stringify(each)),
     );
   expect(fatalOf(survival)).toEqual(expect.arrayContaining(fatalOf(generic)));
-  expect(survival.lines[0]).toMatchObject({
-    what: ['the master (paused)'],
-    kinds: [{ why: expect.stringContaining('app still waits for redis-master, which is paused') }],
-  });
+  expect(survival.lines[0].what).toEqual(['the master (paused)']);
+  expect(survival.lines[0].kinds[0].why()).toContain('app still waits for redis-master, which is paused');
   const text = surviveText([survival], { next: 'sentinelsim test .', maxLines: 12 }, createPaint(false));
   expect(text).toMatch(/^FAIL .*\n +Automatic recovery can mean 1\d min of write downtime/);
   expect(text).toContain('ioredis 6.2, default options');

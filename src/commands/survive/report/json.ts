@@ -11,8 +11,8 @@ function rowJson({ what, isSurvived, kinds, summary, failures }: SurvivalRow) {
   return {
     what,
     isSurvived,
-    why: kinds[0]?.why ?? null,
-    causes: kinds.map(({ why }) => why ?? null),
+    why: kinds[0]?.why?.() ?? null,
+    causes: kinds.map(({ why }) => why?.() ?? null),
     ...withRenamedKey(summary, 'splitBrainRuns', 'inVain'),
     losses: failures.map(({ parts, form }) => ({
       form,

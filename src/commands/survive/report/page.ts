@@ -25,7 +25,8 @@ import { machineMap } from './machineMap.ts';
 import { type TableRow, tableRowsOf } from './tableRows.ts';
 
 function tableRowOf(row: TableRow, survival: Survival) {
-  const { isSurvived, why, summary } = row;
+  const { isSurvived, summary } = row;
+  const why = row.why?.();
   const runs = pluralize(summary.runs, 'run');
   const note = why === undefined ? runs : `${runs}. ${why}`;
   return {

@@ -63,7 +63,8 @@ function rowsLines(
       [row.name, ...RESULT_COLUMNS.map(({ cell }) => cell(row, survival)), String(row.summary.runs)],
       widths,
     );
-    const cause = row.why ? wrap(withExampleNames(row.why), PAGE_WIDTH - MARK_WIDTH - GAP) : [];
+    const why = row.why?.();
+    const cause = why ? wrap(withExampleNames(why), PAGE_WIDTH - MARK_WIDTH - GAP) : [];
     return [
       ...head.map((text) => `  ${paint.dim(text)}`),
       ...cells.map((text, line) => `${line === 0 ? mark : ' '} ${text}`),
@@ -104,8 +105,9 @@ const curesSingleFailure = ({ change }: Survival): boolean =>
 /** Of the first single failure that is not survived. */
 function causeAndFixOfSurvival(survival: Survival): CauseAndFix {
   const row = fatalRowOf(survival);
+  const why = row?.why?.();
   return {
-    cause: row?.why ? `${row.why.replace(/\.$/, '')} (failure: ${row.name})` : undefined,
+    cause: row && why ? `${why.replace(/\.$/, '')} (failure: ${row.name})` : undefined,
     fixes: curesSingleFailure(survival) ? [{ text: suggestionText(survival)! }] : [],
   };
 }
