@@ -12,6 +12,7 @@ import {
   LazyDict,
   type Lookup,
   storedValue,
+  Undefined,
   Unknown,
   type Value,
 } from './jinja/values.ts';
@@ -273,6 +274,12 @@ function builtInVariable(walk: Walk, host: Host, name: string): Value | undefine
   if (name === 'ansible_managed') return 'Ansible managed';
   if (name === 'ansible_check_mode') return false;
   if (name === 'omit') return null;
+  if (
+    /^(?:inventory_file|role_names|environment|template_(?:host|uid|path|fullpath|destpath|run_date))$/.test(
+      name,
+    )
+  )
+    return new Unknown(`the variable ${name} of Ansible`, name);
   return name.startsWith('ansible_') ? factOf(walk, host, name.slice('ansible_'.length)) : undefined;
 }
 
@@ -287,11 +294,16 @@ export function variablesOf(walk: Walk, host: Host, play?: PlayVariables): Looku
   const { sshHost } = host.machine;
   const own = walk.layersByHost.get(host.entry.name) ?? inventoryLayers(walk, host.entry);
   walk.layersByHost.set(host.entry.name, own);
+  // Only a task has these without the inventory: `hostvars` lacks them.
+  const hostNames = ['ansible_host', 'ansible_ssh_host'].map((name): [string, Value] => {
+    const isSet = play !== undefined || own.some((layer) => layer.get(name) !== undefined);
+    return [name, isSet ? sshHost : new Undefined(`the undefined variable ${name}`)];
+  });
   return lookupOf([
     { get: (name) => builtInVariable(walk, host, name) },
     ...(play?.defaults ?? []),
     ...own,
-    dictOf({ ansible_host: sshHost, ansible_ssh_host: sshHost }),
+    new Map(hostNames),
     ...(play?.variables ?? []),
     ...host.includedVariables,
     host.setFacts,

@@ -3,9 +3,9 @@ import { segmentPattern } from '../../platforms/containers/serverFiles.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { countSteps, nested } from './jinja/limits.ts';
-import { type Dict, withRegex } from './jinja/values.ts';
+import { type Dict, type Value, withRegex } from './jinja/values.ts';
 import { type ProjectFiles, refuse } from './projectFiles.ts';
-import { dictFromYaml, fromLiteral, pairsIn, splitWords } from './variables.ts';
+import { dictFromYaml, fromLiteral, unquote } from './variables.ts';
 
 const HOSTS_MAX = 2000;
 
@@ -26,19 +26,17 @@ interface Group {
 /** Expands `db[01:03]` and `db-[a:c]`. */
 function* expandRanges(pattern: string): Generator<string> {
   const [, before, first, last, step = '1', after] =
-    /^(.*?)\[(\d+|[a-z]):(\d+|[a-z])(?::([1-9]\d*))?\](.*)$/.exec(pattern) ?? [];
+    /^(.*?)\[(\d*|[a-z]):(\d+|[a-z])(?::([1-9]\d*))?\](.*)$/i.exec(pattern) ?? [];
   if (first === undefined) {
     yield pattern;
     return;
   }
-  const radix = /\d/.test(first) ? 10 : 36;
-  for (
-    let index = Number.parseInt(first, radix);
-    index <= Number.parseInt(last!, radix);
-    index += Number(step)
-  ) {
+  const isLetter = /\D/.test(first);
+  const indexOf = (bound: string): number => (isLetter ? bound.charCodeAt(0) : Number(bound));
+  for (let index = indexOf(first); index <= indexOf(last!); index += Number(step)) {
     countSteps(10);
-    yield* expandRanges(before + index.toString(radix).padStart(first.length, '0') + after);
+    const part = isLetter ? String.fromCharCode(index) : String(index).padStart(first.length, '0');
+    yield* expandRanges(before + part + after);
   }
 }
 
@@ -80,11 +78,17 @@ export class Inventory {
 
   /** Level by level, as Ansible lists them. */
   membersOf(name: string): string[] {
-    const names = new Set([name]);
+    if (name === 'ungrouped')
+      return [...new Set([...this.group(name).hosts, ...this.group('all').hosts])].filter(
+        (host) => this.groupsOf(host)[0] === name,
+      );
+    const names = new Set(name === 'all' ? [name, 'ungrouped', ...this.group(name).children] : [name]);
     for (const each of name === 'all' ? this.groups.keys() : [])
       if (this.#depthOf(each) === 1) names.add(each);
     for (const each of names) for (const inner of this.groups.get(each)?.children ?? []) names.add(inner);
-    return [...new Set([...names].flatMap((each) => [...(this.groups.get(each)?.hosts ?? [])]))];
+    const hostsOf = (each: string): Iterable<string> =>
+      each === 'ungrouped' ? this.membersOf(each) : (this.groups.get(each)?.hosts ?? []);
+    return [...new Set([...names].flatMap((each) => [...hostsOf(each)]))];
   }
 
   /** The groups of a host but `all`, the one whose variables win last. */
@@ -92,7 +96,8 @@ export class Inventory {
     const names = new Set([...this.groups.keys()].filter((name) => this.group(name).hosts.has(host)));
     for (const name of names) for (const parent of this.#parentsOf(name)) names.add(parent);
     names.delete('all');
-    if (names.size > 1) names.delete('ungrouped');
+    names.delete('ungrouped');
+    if (names.size === 0) return ['ungrouped'];
     const priorityOf = (name: string): number =>
       Number(this.group(name).variables.get('ansible_group_priority') ?? 1);
     return [...names]
@@ -101,14 +106,15 @@ export class Inventory {
   }
 
   #match(term: string): string[] {
-    const [, name = term, first, last = first] = /^([^~].*)\[(-?\d*)(?::(\d*))?\]$/.exec(term) ?? [];
+    const [, name = term, first, last = first] = /^([^~].*)\[(-?\d+)(?:[:-](\d*))?\]$/.exec(term) ?? [];
     const matching = (names: string[]): string[] => {
       if (name.startsWith('~'))
         return withRegex(name.slice(1), 'y', (regex) => names.filter((each) => each.search(regex) === 0));
       return names.filter((each) => segmentPattern(name).test(each));
     };
     const members = matching(['all', ...this.groups.keys()]).flatMap((group) => this.membersOf(group));
-    const hosts = [...new Set([...members, ...matching([...this.hosts.keys()])])];
+    const named = this.groups.has(name) ? [] : matching([...this.hosts.keys()]);
+    const hosts = [...new Set([...members, ...named])];
     if (first === undefined) return hosts;
     return hosts.slice(Number(first), last === '' || last === '-1' ? undefined : Number(last) + 1);
   }
@@ -116,13 +122,30 @@ export class Inventory {
   select(pattern: string): string[] {
     const terms = pattern.match(/(?:\[[^\]]*\]|[^\s,:])+/g) ?? [];
     const plain = terms.filter((term) => !/^[!&]/.test(term));
-    let hosts = (plain.length === 0 ? ['all'] : plain).flatMap((term) => this.#match(term));
+    let hosts = (plain.length === 0 ? ['all'] : plain).flatMap((term) =>
+      this.hosts.has(term) ? term : this.#match(term),
+    );
     for (const term of terms.filter((each) => !plain.includes(each))) {
       const matched = this.#match(term.slice(1));
       hosts = hosts.filter((host) => matched.includes(host) === term.startsWith('&'));
     }
     return [...new Set(hosts)];
   }
+}
+
+/** Splits a line as Python's shlex does, for which a # starts a comment even within a word. */
+function shellWords(line: string): string[] {
+  const words = line.match(/#.*|(?:\{\{[^{}]*\}\}|"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s#])+/g) ?? [];
+  const plain = (part: string): string =>
+    part[0] === '"' ? unquote(part).replace(/\\(["\\])/g, '$1') : unquote(part.replace(/^\\/, ''));
+  return words
+    .filter((word) => word[0] !== '#')
+    .map((word) => word.replace(/"(?:\\.|[^"\\])*"|'[^']*'|\\./g, plain));
+}
+
+function variableOf(assignment: string): [string, Value] {
+  const [key, value = ''] = assignment.split(/=(.*)/);
+  return [key!.trim(), fromLiteral(value.trim())];
 }
 
 function readIni(inventory: Inventory, file: string, text: string): void {
@@ -133,20 +156,16 @@ function readIni(inventory: Inventory, file: string, text: string): void {
     .entries()) {
     const section = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/.exec(line);
     if (section !== null) [group, kind] = [section[1]!, section[2] ?? 'hosts'];
+    // A group that is listed before its own section becomes a child only at that section.
+    for (const { children } of inventory.groups.has(group) ? [] : inventory.groups.values())
+      if (children.delete(group)) children.add(group);
     const { variables, children } = inventory.group(group);
     if (section !== null || /^(?:[#;]|$)/.test(line)) continue;
-    const words = splitWords(`${line} #`);
-    const [name, ...rest] = words.slice(
-      0,
-      words.findIndex((word) => word.startsWith('#')),
-    );
-    if (kind === 'vars') {
-      const [key, value = ''] = line.split(/=(.*)/);
-      variables.set(key!.trim(), fromLiteral(value.trim()));
-    } else if (kind === 'children') children.add(name!);
+    const [name, ...rest] = shellWords(line);
+    if (kind === 'vars') variables.set(...variableOf(line));
+    else if (kind === 'children') children.add(name!);
     else {
-      const own = new Map(pairsIn(rest).map(([key, value]) => [key, fromLiteral(value)]));
-      inventory.add(name!, group, own, { file, line: index + 1, column: 1 });
+      inventory.add(name!, group, new Map(rest.map(variableOf)), { file, line: index + 1, column: 1 });
     }
   }
 }
@@ -167,11 +186,12 @@ function readYamlGroups(inventory: Inventory, groups: YamlNode | undefined): voi
 
 const withoutComments = (text: string): string => text.replace(/^[ \t]*(?:[#;]|---).*/gm, '').trim();
 
-/** Null if the text is no inventory. */
-export function inventoryFormatOf(text: string): 'ini' | 'yaml' | null {
+const YAML_GROUP = /^(?:[\w.-]+:[ \t]*(?:#.*)?\n+)+ \s*(?:hosts|children|vars):/;
+
+/** Null if the text is no inventory. A part of one needs no hosts. */
+export function inventoryFormatOf(text: string, isPart = false): 'ini' | 'yaml' | null {
   const content = withoutComments(text);
-  if (/^[\w-]+:[ \t]*(?:#.*)?\n\s+(?:hosts|children|vars):/.test(content))
-    return /^ +hosts:(?!\s*[-[])/m.test(content) ? 'yaml' : null;
+  if (YAML_GROUP.test(content)) return isPart || /^ +hosts:(?!\s*[-[])/m.test(content) ? 'yaml' : null;
   if (text.startsWith('#!') || /^[ \t]*(?:\{%|[$%]\{)/m.test(content)) return null;
   const lines = content
     .replace(/^\[.*:vars\](?:\n(?!\[).*)*/gm, '')
@@ -179,14 +199,14 @@ export function inventoryFormatOf(text: string): 'ini' | 'yaml' | null {
     .map((line) => line.trim())
     .filter(Boolean);
   const isValid = (line: string): boolean => /^(?:<[^>]*>|[^\s=]*[^\s=:])(?:\s+(?:\w+=|#).*)?$/.test(line);
-  return lines.length > 0 && lines.every(isValid) ? 'ini' : null;
+  return (isPart || lines.length > 0) && lines.every(isValid) ? 'ini' : null;
 }
 
 export function readInventory(files: ProjectFiles, sources: readonly string[]): Inventory {
   const inventory = new Inventory();
   for (const file of sources) {
     const text = files.textOf(file);
-    if (inventoryFormatOf(text) === 'yaml') readYamlGroups(inventory, files.yamlOf(file));
+    if (inventoryFormatOf(text, true) === 'yaml') readYamlGroups(inventory, files.yamlOf(file));
     else readIni(inventory, file, text);
   }
   return inventory;

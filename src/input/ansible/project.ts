@@ -29,6 +29,7 @@ export interface Project {
 }
 
 const TEST_FOLDER = /(?:^|[/\\])(?:tests?|molecule|spec|\.github)[/\\]/;
+const IGNORED_IN_INVENTORY = /^\.|~$|\.(?:bak|orig|swp|md|txt|rst|cfg|retry|json)$/;
 const PART_FOLDER = /(?:^|[/\\])(?:tasks|handlers|templates|files|defaults|meta|(?:group_|host_)?vars)[/\\]/;
 
 const isPlaybook = (text: string): boolean =>
@@ -73,7 +74,24 @@ export function findProject(
   const chosen = named.filter(isPlaybookFile);
   const playbooks =
     chosen.length > 0 ? chosen : outer.filter((file) => /\.ya?ml$/.test(file) && isPlaybookFile(file));
-  if (playbooks.length + roles.length === 0) return null;
+  const findInventories = (): string[] =>
+    outer.filter((file) => {
+      if (
+        /\.(?:md|j2|tf|tf?t?m?pl|sh|py|retry|conf)$|(?:^|[/\\])\.\w[^/\\]*$/.test(file) ||
+        !isInventory(file)
+      )
+        return false;
+      return (
+        /hosts|inventor/i.test(relative(root, file)) ||
+        /^\[[\w-]+\]|^all:|ansible_host/m.test(files.textOf(file))
+      );
+    });
+  if (playbooks.length + roles.length === 0) {
+    // The folder may be an inventory of the project around it.
+    const own = isFolder ? findInventories().find((file) => relative(path, dirname(file)) === '') : undefined;
+    if (own === undefined || relative(path, rootOfFile(own)) === '') return null;
+    return findProject(rootOfFile(own), { ...options, file: [path, ...named] }, listFiles);
+  }
   const sources = all.filter(
     (file) =>
       /\.(?:j2|jinja2?)$/.test(file) ||
@@ -94,18 +112,14 @@ export function findProject(
       const [, value = ''] = new RegExp(`^(?:${key}) *[=:](.*)`, 'm').exec(files.textOf(file)) ?? [];
       return (value.match(/[^\s,:]+/g) ?? []).map((each) => pathFrom(dirname(file), each));
     });
-  const inventoriesAt = (each: string): string[] =>
-    (files.kindOf(each) === 'folder' ? listFolder(each).map((name) => join(each, name)) : [each]).filter(
-      isInventory,
-    );
-  const found = outer.filter((file) => {
-    if (/\.(?:md|j2|tf|tf?t?m?pl|sh|py|retry|conf)$|(?:^|[/\\])\.\w[^/\\]*$/.test(file) || !isInventory(file))
-      return false;
-    return (
-      /hosts|inventor/i.test(relative(root, file)) ||
-      /^\[[\w-]+\]|^all:|ansible_host/m.test(files.textOf(file))
-    );
-  });
+  const inventoriesAt = (each: string): string[] => {
+    if (files.kindOf(each) !== 'folder') return [each].filter(isInventory);
+    return listFolder(each)
+      .filter((name) => !IGNORED_IN_INVENTORY.test(name))
+      .map((name) => join(each, name))
+      .filter((file) => files.textOf(file) !== '' && inventoryFormatOf(files.textOf(file), true) !== null);
+  };
+  const found = findInventories();
   const real = found.filter((file) => !/example|sample|template|\.(?:dist|bak)/i.test(relative(root, file)));
   const alternatives = [
     named.map(inventoriesAt),

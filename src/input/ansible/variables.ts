@@ -25,14 +25,17 @@ export const SECRET_NAME = /(?:pass(?:word|wd)?|pwd?|secret|token|masterauth)$/i
 export const isEncrypted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT');
 
 /** Ansible reads YAML 1.1, in which `yes` is a boolean and `0640` is octal. */
-function scalarValue({ value, text, at, textColumn }: YamlScalar): Value {
+function scalarValue({ value, text, at, textColumn, folded }: YamlScalar): Value {
   if (isEncrypted(text)) return storedValue('an encrypted value', text);
-  if (textColumn !== at.column) return text;
+  if (textColumn !== at.column || folded) return text;
   if (/^(?:[Yy]es|YES|[Oo]n|ON)$/.test(text)) return true;
   if (/^(?:[Nn]o|NO|[Oo]ff|OFF)$/.test(text)) return false;
-  if (/^0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
+  if (/^[-+]?0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
   if (/^[-+]?(?:0|[1-9][\d_]{0,14})$/.test(text)) return Number(text.replaceAll('_', ''));
-  if (/^[-+]?\d+\.\d*$/.test(text)) return new Float(Number(text));
+  if (/^(?:[-+]?\d+\.\d*|\.\d+)(?:e[-+]\d+)?$/i.test(text)) return new Float(Number(text));
+  if (/^0(?:x[\da-fA-F]{1,13}|b[01]+)$/.test(text)) return Number(text);
+  if (/^[1-9]\d*(?::[0-5]?\d)+$/.test(text))
+    return text.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
   return typeof value === 'number' ? text : value;
 }
 
@@ -57,14 +60,15 @@ export function dictFromYaml(node: YamlNode | undefined): Dict {
 
 /** Types a value of an INI inventory, which is a Python literal or else text. */
 export function fromLiteral(text: string): Value {
-  if (
-    !/^(?:-?(?:0|[1-9]\d{0,14})(?:\.\d+)?|True|False|None|"[^"]*"|'[^']*'|\[.*\]|\{["'].*\})(?:\s+#.*)?$/.test(
-      text,
-    )
-  )
+  const tokens =
+    text.match(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|#.*|[-+\w.]+|\S/g)?.filter((each) => each[0] !== '#') ??
+    [];
+  const isLiteral = /^(?:[-+]?(?:0|[1-9][\d_]{0,14})(?:\.\d+)?|True|False|None|["'].+|[[\](){},:])$/;
+  if (!tokens.every((each) => isLiteral.test(each)) || (tokens.length > 1 && !/^[[({]/.test(text)))
     return text;
-  const literal = text.replace(/\s+#[^"']*$/, '');
-  const value = attempt(() => renderValue(`{{ (${literal},None)[0] }}`, () => undefined));
+  const value = attempt(() =>
+    renderValue(`{% set literal = ${tokens.join(' ')} %}{{ literal }}`, () => undefined),
+  );
   return value instanceof Unknown ? text : value;
 }
 

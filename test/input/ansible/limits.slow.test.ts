@@ -28,7 +28,7 @@ test.each(
     'a recursive group': { files: { hosts: '[cache]\na\n[cache:children]\nb\n[b:children]\ncache' } },
     'a range of hosts': { files: { hosts: '[cache]\nc[0:99999999999]' } },
     'a sequence': { tasks: '- debug:\n  with_sequence: count=99999999999' },
-    'a regular expression': { redis: "{{ (('a' * 99) ~ '!') | regex_replace('(a+)+\\1$', '') }}" },
+    'a regular expression': { redis: "{{ (('a' * 99) ~ '!') | regex_replace('(a+)+\\\\1$', '') }}" },
   }),
 )('%s without an end is refused', (_, parts) => {
   const { rule, message } = refusalOf(parts);

@@ -89,6 +89,7 @@ test.each([
   [{ variables: 'secret: "{{ 9999 | random | to_uuid }}"' }, ['ansible-variables']],
   [{ variables: `secret: "{{ lookup('env', 'PW') ~ inventory_hostname }}"` }, ['ansible-variables']],
   [{ variables: `secret: "{{ lookup('store', 'a', field=inventory_hostname) }}"` }, ['ansible-variables']],
+  [{ variables: `secret: "{{ lookup('env', 'PW') }}{{ inventory_hostname }}"` }, ['ansible-variables']],
   [{ redis: PASSWORDS }, ['ansible-variables']],
   [{ redis: PASSWORDS, sentinel: 'sentinel auth-pass m "two words"' }, ['ansible-variables', 'auth-pass']],
   [{ variables: VAULT }, ['ansible-variables']],
@@ -183,6 +184,42 @@ test('the inventory to choose is one with Sentinels', () => {
   const tasks = '- file: path=/etc/redis/sentinel.conf state=absent\n  when: groups.cache | length == 1';
   const { hint } = refusalOf({ tasks, files: { alone: '[cache]\nc1 ansible_host=10.0.0.1\n' } });
   expect(hint).toMatch(/--file \S*hosts$/);
+});
+
+test('a folder is one inventory, without its backups', () => {
+  const folder = project({
+    files: {
+      'inventories/prod/hosts': INVENTORY,
+      'inventories/prod/hosts.bak': '[cache]\nold',
+      'inventories/prod/settings': '[cache:vars]\npatience={{ seconds * 1000 }}',
+      'inventories/prod/group_vars/all.yml': 'seconds: 7',
+    },
+  });
+  const inventory = join(folder, 'inventories/prod/');
+  for (const deployment of [loadDeployment(inventory), loadDeployment(folder, { file: [inventory] })])
+    expect([mastersOf(deployment), patienceOf(deployment)]).toEqual([ONE_MASTER, 7000]);
+});
+
+test.each([
+  "{{ '10' | int(0, 8) }}",
+  '{{ 1 if {6379: 0} | first == 6379 else 2 }}',
+  '{{ 1 if inventory_file is defined else 2 }}',
+  "{{ 1 if 'False' else 2 }}",
+  '{% set a = [1] %}{% if a.extend([2]) %}{% endif %}{{ a | length }}',
+  '{% set a = [1] %}{% set b = a %}{% set _ = b.append(2) if ansible_lvm %}{{ a | length }}',
+  '{% set a = [1] %}{% if ansible_lvm %}{% if a.append(2) %}{% endif %}{% endif %}{{ a | length }}',
+])('%s is unknown, and not guessed', (value) => {
+  expect(uncheckedOf(load({ redis: `maxmemory ${value}` }))).toEqual(['maxmemory']);
+});
+
+test.each(['{{', '{# ', '{% raw %}'])('many an unclosed %s is refused as syntax', (tag) => {
+  expect(refusalOf({ redis: tag.repeat(99_999), replicaof: '' }).message).toContain('Jinja syntax');
+});
+
+test('an error does not repeat a computed key', () => {
+  const { message } = refusalOf({ redis: 'port {{ {}[login] }}', variables: 'login: tulipfield' });
+  expect(message).toMatch(/item/);
+  expect(message).not.toContain('tulip');
 });
 
 test('several inventories need a choice', () => {

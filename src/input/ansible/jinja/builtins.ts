@@ -1,5 +1,4 @@
 /** The operators, tests, filters and Python methods that templates of config files use. Any other gives an unknown value. */
-import { posix } from 'node:path';
 import { countLength } from './limits.ts';
 import {
   areEqual,
@@ -16,6 +15,7 @@ import {
   isYes,
   joinTexts,
   known,
+  LazyDict,
   memberOf,
   replaceMatches,
   toDict,
@@ -29,7 +29,7 @@ import {
 
 type Builtin = (value: Value, ...args: Value[]) => Value;
 
-/** A key has the names of one function, and then its named parameters in brackets. */
+/** A key has the names of one function, and then in brackets its parameters, if any is named or optional. `*` is any number. */
 function table(
   kind: string,
   functions: Record<string, Builtin>,
@@ -37,11 +37,15 @@ function table(
   const byName = new Map(
     Object.entries(functions).flatMap(([key, run]) => {
       const [names, parameters = ''] = key.split(/[()]/);
-      return names!.split(' ').map((name) => [name, { run, parameters: parameters.split(' ') }] as const);
+      return names!
+        .split(' ')
+        .map((name) => [name, { run, parameters: parameters.split(' ').filter(Boolean) }] as const);
     }),
   );
   return (name, value, args, named = new Map()) => {
     const { run, parameters } = byName.get(name) ?? unsupported(`a ${kind}, ${name},`);
+    if (parameters[0] !== '*' && args.length > Math.max(parameters.length, run.length - 1))
+      unsupported(`an argument of ${name}`);
     const all = [...args];
     for (const [key, each] of named) {
       if (!parameters.includes(key)) unsupported(`an argument of ${name}`);
@@ -68,13 +72,14 @@ function multiply(left: Value, right: Value): Value {
 }
 
 function format(text: Value, ...args: Value[]): string {
-  return toText(text).replace(/%(?:0(\d))?(.)/g, (_, width = 0, kind) => {
+  const result = toText(text).replace(/%(?:0(\d))?(.)/g, (_, width = 0, kind) => {
     if (kind === '%') return '%';
     if (kind === 's') return toText(args.shift());
     return kind === 'd'
       ? String(Math.trunc(toNumber(args.shift()))).padStart(width, '0')
       : unsupported('a format');
   });
+  return args.length === 0 ? result : unsupported('a format');
 }
 
 const COMPARISONS: Record<string, Builtin> = {
@@ -107,8 +112,14 @@ export const applyOperator = table('sign', {
       : calculate(left, right, (a, b) => ((a % b) + b) % b),
 });
 
-const compareVersions: Builtin = (left, right, operator = '==') =>
-  applyOperator(toText(operator), toText(left).localeCompare(toText(right), 'en', { numeric: true }), [0]);
+function compareVersions(left: Value, right: Value, operator: Value = '=='): Value {
+  if (![left, right].every((each) => /\d/.test(toText(each)))) unsupported('a version');
+  return applyOperator(
+    toText(operator),
+    toText(left).localeCompare(toText(right), 'en', { numeric: true }),
+    [0],
+  );
+}
 
 export const applyTest = table('test', {
   ...COMPARISONS,
@@ -119,7 +130,7 @@ export const applyTest = table('test', {
   boolean: (value) => typeof known(value) === 'boolean',
   integer: (value) => typeof known(value) === 'number',
   number: (value) => isNumber(known(value)),
-  mapping: (value) => known(value) instanceof Map,
+  mapping: (value) => known(value) instanceof Map || value instanceof LazyDict,
   'iterable sequence': (value) => known(value) !== null && !isNumber(value),
   sameas: (value, other) => known(value) === known(other),
   true: (value) => known(value) === true,
@@ -146,6 +157,7 @@ export const flatten = (value: Value, levels: Value = Infinity): Value[] =>
   );
 
 function attributeOf(item: Value, path: Value): Value {
+  if (toText(path).includes(',')) unsupported('a list of attributes');
   const keys = path === null ? [] : toText(path).split('.');
   return attempt(() =>
     keys.map((key): Value => (/^\d+$/.test(key) ? Number(key) : key)).reduce(memberOf, item),
@@ -166,13 +178,15 @@ function sort(items: Value, reverse: Value = false, keepsCase: Value = false, pa
 
 function parseNumber(value: Value, fallback: Value = 0): number {
   if (isNumber(value)) return toNumber(value);
-  return /^\s*[-+]?\d*\.?\d+\s*$/.test(toText(value)) ? Number(value) : toNumber(fallback);
+  const text = toText(value).replace(/(?<=\d)_(?=\d)/g, '');
+  return /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?\s*$/i.test(text) ? Number(text) : toNumber(fallback);
 }
 
 function round(value: Value, precision: Value = 0, method: Value = 'common'): Value {
   const scale = 10 ** toNumber(precision);
   const scaled = toNumber(value) * scale;
   if (method === 'ceil' || method === 'floor') return new Float(Math[method](scaled) / scale);
+  if (scale > 1 && Math.abs(scaled % 1) === 0.5) unsupported('a calculation');
   // Python rounds a half to the even neighbour.
   const rounded = Math.abs(scaled % 1) === 0.5 ? 2 * Math.round(scaled / 2) : Math.round(scaled);
   return value instanceof Float ? new Float(rounded / scale) : rounded / scale;
@@ -192,6 +206,7 @@ function combine(base: Value, added: Value, isRecursive: boolean): Dict {
 
 function split(text: Value, separator: Value = null, limit: Value = null): string[] {
   if (separator === null) return limit === null ? (toText(text).match(/\S+/g) ?? []) : unsupported('a split');
+  if (separator === '') unsupported('a split');
   const parts = toText(text).split(toText(separator));
   const rest = limit === null ? [] : parts.splice(toNumber(limit));
   return rest.length === 0 ? parts : [...parts, rest.join(toText(separator))];
@@ -200,10 +215,9 @@ function split(text: Value, separator: Value = null, limit: Value = null): strin
 const TEXT_FUNCTIONS: Record<string, Builtin> = {
   lower: (text) => toText(text).toLowerCase(),
   upper: (text) => toText(text).toUpperCase(),
-  'trim strip': (text, characters) =>
-    characters === undefined ? toText(text).trim() : unsupported('an argument of strip'),
+  'trim strip': (text) => toText(text).trim(),
   replace: (text, old, added, count) => joinTexts(split(text, old, count), toText(added)),
-  split,
+  'split(sep maxsplit)': split,
 };
 
 const applyPlainFilter = table('filter', {
@@ -216,8 +230,8 @@ const applyPlainFilter = table('filter', {
   'int(default)': (value, fallback) => Math.trunc(parseNumber(value, fallback)),
   'float(default)': (value, fallback) => new Float(parseNumber(value, fallback)),
   'round(precision method)': round,
-  ternary: (value, yes, no, none = no) => {
-    if (value === null) return none;
+  'ternary(true_val false_val none_val)': (value, yes, no, none = null) => {
+    if (value === null) return none ?? no;
     return isTrue(value) ? yes : no;
   },
   'length count': lengthOf,
@@ -225,10 +239,11 @@ const applyPlainFilter = table('filter', {
   first: (items) => memberOf(items instanceof Map ? toList(items) : items, 0),
   last: (items) => memberOf(items instanceof Map ? toList(items) : items, -1),
   min: (items) => memberOf(sort(items), 0),
-  max: (items) => memberOf(sort(items), -1),
+  max: (items) => memberOf(sort(items, true), 0),
   'sort(reverse case_sensitive attribute)': sort,
   reverse: (items) => toList(items).toReversed(),
-  'flatten(levels)': (items, levels) => flatten(items, levels).filter((item) => item !== null),
+  'flatten(levels)': (items, levels) =>
+    flatten(items, levels).filter((item) => !contains([null, 'None', 'null'], item)),
   unique: (items) => unique(toList(items)),
   union: (items, others) => unique([...toList(items), ...toList(others)]),
   difference: (items, others) => unique(toList(items).filter((item) => !contains(others, item))),
@@ -238,27 +253,33 @@ const applyPlainFilter = table('filter', {
       toList(items).map((item) => toText(attributeOf(item, path))),
       toText(separator),
     ),
-  select: (items, ...test) => select(true, items, null, test),
-  reject: (items, ...test) => select(false, items, null, test),
-  selectattr: (items, path, ...test) => select(true, items, path, test),
-  rejectattr: (items, path, ...test) => select(false, items, path, test),
-  extract: (key, container, keys = []) => [key, keys].flat().reduce(memberOf, container),
+  'select(*)': (items, ...test) => select(true, items, null, test),
+  'reject(*)': (items, ...test) => select(false, items, null, test),
+  'selectattr(*)': (items, path, ...test) => select(true, items, path, test),
+  'rejectattr(*)': (items, path, ...test) => select(false, items, path, test),
+  'extract(container morekeys)': (key, container, keys = []) =>
+    [key, keys].flat().reduce(memberOf, container),
   items: pairsOf,
   dictsort: (dict) => sort(pairsOf(dict), false, false, 0),
   dict2items: (dict) => [...toDict(dict)].map(([key, value]) => dictOf({ key, value })),
-  format,
+  'format(*)': format,
   quote: (text) =>
-    /^[\w@%+=:,./-]+$/.test(toText(text)) ? toText(text) : `'${toText(text).replaceAll("'", `'"'"'`)}'`,
+    /^[\w@%+=:,./-]+$/.test(toText(text ?? ''))
+      ? toText(text)
+      : `'${toText(text ?? '').replaceAll("'", `'"'"'`)}'`,
   'to_json tojson': (value) =>
-    typeof known(value) === 'object' ? unsupported('a conversion to JSON') : JSON.stringify(value),
-  comment: (text) => `#\n${toText(text).replace(/^/gm, '# ')}\n#`,
-  basename: (path) => posix.basename(toText(path)),
-  dirname: (path) => posix.dirname(toText(path)),
-  version_compare: compareVersions,
-  regex_escape: (text) => toText(text).replace(/[^\w]/g, '\\$&'),
-  regex_replace: (text, pattern, replacement = '') =>
+    typeof value === 'object' || /[^ -~]/.test(toText(value))
+      ? unsupported('a conversion to JSON')
+      : JSON.stringify(value),
+  'comment(style)': (text, style = 'plain') =>
+    style === 'plain' ? `#\n${toText(text).replace(/^/gm, '# ')}\n#` : unsupported('a comment'),
+  basename: (path) => split(path, '/').at(-1)!,
+  dirname: (path) => toText(path).replace(/(?<=[^/])\/+[^/]*$|[^/]*$/, ''),
+  'version_compare(version operator)': compareVersions,
+  regex_escape: (text) => toText(text).replace(/[-()[\]{}?*+|^$\\.&~#\s]/g, '\\$&'),
+  'regex_replace(pattern replacement)': (text, pattern, replacement = '') =>
     withRegex(pattern, 'g', (regex) => replaceMatches(toText(text), regex, toText(replacement))),
-  regex_search: (text, pattern, ...groups) => {
+  'regex_search(*)': (text, pattern, ...groups) => {
     const match = withRegex(pattern, '', (regex) => regex.exec(toText(text)));
     if (match === null) return null;
     return groups.length === 0 ? match[0] : groups.map((group) => expandMatch(toText(group), match));
@@ -287,15 +308,15 @@ export const applyMethod = table('method', {
   endswith: (text, end) => [end].flat().some((each) => toText(text).endsWith(toText(each))),
   find: (text, part) => toText(text).indexOf(toText(part)),
   join: (separator, items) => joinTexts(toList(items).map(toText), toText(separator)),
-  format: (text, ...args) =>
-    toText(text).replace(/\{([^{}]*)\}/g, (_, index) =>
+  'format(*)': (text, ...args) =>
+    toText(text).replace(/\{(\d*)\}|[{}]/g, (_, index = unsupported('a format')) =>
       toText(index === '' ? args.shift() : args[Number(index)]),
     ),
   'items iteritems': pairsOf,
   keys: toList,
-  splitlines: (text) => toText(text).replace(/\n$/, '').split('\n'),
+  splitlines: (text) => toText(text).match(/^(?=[\s\S]).*/gm) ?? [],
   values: (dict) => [...toDict(dict).values()],
-  get: (dict, key, fallback = null) => (contains(dict, key) ? memberOf(dict, key) : fallback),
+  'get(key default)': (dict, key, fallback = null) => (contains(dict, key) ? memberOf(dict, key) : fallback),
   index: (items, item) =>
     contains(items, item) ? toList(items).findIndex((each) => areEqual(each, item)) : unsupported('an index'),
   append: (items, item) => {
@@ -315,6 +336,8 @@ function range(args: Value[]): Value {
   return Array.from({ length }, (_, index) => start + index * step);
 }
 
+const newDict = (args: Value[], named: Dict): Value => combine(args[0] ?? new Map(), named, false);
+
 export const GLOBALS: Dict = dictOf({
   true: true,
   True: true,
@@ -323,6 +346,6 @@ export const GLOBALS: Dict = dictOf({
   none: null,
   None: null,
   range,
-  namespace: (_, named) => named,
-  dict: (args, named) => (args.length === 0 ? named : unsupported('an argument of dict')),
+  namespace: newDict,
+  dict: newDict,
 });

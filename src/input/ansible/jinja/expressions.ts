@@ -6,12 +6,12 @@ import {
   attempt,
   contains,
   type Dict,
+  derived,
   Float,
   isTrue,
   known,
   type Lookup,
   memberOf,
-  RECURSIVE_SOURCE,
   toList,
   toNumber,
   toText,
@@ -63,7 +63,14 @@ function call({ callee, args }: Call, lookup: Lookup): Value {
 function member({ object, property, computed }: Node & { type: 'MemberExpression' }, lookup: Lookup): Value {
   const value = evaluate(object, lookup);
   if (property.type === 'Identifier' && !computed) return memberOf(value, property.value);
-  if (property.type !== 'SliceExpression') return memberOf(value, evaluate(property, lookup));
+  if (property.type !== 'SliceExpression') {
+    const key = evaluate(property, lookup);
+    const item = attempt(() => memberOf(value, key));
+    // A computed key may be a secret, so the message leaves it out.
+    const hidesKey =
+      item instanceof Undefined && item.variable === undefined && !property.type.endsWith('Literal');
+    return known(hidesKey ? undefined : item);
+  }
   if (property.step !== undefined) unsupported('a slice');
   const [start, stop] = [property.start, property.stop].map(
     (each) => each && toNumber(evaluate(each, lookup)),
@@ -76,10 +83,13 @@ function binary({ operator, left, right }: Node & { type: 'BinaryExpression' }, 
   if (operator.value === 'and') return isTrue(first) ? evaluate(right, lookup) : first;
   if (operator.value === 'or') return isTrue(first) ? first : evaluate(right, lookup);
   if (operator.value === 'not in') return !contains(evaluate(right, lookup), first);
-  // Python reads `a < b < c` as `a < b and b < c`.
-  if (left.type === 'BinaryExpression' && /^[<>]/.test(operator.value) && /^[<>]/.test(left.operator.value))
-    return first && applyOperator(operator.value, evaluate(left.right, lookup), [evaluate(right, lookup)]);
-  return applyOperator(operator.value, first, [evaluate(right, lookup)]);
+  const second = evaluate(right, lookup);
+  // Python reads `a < b < c` as `a < b and b < c`. The tree has no brackets to tell `(a < b) == true` from it.
+  const isChain =
+    left.type === 'BinaryExpression' && [operator, left.operator].every(({ value }) => /[<=>]/.test(value));
+  if (isChain && typeof second !== 'boolean')
+    return first && applyOperator(operator.value, evaluate(left.right, lookup), [second]);
+  return applyOperator(operator.value, first, [second]);
 }
 
 function compute(node: Node, lookup: Lookup): Value {
@@ -126,18 +136,11 @@ function compute(node: Node, lookup: Lookup): Value {
   }
 }
 
-/** What an expression makes of a stored value is another value. */
-function isDerived({ sourceId }: Unknown, node: Node): boolean {
-  if (sourceId === undefined || sourceId === RECURSIVE_SOURCE) return false;
-  return (node.type === 'CallExpression' ? node.callee : node).type !== 'Identifier';
-}
-
 export function evaluate(node: Node, lookup: Lookup): Value {
   countSteps();
   const result = attempt(() => compute(node, lookup));
-  if (result instanceof Unknown && isDerived(result, node))
-    throw new Unknown(result.subject, result.variable);
-  const value = known(result);
+  const isStored = (node.type === 'CallExpression' ? node.callee : node).type === 'Identifier';
+  const value = known(isStored ? result : derived(result));
   if (typeof value === 'string' || Array.isArray(value)) countLength(value.length);
   return value;
 }

@@ -7,15 +7,20 @@ import {
   attempt,
   type Callable,
   type Dict,
+  derived,
   dictOf,
   isTrue,
+  joinTexts,
+  known,
   type Lookup,
   memberOf,
   placeholderFor,
   toDict,
   toList,
   toText,
+  Undefined,
   Unknown,
+  unknownContents,
   type Value,
 } from './values.ts';
 
@@ -35,9 +40,10 @@ export interface SourceFile {
 
 interface Output {
   readonly lines: Line[];
+  /** If set, it collects what is printed, in place of `lines`. */
+  readonly values?: Value[];
   length: number;
   at: Position;
-  firstUnknown?: Unknown | undefined;
 }
 
 interface Frame {
@@ -67,7 +73,13 @@ function lookupIn({ locals, variables }: Frame): Lookup {
   };
 }
 
-function write(text: string, { output, dependsOn }: Frame, isSource = false): void {
+function write(value: Value, { output, dependsOn }: Frame, isSource = false): void {
+  if (output.values !== undefined) {
+    output.values.push(dependsOn === undefined ? value : derived(dependsOn));
+    return;
+  }
+  const written = attempt(() => toText(value));
+  const text = written instanceof Unknown ? placeholderFor(written) : written;
   countLength(text.length);
   output.length += text.length;
   if (output.length > OUTPUT_LENGTH_MAX) throw new LimitError('the rendered text grows too large');
@@ -75,20 +87,21 @@ function write(text: string, { output, dependsOn }: Frame, isSource = false): vo
     const at = isSource ? { ...output.at, line: output.at.line + index } : output.at;
     if (index > 0) output.lines.push({ text: '', at });
     const line = output.lines.at(-1)!;
+    countLength(line.text.length);
     if (!/\S/.test(line.text)) line.at = at;
     // An uncertain # must not hide the directive after it.
     const mayComment = dependsOn !== undefined && /^\s*#\s*$/.test(line.text + part);
     if (!mayComment) line.text += part;
     if (/\S/.test(part)) line.dependsOn ??= dependsOn;
-    output.firstUnknown ??= line.dependsOn;
   }
 }
 
-function capture(body: readonly Node[], frame: Frame): string {
-  const output = newOutput();
-  run(body, { ...frame, output, dependsOn: undefined });
-  if (output.firstUnknown !== undefined) throw output.firstUnknown;
-  return textOfLines(output.lines);
+/** As in Ansible, a value that is the only output keeps its type, and no output is `None`. */
+function capture(body: readonly Node[], frame: Frame): Value {
+  const values: Value[] = [];
+  run(body, { ...frame, output: { ...newOutput(), values }, dependsOn: undefined });
+  if (values.length <= 1) return known(values[0] ?? null);
+  return known(derived(attempt(() => joinTexts(values.map(toText), ''))));
 }
 
 function assign(target: Node, value: Value, frame: Frame): void {
@@ -104,20 +117,25 @@ function assign(target: Node, value: Value, frame: Frame): void {
   } else frame.locals[0]!.set(nameOf(target), value);
 }
 
+const CHANGING_METHOD = /^(?:append|update|extend|insert|pop|popitem|remove|setdefault|sort|reverse|clear)$/;
+
+/** The expressions of the lists and mappings that an expression may change. */
+function changedBy(node: Node): Node[] {
+  const inner = Object.values(node)
+    .flat()
+    .flatMap((each) => (each?.type === undefined ? [] : changedBy(each)));
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return inner;
+  return CHANGING_METHOD.test(nameOf(node.callee.property)) ? [node.callee.object, ...inner] : inner;
+}
+
 /** A list or mapping becomes unknown after a change that is uncertain or not evaluated. */
-function evaluateWithEffect(node: Node, frame: Frame): Value {
-  const value = tryEvaluate(node, lookupIn(frame));
+function evaluateWithEffect(node: Node, frame: Frame, compute = tryEvaluate): Value {
+  const value = compute(node, lookupIn(frame));
   const unknown = value instanceof Unknown ? value : frame.dependsOn;
-  if (unknown === undefined || node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression')
-    return value;
-  if (
-    !/^(?:append|update|extend|insert|pop|remove|setdefault|sort|reverse|clear)$/.test(
-      nameOf(node.callee.property),
-    )
-  )
-    return value;
-  const name = nameOf(node.callee.object);
-  (frame.locals.find((each) => each.has(name)) ?? frame.locals.at(-1)!).set(name, unknown);
+  if (unknown === undefined) return value;
+  for (const changed of changedBy(node).map((each) => tryEvaluate(each, lookupIn(frame))))
+    if (changed instanceof Object)
+      unknownContents.set(changed, new Unknown(unknown.subject, unknown.variable));
   return value;
 }
 
@@ -138,13 +156,23 @@ function runLoop({ loopvar, iterable, body, defaultBlock }: Node & { type: 'For'
     return;
   }
   const { length } = items;
-  if (length === 0) run(defaultBlock, frame);
+  if (length === 0) run(defaultBlock, withLocals(frame));
   for (const [index, item] of items.entries()) {
     countSteps(10);
     const inner = frameFor(item);
     inner.locals[0]!.set(
       'loop',
-      dictOf({ index: index + 1, index0: index, first: index === 0, last: index === length - 1, length }),
+      dictOf({
+        index: index + 1,
+        index0: index,
+        first: index === 0,
+        last: index === length - 1,
+        length,
+        revindex: length - index,
+        revindex0: length - index - 1,
+        ...(index > 0 && { previtem: items[index - 1]! }),
+        ...(index < length - 1 && { nextitem: items[index + 1]! }),
+      }),
     );
     run(body, inner);
   }
@@ -159,23 +187,23 @@ function macroOf({ args: parameters, body }: Node & { type: 'Macro' }, frame: Fr
       const given = index < args.length ? args[index] : named.get(name);
       if (given !== undefined) inner.locals[0]!.set(name, given);
       else if (hasDefault) inner.locals[0]!.set(name, tryEvaluate(parameter.value, lookupIn(inner)));
+      else inner.locals[0]!.set(name, new Undefined(`the missing argument ${name}`));
     }
     return capture(body, inner);
   };
 }
 
 function print(node: Node, frame: Frame): void {
-  const text = attempt(() => {
+  const value = attempt(() => {
     const isInclude =
       node.type === 'CallExpression' && node.callee.type === 'Identifier' && node.callee.value === 'include';
-    if (!isInclude || frame.open === undefined) return toText(evaluateWithEffect(node, frame) ?? '');
+    if (!isInclude || frame.open === undefined) return evaluateWithEffect(node, frame);
     const { file, text } = frame.open(toText(evaluate(node.args[0] ?? node, lookupIn(frame))));
     const start = { file, line: 1, column: 1 };
     nested(() => run(parseTemplate(text.replace(/\n$/, ''), {}), { ...withLocals(frame), start }));
-    return '';
+    return null;
   });
-  if (text instanceof Unknown) frame.output.firstUnknown ??= text;
-  write(text instanceof Unknown ? placeholderFor(text) : text, frame);
+  if (value !== null) write(value, frame);
 }
 
 function run(body: readonly Node[], frame: Frame): void {
@@ -188,7 +216,7 @@ function run(body: readonly Node[], frame: Frame): void {
       }
       if (node.value.text !== '') write(node.value.text, frame, true);
     } else if (node.type === 'If') {
-      const holds = decide(node.test, lookupIn(frame));
+      const holds = evaluateWithEffect(node.test, frame, decide);
       if (holds instanceof Unknown) run([...node.body, ...node.alternate], { ...frame, dependsOn: holds });
       else run(holds ? node.body : node.alternate, frame);
     } else if (node.type === 'Set') {
@@ -229,19 +257,12 @@ export function renderLines(
 const isEmptyText = (node: Node): boolean =>
   node.type === 'StringLiteral' && typeof node.value !== 'string' && node.value.text === '';
 
-/** Renders a YAML value. An expression that is the only output keeps its type. */
+/** Renders a YAML value. Jinja drops a final newline, which Ansible gives back to a text. */
 export function renderValue(source: string, variables: Lookup): Value {
-  if (!/\{[{%]/.test(source)) return source;
-  const body = parseTemplate(source, { keepsBackslashes: true }).filter((node) => !isEmptyText(node));
-  const frame = { output: newOutput(), locals: [new Map()], variables };
-  const last = body.at(-1);
-  if (last === undefined || /^(?:If|For|Set|Macro|StringLiteral)$/.test(last.type)) {
-    const text = capture(body, frame);
-    return /^(?:True|False)$/.test(text) ? text === 'True' : text;
-  }
-  const before = capture(body.slice(0, -1), frame);
-  const value = evaluate(last, lookupIn(frame));
-  return before === '' ? value : before + toText(value ?? '');
+  if (!/\{[{%#]/.test(source)) return source;
+  const body = parseTemplate(source.replace(/\n$/, ''), { keepsBackslashes: true });
+  const value = capture(body, { output: newOutput(), locals: [new Map()], variables });
+  return typeof value === 'string' && source.endsWith('\n') ? value.replace(/\n?$/, '\n') : value;
 }
 
 /** Evaluates the text of a `when`. */

@@ -55,8 +55,15 @@ function loadLibrary(): typeof Jinja {
   return library;
 }
 
-const TAGS =
-  /\{%-?\s*raw\s*-?%\}(?<raw>.*?)\{%-?\s*endraw\s*-?%\}|\{#.*?#\}|\{\{(?:'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[^'"])*?\}\}(?!\}| *[|)\],][^{\n]*\}\})|\{%.*?%\}/gs;
+const STRING = String.raw`'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"`;
+const codeWithBraces = (depth: number): string =>
+  `(?:${STRING}|[^'"{}]${depth === 0 ? '' : `|\\{${codeWithBraces(depth - 1)}\\}`})*?`;
+const CODE = codeWithBraces(6);
+/** The last alternative is a tag that is not closed. */
+const TAGS = new RegExp(
+  String.raw`\{%-?\s*raw\s*(?:-%\}\s*|%\})(?<raw>.*?)(?:(?:(?<!\s)\s+\{%-|\{%-?)\s*endraw\s*-?%\}|(?<unended>$))|\{#.*?#\}|\{\{${CODE}\}\}|\{%${CODE}%\}|(?<unclosed>\{[{%#]).*`,
+  'gs',
+);
 
 /** The library's tests take no arguments, so `x is not in y` becomes a call of the filter "is not in". */
 function withTestsAsFilters(tokens: Token[]): Token[] {
@@ -80,13 +87,20 @@ function withTestsAsFilters(tokens: Token[]): Token[] {
   return tokens;
 }
 
+const NUMBERS = new RegExp(String.raw`${STRING}|\b(\d+[_a-z]\w*)`, 'gis');
+
+/** The library would read 10_000 or 1e3 as a number and a name. */
+const decimalOf = (number: string): string =>
+  /^[\d_]+$/.test(number) ? number.replaceAll('_', '') : unsupported('a number');
+
 function tokensOfTag(tag: string, { keepsBackslashes }: SyntaxOptions): Token[] {
   const isOutput = tag.startsWith('{{');
   const escapes = isOutput && keepsBackslashes ? /\\/g : /\\./g;
   const code = tag
     .replace(/^..[-+]?|[-+]?..$/g, '')
     .trim()
-    .replace(escapes, (each) => (/\\[ntr'"\\]/.test(each) ? each : `\\${each}`))
+    .replace(NUMBERS, (each, number) => (number === undefined ? each : decimalOf(number)))
+    .replace(escapes, (each) => (/\\[bfnrtuvx0-7'"\\]/.test(each) ? each.replace(/\d/, 'x0$&') : `\\${each}`))
     .replace(/(\|\s*|\bis (?:not )?)ansible\.\w+\./g, '$1');
   let source = isOutput ? `{{ ${code} }}` : `{% ${code.replace(/^do\b/, 'set _ =').replace(/:$/, '')} %}`;
   if (!isOutput && /^include\b/.test(code))
@@ -110,7 +124,8 @@ function* tokensOf(source: string, options: SyntaxOptions): Generator<Token> {
     if (previous.at(-3) === '-') take(source.slice(end, start).search(/\S|$/));
     else if (options.trimsBlocks !== false && /[^+][%#]\}$/.test(previous) && source[end] === '\n') take(1);
     const value = { line, text: take(start - end) };
-    if (/\{[{%]/.test(value.text)) throw new SyntaxError('unclosed tag');
+    if ((match?.groups?.unclosed ?? match?.groups?.unended) !== undefined)
+      throw new SyntaxError('unclosed tag');
     if (tag[2] === '-') value.text = value.text.trimEnd();
     else if (options.stripsBlocks && /^\{[%#][^+]/.test(tag)) {
       const indent = source.slice(source.lastIndexOf('\n', start) + 1, start);

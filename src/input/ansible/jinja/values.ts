@@ -29,6 +29,12 @@ export const RECURSIVE_SOURCE = 'recursive';
 export const storedValue = (subject: string, source: string): Unknown =>
   new Unknown(subject, undefined, createHash('sha256').update(source).digest('hex'));
 
+/** What a template makes of a stored value is another value. */
+export function derived(value: Value): Value {
+  if (!(value instanceof Unknown) || [undefined, RECURSIVE_SOURCE].includes(value.sourceId)) return value;
+  return new Unknown(value.subject, value.variable);
+}
+
 export class Undefined extends Unknown {}
 
 /** Python prints 2.0 and 2 differently. */
@@ -76,9 +82,13 @@ export function attempt<Result>(work: () => Result): Result | Unknown {
   }
 }
 
+/** The lists and mappings after a change that is uncertain or not evaluated. */
+export const unknownContents = new WeakMap<object, Unknown>();
+
 export function known(value: Value | undefined): Value {
   if (value === undefined) throw new Undefined('an item that is not defined');
   if (value instanceof Unknown) throw value;
+  if (unknownContents.has(value as object)) throw unknownContents.get(value as object);
   return value;
 }
 
@@ -87,6 +97,8 @@ export function unsupported(subject: string): never {
 }
 
 export function isTrue(value: Value | undefined): boolean {
+  if (value === 'False')
+    throw new Unknown('the text False, which older versions of Ansible may make a boolean');
   if (Array.isArray(value)) return value.length > 0;
   if (value instanceof Map) return value.size > 0;
   return Boolean(value instanceof Float ? value.value : known(value ?? null));
@@ -144,6 +156,13 @@ export function areEqual(left: Value | undefined, right: Value | undefined): boo
       left.size === right.size &&
       [...left].every(([key, each]) => right.has(key) && areEqual(each, right.get(key)))
     );
+  // The keys of a mapping are texts here, also those that are numbers in Ansible.
+  if (
+    [left, right].some(Number.isInteger) &&
+    [left, right].some((each) => typeof each === 'string') &&
+    toText(left) === toText(right)
+  )
+    unsupported('a comparison of a number with a text');
   return known(left) === known(right);
 }
 
@@ -177,7 +196,7 @@ export function withRegex<Result>(
   use: (regex: RegExp) => Result,
 ): Result {
   const [, inline = '', source] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(toText(pattern))!;
-  if (/\\[AZ]/.test(source!)) unsupported('a regular expression');
+  if (/\\[AZ]|\{,|(?<!\\)\[\^?\]/.test(source!)) unsupported('a regular expression');
   let regex: RegExp;
   try {
     regex = new RegExp(source!.replaceAll('(?P<', '(?<'), [...new Set(flags + inline)].join(''));
