@@ -9,6 +9,7 @@ import { EVIDENCE, gatherEvidence } from '../analysis/verdict/evidence.ts';
 import { failedOperationsOf } from '../analysis/verdict/operationFailures.ts';
 import { isRestartRequirement } from '../domain/scenario/operations.ts';
 import { isAsLoaded, type PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { refutingInputOf } from '../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
 import { withoutFaultOptions } from '../experiment/requirements/namedFaults.ts';
@@ -78,8 +79,10 @@ function firstFailureOf(runs: SharedRuns): string | undefined {
 }
 
 function violationError({ run, check, verdict }: RunVerdict): Error {
+  const { scenario } = run.prepared;
+  const unknown = refutingInputOf(scenario.deployment).map(({ text }) => text);
   return new Error(
-    [`${check.name}: ${verdict.violation}`, ...adviceOn(check, run.prepared.scenario)].join('\n'),
+    [`${check.name}: ${verdict.violation}`, ...adviceOn(check, scenario), ...unknown].join('\n'),
   );
 }
 

@@ -1,14 +1,14 @@
 /** The Cause of one run with its rows and fixes. */
 
-import { refutingInputOf } from '../../domain/verdict/notChecked.ts';
 import type { DowntimeBreakdown } from '../../simulation/conditions/breakdown.ts';
 import type { TriedFix } from '../explain/explanation.ts';
-import { figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
+import { clearlyImproves, type FigureName, figuresOf, isSameHarm, sizeOf } from '../explain/figures.ts';
+import { withOtherValues } from '../verdict/unknownValues.ts';
 import { mayHaveDefect, type RunCause } from './cause.ts';
 import { FixSearch } from './fixes/findFixes.ts';
 import type { Reload } from './fixes/fix.ts';
 import { type LossPart, lossPartsOf } from './lossParts.ts';
-import type { Replay } from './replay.ts';
+import { type Replay, replay } from './replay.ts';
 import { defectFixText, defectText, replayedDefectOf, versionSuspectsOf } from './runSuspects.ts';
 
 export interface RunAdvice extends RunCause {
@@ -39,13 +39,20 @@ export const defectFixesOf = ({ defects }: RunCause): string[] => defects.map(de
 
 function needsSearch({ harm, problem, isUndone }: RunCause, { prepared }: Replay): boolean {
   if (isUndone) return false;
-  // The real value of an unknown setting may already be the one that a search would find.
-  if (refutingInputOf(prepared.scenario.deployment).length > 0) return false;
   // A setting would change the old version, and so undo the change that is deployed.
   if (!harm?.needsFix || prepared.scenario.next !== undefined) return false;
   if (problem === undefined) return true;
   // Against lost data, settings and the order of the starts are alternatives to the edit.
   return !prepared.isDeployment && (!problem.isFixConfirmed || problem.losesData === true);
+}
+
+/** The real value of an unknown directive may already do what a fix would. */
+function mayRestOnUnknownValue(run: Replay, figure: FigureName): boolean {
+  const others = withOtherValues(run.prepared);
+  if (others === null) return true;
+  return others.some((other) =>
+    clearlyImproves(figure, figuresOf(run), figuresOf(replay(other, run.document.seed))),
+  );
 }
 
 export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload): RunAdvice {
@@ -60,6 +67,7 @@ export function adviseOnRun(run: Replay, cause: RunCause, reload: Reload): RunAd
   };
   if (!needsSearch(cause, run)) return advice;
   const { figure } = cause.harm!;
+  if (mayRestOnUnknownValue(run, figure)) return advice;
   const search = new FixSearch(run, reload);
   const fixes = search.find(figure, cause.reasons[0]?.setting);
   if (!mayHaveDefect(cause.harm, run)) return { ...advice, fixes };

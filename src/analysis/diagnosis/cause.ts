@@ -2,7 +2,7 @@
 
 import { resyncLoopOf } from '../../domain/metrics/resyncs.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
-import { refutingInputOf } from '../../domain/verdict/notChecked.ts';
+import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { conditionNamed } from '../../simulation/conditions/writeConditions.ts';
 import { lineText } from '../../util/parsing/diagnostic.ts';
@@ -138,8 +138,7 @@ export function causeOf(
 ): RunCause {
   const observed = observedCauseOf(run, missed);
   const { harm } = observed;
-  // Any harm may come from the roles that the simulation lacks.
-  if (refutingInputOf(run.prepared.scenario.deployment).some(({ mayRefute }) => mayRefute === 'any'))
+  if (hasUnknownRoles(run.prepared.scenario.deployment))
     return { harm: harm && { ...harm, needsFix: false }, trigger: undefined, reasons: [], defects: [] };
   // A defect that loses data does not explain an outage.
   const isBeside = problem?.losesData && harm?.figure === 'downtimeMs' && harm.needsFix;

@@ -4,6 +4,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import { addRightsText } from '../../input/lint/failoverRights.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
@@ -77,7 +78,10 @@ export function explanationOf(evidence: Evidence): Explanation {
     ),
     ...serverFindingsOf(evidence),
   ];
-  return explanationWith(evidence, findings);
+  const { deployment } = evidence.context;
+  if (deployment === undefined || !hasUnknownRoles(deployment)) return explanationWith(evidence, findings);
+  const withoutAdvice = findings.map(({ lasting: _, ...finding }) => ({ ...finding, toChange: [] }));
+  return explanationWith(evidence, withoutAdvice);
 }
 
 export function explanationWith(evidence: Evidence, findings: readonly Finding[]): Explanation {

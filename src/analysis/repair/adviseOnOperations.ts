@@ -1,6 +1,7 @@
 /** Finds the fewest changes with which a cluster survives the operations that it has failed. */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import { searchChangesSync } from '../../experiment/changeSearch.ts';
 import {
   type OperationResults,
@@ -93,6 +94,7 @@ export function adviseOnOperations(
   seed: number,
   context = filesOf(prepared) ?? contextOfDeployment(prepared.scenario.deployment),
 ): OperationAdvice {
+  if (hasUnknownRoles(prepared.scenario.deployment)) return { remedies: [], isTried: false };
   const remedies = findRemedies(prepared, context, operations, seed);
   return remedies.length > 0
     ? { remedies, isTried: true }

@@ -8,6 +8,7 @@ import { findCrowdedHost } from '../../domain/deployment/platforms/pods.ts';
 import { isPowerLoss } from '../../domain/scenario/actionTable.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { thresholdNamed } from '../../domain/scenario/thresholdTable.ts';
+import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import type { BadOutcome } from '../../domain/verdict/outcomes.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { FigureName } from '../explain/figures.ts';
@@ -36,6 +37,7 @@ function placementFixes({ deployment, timeline }: Scenario): string[] {
 
 /** Advice that follows from the deployment, whatever the events of the failing run. */
 export function adviceOn({ name }: Check, scenario: Scenario): string[] {
+  if (hasUnknownRoles(scenario.deployment)) return [];
   if (name === 'keeps-data') return [howToAllowDataLoss(scenario.deployment)];
   return name === 'takes-over' || name === 'writes-go-on' ? placementFixes(scenario) : [];
 }

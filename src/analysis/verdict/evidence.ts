@@ -8,6 +8,7 @@ import {
 } from '../../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { capitalize } from '../../util/text/format.ts';
 import { badEndsOfResult } from '../search/badEnds.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
@@ -22,6 +23,7 @@ import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
+import { ruleOutInRun } from './unknownValues.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 
 /**
@@ -112,7 +114,10 @@ export const EVIDENCE = {
   },
   refutingInput: {
     when: 'The roles of the nodes or a [deciding value](input-formats.md#unknown-values) are unknown. A failure that may rest on that gives INCONCLUSIVE.',
-    find: ({ deployment }) => refutingInputOf(deployment),
+    find({ deployment, prepared, seed, run }) {
+      const checks = run ? runChecksOf(run.document, run.tests) : [];
+      return ruleOutInRun(refutingInputOf(deployment), prepared, seed, checks);
+    },
     rank: () => 'leading',
     skippedBy: [OWN_FINDINGS],
   },

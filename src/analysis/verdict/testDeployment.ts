@@ -9,14 +9,15 @@ import { failoversIn } from '../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
-import { type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
-import type { SearchPlan } from '../search/searchPlan.ts';
+import { isRequested, type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
+import type { Check, SearchPlan } from '../search/searchPlan.ts';
 import { type SplitVote, splitVoteOfSearch } from '../search/splitVote.ts';
 import type { RunOutcome } from '../search/tally.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
 import { failureText } from './faultSummary.ts';
+import { asRuledOut, withOtherValues } from './unknownValues.ts';
 
 /** The test that a command would run. */
 export interface TestSetup {
@@ -71,6 +72,38 @@ async function testOwnLibraries({ plan, summary }: RecordedSearch, setup: TestSe
   return results;
 }
 
+async function failsInAll(
+  check: Check,
+  plans: readonly SearchPlan[],
+  prepared: PreparedRun,
+  setup: TestSetup,
+): Promise<boolean> {
+  const isSame = ({ name }: Check): boolean => name === check.name;
+  for (const plan of plans) {
+    const { summary } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: isSame });
+    if (!summary.findings.some((each) => isSame(each.check) && each.verdict === 'falsified')) return false;
+  }
+  return true;
+}
+
+/** Repeats the test with other values of the unknown directives, for each threshold that it has failed. */
+export async function ruleOutInTest(
+  failures: readonly KnownFailure[],
+  { plan, summary }: RecordedSearch,
+  setup: TestSetup,
+): Promise<readonly KnownFailure[]> {
+  const { space } = plan;
+  const failed = summary.findings.filter(
+    ({ check, verdict }) => verdict === 'falsified' && isRequested(check),
+  );
+  if (space.kind === 'clusters' || failed.length === 0) return failures;
+  const plans = withOtherValues(space.base)?.map((base) => ({ ...plan, space: { ...space, base } }));
+  if (!plans?.length) return failures;
+  for (const { check } of failed)
+    if (await failsInAll(check, plans, space.base, setup)) return asRuledOut(failures, check.name);
+  return failures;
+}
+
 async function judgeTest(
   prepared: PreparedRun,
   test: DeploymentTest,
@@ -100,9 +133,11 @@ async function judgeTest(
     otherClients: 'base' in space ? space.base.scenario.clients : [],
     ...((!needsForecasts || ownLibraries.length > 0) && { forecasts: null }),
   };
-  const knownFailures = summary.interrupted
+  const evidence = summary.interrupted
     ? startFailuresOf(prepared.scenario.deployment)
     : await interruptibly(() => withFileOverrides(files, () => gatherEvidence('test', facts)));
+  const isOpen = verdictOfSearch(summary, evidence) === 'INCONCLUSIVE';
+  const knownFailures = isOpen ? await ruleOutInTest(evidence, test, setup) : evidence;
   const verdict = verdictOfSearch(summary, knownFailures);
   return { ...test, verdict, knownFailures, operations, ownLibraries, splitVote };
 }

@@ -6,6 +6,7 @@ import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
+import { ruleOutInRun } from '../../analysis/verdict/unknownValues.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -338,6 +339,12 @@ async function runMany(
   // After an interruption the file has the runs that finished, each on a complete line.
   if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
+  const failed = runs.find(({ unmet }) => unmet.length > 0);
+  if (failed !== undefined)
+    context = {
+      ...context,
+      knownFailures: ruleOutInRun(context.knownFailures, prepared, failed.seed, failed.unmet),
+    };
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {

@@ -9,6 +9,7 @@ import { describeTradeOff, type SettingMove } from '../../domain/deployment/chan
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { hasUnknownRoles } from '../../domain/verdict/notChecked.ts';
 import {
   checkStatusOf,
   decideVerdict,
@@ -253,6 +254,6 @@ async function survivalOf(
       : await interruptibly(() =>
           groupIntoRows(results, topology).map((row) => withCauses(row, base, options)),
         ),
-    change: await findBestChange(topology, runner, options),
+    change: hasUnknownRoles(scenario.deployment) ? null : await findBestChange(topology, runner, options),
   };
 }

@@ -10,6 +10,7 @@ import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.
 import { SCRIPT_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
+import { OTHER_VALUES } from './otherValues.ts';
 import { isStartFailure, type KnownFailure } from './verdict.ts';
 
 export const UNSIMULATED_SCRIPT = 'script-not-simulated';
@@ -77,12 +78,9 @@ export function notCheckedInRun(deployment: Deployment, item: string, text: stri
   return [{ source: 'run', code, text: `Not checked: ${text}.`, allow: notCheckedId(item) }];
 }
 
-/** A failover works with their defaults, but other values are common, and shorten downtime or limit lost writes. */
-const SETS_FIGURES = /^(?:down-after-milliseconds|failover-timeout|min-replicas-.*)$/;
-
 function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure, 'mayRefute'> {
   if (code === 'unknown-roles') return { mayRefute: 'any' };
-  if (code === 'unknown-value' && SETS_FIGURES.test(notChecked)) return { mayRefute: 'requested' };
+  if (code === 'unknown-value' && OTHER_VALUES.has(notChecked)) return { mayRefute: 'requested' };
   return {};
 }
 
@@ -129,6 +127,16 @@ export function uncheckedOptionFailuresOf(scenario: Scenario, others: Clients): 
 
 export const refutingInputOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(({ mayRefute }) => mayRefute);
+
+/** Any harm may then come from the roles that the simulation lacks, so no cause or advice can be given. */
+export const hasUnknownRoles = (deployment: Deployment): boolean =>
+  refutingInputOf(deployment).some(({ mayRefute }) => mayRefute === 'any');
+
+/** Those of `OTHER_VALUES`. */
+export const unknownDirectivesOf = (deployment: Deployment): string[] =>
+  loadNotesOf(deployment)
+    .filter((note) => refutationBy(note).mayRefute === 'requested')
+    .map(({ notChecked }) => notChecked!);
 
 export const startFailuresOf = (deployment: Deployment): KnownFailure[] =>
   notCheckedOf(deployment).filter(isStartFailure);

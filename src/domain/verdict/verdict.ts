@@ -26,8 +26,10 @@ export interface KnownFailure {
   readonly application?: { readonly name: string; readonly cause: string; readonly neverWrites: boolean };
   /** Set for an action that did not take effect. A report begins with it, whatever the verdict. */
   readonly ineffectiveAction?: IneffectiveAction;
-  /** Set for unknown input. Unknown roles may refute any failed check, and an unknown timer one that was asked for. */
+  /** Set for unknown input. Unknown roles may refute any failed check, and an unknown value one that was asked for. */
   readonly mayRefute?: 'any' | 'requested';
+  /** Set for an unknown value if a threshold also fails with each other value that was tried. */
+  readonly isRuledOut?: true;
   /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
   readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
@@ -63,7 +65,8 @@ export function checkStatusOf(hasHeld: boolean | null): CheckStatus {
 
 function mayBeRefuted({ isRequested }: CheckOutcome, knownFailures: readonly KnownFailure[]): boolean {
   return knownFailures.some(
-    ({ mayRefute }) => mayRefute === 'any' || (mayRefute === 'requested' && isRequested),
+    ({ mayRefute, isRuledOut }) =>
+      mayRefute === 'any' || (mayRefute === 'requested' && isRequested && !isRuledOut),
   );
 }
 

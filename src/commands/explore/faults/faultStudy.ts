@@ -9,6 +9,7 @@ import {
   isYearlyThreshold,
   projectThresholdsOf,
 } from '../../../experiment/requirements/requirements.ts';
+import { combinations } from '../../../util/combinations.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { addError, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
 import { withNumberedPasswords, withSuggestions } from '../shared/completeRequest.ts';
@@ -27,7 +28,6 @@ import {
   textWithValue,
   type ValueRange,
 } from '../shared/valueRange.ts';
-import { combinations } from '../shared/variants.ts';
 
 export const isFaultStudy = (
   { dimensions, require, faults }: StudyRequest,

@@ -3,7 +3,7 @@
 import { SIMULATED_VERSION } from '../../../domain/deployment/versions/serverVersion.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../../domain/scenario/preparedRun.ts';
-import { refutingInputOf, startFailuresOf } from '../../../domain/verdict/notChecked.ts';
+import { startFailuresOf } from '../../../domain/verdict/notChecked.ts';
 import { type CheckStatus, decideVerdict } from '../../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../../experiment/assumptions.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
@@ -166,7 +166,7 @@ export async function runFaultStudy(study: FaultStudy, host: TrialHost): Promise
     knownFailures.push(
       ...(await knownFailuresIn(judged, variants, host.stop, async (trial) => [
         ...ineffectiveActionsOf(trial),
-        ...refutingInputOf(trial.prepared.scenario.deployment),
+        ...(await trial.unknownInput()),
       ])),
     );
   const end = host.stop.aborted ? 'stopped' : isOutOfTime ? 'budget' : 'firm';

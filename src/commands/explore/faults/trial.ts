@@ -5,10 +5,15 @@ import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
 import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
-import { type DeploymentTest, testDeployment } from '../../../analysis/verdict/testDeployment.ts';
+import {
+  type DeploymentTest,
+  ruleOutInTest,
+  testDeployment,
+} from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
@@ -36,6 +41,8 @@ export interface Trial {
   readonly isCutShort: boolean;
   /** What qualifies a pass. Takes further runs. */
   knownFailures(): Promise<KnownFailure[]>;
+  /** What qualifies a failure. Takes further runs. */
+  unknownInput(): Promise<readonly KnownFailure[]>;
 }
 
 /** What the runs are for: to search a range, to judge a variant or an end of the range, or to confirm a limit. */
@@ -138,6 +145,8 @@ export async function runTrial(
     configuration,
     prepared,
     results,
+    unknownInput: () =>
+      ruleOutInTest(refutingInputOf(prepared.scenario.deployment), results.at(-1)!, setupOf(plan.seed)),
     seeds: isTimeline ? summary.coveredRuns : results.length,
     faultSeeds:
       namesFault && plan.requirements.every(({ percentile }) => percentile === null) ? newSeeds : undefined,

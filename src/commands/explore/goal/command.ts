@@ -10,6 +10,7 @@ import { testSetupOf, typicalScenarioOf } from '../../../cli/testSetup.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import { isYearlyThreshold, projectThresholdsOf } from '../../../experiment/requirements/requirements.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -67,7 +68,8 @@ export async function findGoalSettings(
   const result = await searchGoal(base, client, { seed, setupOf, isOver, onCandidate }).finally(
     progress.clear,
   );
-  const isFirm = isMet(result) ? result.after !== result.before : result.conflict.length > 0 && !isOver();
+  const isOutOfReach = result.conflict.length > 0 || hasUnknownRoles(base.scenario.deployment);
+  const isFirm = isMet(result) ? result.after !== result.before : isOutOfReach && !isOver();
   const answer = describeGoal(result, interrupted.aborted ? 'stopped' : isFirm ? 'firm' : 'budget');
   const { path: target, reading } = source!;
   const command = suggestedCommand(

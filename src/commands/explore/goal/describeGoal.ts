@@ -20,6 +20,7 @@ import { lineOfSetting, settingChangesOf } from '../../../domain/deployment/conf
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
+import { decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
 import { instructionFor } from '../../../input/lint/repairs/instruction.ts';
@@ -128,6 +129,8 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
     repaired,
     after: { plan, summary },
   } = result;
+  const unknownRoles = result.knownFailures.find(({ mayRefute }) => mayRefute === 'any');
+  if (unknownRoles && !isMet(result)) return ['No settings were tried.', unknownRoles.text];
   if (end !== 'firm')
     return [
       `The search ${end === 'stopped' ? 'was interrupted' : 'reached its limit'} before it had an answer.`,
@@ -176,6 +179,12 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
   ];
 }
 
+function verdictOf(result: GoalResult, end: GoalAnswer['end']): Verdict {
+  if (end !== 'firm') return 'INCONCLUSIVE';
+  if (isMet(result)) return verdictOfSearch(result.after.summary, result.knownFailures);
+  return decideVerdict([{ status: 'failed' }], result.knownFailures);
+}
+
 export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<GoalAnswer, 'command'> {
   const { before, after, repaired, knownFailures } = result;
   const changes = result.changes.filter(({ name }) => name !== 'client');
@@ -195,12 +204,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
             compareFigure(each.before, each.after, each.figure.endsWith('Ms') ? 'ms' : 'count') === 'worse',
         );
   return {
-    verdict:
-      end !== 'firm'
-        ? 'INCONCLUSIVE'
-        : isMet(result)
-          ? verdictOfSearch(after.summary, knownFailures)
-          : 'FAIL',
+    verdict: verdictOf(result, end),
     sentences: sentencesOf(result, changes, end),
     knownFailures,
     changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),

@@ -17,6 +17,7 @@ import {
 } from '../../../analysis/verdict/testDeployment.ts';
 import type { Change } from '../../../domain/deployment/changes/changes.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { contextOfDeployment } from '../../../input/lint/repairs/repair.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
@@ -135,6 +136,7 @@ class GoalSearch {
       return unlessInterrupted(test(probes.prepare(choice)!), before);
     };
     let latest = resultOf(new Map());
+    if (hasFailed(before) && hasUnknownRoles(base.scenario.deployment)) return latest;
     /** A result that meets the goal, while the search goes on for one with a margin. */
     let narrow: Tuning | undefined;
     for (let count = 0; count < MAX_CONFIRMATIONS && !isOver(); count++) {
@@ -218,7 +220,7 @@ export async function searchGoal(
   const hasDefect = before.summary.findings.some(
     ({ check, verdict }) => verdict === 'falsified' && check.requirement === null,
   );
-  if (!isMet(tuning) && hasDefect && !host.isOver()) {
+  if (!isMet(tuning) && hasDefect && !hasUnknownRoles(base.scenario.deployment) && !host.isOver()) {
     repaired = await search.repair(written, setup, []);
     if (repaired.repairs.length > 0) tuning = await tuneWith(repaired.prepared()!, client);
   }
@@ -249,7 +251,8 @@ export async function searchGoal(
     newFindings: newFindingsOf(revisionWith(written, base), revisionWith(repaired, final.prepared)),
     runs: search.runs,
   });
-  if (!isMet(tuning) || setup.stop.aborted) return resultOf(tuning, []);
+  if (!isMet(tuning) || setup.stop.aborted)
+    return resultOf(tuning, refutingInputOf(tuning.prepared.scenario.deployment));
   async function withOwnLibrary(): Promise<GoalResult> {
     const { ownLibraries, knownFailures, splitVote } = await tuning.after.judge(repaired.files);
     const library = ownLibraries.find(({ failure }) => failure !== null)?.application;

@@ -18,13 +18,14 @@ import {
 } from '../../../experiment/runner/applications.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { failoverTestScenario } from '../../../simulation/run/failoverTest.ts';
+import { combinations } from '../../../util/combinations.ts';
 import type { Problems } from '../../../util/parsing/problems.ts';
 import type { DeploymentSource } from './configuration.ts';
 import { withClientSetting } from './configuration.ts';
 import { CLIENT, LATENCY, type RequestedSetting, settingOf } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudyRequest } from './studyFile.ts';
-import { buildVariant, combinations, type VariantBase, variantNameOf } from './variants.ts';
+import { buildVariant, type VariantBase, variantNameOf } from './variants.ts';
 
 /** The client library that the deployment's own services use, if one was detected. */
 export function ownApplicationOf({ deployment }: Scenario): Application | undefined {

@@ -20,7 +20,6 @@ import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { rangeHint } from '../../../util/parsing/rangeHint.ts';
 import {
   changeOf,
-  type Dimension,
   type RequestedSetting,
   settingNames,
   settingOf,
@@ -28,14 +27,6 @@ import {
 } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudySetting } from './studySetting.ts';
-
-export function combinations(dimensions: readonly Dimension[]): RequestedSetting[][] {
-  return dimensions.reduce<RequestedSetting[][]>(
-    (partial, values) =>
-      partial.flatMap((requestedSettings) => values.map((requested) => [...requestedSettings, requested])),
-    [[]],
-  );
-}
 
 /**
  * Connects a client directly to the master, for variants without Sentinels. The library is dropped because

@@ -5,6 +5,7 @@ import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { withMaskedPasswords } from '../../../domain/clients/maskPasswords.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
 import { howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
+import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import { colocatedNodeOf } from '../../../simulation/run/machineLayout.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import {
@@ -144,7 +145,8 @@ export function nodeCountsText({ topology }: Survival): string {
 /** Describes the suggested change. Null if the cluster survives every simulated failure. */
 export function suggestionText(survival: Survival): string | null {
   const { change, lines } = survival;
-  if (lines.every(({ isSurvived }) => isSurvived)) return null;
+  if (lines.every(({ isSurvived }) => isSurvived) || hasUnknownRoles(survival.scenario.deployment))
+    return null;
   return change === null
     ? `None of the single changes that were tried helps.${hasPods(survival) ? ' The check command looks for flaws in the manifests.' : ''}`
     : `${change.text}. ${changeText(survival, change)} ${change.tradeOff ?? ''}`.trimEnd();

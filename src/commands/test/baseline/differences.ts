@@ -241,7 +241,10 @@ function repairedFailures(before: JudgedTest, after: JudgedTest): Difference[] {
 /** Input that is unknown in only one revision may make the difference. */
 export function unknownInOneOf(...tests: readonly JudgedTest[]): KnownFailure[] {
   const unknown = tests.map(({ knownFailures }) => knownFailures.filter(({ mayRefute }) => mayRefute));
-  return unknown.flat().filter(({ code }) => unknown.some((all) => all.every((each) => each.code !== code)));
+  return unknown
+    .flat()
+    .filter(({ code }) => unknown.some((all) => all.every((each) => each.code !== code)))
+    .map(({ isRuledOut: _, ...failure }) => failure);
 }
 
 /** The worst first. */
