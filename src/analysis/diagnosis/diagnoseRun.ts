@@ -1,6 +1,5 @@
 /** What `run` and `explain` both find out about one run. */
 
-import { lookUp } from '../../../models/lookUp.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { hasTimeline, type PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { worstOutcomeOf } from '../../simulation/run/runOutcome.ts';
@@ -8,9 +7,9 @@ import type { RunResult } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
 import { problemWithoutFaults } from '../check/problemWithoutFaults.ts';
 import type { Explanation, NoFailover } from '../explain/explanation.ts';
-import type { FigureName } from '../explain/figures.ts';
+import type { MissedFigure } from '../explain/figures.ts';
 import type { PodRestart } from '../pods/podRestarts.ts';
-import { CHECK_FIGURES } from '../search/checkAdvice.ts';
+import { missedFiguresFor } from '../search/checkAdvice.ts';
 import { adviseOnRun, type RunAdvice } from './adviseOnRun.ts';
 import { causeOf, type RunCause } from './cause.ts';
 import type { Reload } from './fixes/fix.ts';
@@ -39,12 +38,12 @@ export interface RunDiagnosis {
   otherEndings(): OtherEndings | null;
 }
 
-function missedFiguresOf({ scenario }: PreparedRun, { expectations }: RunDocument): FigureName[] {
+function missedFiguresOf({ scenario }: PreparedRun, { expectations }: RunDocument): MissedFigure[] {
   return scenario.expect
     .filter(({ text }) =>
       expectations.some(({ expect, held, needs }) => expect === text && !held && needs === undefined),
     )
-    .flatMap((each) => lookUp(CHECK_FIGURES, each.kind === 'check' ? each.name : each.kind) ?? []);
+    .flatMap((each) => missedFiguresFor(each.kind === 'check' ? each.name : each.kind));
 }
 
 function mayBeBroken({ scenario, reading }: PreparedRun, result: RunResult): boolean {

@@ -5,12 +5,13 @@ import { nodeIn } from '../../domain/deployment/deployment.ts';
 import { fullResyncReasonOf, mainFullResyncOf } from '../../domain/metrics/resyncs.ts';
 import { totalsOf } from '../../domain/metrics/runTotals.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
-import { mainPartOf } from '../../simulation/conditions/breakdown.ts';
+import { type DowntimePart, mainPartOf } from '../../simulation/conditions/breakdown.ts';
+import { FAILOVER_CONDITIONS } from '../../simulation/conditions/failoverConditions.ts';
 import { runningVersionOf } from '../../simulation/conditions/governingSetting.ts';
 import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList, joinSentences, pluralize } from '../../util/text/format.ts';
-import { type FigureName, figuresOf, LOSS_FIGURES, sizeOf } from '../explain/figures.ts';
+import { type FigureName, figuresOf, LOSS_FIGURES, type MissedFigure, sizeOf } from '../explain/figures.ts';
 import { falseFailoverOf, minorityFailoverOf } from './harms.ts';
 import { lossPartsOf } from './lossParts.ts';
 import type { Replay } from './replay.ts';
@@ -49,10 +50,15 @@ function lossReason(figure: FigureName, run: Replay): Reason | undefined {
   return { text: joinSentences([part.reason, stranded]), setting: part.setting?.name, eventsAtMs: [] };
 }
 
-function downtimeReason(run: Replay): Reason | undefined {
+const isOfFailover = ({ condition }: DowntimePart): boolean =>
+  FAILOVER_CONDITIONS.some(({ name }) => name === condition);
+
+function downtimeReason(figure: 'downtimeMs' | 'failoverMs', run: Replay): Reason | undefined {
   const breakdown = run.breakdown();
   if (breakdown === null) return undefined;
-  const { reason, setting, eventsAtMs = [], masterFaultAtMs } = mainPartOf(breakdown);
+  // Writes that do not resume are graver than a slow failover.
+  const part = figure === 'failoverMs' && !breakdown.isOpen ? breakdown.parts.find(isOfFailover) : undefined;
+  const { reason, setting, eventsAtMs = [], masterFaultAtMs } = part ?? mainPartOf(breakdown);
   return { text: reason, setting: setting?.name, eventsAtMs, masterFaultAtMs };
 }
 
@@ -115,9 +121,9 @@ function fullResyncReason({ document, prepared }: Replay): Reason | undefined {
 }
 
 /** Undefined if the run does not show one. */
-export function harmReasonOf(figure: FigureName, run: Replay): Reason | undefined {
+export function harmReasonOf(figure: MissedFigure, run: Replay): Reason | undefined {
+  if (figure === 'downtimeMs' || figure === 'failoverMs') return downtimeReason(figure, run);
   if (LOSS_FIGURES.includes(figure)) return lossReason(figure, run);
-  if (figure === 'downtimeMs') return downtimeReason(run);
   if (figure === 'unsyncedReplicas') return unsyncedReason(run);
   if (figure === 'falseFailovers') return minorityFailoverReason(run) ?? falseFailoverReason(run);
   if (figure === 'fullResyncs') return fullResyncReason(run);

@@ -167,6 +167,9 @@ export function figuresText(figures: Figures, { unmeasuredSplitBrain }: RunDocum
   return unmeasuredSplitBrain ? [...texts, 'the loss in the split brain was not measured'] : texts;
 }
 
+/** The figure of a missed threshold. The failover time is a part of the downtime. */
+export type MissedFigure = FigureName | 'failoverMs';
+
 /** The harm that a missed threshold stands for. */
 export const FIGURE_BY_THRESHOLD: Readonly<Record<ThresholdName, FigureName>> = {
   failover: 'downtimeMs',

@@ -22,3 +22,11 @@ test.each([
 ])('the writes that "%s" loses with "%s" are charged to %s', (fault, changes, name) => {
   expect(lossPartsOf(diagnose([fault], changes).original())[0].setting.name).toBe(name);
 });
+
+test.each([
+  [['failoverMs'], 'down-after-milliseconds'],
+  [['failoverMs', 'downtimeMs'], 'min-replicas-to-write'],
+])('if writes stop for long after a failover, a missed %j is charged to %s', (missed, setting) => {
+  const run = diagnose(['crash redis-1 for 20s'], 'min-replicas-to-write=2').original();
+  expect(observedCauseOf(run, missed).reasons[0].setting).toBe(setting);
+});

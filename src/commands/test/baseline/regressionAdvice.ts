@@ -14,7 +14,7 @@ import {
 } from '../../../analysis/diagnosis/runSuspects.ts';
 import type { FigureName } from '../../../analysis/explain/figures.ts';
 import { failedChecksOf } from '../../../analysis/repair/trials.ts';
-import { figureOfCheck } from '../../../analysis/search/checkAdvice.ts';
+import { figureOfCheck, missedFiguresOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import { verdictOfCheck } from '../../../analysis/search/recordedSearch.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import { filesOf } from '../../../analysis/verdict/filesOf.ts';
@@ -123,8 +123,9 @@ function adviceOnCheck(finding: SearchFinding, sides: Sides): CauseAndFix {
   const { prepared, seed, index } = finding.counterexample;
   const run = replay(prepared, seed);
   const advice = undone ?? adviceBySuspects(run, figure, sides) ?? onlyChangeOf(sides);
-  const grown = figure === 'downtimeMs' ? grownPartText(run, index, sides) : undefined;
-  const clauses = [causeText(observedCauseOf(run, [figure])), grown, advice.cause];
+  const missed = missedFiguresOfCheck(finding.check);
+  const grown = missed.includes('downtimeMs') ? grownPartText(run, index, sides) : undefined;
+  const clauses = [causeText(observedCauseOf(run, missed)), grown, advice.cause];
   return {
     ...advice,
     defect: advice.cause,
