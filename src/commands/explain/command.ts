@@ -18,7 +18,7 @@ import { SCREEN_LINES } from '../../cli/screen.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
-import { uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
+import { refutingInputOf, uncheckedOptionTexts } from '../../domain/verdict/notChecked.ts';
 import {
   builtInFaultsOf,
   withNamedFault,
@@ -151,7 +151,10 @@ function simulationText(
   { json, verbose, client }: ExplainRequest,
   output: Output,
 ): string {
-  const warnings = printWarnings(output, uncheckedOptionTexts(diagnosis.original().prepared.scenario));
+  const { scenario } = diagnosis.original().prepared;
+  // The short screen has these below its headline.
+  const unknown = json || verbose ? refutingInputOf(scenario.deployment).map(({ text }) => text) : [];
+  const warnings = printWarnings(output, [...unknown, ...uncheckedOptionTexts(scenario)]);
   const { ineffectiveActions } = result.document;
   if (json)
     return explanationJson(

@@ -9,7 +9,6 @@ export const OTHER_VALUES: ReadonlyMap<string, readonly string[]> = new Map([
   ['repl-timeout', ['3600', '15']],
   ['repl-diskless-sync', ['no', 'yes']],
   ['repl-diskless-sync-delay', ['0']],
-  ['client-output-buffer-limit', ['replica 0 0 0']],
   ['appendfsync', ['always', 'no']],
   ['maxmemory-policy', ['allkeys-lru', 'noeviction']],
 ]);

@@ -23,11 +23,12 @@ const ANY_VALUE_WORKS = /^(?:daemonize|logfile|unixsocket|myid|slowlog-max-len|d
 const NEEDED =
   /^(?:monitor|include|port|tls-(?:port|replication|auth-clients|(?:cert|key|ca-cert)-(?:file|dir))|acl(?:file|-pubsub-default)|user|rename-command|requirepass|master(?:auth|user)|(?:auth|sentinel)-(?:pass|user))$/;
 /** The defaults of these would look like defects of the project. */
-const ASSUMED_LINES: ReadonlyMap<string, string> = new Map([
-  ['appendonly', 'appendonly yes'],
-  ['bind', 'bind 0.0.0.0'],
-  ['protected-mode', 'protected-mode no'],
-  ['resolve-hostnames', 'sentinel resolve-hostnames yes'],
+const ASSUMED_VALUES: ReadonlyMap<string, string> = new Map([
+  ['appendonly', 'yes'],
+  ['bind', '0.0.0.0'],
+  ['client-output-buffer-limit', '0 0 0'],
+  ['protected-mode', 'no'],
+  ['resolve-hostnames', 'yes'],
 ]);
 
 function hasUnknownPassword(line: Line): boolean {
@@ -91,7 +92,7 @@ function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
     addNote(problems, line.at, `${reason}, and is left out`);
     return;
   }
-  const assumed = ASSUMED_LINES.get(name)?.split(' ').at(-1);
+  const assumed = ASSUMED_VALUES.get(name);
   const treatment =
     assumed === undefined
       ? 'and is left out, so its default is simulated'
@@ -102,11 +103,18 @@ function reportUnknown(line: Line, unknown: Unknown, problems: Problems): void {
   });
 }
 
+function wordsBeforeValue(line: Line): string {
+  const directive = directiveOf(line);
+  if (directive === 'resolve-hostnames') return `sentinel ${directive}`;
+  if (directive !== 'client-output-buffer-limit') return directive;
+  return `${directive} ${wordsOf(line).find((word) => /^(?:normal|pubsub)$/i.test(word)) ?? 'replica'}`;
+}
+
 function assumedLinesFor(line: Line, { machine }: ConfigFile): Line[] {
   const directive = directiveOf(line);
   const server = parseServerName(machine.version ?? '') ?? undefined;
   if (directive === 'resolve-hostnames' && resolvesHostnamesOnce(server)) return [];
-  return [{ at: line.at, text: ASSUMED_LINES.get(directive)! }];
+  return [{ at: line.at, text: `${wordsBeforeValue(line)} ${ASSUMED_VALUES.get(directive)}` }];
 }
 
 /** Returns a function that gives the known ones among some lines of a config. */
@@ -122,7 +130,7 @@ export function knownLinesFor(
     const leftOut = new Set(config.allLines.filter(unknownOf).map(directiveOf));
     return lines.flatMap((line) => {
       const directive = directiveOf(line);
-      if (ASSUMED_LINES.has(directive)) return unknownOf(line) ? assumedLinesFor(line, config) : line;
+      if (ASSUMED_VALUES.has(directive)) return unknownOf(line) ? assumedLinesFor(line, config) : line;
       if (directive === '' || leftOut.has(directive)) return [];
       return { ...line, text: withStandIn(line, standIn) };
     });

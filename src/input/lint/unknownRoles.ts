@@ -13,7 +13,9 @@ const RULES_OF_VALUES: readonly (readonly [directive: RegExp, rule: RegExp])[] =
   [/^failover-timeout$/, /^failover-timeout$/],
   [/^min-replicas-/, /^(?:no-write-fence|min-replicas-master-only)$/],
   [/^(?:appendonly|save|maxmemory)/, /^settings-on-master-only$/],
-  [/^maxmemory/, /^memory-limit$/],
+  [/^(?:maxmemory|client-output-buffer-limit)/, /^memory-limit$/],
+  [/^repl-backlog-size$/, /^(?:backlog-small|resync-loop)$/],
+  [/^repl-timeout$/, /^resync-loop$/],
   [/^(?:bind|protected-mode)$/, /^(?:open-to-network|ports-published)$/],
   [/announce-(?:ip|hostnames)$/, /^names-and-addresses-mixed$/],
 ];

@@ -1,10 +1,16 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkDeployment, lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { withOtherValues } from '../../../src/analysis/verdict/unknownValues.ts';
+import { SENTINEL_DIRECTIVE_COVERAGE } from '../../../src/domain/deployment/config/directiveCoverage.ts';
+import { OTHER_VALUES } from '../../../src/domain/verdict/otherValues.ts';
+import { prepare } from '../../../src/index.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { propertiesOf } from '../../../src/library/deploymentProperties.ts';
 import { runCli } from '../../support/cli.ts';
 import { project, refusalOf, uncheckedOf } from './project.ts';
 
@@ -96,15 +102,84 @@ test.each([
   expect(uncheckedOf(loadDeployment(project(TIMER), { change }))).toEqual(items);
 });
 
-test.each([[['run']], [['test', '--runs', '1', '--workers', '1']]])(
-  '%j names no cause or fix while the roles are unknown',
-  async (command) => {
-    const labelsOf = async (parts) =>
-      (await runCli([...command, '.'], { cwd: project(parts) })).out.match(/^(?:Cause|Fix)\b/gm);
-    expect(await labelsOf({ replicaof: '' })).toContain('Cause');
-    expect(await labelsOf(UNKNOWN_ROLES)).toBeNull();
-  },
-);
+const ONE_RUN = ['--runs', '1', '--workers', '1'];
+
+test.each([
+  [['run']],
+  [['explain', '--verbose']],
+  [['test', ...ONE_RUN]],
+  [['survive', '--runs', '1']],
+  [['explore', '--require', 'downtime within 60s', ...ONE_RUN]],
+])('%j names the unknown roles, and claims or advises nothing', async ([command, ...options]) => {
+  const { out, err } = await runCli([command, '.', ...options], {
+    cwd: project({ ...UNKNOWN_ROLES, variables: 'patience: 2000' }),
+  });
+  expect(out + err).toMatch(/Not checked \S+ replicaof/);
+  expect(out).not.toMatch(/^ *(?:FAIL|PASS|Cause|Fix|Hint|Improve|Change|Nearest)\b/m);
+});
+
+const isolating = (node) => ['--fault', `isolate ${node} for 70s`];
+
+describe.each([
+  ['min-replicas-to-write X', 1, 'lost writes at most 200', isolating('@master')],
+  ['repl-backlog-size X', '1gb', 'no full resync', [...isolating('c2-redis'), '--change', 'load=1mb/s']],
+  [
+    'sentinel failover-timeout m X',
+    9000,
+    'downtime within 40s',
+    ['--fault', 'crash c1-redis', '--fault', 'pause c2-redis,c3-redis for 8s'],
+  ],
+])('with "%s"', (line, value, threshold, fault) => {
+  const parts = {
+    [line.startsWith('sentinel') ? 'sentinel' : 'redis']: line.replace('X', '{{ x }}'),
+    variables: 'patience: 3000',
+  };
+  const verdictOf = async (command, ...options) =>
+    (await runCli([command, '.', ...options], { cwd: project(parts) })).out.split(' ')[0];
+
+  test('a failure that some value avoids is INCONCLUSIVE', async () => {
+    const options = [...fault, '--require', threshold];
+    expect(await verdictOf('run', ...options, '--set', `x=${value}`)).toMatch(/PASS|WARN/);
+    expect(await verdictOf('run', ...options)).toBe('INCONCLUSIVE');
+    expect(await verdictOf('test', ...options, ...ONE_RUN)).toBe('INCONCLUSIVE');
+  });
+
+  test.each([
+    [['run']],
+    [['test', ...ONE_RUN]],
+    [['explore', '--fault', 'crash @master', '--vary', 'quorum=1,2', ...ONE_RUN]],
+  ])('%j still fails a failover time below down-after-milliseconds', async (command) => {
+    expect(await verdictOf(...command, '--require', 'failover within 2s')).toBe('FAIL');
+  });
+});
+
+test.each([...OTHER_VALUES])('every other value of %s can be simulated', (name, values) => {
+  const parts = SENTINEL_DIRECTIVE_COVERAGE.has(name)
+    ? { sentinel: `sentinel ${name} m {{ x }}` }
+    : { redis: `${name} {{ x }}` };
+  expect(withOtherValues(prepare(project(parts)))).toHaveLength(values.length);
+});
+
+test.each([
+  ['replica', false],
+  ['pubsub', true],
+])('with an unknown output limit for %s, a resync loop is reported: %s', (kind, isReported) => {
+  const change = [
+    { name: 'load', value: '30mb/s' },
+    { name: 'data', value: '4gb' },
+  ];
+  const folder = project({ redis: `client-output-buffer-limit ${kind} {{ x }}mb 0 0` });
+  const { findings } = checkDeployment(loadLintContext(folder, { change }), () => false);
+  expect(findings.some(({ rule }) => rule.id === 'resync-loop')).toBe(isReported);
+});
+
+test('a failed property names the unknown value', () => {
+  const threshold = 'failover within 10s';
+  const { property } = propertiesOf(project(TIMER), { require: [threshold] }).find(
+    ({ name }) => name === threshold,
+  );
+  expect(fc.check(property).errorInstance.message).toContain('--set ansible_memtotal_mb');
+});
 
 test('survive blames no setting for unknown roles', async () => {
   const { status, err } = await runCli(['survive', '.'], {

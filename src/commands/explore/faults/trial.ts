@@ -13,7 +13,7 @@ import {
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
+import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
@@ -131,7 +131,7 @@ export async function runTrial(
   const knownFailures = async (): Promise<KnownFailure[]> => {
     const [failed] = failedWorstFirst(summary.findings);
     const others = (await judge()).knownFailures;
-    if (!failed) return [...others];
+    if (!failed || hasUnknownRoles(prepared.scenario.deployment)) return [...others];
     // `test` tries no library after a failed check, but here the thresholds decide.
     const libraries = await interruptibly(() =>
       gatherEvidence('test', { prepared, seed: plan.seed }, [EVIDENCE.libraries]),

@@ -44,7 +44,7 @@ export async function knownFailuresOfStudy(stats: StudyStatistics): Promise<Know
     if (candidate?.test === undefined) continue;
     const { failure, advice, knownFailures } = candidate.test;
     const own = [...(await knownFailures())];
-    if (failure !== null && !own.some(isStartFailure))
+    if (failure !== null && !own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
       own.unshift({ ...COMMAND_EVIDENCE.failedTest.warn(failure), ...(await advice?.()) });
     const lead = stats.study.isComparison ? `“${titleOf(candidate.variant, stats.study.varied)}”: ` : '';
     failures.push(...own.map((each) => ({ ...each, text: lead + each.text })));
