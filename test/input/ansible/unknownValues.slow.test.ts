@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { propertiesOf } from '../../../properties/index.ts';
 import { checkDeployment, lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { withOtherValues } from '../../../src/analysis/verdict/unknownValues.ts';
@@ -10,7 +11,6 @@ import { SENTINEL_DIRECTIVE_COVERAGE } from '../../../src/domain/deployment/conf
 import { OTHER_VALUES } from '../../../src/domain/verdict/otherValues.ts';
 import { prepare } from '../../../src/index.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { propertiesOf } from '../../../src/library/deploymentProperties.ts';
 import { runCli } from '../../support/cli.ts';
 import { project, refusalOf, uncheckedOf } from './project.ts';
 
@@ -175,9 +175,7 @@ test.each([
 
 test('a failed property names the unknown value', () => {
   const threshold = 'failover within 10s';
-  const { property } = propertiesOf(project(TIMER), { require: [threshold] }).find(
-    ({ name }) => name === threshold,
-  );
+  const { property } = propertiesOf(project(TIMER), [threshold]).find(({ name }) => name === threshold);
   expect(fc.check(property).errorInstance.message).toContain('--set ansible_memtotal_mb');
 });
 
