@@ -6,7 +6,7 @@ import { SENTINEL_DIRECTIVE_COVERAGE } from '../../domain/deployment/config/dire
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
 import { type Machine, omitFirewall, type Walk } from './hosts.ts';
 import type { Line } from './jinja/render.ts';
-import { placeholderFor, Unknown, unknownIn } from './jinja/values.ts';
+import { PLACEHOLDERS, placeholderFor, Unknown, unknownIn } from './jinja/values.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
 import { splitWords, unquote } from './variables.ts';
 
@@ -50,6 +50,9 @@ const SENT_COMMAND =
 const FIREWALL_COMMAND = /(?<![\w.-])(?:ip6?tables(?:-restore)?|nft|ufw|firewall-cmd)\s+\S/;
 const PACKAGE_LIST = /\binstall\s[^;&|]*/g;
 const OTHER_CHANGE = /(?:redis|valkey)-cli\b.*\s(?:sentinel\s+remove|failover)(?!\S)/i;
+/** Input from a pipe or a file, other than a query or the answer to a prompt. */
+const SENDS_INPUT =
+  /\|(?<!\|\||\b(?:ping|info|role|yes)\b[\w "']*\|)\s*(?:sudo\s+)?[^\s|]*(?:redis|valkey)-cli\b|(?:redis|valkey)-cli\b[^|;&]*\s<(?!\s*\/dev\/null)/i;
 
 /** The command is taken to succeed and to be saved, so that no finding rests on its absence. */
 function readSentCommands(walk: Walk, own: Machine, line: Line): void {
@@ -153,6 +156,12 @@ export function readCommands(walk: Walk, machine: Machine, lines: readonly Line[
         at: line.at,
         item: 'ansible-task',
         text: 'this task changes what Sentinel monitors or the roles, and is not simulated',
+      });
+    if (SENDS_INPUT.test(line.text.replace(PLACEHOLDERS, '?')))
+      walk.omissions.push({
+        at: line.at,
+        item: 'ansible-task',
+        text: 'the commands that this task pipes to a node are not read',
       });
     if (FIREWALL_COMMAND.test(line.text.replace(PACKAGE_LIST, ''))) omitFirewall(walk, line.at);
     readServiceCommands(machine, line);

@@ -1,15 +1,24 @@
 /** Refuses a rendering that lacks a part of the cluster, which would look like a defect, and reports what else was not followed. */
 
+import { join } from 'node:path';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { COPY_HINT } from '../waysOut.ts';
 import { type ConfigFile, linesNamed, wordsOf } from './configFiles.ts';
-import type { Service } from './hosts.ts';
-import { ABOUT_REDIS, refuse } from './projectFiles.ts';
+import type { Service, Walk } from './hosts.ts';
+import { ABOUT_REDIS, refuse, withYamlEndings } from './projectFiles.ts';
 import type { Rendering } from './renderProject.ts';
 import { unknownOf } from './unknownLines.ts';
 
-const VARIABLES_HINT = 'pass the playbook, inventory or variables that you deploy with --file';
+function inputHint({ project: { roles, files }, usedFiles }: Walk): string {
+  const unused = roles.find((role) => {
+    const tasks = files.firstFile(withYamlEndings(join(role, 'tasks', 'main'))) ?? '';
+    return !usedFiles.has(tasks) && /sentinel/i.test(files.textOf(tasks));
+  });
+  if (unused !== undefined)
+    return `pass a playbook that runs ${unused} on hosts of the inventory with --file`;
+  return 'pass the playbook, inventory or variables that you deploy with --file';
+}
 
 function missingPartOf({ configs, walk, playbooks, inventoryFiles }: Rendering): string | null {
   const lines = configs.flatMap(({ allLines }) => allLines);
@@ -50,9 +59,10 @@ export function refuseUnknownFiles({ configs, walk }: Rendering): void {
 export function refuseIncomplete(rendering: Rendering): void {
   const { walk, playbooks, configs } = rendering;
   const missing = missingPartOf(rendering);
-  const omission =
-    walk.omissions.find(({ item }) => item === 'ansible-file') ??
-    walk.omissions.find(({ item }) => item === 'ansible-task');
+  const causes = ['ansible-file', 'ansible-task'].flatMap((kind) =>
+    walk.omissions.filter(({ item }) => item === kind),
+  );
+  const omission = causes.find(({ wayOut }) => configs.length === 0 && wayOut !== undefined) ?? causes[0];
   if (missing !== null && omission !== undefined)
     refuse(
       omission.at,
@@ -63,7 +73,7 @@ export function refuseIncomplete(rendering: Rendering): void {
     refuse(
       fileStart(playbooks[0] ?? walk.project.root),
       `with these hosts and variables, no task that was followed ${missing}`,
-      `${VARIABLES_HINT}; or ${COPY_HINT}`,
+      `${inputHint(walk)}; or ${COPY_HINT}`,
     );
   // A role leaves empty what its user must set.
   const empty = configs

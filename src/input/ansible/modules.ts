@@ -29,6 +29,7 @@ import {
   Unknown,
   unsupported,
   type Value,
+  withRegex,
 } from './jinja/values.ts';
 import { existingFile } from './packagedConfigs.ts';
 import { ABOUT_REDIS } from './projectFiles.ts';
@@ -130,7 +131,9 @@ function editFile(task: Task, scope: Scope, machine: Machine): void {
     const edit = EDITS.get(task.module) ?? unsupported(`a module, ${task.module},`);
     const edited = edit(file.lines, args);
     const needsMatch = task.module === 'replace' || isYes(args.text('backrefs'));
-    if (!file.isPackaged || !needsMatch || textOfLines(edited) !== textOfLines(file.lines)) return edited;
+    if (!file.isPackaged || !needsMatch) return edited;
+    if (withRegex(args.text('regexp', 'regex'), 'm', (regex) => regex.test(textOfLines(file.lines))))
+      return edited;
     // The real file may have a line that matches.
     const dependsOn = new Unknown("the lines of the package's config file");
     return [...edited, ...args.lines('line', 'replace').map((line) => ({ ...line, dependsOn }))];

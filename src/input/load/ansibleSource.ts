@@ -56,6 +56,7 @@ export function readAnsibleProject(
 }
 
 function mayCopy({ text, playbooks, roles }: Project, file: string): boolean {
+  if (roles.some((role) => resolve(role) === resolve(dirname(file)))) return true;
   const owners = [...playbooks.map((playbook) => dirname(playbook)), ...roles];
   const isAt = (path: string): boolean => owners.some((owner) => resolve(owner, path) === resolve(file));
   if (isAt(`files/${basename(file)}`) || isAt(`templates/${basename(file)}`)) return true;
