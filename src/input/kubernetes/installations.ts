@@ -4,8 +4,9 @@ import { type DeploymentDraft, findNodeName } from '../../domain/deployment/depl
 import type { PodNetwork } from '../../platforms/containers/podNetwork.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { field, scalarsBelow } from './fields.ts';
-import type { SimulatedContainer, StartedPod } from './firstStart.ts';
+import type { StartedPod } from './firstStart.ts';
 import type { KubernetesObject } from './objects.ts';
+import type { PlannedContainer } from './podContainers.ts';
 
 export type Workloads = readonly KubernetesObject[];
 
@@ -28,7 +29,7 @@ export function connectedSets(
 }
 
 /** Everything that a container is told in the manifests: its command, variables and files. */
-export function textOf({ yaml, definition, volumes }: SimulatedContainer): string {
+export function textOf({ yaml, definition, volumes }: PlannedContainer): string {
   const variables = Object.values(definition.environment);
   const files = volumes.flatMap(({ sources }) => [...sources.values()]);
   return [

@@ -35,6 +35,7 @@ import { readContainers } from './podContainers.ts';
 import { type PlannedPod, planPods } from './pods.ts';
 import { withoutUnrelated } from './relatedManifests.ts';
 import { readServices } from './services.ts';
+import { rejectInjectedFiles } from './startFailures.ts';
 import { reportUnreadObjects } from './unreadObjects.ts';
 import { reportUnrendered } from './unrendered.ts';
 import { checkUsedObjects } from './usedObjects.ts';
@@ -274,6 +275,7 @@ export function readManifests(
   const others = candidates.filter((workload) => !chosen.includes(workload));
   const started = others.length === 0 ? all : startAll(candidates.filter((each) => chosen.includes(each)));
   assertSecretsSuffice(started.draft);
+  if (hasErrors(started.draft.problems)) rejectInjectedFiles(chosen.flatMap((each) => found.get(each) ?? []));
   const fieldProblems = checkUsedObjects(started.pods, manifests);
   problems.push(...fieldProblems);
   const draft = withLimits(started, fieldProblems);

@@ -1,6 +1,6 @@
 /** Reads a Helm chart with its values files as a deployment. */
 
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { type DeploymentDraft, filesOfNodes } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -10,6 +10,7 @@ import {
   addNote,
   CHOICE_RULE,
   fileStart,
+  hasErrors,
   type Problems,
   throwIfErrors,
 } from '../../util/parsing/problems.ts';
@@ -30,8 +31,11 @@ import { severalError } from './chooseDeployment.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
 import { findDeployments } from './findDeployments.ts';
 import { helmSource } from './helmSources.ts';
+import { listRepository } from './repositoryFiles.ts';
 
 const MAX_NAME_WORDS = 3;
+const MAX_TRIED_VALUES = 5;
+const NO_FURTHER_VALUES = /^(?:(?:templates|charts|crds|tests)[/\\]|(?:Chart|values)\.yaml$)/;
 const VALUES_FILE = /values.*\.ya?ml$/i;
 const CHART_CONTENT = /^(?:templates|charts|requirements\.yaml)$/;
 const SERVICE_HOSTNAME = /(?<![\w-])([a-z\d-]+)\.([a-z\d-]+)\.svc\b/g;
@@ -142,6 +146,22 @@ function unreadValuesOf({ chart, valuesFiles }: ChartRelease): string[] {
   return listFolder(chart).filter((name) => VALUES_FILE.test(name) && !isRead(name));
 }
 
+/** One of the chart's own further values files with which it starts Sentinels. */
+function valuesWithSentinel(release: ChartRelease, options: LoadOptions): string | undefined {
+  const { chart, valuesFiles } = release;
+  return listRepository(chart)
+    .flatMap(({ yamlFiles }) => yamlFiles)
+    .filter(({ path, text }) => VALUES_FILE.test(basename(path)) || /sentinel/i.test(text))
+    .filter(({ path }) => !NO_FURTHER_VALUES.test(relative(chart, path)))
+    .slice(0, MAX_TRIED_VALUES)
+    .find(({ path }) => {
+      const draft = unlessInputError(() =>
+        draftOf({ ...release, valuesFiles: [...valuesFiles, path] }, options),
+      );
+      return draft !== null && draft.sentinels.length > 0;
+    })?.path;
+}
+
 /** The chart also stands for a folder whose other deployment cannot be simulated. */
 function noteOtherDeployments(
   folder: string,
@@ -175,11 +195,15 @@ export function readChart(path: string, options: LoadOptions): DeploymentSource 
   const note = `rendered by helm, as with --set release=${name} --set namespace=${namespace}${without}`;
   addNote(problems, fileStart(chart), note, { rule: CHOICE_RULE });
   if (!isWithin(path, chart)) noteOtherDeployments(path, release, problems);
-  if (draft === null)
+  const mayBeOff =
+    draft === null ||
+    (draft.sentinels.length === 0 && valuesFiles.length === 0 && !hasErrors(draft.problems));
+  const enabling = mayBeOff ? valuesWithSentinel(release, options) : undefined;
+  if (draft === null || enabling !== undefined)
     refuseChart(
       fileStart(join(chart, 'Chart.yaml')),
       'with these values, none of its containers starts a Sentinel',
-      `add the values file that turns Sentinel on, as with -f ${unread[0] === undefined ? 'FILE' : join(chart, unread[0])}`,
+      `add the values file that turns Sentinel on, as with -f ${enabling ?? 'FILE'}`,
     );
   refuseOutdatedDependencies(chart, filesOfNodes([...draft.redis, ...draft.sentinels]));
   const rendered = { ...draft, renderedBy: 'Helm' as const, problems: [...problems, ...draft.problems] };

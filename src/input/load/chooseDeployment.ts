@@ -14,13 +14,14 @@ import {
   toInputError,
 } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
+import { isWithin } from '../../util/paths.ts';
 import { formatList, formatNumber } from '../../util/text/format.ts';
 import { sentinelsimCommand, shellCommand } from '../../util/text/shellCommand.ts';
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import type { DeploymentSource } from './deploymentSource.ts';
-import { findDeployments } from './findDeployments.ts';
+import { findDeployments, HELM_VALUES } from './findDeployments.ts';
 import { CONF_FOLDER, type FoundDeployment } from './foundDeployment.ts';
 import { listRepository } from './repositoryFiles.ts';
 import { rejectSetupFiles, setupFilesIn } from './setupFiles.ts';
@@ -83,13 +84,17 @@ function withNote(source: DeploymentSource, file: string, text: string): Deploym
 
 function readFound(
   found: FoundDeployment,
+  chart: string | undefined,
   folder: string,
   options: LoadOptions,
   read: Read,
 ): DeploymentSource {
   const { path, overrides } = found;
   const subject = overrides.length === 0 ? '' : ` with ${formatList([...overrides])}`;
-  const text = `using this${subject}, the only deployment with Sentinels in ${basename(resolve(folder))}`;
+  const text =
+    chart === undefined
+      ? `using this${subject}, the only deployment with Sentinels in ${basename(resolve(folder))}`
+      : `using this${subject}. To use the chart ${chart}, pass its path`;
   const isSingleFile = overrides.length === 0 && pathKind(path) === 'file';
   const source = isSingleFile
     ? readFileWithBase(path, options, read)
@@ -142,7 +147,10 @@ export function readFolder(folder: string, options: LoadOptions, read: Read): De
   // Stray templates of Sentinel files are no reason to pass over servers that run.
   if (!isRejected && deployments.every(({ isPartial }) => isPartial) && isLoadable(own)) return own;
   if (deployments.length > 1) throw severalError(folder, deployments);
-  return readFound(deployments[0]!, folder, options, read);
+  const found = deployments[0]!;
+  const chart =
+    found.summary === HELM_VALUES ? undefined : charts.find((each) => !isWithin(found.path, each));
+  return readFound(found, chart, folder, options, read);
 }
 
 function problemsOf(read: DeploymentSource | InputError): readonly Diagnostic[] {

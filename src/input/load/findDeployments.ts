@@ -45,7 +45,7 @@ function chartsWithRedis(folders: readonly RepositoryFolder[]): readonly string[
 const topChartOf = (chart: string): string =>
   isSubchart(chart) ? topChartOf(join(chart, '../..')) : join(chart);
 
-const HELM_VALUES = 'Helm values';
+export const HELM_VALUES = 'Helm values';
 
 function helmValuesIn({ yamlFiles }: RepositoryFolder): readonly FoundDeployment[] {
   return yamlFiles

@@ -7,6 +7,7 @@ import { loadTarget, withBaseline } from '../../../src/commands/test/baseline/lo
 import { defineCluster } from '../../../src/index.ts';
 import { renderChart } from '../../../src/input/helm/charts/renderChart.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { UNSUPPORTED_RULE } from '../../../src/util/parsing/problems.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { hasProgram } from '../../support/programs.ts';
@@ -115,6 +116,37 @@ describe.skipIf(!hasProgram('helm', '', 'version'))('a chart', () => {
 
   test('renders the same each time with a generated certificate', () => {
     expect(rendered(`${SECRET}{{ (genCA "a" 1).Cert | b64enc }}`)).toContain(btoa('-----BEGIN C'));
+  });
+
+  test.each([
+    '',
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata: { sentinel.conf: port 26379 }',
+  ])('suggests the values file that turns Sentinel on, beside %j', (unused) => {
+    const folder = project({
+      'chart/templates/unused.yaml': unused,
+      'chart/templates/pods.yaml': PODS.replace('.Values.watch', '.Values.sentinel'),
+      'chart/values-dev.yaml': 'sentinel: false',
+      'chart/examples/ha.yaml': 'sentinel: true',
+    });
+    expect(refusalOf(folder).hint).toContain(`-f ${join(folder, 'chart/examples/ha.yaml')}`);
+  });
+
+  test("a line that lacks a file of Vault's agent is not the user's error", () => {
+    const pods = PODS.replace('m $PASSWORD', 'm $(cat /vault/secrets/login)');
+    const ruleOf = (text) => refusalOf(project({ 'chart/templates/pods.yaml': text })).rule;
+    expect(ruleOf(pods)).toBe('bad-directive');
+    expect(ruleOf(pods.replace(/checksum: .*/, 'vault.hashicorp.com/agent-inject: "true"'))).toBe(
+      UNSUPPORTED_RULE,
+    );
+  });
+
+  test('another deployment beside it is not called the only one', () => {
+    const folder = project({
+      'local/conf/one/redis.conf': 'port 6379\n',
+      'local/conf/one/sentinel.conf': 'sentinel monitor m 127.0.0.1 6379 2\n',
+    });
+    const [{ message }] = deploymentOf(folder).notes;
+    expect(message).toContain(join(folder, 'chart'));
   });
 
   test('looks up no name, cluster or schema', () => {
