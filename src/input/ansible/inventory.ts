@@ -188,6 +188,11 @@ const withoutComments = (text: string): string => text.replace(/^[ \t]*(?:[#;]|-
 
 const YAML_GROUP = /^(?:[\w.-]+:[ \t]*(?:#.*)?\n+)+ \s*(?:hosts|children|vars):/;
 
+/** True for a part of an inventory that has the variables of groups, and no hosts. */
+export const isGroupVariables = (text: string): boolean =>
+  inventoryFormatOf(text) === null &&
+  /^(?:\[.+:vars\]|[\w.-]+:\s+vars:)/.test(withoutComments(text).trimStart());
+
 /** Null if the text is no inventory. A part of one needs no hosts. */
 export function inventoryFormatOf(text: string, isPart = false): 'ini' | 'yaml' | null {
   const content = withoutComments(text);

@@ -5,7 +5,7 @@ import type { Hosts, LoadOptions } from '../../domain/deployment/loadOptions.ts'
 import { fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathFrom, pathKind, requireText } from '../../util/parsing/readFiles.ts';
 import { isWithin } from '../../util/paths.ts';
-import { type Inventory, inventoryFormatOf, readInventory } from './inventory.ts';
+import { type Inventory, inventoryFormatOf, isGroupVariables, readInventory } from './inventory.ts';
 import { dictOf } from './jinja/values.ts';
 import { ABOUT_REDIS, ProjectFiles, refuse } from './projectFiles.ts';
 
@@ -20,6 +20,8 @@ export interface Project {
   readonly rolePaths: readonly string[];
   /** The alternatives, each with the files that form it. */
   readonly inventories: readonly (readonly string[])[];
+  /** Whether the user or `ansible.cfg` names them, so that none can be passed over. */
+  readonly hasStatedInventories: boolean;
   /** An inventory of several hosts among the tests. */
   readonly testInventory: string | undefined;
   readonly variableFiles: readonly string[];
@@ -121,12 +123,15 @@ export function findProject(
   };
   const found = findInventories();
   const real = found.filter((file) => !/example|sample|template|\.(?:dist|bak)/i.test(relative(root, file)));
-  const alternatives = [
-    named.map(inventoriesAt),
-    configuredPaths('inventory|hostfile').map(inventoriesAt),
-    real.map(inventoriesAt),
-    found.map(inventoriesAt),
-  ];
+  const isPart = (file: string): boolean => isGroupVariables(files.textOf(file));
+  const hasInventory = (each: string): boolean => inventoriesAt(each).length > 0;
+  const stated = [named, configuredPaths('inventory|hostfile')].find((paths) => paths.some(hasInventory));
+  const withParts = (each: string): string[] => {
+    const isInOwnFolder = /inventor/i.test(relative(root, dirname(each)));
+    const around = stated ?? (isInOwnFolder ? inventoriesAt(dirname(each)) : []);
+    const paths = new Set([...(around.includes(each) ? [] : [each]), ...around, ...named]);
+    return [...paths].flatMap((file) => (file === each ? inventoriesAt(file) : [file].filter(isPart)));
+  };
   return {
     root,
     files,
@@ -136,10 +141,9 @@ export function findProject(
     text,
     hasChosenPlaybooks: chosen.length > 0,
     rolePaths: configuredPaths('roles_path'),
-    inventories:
-      alternatives.map((each) => each.filter(({ length }) => length > 0)).find(({ length }) => length > 0) ??
-      [],
-    variableFiles: named.filter((file) => !isPlaybookFile(file) && inventoriesAt(file).length === 0),
+    inventories: (stated ?? (real.length > 0 ? real : found)).filter(hasInventory).map(withParts),
+    hasStatedInventories: stated !== undefined,
+    variableFiles: named.filter((file) => !isPlaybookFile(file) && !hasInventory(file) && !isPart(file)),
     testInventory: listed.find(
       (file) =>
         TEST_FOLDER.test(relative(root, file)) &&

@@ -222,6 +222,27 @@ test('an error does not repeat a computed key', () => {
   expect(message).not.toContain('tulip');
 });
 
+test.each([
+  '[cache:vars]\npatience={{ seconds }}000',
+  '---\nall:\n  vars:\n    patience: "{{ seconds }}000"',
+])('the variables %j join the inventory', (part) => {
+  const own = { hosts: null, 'inventory/hosts': INVENTORY, 'inventory/group_vars/all': 'seconds: 7' };
+  for (const [files, named] of [
+    [{ part }, ['part']],
+    [{ part }, ['part', 'inventory/hosts']],
+    [{ part, 'ansible.cfg': 'inventory = inventory/hosts,part' }, []],
+    [{ 'inventory/part': part }, []],
+  ]) {
+    const folder = project({ files: { ...own, ...files } });
+    expect(patienceOf(loadDeployment(folder, { file: named.map((each) => join(folder, each)) }))).toBe(7000);
+  }
+});
+
+test('an inventory of ansible.cfg is not passed over for having no node', () => {
+  const files = { web: '[web]\nw1\n[all:vars]\npatience=1', 'ansible.cfg': 'inventory = hosts,web' };
+  expect(refusalOf({ files }).message).toContain('several inventories');
+});
+
 test('several inventories need a choice', () => {
   const folder = project({ files: { staging: `${INVENTORY}[all:vars]\npatience=1000` } });
   expect(diagnosticsOf(() => loadDeployment(folder))[0].hint).toContain('--file');
