@@ -6,9 +6,9 @@ import {
   startFailuresOf,
   uncheckedOptionFailuresOf,
 } from '../../domain/verdict/notChecked.ts';
+import { asRuledOut } from '../../domain/verdict/otherValues.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
-import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { capitalize } from '../../util/text/format.ts';
 import { badEndsOfResult } from '../search/badEnds.ts';
 import { splitVoteFailures } from '../search/splitVote.ts';
@@ -23,7 +23,6 @@ import { isOperationFailure, operationFailures } from './operationFailures.ts';
 import { podRestartDegradations } from './podFailures.ts';
 import { untriedMasterFailures } from './singleFaultEvidence.ts';
 import { badEndFailures, uncoveredFailures } from './uncoveredFailures.ts';
-import { ruleOutInRun } from './unknownValues.ts';
 import { unmeasuredLossFailures } from './unmeasuredLoss.ts';
 
 /**
@@ -114,10 +113,8 @@ export const EVIDENCE = {
   },
   refutingInput: {
     when: 'The roles of the nodes or a [deciding value](input-formats.md#unknown-values) are unknown. A failure that may rest on that gives INCONCLUSIVE.',
-    find({ deployment, prepared, seed, run }) {
-      const checks = run ? runChecksOf(run.document, run.tests) : [];
-      return ruleOutInRun(refutingInputOf(deployment), prepared, seed, checks);
-    },
+    find: ({ deployment, independentFailure }) =>
+      asRuledOut(refutingInputOf(deployment), independentFailure()),
     rank: () => 'leading',
     skippedBy: [OWN_FINDINGS],
   },

@@ -9,6 +9,7 @@ import type { Requirement } from '../../experiment/requirements/evaluateRequirem
 import { withoutFaultOptions } from '../../experiment/requirements/namedFaults.ts';
 import { type Application, untestedLibrariesOf } from '../../experiment/runner/applications.ts';
 import { type OperationResults, runOperations } from '../../experiment/runner/operationRuns.ts';
+import { runChecksOf } from '../../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../../simulation/run/scriptAssumptions.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { lazy } from '../../util/memoize.ts';
@@ -19,16 +20,21 @@ import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { filesOf } from './filesOf.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
+import { independentFailureOfRun } from './unknownValues.ts';
 
 export interface KnownFacts {
   readonly prepared: PreparedRun;
   readonly seed?: number;
   /** The one run that the verdict is about. */
   readonly run?: Pick<RunResult, 'document' | 'tests'>;
+  /** The further runs whose thresholds are among its expectations. */
+  readonly namedRuns?: readonly PreparedRun[];
   /** True if `--require` judges that run. */
   readonly hasThresholds?: boolean;
   readonly requirements?: readonly Requirement[];
   readonly requiresRestarts?: boolean | undefined;
+  /** A threshold that fails with all tried values of the unknown directives. */
+  readonly independentFailure?: string | undefined;
   readonly unboundedFigures?: readonly string[];
   readonly badEnds?: readonly BadEnd[] | undefined;
   readonly ineffectiveActions?: readonly IneffectiveAction[] | undefined;
@@ -74,6 +80,10 @@ export function factsOf(known: KnownFacts) {
     /** Grows with the runs that the rows cause. */
     scriptAssumptions: () => [...(run ? scriptAssumptionsIn(run.document, deployment) : []), ...assumed],
     failoverTest,
+    independentFailure: knownOr(known.independentFailure, () => {
+      const checks = run ? runChecksOf(run.document, run.tests) : [];
+      return independentFailureOfRun({ prepared, namedRuns: known.namedRuns ?? [] }, seed, checks);
+    }),
     lintContext: lazy(() => filesOf(prepared)),
     singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),
     operations: lazy(() => noted(knownOr(known.operations, () => runOperations(prepared, seed))())),

@@ -1,7 +1,7 @@
 /** The verdict of `run`, and the further runs that it rests on. */
 
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { CheckOutcome, KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
+import type { RunWithThresholds } from '../../experiment/requirements/runThresholds.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
@@ -35,7 +35,7 @@ const CAUTIONS = [EVIDENCE.podRestarts, EVIDENCE.directConnections];
 
 /** Most known failures only qualify a PASS, so they are not gathered if the only run does not pass. */
 export function furtherEvidenceOf(
-  prepared: PreparedRun,
+  { prepared, namedRuns }: RunWithThresholds,
   run: RunResult,
   requested: readonly Application[],
   { runs, require }: { readonly runs: number; readonly require?: readonly string[] },
@@ -48,6 +48,7 @@ export function furtherEvidenceOf(
   const verdict = overallVerdictOf(runChecksOf(run.document, run.tests), { podRestarts, cornerTests });
   const facts = {
     prepared,
+    namedRuns,
     run,
     podRestarts,
     otherClients: requested,

@@ -17,7 +17,7 @@ import type { OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
 import { failureText } from './faultSummary.ts';
-import { asRuledOut, withOtherValues } from './unknownValues.ts';
+import { withOtherValues } from './unknownValues.ts';
 
 /** The test that a command would run. */
 export interface TestSetup {
@@ -86,22 +86,20 @@ async function failsInAll(
   return true;
 }
 
-/** Repeats the test with other values of the unknown directives, for each threshold that it has failed. */
-export async function ruleOutInTest(
-  failures: readonly KnownFailure[],
+/** A threshold that also fails if the test is repeated with all other values of the unknown directives. */
+export async function independentFailureOfTest(
   { plan, summary }: RecordedSearch,
   setup: TestSetup,
-): Promise<readonly KnownFailure[]> {
+): Promise<string | undefined> {
   const { space } = plan;
   const failed = summary.findings.filter(
     ({ check, verdict }) => verdict === 'falsified' && isRequested(check),
   );
-  if (space.kind === 'clusters' || failed.length === 0) return failures;
+  if (space.kind === 'clusters' || summary.interrupted || failed.length === 0) return undefined;
   const plans = withOtherValues(space.base)?.map((base) => ({ ...plan, space: { ...space, base } }));
-  if (!plans?.length) return failures;
-  for (const { check } of failed)
-    if (await failsInAll(check, plans, space.base, setup)) return asRuledOut(failures, check.name);
-  return failures;
+  if (!plans?.length) return undefined;
+  for (const { check } of failed) if (await failsInAll(check, plans, space.base, setup)) return check.name;
+  return undefined;
 }
 
 async function judgeTest(
@@ -123,6 +121,7 @@ async function judgeTest(
     splitVote,
     operations,
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
+    independentFailure: await independentFailureOfTest(test, setup),
     unboundedFigures: summary.figures.unbounded,
     badEnds: passesBuiltInChecks(test) ? summary.figures.badEnds : [],
     // One of the built-in faults must not take the headline from another that fails.
@@ -133,11 +132,9 @@ async function judgeTest(
     otherClients: 'base' in space ? space.base.scenario.clients : [],
     ...((!needsForecasts || ownLibraries.length > 0) && { forecasts: null }),
   };
-  const evidence = summary.interrupted
+  const knownFailures = summary.interrupted
     ? startFailuresOf(prepared.scenario.deployment)
     : await interruptibly(() => withFileOverrides(files, () => gatherEvidence('test', facts)));
-  const isOpen = verdictOfSearch(summary, evidence) === 'INCONCLUSIVE';
-  const knownFailures = isOpen ? await ruleOutInTest(evidence, test, setup) : evidence;
   const verdict = verdictOfSearch(summary, knownFailures);
   return { ...test, verdict, knownFailures, operations, ownLibraries, splitVote };
 }

@@ -1,11 +1,13 @@
 /** Finds out whether a failed threshold depends on unknown directives, by simulating other values of them. */
 
-import type { Change } from '../../domain/deployment/changes/changes.ts';
+import { type Change, isSettingOfNode } from '../../domain/deployment/changes/changes.ts';
+import { lineOf } from '../../domain/deployment/config/settingOrigin.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { unknownDirectivesOf } from '../../domain/verdict/notChecked.ts';
 import { OTHER_VALUES } from '../../domain/verdict/otherValues.ts';
-import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { RunWithThresholds } from '../../experiment/requirements/runThresholds.ts';
 import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { combinations } from '../../util/combinations.ts';
@@ -14,48 +16,52 @@ import { withDeployment } from '../search/replayRun.ts';
 
 const MAX_COMBINATIONS = 100;
 
+function lacksLine(node: RedisNode | SentinelNode, name: string): boolean {
+  const masters = node.kind === 'redis' ? [''] : node.config.masters.map((each) => each.name);
+  return masters.some((master) => lineOf(node, name, master) === undefined);
+}
+
+/** For each other value, the changes that give it to the nodes whose own value is not known. */
+function changesOf(name: string, deployment: Deployment): Change[][] {
+  const nodes = [...deployment.redis, ...deployment.sentinels].filter(
+    (node) => isSettingOfNode(deployment, node.name, name) && lacksLine(node, name),
+  );
+  return OTHER_VALUES.get(name)!.map((value) =>
+    nodes.map((node) => ({ name: `${node.name}.${name}`, value })),
+  );
+}
+
 /** Empty if no such directive is unknown. Null if the combinations cannot all be tried. */
 export function withOtherValues(prepared: PreparedRun): PreparedRun[] | null {
   const { deployment } = prepared.scenario;
   const names = unknownDirectivesOf(deployment);
   if (names.length === 0) return [];
-  const changes = combinations<Change>(
-    names.map((name) => OTHER_VALUES.get(name)!.map((value) => ({ name, value }))),
-  );
-  if (changes.length > MAX_COMBINATIONS) return null;
+  const changes = combinations(names.map((name) => changesOf(name, deployment))).map((each) => each.flat());
+  if (changes.length === 0 || changes.length > MAX_COMBINATIONS) return null;
   return unlessInputError(() =>
     changes.map((change) => withDeployment(prepared, applyChanges(deployment, { change }))),
   );
 }
 
-/** `threshold` has failed with all other values. */
-export function asRuledOut(failures: readonly KnownFailure[], threshold: string): KnownFailure[] {
-  return failures.map((each) => {
-    if (each.mayRefute !== 'requested' || each.isRuledOut) return each;
-    const text = `${each.text} "${threshold}" also fails with each other value that was tried.`;
-    return { ...each, text, isRuledOut: true };
-  });
-}
-
 const failedThresholdsOf = (checks: readonly RunCheck[]): string[] =>
   checks.filter(({ status, isRequested }) => status === 'failed' && isRequested).map(({ text }) => text);
 
-/** `checks` are those of the run with this seed. */
-export function ruleOutInRun(
-  failures: readonly KnownFailure[],
-  prepared: PreparedRun,
+function failsWithOtherValues(threshold: string, prepared: PreparedRun, seed: number): boolean {
+  const others = withOtherValues(prepared);
+  if (!others?.length) return false;
+  return others.every((other) => {
+    const { document, tests } = simulate(other, seed);
+    return failedThresholdsOf(runChecksOf(document, tests)).includes(threshold);
+  });
+}
+
+/** A threshold that also fails with all other values. `checks` are those of the runs with this seed. */
+export function independentFailureOfRun(
+  { prepared, namedRuns }: RunWithThresholds,
   seed: number,
   checks: readonly RunCheck[],
-): readonly KnownFailure[] {
-  let failed = failedThresholdsOf(checks);
-  if (failed.length === 0) return failures;
-  const others = withOtherValues(prepared);
-  if (!others?.length) return failures;
-  for (const other of others) {
-    const { document, tests } = simulate(other, seed);
-    const again = failedThresholdsOf(runChecksOf(document, tests));
-    failed = failed.filter((text) => again.includes(text));
-    if (failed.length === 0) return failures;
-  }
-  return asRuledOut(failures, failed[0]!);
+): string | undefined {
+  const runOf = (text: string): PreparedRun =>
+    namedRuns.find(({ scenario }) => scenario.expect[0]!.text === text) ?? prepared;
+  return failedThresholdsOf(checks).find((text) => failsWithOtherValues(text, runOf(text), seed));
 }

@@ -6,7 +6,7 @@ import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
-import { ruleOutInRun } from '../../analysis/verdict/unknownValues.ts';
+import { independentFailureOfRun } from '../../analysis/verdict/unknownValues.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -41,12 +41,14 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
+import { asRuledOut } from '../../domain/verdict/otherValues.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import {
   type RunWithThresholds,
   separateThresholdsOf,
   withNamedRuns,
+  withSharedThresholds,
 } from '../../experiment/requirements/runThresholds.ts';
 import { staleReadsOf } from '../../experiment/runner/staleReads.ts';
 import { withFurtherChanges } from '../../input/load/furtherChanges.ts';
@@ -156,7 +158,7 @@ async function runOnce(
   const result = withNamedRuns((await withNamedProperty(prepared, simulated)) ?? simulated, namedRuns);
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
-  const evidence = furtherEvidenceOf(prepared, result, requested, request);
+  const evidence = furtherEvidenceOf({ prepared, namedRuns }, result, requested, request);
   const isStored = request.json || file !== null;
   const hasReader = prepared.scenario.clients.some(({ readsUs }) => readsUs !== null);
   const needsStaleReads = isStored || (!request.quiet && (request.verbose || hasReader));
@@ -184,7 +186,14 @@ async function runOnce(
     printPodFailures(podFailures(evidence), output);
   } else if (!request.quiet) {
     const context = {
-      ...analyseRun(request, prepared, result, requested, evidence, reloaderOf(request)),
+      ...analyseRun(
+        request,
+        withSharedThresholds(prepared, namedRuns),
+        result,
+        requested,
+        evidence,
+        reloaderOf(request),
+      ),
       replay,
       speed,
       staleReads,
@@ -313,7 +322,7 @@ async function runMany(
 ): Promise<RunOutcome> {
   const first = withNamedRuns(simulate(prepared, request.seed), namedRuns);
   if (!request.quiet) printOmissions(prepared, first, output);
-  let { forecasts: _, ...context } = furtherEvidenceOf(prepared, first, [], request);
+  let { forecasts: _, ...context } = furtherEvidenceOf({ prepared, namedRuns }, first, [], request);
   const data = {
     prepared,
     namedRuns,
@@ -340,11 +349,8 @@ async function runMany(
   if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
   const failed = runs.find(({ unmet }) => unmet.length > 0);
-  if (failed !== undefined)
-    context = {
-      ...context,
-      knownFailures: ruleOutInRun(context.knownFailures, prepared, failed.seed, failed.unmet),
-    };
+  const threshold = failed && independentFailureOfRun({ prepared, namedRuns }, failed.seed, failed.unmet);
+  context = { ...context, knownFailures: asRuledOut(context.knownFailures, threshold) };
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {

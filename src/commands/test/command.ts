@@ -32,7 +32,7 @@ import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
 import { defaultRunCount, searchOptionsOf, setupWith, typicalScenarioOf } from '../../cli/testSetup.ts';
 import { watchInputs } from '../../cli/watchInputs.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
+import { hasUnknownRoles, scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { isStartFailure, verdictFields } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
@@ -141,7 +141,7 @@ export async function runTest(request: TestRequest, host: CommandHost): Promise<
   };
   const judged = await testDeployment(base, setupWith(progress, '', request, host), {
     ...(!request.watch && { maxFailingEvents: maxFailingEventsOf(plan) }),
-    ...(!request.quiet && { onFailure }),
+    ...(!request.quiet && !hasUnknownRoles(base.scenario.deployment) && { onFailure }),
     plan,
     skipsShrinking: false,
     omitsWorstRuns: false,

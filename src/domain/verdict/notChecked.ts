@@ -84,13 +84,18 @@ function refutationBy({ code, notChecked = '' }: Diagnostic): Pick<KnownFailure,
   return {};
 }
 
+/** To allow such a directive would let its default decide the verdict, so no report suggests that. */
+export const needsValue = (note: Diagnostic): boolean =>
+  refutationBy(note).mayRefute === 'requested' ||
+  (note.code === 'unknown-roles' && note.notChecked === 'replicaof');
+
 function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;
   if (item !== undefined) {
     const details = {
       text: notCheckedText(note),
       at,
-      allow: notCheckedId(item),
+      ...(!needsValue(note) && { allow: notCheckedId(item) }),
       ...refutationBy(note),
     };
     return item === SCRIPT_ITEM

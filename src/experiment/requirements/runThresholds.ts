@@ -99,9 +99,20 @@ export const builtInFaultsOf = ({ scenario }: PreparedRun): string[] =>
       `crash ${group.master} at ${durationText(1000 * crashAt)} for ${durationText(1000 * (backAt - crashAt))}`,
   );
 
+const faultsOf = ({ scenario }: PreparedRun): string => JSON.stringify(scenario.timeline);
+
+/** Adds the thresholds that name the run's own faults, so that its diagnosis knows of them. */
+export function withSharedThresholds(prepared: PreparedRun, namedRuns: readonly PreparedRun[]): PreparedRun {
+  const shared = namedRuns.filter((each) => faultsOf(each) === faultsOf(prepared));
+  if (shared.length === 0) return prepared;
+  return expecting(
+    prepared,
+    [prepared, ...shared].flatMap(({ scenario }) => scenario.expect),
+  );
+}
+
 /** The thresholds whose runs have other faults than `prepared`. */
 export function separateThresholdsOf(prepared: PreparedRun, namedRuns: readonly PreparedRun[]): string[] {
-  const faultsOf = ({ scenario }: PreparedRun) => JSON.stringify(scenario.timeline);
   return namedRuns
     .filter((each) => faultsOf(each) !== faultsOf(prepared))
     .flatMap(({ scenario }) => scenario.expect.map(({ text }) => text));

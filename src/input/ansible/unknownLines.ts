@@ -27,6 +27,7 @@ const ASSUMED_VALUES: ReadonlyMap<string, string> = new Map([
   ['appendonly', 'yes'],
   ['bind', '0.0.0.0'],
   ['client-output-buffer-limit', '0 0 0'],
+  ['maxmemory-policy', 'allkeys-lru'],
   ['protected-mode', 'no'],
   ['resolve-hostnames', 'yes'],
 ]);

@@ -27,6 +27,8 @@ const SOUND = {
     'repl-backlog-size 8mb',
     'repl-diskless-sync no',
     'maxmemory 1gb',
+    'maxmemory-policy volatile-lru',
+    'client-output-buffer-limit replica 1gb 1gb 60',
     "{% if inventory_hostname != 'c1' %}replicaof c1 6379{% endif %}",
   ],
   sentinel: [
@@ -121,7 +123,12 @@ test.each([
 const isolating = (node) => ['--fault', `isolate ${node} for 70s`];
 
 describe.each([
-  ['min-replicas-to-write X', 1, 'lost writes at most 200', isolating('@master')],
+  [
+    'min-replicas-to-write 1\nmin-replicas-max-lag X',
+    40,
+    'downtime within 5s',
+    ['--fault', 'pause c2-redis,c3-redis for 30s'],
+  ],
   ['repl-backlog-size X', '1gb', 'no full resync', [...isolating('c2-redis'), '--change', 'load=1mb/s']],
   [
     'sentinel failover-timeout m X',
@@ -129,7 +136,7 @@ describe.each([
     'downtime within 40s',
     ['--fault', 'crash c1-redis', '--fault', 'pause c2-redis,c3-redis for 8s'],
   ],
-])('with "%s"', (line, value, threshold, fault) => {
+])('with %j', (line, value, threshold, fault) => {
   const parts = {
     [line.startsWith('sentinel') ? 'sentinel' : 'redis']: line.replace('X', '{{ x }}'),
     variables: 'patience: 3000',
@@ -153,12 +160,15 @@ describe.each([
   });
 });
 
-test.each([...OTHER_VALUES])('every other value of %s can be simulated', (name, values) => {
-  const parts = SENTINEL_DIRECTIVE_COVERAGE.has(name)
-    ? { sentinel: `sentinel ${name} m {{ x }}` }
-    : { redis: `${name} {{ x }}` };
-  expect(withOtherValues(prepare(project(parts)))).toHaveLength(values.length);
-});
+test.each([...OTHER_VALUES].filter(([, values]) => values.length > 0))(
+  'every other value of %s can be simulated',
+  (name, values) => {
+    const parts = SENTINEL_DIRECTIVE_COVERAGE.has(name)
+      ? { sentinel: `sentinel ${name} m {{ x }}` }
+      : { redis: `${name} {{ x }}` };
+    expect(withOtherValues(prepare(project(parts)))).toHaveLength(values.length);
+  },
+);
 
 test.each([
   ['replica', false],
@@ -171,6 +181,24 @@ test.each([
   const folder = project({ redis: `client-output-buffer-limit ${kind} {{ x }}mb 0 0` });
   const { findings } = checkDeployment(loadLintContext(folder, { change }), () => false);
   expect(findings.some(({ rule }) => rule.id === 'resync-loop')).toBe(isReported);
+});
+
+const FENCE = 'min-replicas-to-write {{ x }}';
+
+test.each([
+  ['INCONCLUSIVE', FENCE, [...isolating('@master'), '--require', 'lost writes at most 200']],
+  [
+    'FAIL',
+    'min-replicas-to-write {{ 0 if ansible_host == first else x }}',
+    [...isolating('@master'), '--require', 'lost writes at most 200'],
+  ],
+  ['FAIL', FENCE, ['--require', 'failover within 2s when crash @master']],
+  ['WARN', 'maxmemory 100mb\nmaxmemory-policy {{ x }}', ['--change', 'data=100mb', '--change', 'load=1mb/s']],
+])('run gives %s for %j with %j', async (verdict, redis, options) => {
+  const { out } = await runCli(['run', '.', ...options], {
+    cwd: project({ redis, variables: 'patience: 5000' }),
+  });
+  expect([out.split(' ')[0], /^Cause/m.test(out) || verdict === 'WARN']).toEqual([verdict, true]);
 });
 
 test('a failed property names the unknown value', () => {
@@ -228,7 +256,14 @@ test.each([
   ],
   ['another encrypted password', { ...WITH_SECRET, variables: vault(61) }, vault(62), /^WARN.*password/],
   ['the same encrypted password', { ...WITH_SECRET, variables: vault(61) }, `${vault(61)}other: 1`, /^PASS/],
-])('the gate says no more than it knows of %s', async (_, parts, variables, headline) => {
+  [
+    'a threshold that fails with a value that is unknown in both revisions',
+    { redis: 'repl-backlog-size {{ x }}\nrepl-timeout {{ seconds }}', variables: 'seconds: 60' },
+    'seconds: 20',
+    /^INCONCLUSIVE/,
+    ['--fault', 'isolate c2-redis for 30s', '--change', 'load=1mb/s', '--require', 'no full resync'],
+  ],
+])('the gate says no more than it knows of %s', async (_, parts, variables, headline, options = []) => {
   const cwd = project(parts);
   for (const args of [
     'init -q',
@@ -237,7 +272,7 @@ test.each([
   ])
     execFileSync('git', args.split(' '), { cwd });
   writeFileSync(join(cwd, 'group_vars/cache.yml'), variables);
-  const { out } = await runCli(['test', '.', '--baseline', 'HEAD', '--runs', '1', '--workers', '1'], { cwd });
+  const { out } = await runCli(['test', '.', '--baseline', 'HEAD', ...ONE_RUN, ...options], { cwd });
   expect(out).toMatch(headline);
 });
 

@@ -20,6 +20,7 @@ import { lineOfSetting, settingChangesOf } from '../../../domain/deployment/conf
 import { type Deployment, maxMasterSetting } from '../../../domain/deployment/deployment.ts';
 import { compareFigure } from '../../../domain/metrics/pairedComparison.ts';
 import { isLibraryOption } from '../../../domain/scenario/conditionSettings.ts';
+import { refutingInputOf } from '../../../domain/verdict/notChecked.ts';
 import { decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOf } from '../../../experiment/assumptions.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
@@ -179,6 +180,13 @@ function sentencesOf(result: GoalResult, changes: readonly Change[], end: GoalAn
   ];
 }
 
+/** A change has set these, but the figures without it rest on their defaults. */
+function replacedUnknownTexts({ repaired, knownFailures }: GoalResult): string[] {
+  return refutingInputOf(repaired.prepared()!.scenario.deployment)
+    .filter(({ code }) => knownFailures.every((each) => each.code !== code))
+    .map(({ text }) => text);
+}
+
 function verdictOf(result: GoalResult, end: GoalAnswer['end']): Verdict {
   if (end !== 'firm') return 'INCONCLUSIVE';
   if (isMet(result)) return verdictOfSearch(result.after.summary, result.knownFailures);
@@ -205,7 +213,7 @@ export function describeGoal(result: GoalResult, end: GoalAnswer['end']): Omit<G
         );
   return {
     verdict: verdictOf(result, end),
-    sentences: sentencesOf(result, changes, end),
+    sentences: sentencesOf(result, changes, end).toSpliced(1, 0, ...replacedUnknownTexts(result)),
     knownFailures,
     changes: result.changes.map(({ name, value }) => ({ name, value: maskPasswordsIn(value) })),
     edits: edits.map(({ text, at }) => ({ text, at })),

@@ -43,7 +43,7 @@ import { inconclusiveText } from '../report/reportLayout.ts';
 import type { MissingBaseline } from '../report/withoutBaseline.ts';
 import { acceptanceOf } from './acceptance.ts';
 import { isCutShort } from './compareTests.ts';
-import { type Difference, isNew, unknownInOneOf } from './differences.ts';
+import { type Difference, isNew, isRegression, unknownInOneOf } from './differences.ts';
 import { type Change, changeOf, type JudgedChange, judgeChange } from './judgeChange.ts';
 import { type Baseline, type LoadedTarget, loadTarget, withBaseline } from './loadBaseline.ts';
 import {
@@ -98,6 +98,8 @@ function resultText(
   if (verdict === 'FAIL') return `Worse than the baseline. ${differences[0]!.text}`;
   if (unknownInOneOf(before, after).length > 0)
     return 'It may be worse than the baseline: a part of the input is unknown in one revision.';
+  if (differences.some(isRegression))
+    return `It may be worse than the baseline. ${knownFailures.find(({ mayRefute }) => mayRefute)!.text}`;
   if (verdict === 'INCONCLUSIVE')
     return (
       knownFailures.find(({ required }) => required === 'unexercised')?.text ?? inconclusiveText(summary)

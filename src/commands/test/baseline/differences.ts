@@ -269,16 +269,27 @@ export function differencesOf(
   ]).sort((a, b) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status) || (b.addedMs ?? 0) - (a.addedMs ?? 0));
 }
 
+function verdictOfRegression(
+  { status, finding }: Difference,
+  before: JudgedTest,
+  after: JudgedTest,
+): Verdict {
+  const isThreshold = finding !== undefined && isRequested(finding.check);
+  const values = after.knownFailures.filter(({ mayRefute }) => isThreshold && mayRefute === 'requested');
+  return decideVerdict(
+    [{ status: 'failed', isRequested: isThreshold || status === 'worse' }],
+    [...unknownInOneOf(before, after), ...values],
+  );
+}
+
 export function verdictOfDifferences(
   differences: readonly Difference[],
   before: JudgedTest,
   after: JudgedTest,
 ): Verdict {
-  const regressions = differences.filter(isRegression).map(({ status, finding }) => ({
-    status: 'failed' as const,
-    isRequested: status === 'worse' || (finding !== undefined && isRequested(finding.check)),
-  }));
-  if (regressions.length > 0) return decideVerdict(regressions, unknownInOneOf(before, after));
+  const regressions = differences.filter(isRegression);
+  if (regressions.some((each) => verdictOfRegression(each, before, after) === 'FAIL')) return 'FAIL';
+  if (regressions.length > 0) return 'INCONCLUSIVE';
   const { summary, knownFailures } = after;
   // A shared failure must not hide a threshold that nothing measures.
   const findings = summary.findings.map((each) =>

@@ -41,7 +41,7 @@ function valueIn(settings: Settings, name: string): string {
   return getDirectives(settings, name)[0]![1];
 }
 
-function lineOf(
+export function lineOf(
   { kind, lines }: RedisNode | SentinelNode,
   name: string,
   masterName: string,

@@ -2,6 +2,7 @@ import { NOT_CHECKED_RULE, notCheckedId } from '../../../domain/deployment/allow
 import { uncheckedDirectivesOf } from '../../../domain/deployment/config/uncheckedDirectives.ts';
 import { directivePositionsOf } from '../../../domain/deployment/deploymentDraft.ts';
 import { addVersionNotes } from '../../../domain/deployment/versions/versionNote.ts';
+import { needsValue } from '../../../domain/verdict/notChecked.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { uniqueDiagnostics } from '../../../util/parsing/problems.ts';
 import { deploymentOf, type LintContext } from '../lintContext.ts';
@@ -29,9 +30,12 @@ export const notChecked: StaticRule = {
   source: 'docs/reference/not-checked.md',
   notSimulated: 'not-simulated',
   find: (context) =>
-    uncheckedNotesOf(context).map(({ at, message, hint, notChecked: item }) => {
+    uncheckedNotesOf(context).map((note) => {
+      const { at, message, hint, notChecked: item } = note;
       const allowId = notCheckedId(item!);
-      const accept = `Verify it yourself, and then allow ${allowId}.`;
+      const accept = needsValue(note)
+        ? 'Give the value, because it can decide the verdict.'
+        : `Verify it yourself, and then allow ${allowId}.`;
       return {
         at,
         allowId,
