@@ -9,6 +9,7 @@ import { readStartArguments } from './commands.ts';
 import { type ConfigFile, configFilesOn, directiveOf, machinesOf } from './configFiles.ts';
 import { eitherOf } from './edits.ts';
 import { type System, variablesIn, type Walk } from './hosts.ts';
+import { isGroupVariables } from './inventory.ts';
 import { Unknown, unknownIn, type Value } from './jinja/values.ts';
 import { runPlaybook, runRolesOnAllHosts } from './plays.ts';
 import { hostsHint, inventoryOf, type Project } from './project.ts';
@@ -39,11 +40,12 @@ function renderOn(
   playbooks: readonly string[],
 ): Rendering {
   const { root, roles, options, variableFiles } = project;
+  const withHosts = inventoryFiles.find((file) => !isGroupVariables(project.files.textOf(file)));
   const walk: Walk = {
     project,
     system,
     inventory: inventoryOf(project, inventoryFiles),
-    inventoryFolder: inventoryFiles[0] === undefined ? root : dirname(inventoryFiles[0]),
+    inventoryFolder: withHosts === undefined ? root : dirname(withHosts),
     playbookFolder: root,
     extraVariables: [],
     hosts: new Map(),
@@ -191,7 +193,7 @@ function renderOnlyInventory(project: Project): Rendering {
     // With a choice certain, and one to suggest, the rest need no rendering.
     const isDecided = withSentinels !== undefined && withNodes.length > 1;
     const own = isDecided ? null : unlessInputError(() => renderPlaybooks(project, files));
-    if (own?.configs.length === 0) continue;
+    if (own?.configs.length === 0 && !project.hasStatedInventories) continue;
     rendering = own;
     withNodes.push(files);
     if (own !== null && hasBothKinds(own)) withSentinels ??= files;
