@@ -6,7 +6,7 @@ import {
   startFailuresOf,
   uncheckedOptionFailuresOf,
 } from '../../domain/verdict/notChecked.ts';
-import { asRuledOut } from '../../domain/verdict/otherValues.ts';
+import { withIndependentFailures } from '../../domain/verdict/otherValues.ts';
 import { outcomeRankOf } from '../../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { capitalize } from '../../util/text/format.ts';
@@ -113,8 +113,8 @@ export const EVIDENCE = {
   },
   refutingInput: {
     when: 'The roles of the nodes or a [deciding value](input-formats.md#unknown-values) are unknown. A failure that may rest on that gives INCONCLUSIVE.',
-    find: ({ deployment, independentFailure }) =>
-      asRuledOut(refutingInputOf(deployment), independentFailure()),
+    find: ({ deployment, independentFailures }) =>
+      withIndependentFailures(refutingInputOf(deployment), independentFailures()),
     rank: () => 'leading',
     skippedBy: [OWN_FINDINGS],
   },

@@ -20,7 +20,7 @@ import { assessSplitVote, type SplitVote } from '../search/splitVote.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
 import { filesOf } from './filesOf.ts';
 import { type TriedFaults, trySingleFaults } from './singleFaultEvidence.ts';
-import { independentFailureOfRun } from './unknownValues.ts';
+import { independentFailuresOfRun } from './unknownValues.ts';
 
 export interface KnownFacts {
   readonly prepared: PreparedRun;
@@ -33,8 +33,8 @@ export interface KnownFacts {
   readonly hasThresholds?: boolean;
   readonly requirements?: readonly Requirement[];
   readonly requiresRestarts?: boolean | undefined;
-  /** A threshold that fails with all tried values of the unknown directives. */
-  readonly independentFailure?: string | undefined;
+  /** The failed checks that pass with no other value of the unknown directives. */
+  readonly independentFailures?: readonly string[] | undefined;
   readonly unboundedFigures?: readonly string[];
   readonly badEnds?: readonly BadEnd[] | undefined;
   readonly ineffectiveActions?: readonly IneffectiveAction[] | undefined;
@@ -80,9 +80,9 @@ export function factsOf(known: KnownFacts) {
     /** Grows with the runs that the rows cause. */
     scriptAssumptions: () => [...(run ? scriptAssumptionsIn(run.document, deployment) : []), ...assumed],
     failoverTest,
-    independentFailure: knownOr(known.independentFailure, () => {
+    independentFailures: knownOr(known.independentFailures, () => {
       const checks = run ? runChecksOf(run.document, run.tests) : [];
-      return independentFailureOfRun({ prepared, namedRuns: known.namedRuns ?? [] }, seed, checks);
+      return independentFailuresOfRun({ prepared, namedRuns: known.namedRuns ?? [] }, seed, checks);
     }),
     lintContext: lazy(() => filesOf(prepared)),
     singleFaults: lazy(() => noted(known.singleFaults ?? trySingleFaults(prepared, seed, namedLibraries))),

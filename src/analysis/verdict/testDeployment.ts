@@ -9,8 +9,8 @@ import { failoversIn } from '../../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import type { RecordedSearch } from '../search/recordedSearch.ts';
-import { isRequested, type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
-import type { Check, SearchPlan } from '../search/searchPlan.ts';
+import { type SearchOptions, search, verdictOfSearch } from '../search/search.ts';
+import { type Check, type SearchPlan, titleOf } from '../search/searchPlan.ts';
 import { type SplitVote, splitVoteOfSearch } from '../search/splitVote.ts';
 import type { RunOutcome } from '../search/tally.ts';
 import type { OwnLibraryResult } from './clientFailures.ts';
@@ -72,7 +72,7 @@ async function testOwnLibraries({ plan, summary }: RecordedSearch, setup: TestSe
   return results;
 }
 
-async function failsInAll(
+async function holdsInAny(
   check: Check,
   plans: readonly SearchPlan[],
   prepared: PreparedRun,
@@ -81,25 +81,25 @@ async function failsInAll(
   const isSame = ({ name }: Check): boolean => name === check.name;
   for (const plan of plans) {
     const { summary } = await testDeployment(prepared, setup, { plan, stopsAtFirstFailure: isSame });
-    if (!summary.findings.some((each) => isSame(each.check) && each.verdict === 'falsified')) return false;
+    if (summary.findings.some((each) => isSame(each.check) && each.verdict === 'held')) return true;
   }
-  return true;
+  return false;
 }
 
-/** A threshold that also fails if the test is repeated with all other values of the unknown directives. */
-export async function independentFailureOfTest(
+/** The titles of the failed checks that hold with no other value of the unknown directives. Undefined if none was tried. */
+export async function independentFailuresOfTest(
   { plan, summary }: RecordedSearch,
   setup: TestSetup,
-): Promise<string | undefined> {
+): Promise<string[] | undefined> {
   const { space } = plan;
-  const failed = summary.findings.filter(
-    ({ check, verdict }) => verdict === 'falsified' && isRequested(check),
-  );
+  const failed = summary.findings.filter(({ verdict }) => verdict === 'falsified');
   if (space.kind === 'clusters' || summary.interrupted || failed.length === 0) return undefined;
   const plans = withOtherValues(space.base)?.map((base) => ({ ...plan, space: { ...space, base } }));
   if (!plans?.length) return undefined;
-  for (const { check } of failed) if (await failsInAll(check, plans, space.base, setup)) return check.name;
-  return undefined;
+  const titles: string[] = [];
+  for (const { check } of failed)
+    if (!(await holdsInAny(check, plans, space.base, setup))) titles.push(titleOf(check));
+  return titles;
 }
 
 async function judgeTest(
@@ -121,7 +121,7 @@ async function judgeTest(
     splitVote,
     operations,
     singleFaults: space.kind === 'single' ? space : { untriedMasters: [] },
-    independentFailure: await independentFailureOfTest(test, setup),
+    independentFailures: await independentFailuresOfTest(test, setup),
     unboundedFigures: summary.figures.unbounded,
     badEnds: passesBuiltInChecks(test) ? summary.figures.badEnds : [],
     // One of the built-in faults must not take the headline from another that fails.

@@ -1,4 +1,4 @@
-/** Finds out whether a failed threshold depends on unknown directives, by simulating other values of them. */
+/** Finds out whether a failed check depends on unknown directives, by simulating other values of them. */
 
 import { type Change, isSettingOfNode } from '../../domain/deployment/changes/changes.ts';
 import { lineOf } from '../../domain/deployment/config/settingOrigin.ts';
@@ -7,6 +7,7 @@ import { applyChanges } from '../../domain/scenario/applyChanges.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { unknownDirectivesOf } from '../../domain/verdict/notChecked.ts';
 import { OTHER_VALUES } from '../../domain/verdict/otherValues.ts';
+import type { CheckStatus } from '../../domain/verdict/verdict.ts';
 import type { RunWithThresholds } from '../../experiment/requirements/runThresholds.ts';
 import { type RunCheck, runChecksOf } from '../../simulation/run/runChecks.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
@@ -43,25 +44,24 @@ export function withOtherValues(prepared: PreparedRun): PreparedRun[] | null {
   );
 }
 
-const failedThresholdsOf = (checks: readonly RunCheck[]): string[] =>
-  checks.filter(({ status, isRequested }) => status === 'failed' && isRequested).map(({ text }) => text);
+const textsOf = (checks: readonly RunCheck[], status: CheckStatus): string[] =>
+  checks.filter((each) => each.status === status).map(({ text }) => text);
 
-function failsWithOtherValues(threshold: string, prepared: PreparedRun, seed: number): boolean {
-  const others = withOtherValues(prepared);
-  if (!others?.length) return false;
-  return others.every((other) => {
-    const { document, tests } = simulate(other, seed);
-    return failedThresholdsOf(runChecksOf(document, tests)).includes(threshold);
-  });
-}
-
-/** A threshold that also fails with all other values. `checks` are those of the runs with this seed. */
-export function independentFailureOfRun(
+/** The failed `checks` of the runs with this seed that pass with no other value. Undefined if none was tried. */
+export function independentFailuresOfRun(
   { prepared, namedRuns }: RunWithThresholds,
   seed: number,
   checks: readonly RunCheck[],
-): string | undefined {
-  const runOf = (text: string): PreparedRun =>
-    namedRuns.find(({ scenario }) => scenario.expect[0]!.text === text) ?? prepared;
-  return failedThresholdsOf(checks).find((text) => failsWithOtherValues(text, runOf(text), seed));
+): string[] | undefined {
+  let failed = textsOf(checks, 'failed');
+  if (failed.length === 0) return undefined;
+  const others = [prepared, ...namedRuns].flatMap((each) => withOtherValues(each) ?? []);
+  if (others.length === 0) return undefined;
+  for (const other of others) {
+    const { document, tests } = simulate(other, seed);
+    const passed = textsOf(runChecksOf(document, tests), 'passed');
+    failed = failed.filter((text) => !passed.includes(text));
+    if (failed.length === 0) break;
+  }
+  return failed;
 }

@@ -6,7 +6,7 @@ import { diagnoseRun } from '../../analysis/diagnosis/diagnoseRun.ts';
 import type { Reload } from '../../analysis/diagnosis/fixes/fix.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf, withFailures } from '../../analysis/verdict/runVerdict.ts';
-import { independentFailureOfRun } from '../../analysis/verdict/unknownValues.ts';
+import { independentFailuresOfRun } from '../../analysis/verdict/unknownValues.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
 import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
@@ -41,7 +41,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasTimeline } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
-import { asRuledOut } from '../../domain/verdict/otherValues.ts';
+import { withIndependentFailures } from '../../domain/verdict/otherValues.ts';
 import { isAccepted, isStartFailure, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import {
@@ -349,8 +349,8 @@ async function runMany(
   if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
   const failed = runs.find(({ unmet }) => unmet.length > 0);
-  const threshold = failed && independentFailureOfRun({ prepared, namedRuns }, failed.seed, failed.unmet);
-  context = { ...context, knownFailures: asRuledOut(context.knownFailures, threshold) };
+  const independent = failed && independentFailuresOfRun({ prepared, namedRuns }, failed.seed, failed.unmet);
+  context = { ...context, knownFailures: withIndependentFailures(context.knownFailures, independent) };
   const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
   const verdict = overallVerdictOf(checks, context);
   const fields = {

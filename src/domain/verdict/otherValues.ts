@@ -1,6 +1,6 @@
 import type { KnownFailure } from './verdict.ts';
 
-/** The directives whose default can miss a threshold that another value meets, with values that span their range. */
+/** The directives whose default can fail a check that another value passes, with values that span their range. */
 export const OTHER_VALUES: ReadonlyMap<string, readonly string[]> = new Map([
   // Only a narrow range may meet a threshold, so no list can rule this one out.
   ['down-after-milliseconds', []],
@@ -15,11 +15,15 @@ export const OTHER_VALUES: ReadonlyMap<string, readonly string[]> = new Map([
   ['appendfsync', ['always', 'no']],
 ]);
 
-/** `threshold` is one that has failed with all other values, if there is any. */
-export function asRuledOut(failures: readonly KnownFailure[], threshold: string | undefined): KnownFailure[] {
+/** Tells each unknown value which failed checks pass with no other value. Undefined if none was tried. */
+export function withIndependentFailures(
+  failures: readonly KnownFailure[],
+  independentFailures: readonly string[] | undefined,
+): KnownFailure[] {
   return failures.map((each) => {
-    if (threshold === undefined || each.mayRefute !== 'requested' || each.isRuledOut) return each;
-    const text = `${each.text} "${threshold}" also fails with each other value that was tried.`;
-    return { ...each, text, isRuledOut: true };
+    if (!independentFailures || each.mayRefute !== 'requested' || each.independentFailures) return each;
+    const [first] = independentFailures;
+    const tried = first === undefined ? '' : ` No other value that was tried meets "${first}".`;
+    return { ...each, text: each.text + tried, independentFailures };
   });
 }

@@ -28,8 +28,8 @@ export interface KnownFailure {
   readonly ineffectiveAction?: IneffectiveAction;
   /** Set for unknown input. Unknown roles may refute any failed check, and an unknown value one that was asked for. */
   readonly mayRefute?: 'any' | 'requested';
-  /** Set for an unknown value if a threshold also fails with each other value that was tried. */
-  readonly isRuledOut?: true;
+  /** Set for an unknown value if others were tried, which then decide: the failed checks that pass with none of them. */
+  readonly independentFailures?: readonly string[];
   /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
   readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
@@ -64,10 +64,10 @@ export function checkStatusOf(hasHeld: boolean | null): CheckStatus {
 }
 
 function mayBeRefuted({ isRequested }: CheckOutcome, knownFailures: readonly KnownFailure[]): boolean {
-  return knownFailures.some(
-    ({ mayRefute, isRuledOut }) =>
-      mayRefute === 'any' || (mayRefute === 'requested' && isRequested && !isRuledOut),
-  );
+  return knownFailures.some(({ mayRefute, independentFailures }) => {
+    if (independentFailures !== undefined) return independentFailures.length === 0;
+    return mayRefute === 'any' || (mayRefute === 'requested' && isRequested);
+  });
 }
 
 export function decideVerdict(own: readonly CheckOutcome[], knownFailures: readonly KnownFailure[]): Verdict {

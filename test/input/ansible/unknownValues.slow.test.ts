@@ -228,7 +228,7 @@ test.each([
   ['WARN', '60s', TIMER],
   ['INCONCLUSIVE', '10s', TIMER],
   ['FAIL', '10s', { ...TIMER, redis: PASSWORDS }],
-  ['FAIL', '10s', { redis: 'appendonly {{ ansible_memtotal_mb }}' }],
+  ['FAIL', '60s', { redis: `${PASSWORDS}\nmin-replicas-to-write {{ ansible_memtotal_mb }}` }],
   ['INCONCLUSIVE', '60s', { replicaof: 'replicaof {{ ansible_local.master }} 6379' }],
 ])('run and test give %s for a failover within %s on %j', async (verdict, limit, parts) => {
   const cwd = project(parts);

@@ -29,7 +29,8 @@ export async function knownFailuresIn(
   for (const { trial, variant } of accepted)
     if (!stop.aborted) found.push(...(await failuresOf(trial)).map((failure) => ({ failure, variant })));
   return [...groupBy(found, ({ failure }) => failure.code).values()].map((alike) => {
-    const { failure, variant: first } = alike.find((each) => !each.failure.isRuledOut) ?? alike[0]!;
+    const { failure, variant: first } =
+      alike.find((each) => !each.failure.independentFailures?.length) ?? alike[0]!;
     const isAffected = (variant: FaultVariant): boolean =>
       alike.some((each) => each.variant === variant) ||
       (failure.code === 'writes-go-on' && hasSameOutage(first, variant));

@@ -7,14 +7,14 @@ import { COMMAND_EVIDENCE, EVIDENCE, gatherEvidence } from '../../../analysis/ve
 import { failedWorstFirst, failureText } from '../../../analysis/verdict/faultSummary.ts';
 import {
   type DeploymentTest,
-  independentFailureOfTest,
+  independentFailuresOfTest,
   testDeployment,
 } from '../../../analysis/verdict/testDeployment.ts';
 import { diagnosisTexts } from '../../../cli/testAdvice.ts';
 import { testSetupOf } from '../../../cli/testSetup.ts';
 import { hasTimeline, type PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { hasUnknownRoles, refutingInputOf } from '../../../domain/verdict/notChecked.ts';
-import { asRuledOut } from '../../../domain/verdict/otherValues.ts';
+import { withIndependentFailures } from '../../../domain/verdict/otherValues.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { parseRequirement } from '../../../experiment/requirements/parseRequirement.ts';
 import { START_UPS } from '../../../experiment/runner/singleFaults.ts';
@@ -147,9 +147,9 @@ export async function runTrial(
     prepared,
     results,
     unknownInput: async () =>
-      asRuledOut(
+      withIndependentFailures(
         refutingInputOf(prepared.scenario.deployment),
-        await independentFailureOfTest(results.at(-1)!, setupOf(plan.seed)),
+        await independentFailuresOfTest(results.at(-1)!, setupOf(plan.seed)),
       ),
     seeds: isTimeline ? summary.coveredRuns : results.length,
     faultSeeds:

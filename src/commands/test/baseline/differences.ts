@@ -4,7 +4,7 @@ import { evaluateProperties } from '../../../../properties/runner/evaluateProper
 import { figureOfCheck, outcomeOfCheck } from '../../../analysis/search/checkAdvice.ts';
 import type { CheckedRun } from '../../../analysis/search/recordedSearch.ts';
 import { isRequested, type SearchFinding, verdictOfSearch } from '../../../analysis/search/search.ts';
-import { checksOf } from '../../../analysis/search/searchPlan.ts';
+import { checksOf, titleOf } from '../../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../../analysis/search/searchTasks.ts';
 import { splitVoteCountText } from '../../../analysis/search/splitVote.ts';
 import { EVIDENCE, gatherEvidence } from '../../../analysis/verdict/evidence.ts';
@@ -244,7 +244,7 @@ export function unknownInOneOf(...tests: readonly JudgedTest[]): KnownFailure[] 
   return unknown
     .flat()
     .filter(({ code }) => unknown.some((all) => all.every((each) => each.code !== code)))
-    .map(({ isRuledOut: _, ...failure }) => failure);
+    .map(({ independentFailures: _, ...failure }) => failure);
 }
 
 /** The worst first. */
@@ -274,12 +274,13 @@ function verdictOfRegression(
   before: JudgedTest,
   after: JudgedTest,
 ): Verdict {
-  const isThreshold = finding !== undefined && isRequested(finding.check);
-  const values = after.knownFailures.filter(({ mayRefute }) => isThreshold && mayRefute === 'requested');
-  return decideVerdict(
-    [{ status: 'failed', isRequested: isThreshold || status === 'worse' }],
-    [...unknownInOneOf(before, after), ...values],
-  );
+  const isRequestedCheck = finding !== undefined && isRequested(finding.check);
+  const check = { status: 'failed', isRequested: isRequestedCheck || status === 'worse' } as const;
+  const unknown = unknownInOneOf(before, after);
+  if (finding === undefined || status === 'worse') return decideVerdict([check], unknown);
+  const value = after.knownFailures.find(({ mayRefute }) => mayRefute === 'requested');
+  if (value?.independentFailures?.includes(titleOf(finding.check)) === false) return 'INCONCLUSIVE';
+  return decideVerdict([check], unknown.concat(value ?? []));
 }
 
 export function verdictOfDifferences(
