@@ -10,6 +10,7 @@ import {
   groupOfMonitor,
   type LintContext,
   nameOf,
+  namesSeveralMasters,
   type ReplicationGroup,
 } from './lintContext.ts';
 import { MAX_LAG_SEC, tableRepairs } from './repairs/table.ts';
@@ -66,6 +67,16 @@ export function quorumFix(
     const remark = `${nameOf(other.sentinel)} calls the same master ${other.master.name}.`;
     return { cause: masterNamesDiffer, repairs: [], remark };
   }
+  const isOneOfSeveral = namesSeveralMasters(context, master.name);
+  if (
+    isOneOfSeveral &&
+    peers.length < MIN_SENTINELS &&
+    groupOfMonitor(context, monitor)?.replicas.length === 0
+  )
+    return {
+      fix: `If these servers are one cluster, give every Sentinel the same address for ${master.name}, and make the other servers its replicas.`,
+      repairs: [],
+    };
   const sentinelCount = peers.length;
   const quorum = majority(Math.max(sentinelCount, MIN_SENTINELS));
   const advice = adviseValue('quorum', master.quorum, quorum);

@@ -166,6 +166,10 @@ export function hostAsWritten({ sentinel, master }: Monitor): string {
   return sentinel.places.get(master.name)?.words[3]?.text ?? master.host;
 }
 
+/** True if Sentinels use this name for different servers. */
+export const namesSeveralMasters = ({ monitorSets }: LintContext, name: string): boolean =>
+  monitorSets.filter((each) => each.name === name).length > 1;
+
 function monitorSetsOf({ sentinels }: DeploymentDraft): readonly MonitorSet[] {
   const monitorSets = new Map<string, [Monitor, ...Monitor[]]>();
   for (const sentinel of sentinels) {

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { lintDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
@@ -301,4 +303,13 @@ test.each(['secret', 'login'])('a password in --set %s reaches no output', async
   const cwd = project({ redis: PASSWORDS.replaceAll('secret', key) });
   const { status, out, err } = await runCli(['run', '.', '--set', `${key}=tulipfield`, '--json'], { cwd });
   expect([status, (out + err).match(/.{0,40}tulip/g)]).toEqual([2, null]);
+});
+
+test('Sentinels that each monitor their own host are not told to add Sentinels', () => {
+  const folder = project({ replicaof: '', variables: 'first: 127.0.0.1' });
+  const { findings } = lintDeployment(loadLintContext(folder, {}));
+  expect(findings.find(({ rule }) => rule.id === 'single-sentinel')).toMatchObject({
+    message: expect.stringContaining('monitors c1-redis'),
+    fix: expect.stringContaining('the same address for m'),
+  });
 });

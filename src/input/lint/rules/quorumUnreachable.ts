@@ -7,6 +7,7 @@ import {
   type LintContext,
   type MonitorSet,
   nameOf,
+  namesSeveralMasters,
 } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { lacksVotes } from '../writeObstacles.ts';
@@ -16,8 +17,7 @@ function hitOf(context: LintContext, { name, monitors: peers }: MonitorSet): Sim
   if (offender === undefined) return null;
   const group = groupOfMonitor(context, offender);
   const isAll = others.length + 1 === peers.length;
-  const isOneOfSeveral =
-    context.monitorSets.filter((each) => each.name === name).length > 1 && group !== undefined;
+  const isOneOfSeveral = namesSeveralMasters(context, name) && group !== undefined;
   const masterName = isOneOfSeveral ? nameOf(group.master) : name;
   const countText = `only ${spellCount(peers.length)} ${peers.length === 1 ? 'Sentinel monitors' : 'Sentinels monitor'} ${masterName}`;
   const mismatchNote = isOneOfSeveral ? ` (the others use the name ${name} for another server)` : '';

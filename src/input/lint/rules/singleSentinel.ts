@@ -1,7 +1,14 @@
 import { majorityLost } from '../../../domain/causes/sentinelCauses.ts';
 import { quorumFix } from '../advice.ts';
 import { hitsFromDiagnostics } from '../hits.ts';
-import { failedServices, groupOfMonitor, type LintContext, type MonitorSet, nameOf } from '../lintContext.ts';
+import {
+  failedServices,
+  groupOfMonitor,
+  type LintContext,
+  type MonitorSet,
+  nameOf,
+  namesSeveralMasters,
+} from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { lacksVotes } from '../writeObstacles.ts';
 
@@ -49,9 +56,11 @@ export const singleSentinel: SimulatedRule = {
       .map(({ name, monitors: [monitor] }) => {
         const group = groupOfMonitor(context, monitor);
         const only = nameOf(monitor.sentinel);
+        const isOneOfSeveral = namesSeveralMasters(context, name);
+        const master = isOneOfSeveral && group !== undefined ? nameOf(group.master) : name;
         return {
           at: monitor.at,
-          message: `Only ${only} monitors ${name}. No failover happens while it is down.`,
+          message: `Only ${only} monitors ${master}. No failover happens while it is down.`,
           ...quorumFix(context, monitor, [monitor]),
           consequence: { explains: lacksVotes },
           fault: {
